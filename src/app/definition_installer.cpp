@@ -76,8 +76,7 @@ async::Task<Result<Installed>> DefinitionInstaller::install(Object definition) {
   kube::Ref ref{kube::kCustomResourceDefinitions, kube::key_of(definition)};
   pauses_.reset();
   for (;;) {
-    Object same = definition;
-    const auto done = co_await put(std::move(same));
+    const auto done = co_await put(definition);
     if (done) {
       pauses_.reset();
       const auto served = co_await await_established(std::move(ref));
@@ -95,8 +94,7 @@ async::Task<Result<Installed>> DefinitionInstaller::install(Object definition) {
 
 async::Task<Result<Installed>> DefinitionInstaller::put(Object definition) {
   const kube::Ref ref{kube::kCustomResourceDefinitions, kube::key_of(definition)};
-  kube::Ref asked = ref;
-  const auto live = co_await api_.get(std::move(asked));
+  const auto live = co_await api_.get(ref);
   if (!live && !live.is(ErrorKind::NotFound)) {
     co_return live.error();
   }
@@ -106,10 +104,8 @@ async::Task<Result<Installed>> DefinitionInstaller::put(Object definition) {
   if (live && is_newer_and_whole(*live, definition)) {
     co_return Installed::KeptNewer;
   }
-  kube::Ref written = ref;
   kube::WriteOptions options{.field_manager = "baokeeper-crds", .force = true};
-  const auto applied =
-      co_await api_.apply(std::move(written), std::move(definition), std::move(options));
+  const auto applied = co_await api_.apply(ref, std::move(definition), std::move(options));
   if (!applied) {
     co_return applied.error();
   }
@@ -122,8 +118,7 @@ async::Task<Result<Installed>> DefinitionInstaller::put(Object definition) {
 
 async::Task<Result<Done>> DefinitionInstaller::await_established(kube::Ref ref) {
   for (;;) {
-    kube::Ref asked = ref;
-    const auto live = co_await api_.get(std::move(asked));
+    const auto live = co_await api_.get(ref);
     if (live && is_established(*live)) {
       co_return Done{};
     }

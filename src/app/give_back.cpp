@@ -54,18 +54,15 @@ async::Task<Result<Done>> TakeOver::give_back_once() {
   if (deployments.empty()) {
     say("The other operator is not installed any more: nobody looks after the clusters now.");
   } else {
-    Object account = noted->account;
-    ended = co_await return_account(std::move(account));
+    ended = co_await return_account(noted->account);
     if (ended) {
-      Object bindings = noted->bindings;
-      ended = co_await bind_again(std::move(bindings));
+      ended = co_await bind_again(noted->bindings);
     }
     for (const auto& deployment : deployments) {
       if (ended) {
         const auto replicas =
             kube::number_at(noted->deployments, {kube::key_of(deployment).name}, 1);
-        Object one = deployment;
-        ended = co_await scale(std::move(one), replicas);
+        ended = co_await scale(deployment, replicas);
       }
     }
   }

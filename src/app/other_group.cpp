@@ -59,10 +59,8 @@ async::Task<void> tell_of_other_group(OtherGroup about) {
     std::vector<kube::Object> found;
     kube::ListOptions options;
     do {
-      std::string ns = about.ns;
-      kube::ListOptions asked = options;
-      auto page = co_await about.api.list(
-          kube::in_other_group(kube::kOpenBaoClusters), std::move(ns), std::move(asked));
+      auto page =
+          co_await about.api.list(kube::in_other_group(kube::kOpenBaoClusters), about.ns, options);
       if (!page && !is_transient(page.error().kind)) {
         co_return;  // most have no such API, and nobody who may not read it is told
       }

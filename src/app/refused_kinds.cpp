@@ -51,9 +51,7 @@ bool is_refusable(const kube::Object& object) { return !kube::is_deleting(object
 async::Task<Result<std::string>> refuse_listed(RefusedKinds& kinds, kube::Resource resource) {
   kube::ListOptions options;
   for (;;) {
-    std::string ns = kinds.ns;
-    kube::ListOptions asked = options;
-    auto page = co_await kinds.api.list(resource, std::move(ns), std::move(asked));
+    auto page = co_await kinds.api.list(resource, kinds.ns, options);
     if (!page) {
       co_return page.error();
     }
@@ -80,8 +78,7 @@ async::Task<Error> follow(RefusedKinds& kinds, kube::Resource resource) {
   kube::WatchOptions options;
   options.resource_version = std::move(from).value();
   options.timeout = kinds.watch_length;
-  std::string ns = kinds.ns;
-  auto stream = co_await kinds.api.watch(resource, std::move(ns), std::move(options));
+  auto stream = co_await kinds.api.watch(resource, kinds.ns, std::move(options));
   if (!stream) {
     co_return stream.error();
   }

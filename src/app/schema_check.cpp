@@ -123,8 +123,7 @@ async::Task<Result<std::string>> SchemaCheck::doubt() {
     if (!has_operations(wanted)) {
       continue;
     }
-    kube::Object same = wanted;
-    const auto served = co_await read(std::move(same));
+    const auto served = co_await read(wanted);
     if (served.is(ErrorKind::NotFound)) {
       continue;  // served all the same: this server has no schemas that could drop a field
     }

@@ -126,13 +126,11 @@ async::Task<Result<Done>> TakeOver::take_once() {
   auto done = co_await write_note(std::move(noted).value(), std::move(note));
   for (const auto& deployment : found.here) {
     if (done) {
-      Object one = deployment;
-      done = co_await scale(std::move(one), 0);
+      done = co_await scale(deployment, 0);
     }
   }
   if (done) {
-    std::vector<Object> same = found.here;
-    done = co_await await_end(std::move(same));
+    done = co_await await_end(found.here);
   }
   if (done) {
     done = co_await unbind(std::move(bindings).value());
@@ -144,8 +142,7 @@ async::Task<Result<Done>> TakeOver::take_once() {
     done = co_await free_lease(std::move(found.here));
   }
   if (done && foreign) {
-    Object given = *account;
-    done = co_await own_account(std::move(given));
+    done = co_await own_account(*account);
   }
   if (done) {
     done = co_await keep_account();

@@ -85,12 +85,9 @@ async::Task<Result<OperatorLogin>> operator_login(kube::Api& api,
   if (!jwt) {
     co_return jwt.error();
   }
-  Sensitive<std::string> shown = *jwt;
-  bao::Endpoint first_at = at;
   std::string first_mount(api::kLoginMount);
   std::string role(kRole);
-  auto answer = co_await bao.login_jwt(
-      std::move(first_at), std::move(first_mount), std::move(role), std::move(shown));
+  auto answer = co_await bao.login_jwt(at, std::move(first_mount), std::move(role), *jwt);
   const bool refused = answer.is(ErrorKind::Invalid) || answer.is(ErrorKind::Forbidden);
   if (refused) {
     std::string second_mount(api::kDiscoveryMount);

@@ -119,9 +119,7 @@ async::Task<std::string> place_optional(Pass& pass, OptionalObjects objects, std
       }
       continue;
     }
-    resources::Desired object = *wanted;
-    std::string refused = objects.refused;
-    const bool there = co_await place(pass, std::move(object), kind, std::move(refused));
+    const bool there = co_await place(pass, *wanted, kind, objects.refused);
     if (!there) {
       missing += (missing.empty() ? "" : ", ") + std::string(kind.versions.front().kind);
     }

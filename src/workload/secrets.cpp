@@ -84,9 +84,8 @@ async::Task<SecretRead> create_secret(Pass& pass, resources::Desired desired) {
     co_return made;
   }
   const std::string what = desired.ref.text() + " could not be created";
-  kube::Ref ref = desired.ref;
   auto answer = co_await pass.services.api.create(
-      std::move(ref),
+      desired.ref,
       std::move(desired.body),
       kube::WriteOptions{std::string(status::kWorkloadManager), {}, false, false});
   if (answer) {

@@ -259,10 +259,9 @@ async::Task<void> issue(
   if (exclusive) {
     kube::make_at(desired.body, {"metadata"})["resourceVersion"] = "1";
   }
-  kube::Ref ref = desired.ref;
   kube::WriteOptions options{std::string(status::kWorkloadManager), {}, !exclusive, false};
   const auto written =
-      co_await pass.services.api.apply(std::move(ref), std::move(desired.body), std::move(options));
+      co_await pass.services.api.apply(desired.ref, std::move(desired.body), std::move(options));
   if (exclusive && pass.first_life && written.is(ErrorKind::Conflict)) {
     pass.again = true;  // the name is taken: the next round reads it
     co_return;
@@ -287,8 +286,7 @@ async::Task<void> look_at_server_certificate(Pass& pass, pki::KeyPair authority)
   const bool can_issue = !authority.key_pem.empty();
   if (pass.first_life) {
     std::string silently;
-    pki::SubjectNames asked = names;
-    co_await issue(pass, std::move(authority), std::move(asked), true, std::move(silently));
+    co_await issue(pass, std::move(authority), names, true, std::move(silently));
     co_return;
   }
   const std::string name = api::tls_server_secret_name(pass.cluster);

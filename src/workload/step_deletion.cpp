@@ -39,9 +39,8 @@ async::Task<bool> bring_key_back(Pass& pass) {
     co_return recalled;
   }
   resources::Desired desired = known_seal_key(pass);
-  kube::Ref ref = desired.ref;
   const auto made = co_await pass.services.api.create(
-      std::move(ref),
+      desired.ref,
       std::move(desired.body),
       kube::WriteOptions{std::string(status::kWorkloadManager), {}, false, false});
   if (!made && is_transient(made.error().kind)) {

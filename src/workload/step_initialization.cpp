@@ -146,17 +146,15 @@ async::Task<bool> keep_token(Pass& pass, bao::InitResponse answer) {
   while (true) {
     resources::Desired desired =
         resources::root_token_secret(pass.cluster, answer.root_token, recovery, volume);
-    kube::Ref ref = desired.ref;
     kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
     options.unfenced = true;  // whoever leads now cannot have this token
-    const auto made = co_await pass.services.api.create(
-        std::move(ref), std::move(desired.body), std::move(options));
+    const auto made =
+        co_await pass.services.api.create(desired.ref, std::move(desired.body), std::move(options));
     if (made) {
       co_return true;
     }
     if (made.is(ErrorKind::AlreadyExists)) {
-      Sensitive<std::string> token = answer.root_token;
-      const bool kept = co_await holds_token(pass, std::move(token));
+      const bool kept = co_await holds_token(pass, answer.root_token);
       if (kept) {
         co_return true;
       }
@@ -186,9 +184,8 @@ async::Task<bool> keep_token(Pass& pass, bao::InitResponse answer) {
 async::Task<Result<Done>> try_token_secret(Pass& pass) {
   resources::Desired desired = resources::root_token_secret(
       pass.cluster, Sensitive<std::string>(std::string("dry-run")), {}, {});
-  kube::Ref ref = desired.ref;
   const auto tried = co_await pass.services.api.create(
-      std::move(ref),
+      desired.ref,
       std::move(desired.body),
       kube::WriteOptions{std::string(status::kWorkloadManager), {}, false, true});
   if (!tried && !tried.is(ErrorKind::AlreadyExists)) {

@@ -112,8 +112,7 @@ async::Task<std::string> hand_over(Pass& pass, PodView leader) {
                              : fmt::format("{} goes on leading, because {}.", leader.name, unread);
   }
   auto token = co_await operator_token(pass, pass.endpoint(leader));
-  PodView asked = leader;
-  const bool settled = co_await leads_long_enough(pass, std::move(asked));
+  const bool settled = co_await leads_long_enough(pass, leader);
   if (!token || !settled || !pass.may_write()) {
     pass.wake_after(std::chrono::seconds{2});
     co_return std::string();

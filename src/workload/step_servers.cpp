@@ -175,8 +175,7 @@ async::Task<void> step_servers(Pass& pass) {
     for (const auto& [ordinal, pod] : seen.pods) {
       const bool starts_later = seen.named.contains(pod.name + std::string(kLaterMark));
       if (servers::may_answer(pod) && !starts_later) {
-        PodView asked = pod;
-        co_await ask(pass, std::move(asked), pass.memory.servers);
+        co_await ask(pass, pod, pass.memory.servers);
         const ServerView& view = pass.memory.servers[ordinal].view;
         // Its readiness arrives by watch; only what no watch tells is worth asking again soon.
         waiting = waiting || !view.answered || !view.initialized;

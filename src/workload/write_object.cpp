@@ -85,10 +85,9 @@ async::Task<void> bring_back(Pass& pass, resources::Desired desired) {
   kube::Object patch;
   kube::make_at(patch, {"metadata"})["labels"] =
       kube::object_at(desired.body, {"metadata", "labels"});
-  kube::Ref ref = desired.ref;
   kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
   auto written =
-      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+      co_await pass.services.api.merge_patch(desired.ref, std::move(patch), std::move(options));
   if (!written) {
     pass.failed(written.error(), desired.ref.text() + " could not be labelled");
     co_return;
@@ -156,8 +155,7 @@ bool is_of_another(const Pass& pass, const kube::Ref& ref) {
 async::Task<std::string> take_fields(Pass& pass, resources::Desired desired) {
   kube::Object body = desired.body;
   kube::make_at(body, {"metadata", "annotations"}).erase(api::kRenderedHashAnnotation);
-  kube::Ref ref = desired.ref;
-  auto both = co_await send(pass, std::move(ref), std::move(body), false);
+  auto both = co_await send(pass, desired.ref, std::move(body), false);
   if (both) {
     kube::Object nothing{{"apiVersion", desired.ref.resource.api_version()},
                          {"kind", desired.ref.resource.kind}};
@@ -165,10 +163,8 @@ async::Task<std::string> take_fields(Pass& pass, resources::Desired desired) {
     metadata["name"] = desired.ref.key.name;
     metadata["namespace"] = desired.ref.key.namespace_;
     metadata["uid"] = kube::uid_of(*both);
-    kube::Ref same = desired.ref;
     kube::WriteOptions as_other{std::string(kOtherManager), {}, true, false};
-    both =
-        co_await pass.services.api.apply(std::move(same), std::move(nothing), std::move(as_other));
+    both = co_await pass.services.api.apply(desired.ref, std::move(nothing), std::move(as_other));
   }
   if (!both) {
     pass.failed(both.error(), desired.ref.text() + " could not be taken over");
@@ -212,9 +208,7 @@ async::Task<void> write_object(Pass& pass, resources::Desired desired, NeededWri
     }
   }
   const std::string_view done = done_by_somebody(pass, desired, how);
-  kube::Object body = desired.body;
-  kube::Ref ref = desired.ref;
-  auto written = co_await send(pass, std::move(ref), std::move(body), exclusive);
+  auto written = co_await send(pass, desired.ref, desired.body, exclusive);
   if (exclusive && written.is(ErrorKind::Conflict)) {
     const bool ours = co_await may_take_over(pass, desired.ref);
     if (!ours) {

@@ -109,13 +109,11 @@ async::Task<Observation> ask(kube::Api& api,
                              std::shared_ptr<const api::Cluster> cluster,
                              std::optional<api::OperationLock> lock,
                              Observation seen) {
-  ClusterKey key = cluster->key;
-  seen.restore = co_await ask_restores(api, std::move(key));
+  seen.restore = co_await ask_restores(api, cluster->key);
   seen.secret = co_await ask_secrets(api, cluster);
   if (lock) {
-    std::string holder_ns = cluster->key.namespace_;
     seen.lock_holder =
-        co_await lock::ask_holder(api, std::move(holder_ns), std::move(lock->holder));
+        co_await lock::ask_holder(api, cluster->key.namespace_, std::move(lock->holder));
   }
   co_return seen;
 }

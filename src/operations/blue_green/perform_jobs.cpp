@@ -158,19 +158,16 @@ async::Task<Outcome> create_hook_job(const Services& services,
       receipt.green_revision,
       *hook);
   memory.hook_unsent.clear();  // from here on it may exist
-  kube::Ref ref = job.ref;
   kube::WriteOptions options = as_operations();
   const auto created =
-      co_await services.api.create(std::move(ref), std::move(job.body), std::move(options));
+      co_await services.api.create(job.ref, std::move(job.body), std::move(options));
   if (created) {
     memory.created.insert(receipt.job);
     services.store.write_through(kube::kJobs, *created, 0);
     co_return with_uid(std::string(kube::uid_of(*created)));
   }
   if (created.is(ErrorKind::AlreadyExists)) {
-    api::HookReceipt of = receipt;
-    auto outcome =
-        co_await whose_hook(services, std::move(job.ref), std::move(cluster), std::move(of));
+    auto outcome = co_await whose_hook(services, std::move(job.ref), std::move(cluster), receipt);
     co_return outcome;
   }
   Outcome outcome = outcome_of(created.error());

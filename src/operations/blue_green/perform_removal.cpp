@@ -49,11 +49,10 @@ async::Task<Outcome> delete_workload(const Services& services,
                                      Memory& memory) {
   const auto& status = *record.blue_green;
   const api::Colour colour = step.side == Side::Blue ? status.blue : status.green;
-  std::string revision = colour.revision;
   auto out = co_await out_of_raft(services,
                                   cluster,
                                   std::move(record),
-                                  std::move(revision),
+                                  colour.revision,
                                   colour.replicas,
                                   std::move(servers),
                                   memory);
@@ -72,11 +71,10 @@ async::Task<Outcome> delete_volumes(const Services& services,
   if (step.revision == api::serving_revision(cluster)) {
     co_return refused("These servers serve.");
   }
-  std::string revision = step.revision;
   auto out = co_await out_of_raft(services,
                                   cluster,
                                   std::move(record),
-                                  std::move(revision),
+                                  step.revision,
                                   step.replicas,
                                   std::move(servers),
                                   memory);

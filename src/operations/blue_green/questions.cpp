@@ -126,8 +126,7 @@ async::Task<std::optional<bao::Token>> ask_leader(const Sources& sources,
                                                   Answers& answers,
                                                   Memory& memory) {
   const async::TimePoint deadline = sources.clock.now() + kLoginPatience;
-  bao::Endpoint login_at = leader.at;
-  auto logging_in = servers::token_for(sources, std::move(cluster), std::move(login_at), memory);
+  auto logging_in = servers::token_for(sources, std::move(cluster), leader.at, memory);
   const auto token =
       co_await async::with_deadline<bao::Token>(sources.clock, deadline, std::move(logging_in));
   answers.login = upgrade::LoginView{token.ok(),
@@ -174,24 +173,15 @@ async::Task<Answers> ask_needs(const Sources& sources,
   Answers answers;
   const Colours colours = colours_of(*cluster, record.blue_green);
   async::TaskGroup group(sources.context);
-  Endpoints asked = servers;
-  auto about = cluster;
-  auto asking = ask_first(sources,
-                          group,
-                          std::move(about),
-                          std::move(record),
-                          needs,
-                          std::move(asked),
-                          answers,
-                          memory);
+  auto asking =
+      ask_first(sources, group, cluster, std::move(record), needs, servers, answers, memory);
   co_await group.close_after(std::move(asking));
   auto leader = leader_in(*cluster, colours, servers, answers);
   if (!leader) {
     co_return answers;
   }
-  Leader led = *leader;
   const auto token =
-      co_await ask_leader(sources, std::move(cluster), std::move(led), needs, answers, memory);
+      co_await ask_leader(sources, std::move(cluster), *leader, needs, answers, memory);
   if (token && needs.checks) {
     bao::Endpoint at = std::move(leader->at);
     servers::Endpoints blue = std::move(servers.blue);

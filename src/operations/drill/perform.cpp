@@ -63,10 +63,9 @@ async::Task<Outcome> place_key(const Services& services,
     co_return outcome_of(key.error());
   }
   auto copy = resources::restore_test_key(*cluster, test, kube::object_at(*key, {"data"}));
-  kube::Ref ref = copy.ref;
   kube::WriteOptions options = as_operations();
   const auto made =
-      co_await services.api.create(std::move(ref), std::move(copy.body), std::move(options));
+      co_await services.api.create(copy.ref, std::move(copy.body), std::move(options));
   if (made.is(ErrorKind::AlreadyExists)) {
     std::string of = api::restore_test_of(cluster->key, cluster->uid);
     auto whose = co_await ask_whose(services, copy.ref, std::move(of));
@@ -81,10 +80,9 @@ async::Task<Outcome> create_restore(const Services& services,
                                     api::ActiveRestoreTest test) {
   const auto spec = api::restore_test_spec(*cluster);
   auto restore = resources::restore_test(*cluster, *spec, test);
-  kube::Ref ref = restore.ref;
   kube::WriteOptions options = as_operations();
   const auto made =
-      co_await services.api.create(std::move(ref), std::move(restore.body), std::move(options));
+      co_await services.api.create(restore.ref, std::move(restore.body), std::move(options));
   if (made.is(ErrorKind::AlreadyExists)) {
     auto whose =
         co_await ask_whose(services, restore.ref, api::restore_test_of(cluster->key, cluster->uid));
@@ -153,8 +151,7 @@ async::Task<Outcome> perform(const Services& services,
       outcome = co_await create_restore(services, std::move(cluster), std::move(test));
       break;
     case Act::OwnKey: {
-      std::string uid = seen.restore.uid;
-      outcome = co_await own_key(services, std::move(test), std::move(uid));
+      outcome = co_await own_key(services, std::move(test), seen.restore.uid);
       memory.key_owned = outcome.kind == Outcome::Kind::Done;
       break;
     }

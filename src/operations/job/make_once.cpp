@@ -26,10 +26,9 @@ async::Task<Result<Done>> ensure_account(const Services& services,
   if (created.contains(name)) {
     co_return Done{};
   }
-  kube::Ref ref = account.ref;
   kube::WriteOptions options = as_operations();
   const auto written =
-      co_await services.api.apply(std::move(ref), std::move(account.body), std::move(options));
+      co_await services.api.apply(account.ref, std::move(account.body), std::move(options));
   if (!written) {
     co_return written.error();
   }
@@ -40,10 +39,9 @@ async::Task<Result<Done>> ensure_account(const Services& services,
 async::Task<Result<kube::Object>> make_once(const Services& services,
                                             resources::Desired desired,
                                             std::set<std::string>& created) {
-  kube::Ref ref = desired.ref;
   kube::WriteOptions options = as_operations();
   auto made =
-      co_await services.api.create(std::move(ref), std::move(desired.body), std::move(options));
+      co_await services.api.create(desired.ref, std::move(desired.body), std::move(options));
   if (made.is(ErrorKind::AlreadyExists)) {
     auto read = co_await services.api.get(desired.ref);
     if (read) {

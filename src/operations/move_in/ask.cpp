@@ -264,8 +264,8 @@ async::Task<Observation> observe(const Services& services,
     seen.old.push_back({seen.from->addresses[index], old[static_cast<int>(index)]});
   }
   if (record.lock && record.lock->holder != api::kMoveHolder) {
-    std::string ns = cluster->key.namespace_;
-    seen.lock_holder = co_await lock::ask_holder(services.api, std::move(ns), record.lock->holder);
+    seen.lock_holder =
+        co_await lock::ask_holder(services.api, cluster->key.namespace_, record.lock->holder);
   }
   const auto leader = leader_in(seen);
   if (!leader || memory.old_token.empty()) {

@@ -17,10 +17,8 @@ using ClusterPtr = std::shared_ptr<const api::Cluster>;
 kube::Ref ref_of(const api::Restore& restore) { return {kube::kOpenBaoRestores, restore.key}; }
 
 async::Task<Outcome> patch(const Services& services, kube::Ref ref, kube::Object body) {
-  kube::Ref at = ref;
   kube::WriteOptions options = as_operations(false);
-  auto written =
-      co_await services.api.merge_patch(std::move(at), std::move(body), std::move(options));
+  auto written = co_await services.api.merge_patch(ref, std::move(body), std::move(options));
   if (!written) {
     co_return outcome_of(written.error());
   }
@@ -120,10 +118,9 @@ async::Task<Outcome> grant_access(const Services& services,
                                   ClusterPtr cluster) {
   auto objects = resources::restore_access(*cluster, *restore);
   for (auto& desired : objects) {
-    kube::Ref ref = desired.ref;
     kube::WriteOptions options = as_operations(true);
     const auto written =
-        co_await services.api.apply(std::move(ref), std::move(desired.body), std::move(options));
+        co_await services.api.apply(desired.ref, std::move(desired.body), std::move(options));
     if (!written) {
       co_return outcome_of(written.error());
     }
@@ -137,10 +134,8 @@ async::Task<Outcome> create_job(const Services& services,
                                 Memory& memory) {
   auto job = resources::restore_job(
       job_inputs(services, *cluster, cluster->release(), cluster->replicas()), *restore);
-  kube::Ref ref = job.ref;
   kube::WriteOptions options = as_operations(false);
-  const auto made =
-      co_await services.api.create(std::move(ref), std::move(job.body), std::move(options));
+  const auto made = co_await services.api.create(job.ref, std::move(job.body), std::move(options));
   if (!made) {
     co_return outcome_of(made.error());
   }

@@ -51,20 +51,17 @@ async::Task<Outcome> confirm(const Services& services, RestorePtr restore) {
 }  // namespace
 
 async::Task<Outcome> create_target(const Services& services, RestorePtr restore) {
-  auto about = restore;
-  auto confirming = confirm(services, std::move(about));
+  auto confirming = confirm(services, restore);
   auto confirmed = co_await std::move(confirming);
   if (confirmed.kind != Outcome::Kind::Done) {
     co_return confirmed;
   }
   auto desired = resources::restore_target(*restore);
-  kube::Ref ref = desired.ref;
   kube::WriteOptions options = as_operations(false);
   auto made =
-      co_await services.api.create(std::move(ref), std::move(desired.body), std::move(options));
+      co_await services.api.create(desired.ref, std::move(desired.body), std::move(options));
   if (made.is(ErrorKind::AlreadyExists)) {
-    kube::Ref taken = desired.ref;
-    auto reading = read_taken(services, std::move(taken));
+    auto reading = read_taken(services, desired.ref);
     auto outcome = co_await std::move(reading);
     co_return outcome;
   }

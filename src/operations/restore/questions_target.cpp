@@ -87,16 +87,14 @@ async::Task<Result<std::optional<api::FieldProblem>>> ask_left_behind(kube::Api&
   const auto target = api::restore_target(*restore);
   kube::ListOptions options;
   options.label_selector = api::cluster_selector(target.key.name);
-  std::string list_ns = target.key.namespace_;
   const auto claims =
-      co_await api.list(kube::kPersistentVolumeClaims, std::move(list_ns), std::move(options));
+      co_await api.list(kube::kPersistentVolumeClaims, target.key.namespace_, std::move(options));
   if (!claims) {
     co_return claims.error();
   }
-  std::string claim_ns = target.key.namespace_;
   std::string claim_name = api::volume_claim_name(target, 0);
-  const auto named =
-      co_await find(api, kube::kPersistentVolumeClaims, std::move(claim_ns), std::move(claim_name));
+  const auto named = co_await find(
+      api, kube::kPersistentVolumeClaims, target.key.namespace_, std::move(claim_name));
   if (!named) {
     co_return named.error();
   }
@@ -110,10 +108,7 @@ async::Task<Result<std::optional<api::FieldProblem>>> ask_left_behind(kube::Api&
     secrets.push_back(api::tls_ca_name(target));
   }
   for (const auto& name : secrets) {
-    std::string secret_ns = target.key.namespace_;
-    std::string secret_name = name;
-    const auto secret =
-        co_await find(api, kube::kSecrets, std::move(secret_ns), std::move(secret_name));
+    const auto secret = co_await find(api, kube::kSecrets, target.key.namespace_, name);
     if (!secret) {
       co_return secret.error();
     }
@@ -131,10 +126,7 @@ async::Task<Result<AskedCluster>> ask_cluster(kube::Api& api,
                                               Observation seen) {
   AskedCluster asked{std::move(seen), nullptr};
   const auto key = restore->cluster();
-  std::string cluster_ns = key.namespace_;
-  std::string cluster_name = key.name;
-  auto cluster =
-      co_await find(api, kube::kOpenBaoClusters, std::move(cluster_ns), std::move(cluster_name));
+  auto cluster = co_await find(api, kube::kOpenBaoClusters, key.namespace_, key.name);
   if (!cluster) {
     co_return cluster.error();
   }

@@ -132,10 +132,7 @@ async::Task<Result<Done>> RestoreTurn::look() {
     }
   }
   if (cluster_ && asks_before(step_)) {
-    auto about = restore_;
-    auto of = cluster_;
-    Observation unasked = seen_;
-    seen_ = co_await ask_before(services_.api, std::move(about), std::move(of), std::move(unasked));
+    seen_ = co_await ask_before(services_.api, restore_, cluster_, seen_);
     step_ = decide(*restore_, seen_);
   } else if (cluster_ && concludes(*restore_, step_)) {
     auto asked = co_await ask_job(services_.api, restore_, cluster_, memory_.made, seen_);

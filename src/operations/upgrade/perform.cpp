@@ -120,9 +120,7 @@ async::Task<Outcome> step_down(const Services& services,
   if (!leads) {
     co_return failed("The server does not lead any more.");
   }
-  bao::Endpoint login_at = at->second;
-  const auto token =
-      co_await servers::token_for(services, std::move(cluster), std::move(login_at), memory);
+  const auto token = co_await servers::token_for(services, std::move(cluster), at->second, memory);
   if (!token) {
     co_return outcome_of(token.error());
   }

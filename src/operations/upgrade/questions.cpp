@@ -90,9 +90,7 @@ async::Task<RevisionDifference> compare_templates(const Sources& sources,
     difference.kind = TemplateDifference::None;
     co_return difference;
   }
-  std::string asked_in = ns;
-  const auto before =
-      co_await template_of(sources, std::move(asked_in), std::move(revisions.current));
+  const auto before = co_await template_of(sources, ns, std::move(revisions.current));
   const auto after = co_await template_of(sources, std::move(ns), std::move(revisions.update));
   if (!before.empty() && !after.empty()) {
     difference.kind = difference_of(before, after, difference.text);
@@ -174,10 +172,7 @@ async::Task<std::optional<bao::Token>> ask_leader(const Sources& sources,
                                                   Endpoints servers,
                                                   Answers& answers,
                                                   servers::Access& access) {
-  bao::Endpoint login_at = servers.at(leader);
-  auto known = cluster;
-  const auto token =
-      co_await servers::token_for(sources, std::move(known), std::move(login_at), access);
+  const auto token = co_await servers::token_for(sources, cluster, servers.at(leader), access);
   answers.login = LoginView{token.ok(),
                             token.ok() ? std::string() : token.error().message,
                             token.is(ErrorKind::NotFound)};
@@ -232,9 +227,8 @@ async::Task<Answers> ask(const Sources& sources,
   const bool starting =
       phase.value_or(api::UpgradePhase::Preflight) == api::UpgradePhase::Preflight;
   if (phase == api::UpgradePhase::AcceptTemplate && !revisions.update.empty()) {
-    std::string ns = cluster->key.namespace_;
     answers.difference =
-        co_await compare_templates(sources, std::move(ns), std::move(revisions), memory);
+        co_await compare_templates(sources, cluster->key.namespace_, std::move(revisions), memory);
   }
   if (record.lock && record.lock->holder != api::kUpgradeHolder) {
     answers.lock_holder =
@@ -247,10 +241,7 @@ async::Task<Answers> ask(const Sources& sources,
   if (!leader) {
     co_return answers;
   }
-  auto known = cluster;
-  Endpoints led = servers;
-  const auto token =
-      co_await ask_leader(sources, std::move(known), *leader, std::move(led), answers, memory);
+  const auto token = co_await ask_leader(sources, cluster, *leader, servers, answers, memory);
   if (!token) {
     co_return answers;
   }
@@ -266,9 +257,7 @@ async::Task<void> ask_rooms(const Sources& sources,
                             bao::Token token,
                             std::map<int, VolumeRoom>& into) {
   for (const auto& [ordinal, endpoint] : servers) {
-    bao::Endpoint at = endpoint;
-    bao::Token with = token;
-    auto asking = sources.bao.file_systems(std::move(at), std::move(with));
+    auto asking = sources.bao.file_systems(endpoint, token);
     const auto found = co_await async::with_deadline<std::vector<bao::FileSystem>>(
         sources.clock, sources.clock.now() + servers::kPatience, std::move(asking));
     if (!found) {
@@ -286,10 +275,7 @@ async::Task<void> ask_before_start(const Sources& sources,
                                    bao::Endpoint leader,
                                    bao::Token token,
                                    Answers& answers) {
-  bao::Endpoint state_at = leader;
-  bao::Token state_token = token;
-  const auto state =
-      co_await sources.bao.autopilot_state(std::move(state_at), std::move(state_token));
+  const auto state = co_await sources.bao.autopilot_state(leader, token);
   if (state) {
     answers.autopilot = AutopilotView{state->healthy, state->failure_tolerance};
   }
