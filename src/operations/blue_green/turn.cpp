@@ -1,7 +1,6 @@
 #include "turn.hpp"
 
 #include "../known_cluster.hpp"
-#include "../snapshot/ask_snapshot.hpp"
 #include "../upgrade/turns.hpp"
 #include "ask_room.hpp"
 #include "decide.hpp"
@@ -15,12 +14,9 @@
 #include "questions.hpp"
 #include "tell.hpp"
 
-#include "baokeeper/api/names.hpp"
-
 namespace baokeeper::operations::blue_green {
 namespace {
 
-using upgrade::known_in;
 using upgrade::kRarely;
 
 /// While a person has the word, who is told by the cluster's own object: should its event be lost.
@@ -101,14 +97,10 @@ bool has_nothing(const Record& record,
          decide(record, glance(cluster, repository, now)).kind == Step::Kind::Idle;
 }
 
-class BlueGreenTurn final : public ClusterTurn {
+class BlueGreenTurn final : public upgrade::TurnOfUpgrade<Memory, Answers, Observation, Step> {
  public:
-  BlueGreenTurn(const Services& services,
-                std::shared_ptr<const api::Cluster> cluster,
-                Memory& memory)
-      : ClusterTurn(services, std::move(cluster)), memory_(memory) {}
+  using TurnOfUpgrade::TurnOfUpgrade;
 
-  async::Task<Result<Done>> look() override;
   void announce() override {
     if (!is_held_back()) {
       upgrade::announce(teller(), step_.announce);
@@ -126,22 +118,15 @@ class BlueGreenTurn final : public ClusterTurn {
   Rest rest() override;
 
  private:
-  Teller teller() const { return {services_, *cluster_, api::kUpgradeOperation}; }
-  bool has_nothing_to_do();
-  Observation observed(const Answers& answers) const;
+  bool has_nothing_to_do() override;
+  async::Task<Answers> ask_servers() override;
+  SnapshotGate gate() const override { return gate_of(*record_.blue_green); }
   /// Another operation has the cluster: nothing happens that could not be stored beside it.
   bool is_held_back() const { return is_anothers(record_) && !is_in(step_, Act::AcquireLock); }
 
-  Memory& memory_;
   Endpoints servers_;
-  Observation seen_;
-  Step step_;
-  bool asked_ = false;  // the servers: there is an upgrade, or one begins
-  bool quiet_ = false;
-  bool in_vain_ = false;
 };
 
-/// What the cluster alone says, and its objects, before anybody is asked.
 bool BlueGreenTurn::has_nothing_to_do() {
   const WallTime now = services_.clock.wall_now();
   const auto& repository = services_.openbao_repository;
@@ -152,23 +137,7 @@ bool BlueGreenTurn::has_nothing_to_do() {
   return decide(record_, observed({})).kind == Step::Kind::Idle;
 }
 
-Observation BlueGreenTurn::observed(const Answers& answers) const {
-  return observe(services_.store,
-                 *cluster_,
-                 record_,
-                 answers,
-                 memory_,
-                 services_.openbao_repository,
-                 services_.clock.wall_now());
-}
-
-async::Task<Result<Done>> BlueGreenTurn::look() {
-  if (has_nothing_to_do()) {
-    memory_.token.reset();
-    memory_.waits = 0;
-    co_return Done{};
-  }
-  co_await servers::read_authority(services_, cluster_, memory_);
+async::Task<Answers> BlueGreenTurn::ask_servers() {
   servers_ = endpoints_of(services_.store, *cluster_, record_, memory_);
   Answers answers = co_await ask(services_, cluster_, record_, servers_, memory_);
   answers.room =
@@ -179,25 +148,7 @@ async::Task<Result<Done>> BlueGreenTurn::look() {
                                      record_,
                                      RoomSettings{services_.operator_image, services_.platform},
                                      memory_);
-  // Spec and pods may have changed while the servers were asked.
-  auto now_known = known_in(services_, cluster_->key, memory_);
-  if (!now_known) {
-    co_return Done{};
-  }
-  asked_ = true;
-  cluster_ = std::move(now_known);
-  record_ = record_of(*cluster_);
-  seen_ = observed(answers);
-  if (seen_.snapshot) {
-    auto snapshot = co_await with_words(
-        services_.api, cluster_, order_under_way(gate_of(*record_.blue_green)), *seen_.snapshot);
-    if (!snapshot) {
-      co_return snapshot.error();
-    }
-    seen_.snapshot = std::move(snapshot).value();
-  }
-  step_ = decide(record_, seen_);
-  co_return Done{};
+  co_return answers;
 }
 
 bool BlueGreenTurn::conclude(const Outcome& outcome) {

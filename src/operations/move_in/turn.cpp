@@ -109,11 +109,7 @@ Rest MoveTurn::rest() {
 std::unique_ptr<Turn> begin(const Services& services,
                             const ClusterKey& key,
                             Memories<Memory>& memories) {
-  const auto* cached = services.store.find(kube::kOpenBaoClusters, key);
-  Memory& memory = memories.of(key, std::string(cached->uid()));
-  if (memory.watching_since == WallTime{}) {
-    memory.watching_since = services.clock.wall_now();
-  }
+  Memory& memory = upgrade::memory_of(services, key, memories);
   auto cluster = upgrade::known_in(services, key, memory);
   return cluster ? std::make_unique<MoveTurn>(services, std::move(cluster), memory) : nullptr;
 }

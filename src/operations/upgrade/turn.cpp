@@ -1,7 +1,6 @@
 #include "turn.hpp"
 
 #include "../known_cluster.hpp"
-#include "../snapshot/ask_snapshot.hpp"
 #include "decide.hpp"
 #include "memory.hpp"
 #include "next_status.hpp"
@@ -9,8 +8,6 @@
 #include "perform.hpp"
 #include "tell.hpp"
 #include "turns.hpp"
-
-#include "baokeeper/api/names.hpp"
 
 namespace baokeeper::operations::upgrade {
 namespace {
@@ -80,14 +77,13 @@ bool is_under_way(const Record& record) {
   return record.upgrade && !record.upgrade->failure && !record.upgrade->paused_at;
 }
 
-class UpgradeTurn final : public ClusterTurn {
+class UpgradeTurn final : public TurnOfUpgrade<Memory, Answers, Observation, Step> {
  public:
   UpgradeTurn(const Services& services, std::shared_ptr<const api::Cluster> cluster, Memory& memory)
-      : ClusterTurn(services, std::move(cluster)), memory_(memory) {
-    read_record();
+      : TurnOfUpgrade(services, std::move(cluster), memory) {
+    UpgradeTurn::read_record();
   }
 
-  async::Task<Result<Done>> look() override;
   void announce() override { upgrade::announce(teller(), step_.announce); }
   bool acts() const override { return step_.kind == Step::Kind::Act; }
   async::Task<Outcome> perform() override {
@@ -101,20 +97,14 @@ class UpgradeTurn final : public ClusterTurn {
   Rest rest() override;
 
  private:
-  Teller teller() const { return {services_, *cluster_, api::kUpgradeOperation}; }
-  void read_record();
-  bool has_nothing_to_do();
-  Observation observed(const Answers& answers) const;
+  bool has_nothing_to_do() override;
+  async::Task<Answers> ask_servers() override;
+  void read_record() override;
+  SnapshotGate gate() const override { return gate_of(*record_.upgrade); }
 
-  Memory& memory_;
   Endpoints servers_;
-  Observation seen_;
-  Step step_;
   Record written_;        // as status has it; record_ may be ahead of it
   bool drafted_ = false;  // next_ waits for the next write
-  bool asked_ = false;    // the servers: there is an upgrade, or one begins
-  bool quiet_ = false;
-  bool in_vain_ = false;
 };
 
 void UpgradeTurn::read_record() {
@@ -125,7 +115,6 @@ void UpgradeTurn::read_record() {
   record_ = memory_.draft ? memory_.draft->now : written_;
 }
 
-/// What the cluster alone says, and its objects, before anybody is asked.
 bool UpgradeTurn::has_nothing_to_do() {
   const WallTime now = services_.clock.wall_now();
   const auto& repository = services_.openbao_repository;
@@ -137,45 +126,10 @@ bool UpgradeTurn::has_nothing_to_do() {
   return decide(record_, observed({})).kind == Step::Kind::Idle;
 }
 
-Observation UpgradeTurn::observed(const Answers& answers) const {
-  return observe(services_.store,
-                 *cluster_,
-                 record_,
-                 answers,
-                 memory_,
-                 services_.openbao_repository,
-                 services_.clock.wall_now());
-}
-
-async::Task<Result<Done>> UpgradeTurn::look() {
-  if (has_nothing_to_do()) {
-    memory_.token.reset();
-    memory_.waits = 0;
-    co_return Done{};
-  }
-  co_await servers::read_authority(services_, cluster_, memory_);
+async::Task<Answers> UpgradeTurn::ask_servers() {
   servers_ = endpoints_of(services_.store, *cluster_, memory_);
-  const Answers answers = co_await ask(
+  return ask(
       services_, cluster_, record_, servers_, revisions_of(services_.store, *cluster_), memory_);
-  // Spec and pods may have changed while the servers were asked.
-  auto now_known = known_in(services_, cluster_->key, memory_);
-  if (!now_known) {
-    co_return Done{};
-  }
-  asked_ = true;
-  cluster_ = std::move(now_known);
-  read_record();
-  seen_ = observed(answers);
-  if (seen_.snapshot) {
-    auto snapshot = co_await with_words(
-        services_.api, cluster_, order_under_way(gate_of(*record_.upgrade)), *seen_.snapshot);
-    if (!snapshot) {
-      co_return snapshot.error();
-    }
-    seen_.snapshot = std::move(snapshot).value();
-  }
-  step_ = decide(record_, seen_);
-  co_return Done{};
 }
 
 bool UpgradeTurn::conclude(const Outcome& outcome) {

@@ -1,11 +1,15 @@
-// What the loops of upgrades have in common between two turns: when to look again, the cluster as
+// What the turns of upgrades have in common: how they look, when they look again, the cluster as
 // the store has it, and which waits are worth a write. Reactor thread only.
 #pragma once
 
 #include "../driver.hpp"
+#include "../snapshot/ask_snapshot.hpp"
+#include "../snapshot/gate.hpp"
+#include "../teller.hpp"
 #include "memory.hpp"
 
 #include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/names.hpp"
 #include "baokeeper/async/clock.hpp"
 #include "baokeeper/kube/store.hpp"
 
@@ -55,16 +59,90 @@ bool is_passing_wait(const std::string& words,
   return next->way_back == before->way_back && next->elections == before->elections;
 }
 
-/// A turn of one kind of upgrade, on the cluster as it is now.
-template <class UpgradeTurn, class Memory>
-std::unique_ptr<Turn> begin_upgrade(const Services& services,
-                                    const ClusterKey& key,
-                                    Memories<Memory>& memories) {
+/// What is remembered of the cluster. REQUIRES: the store has it.
+template <class Memory>
+Memory& memory_of(const Services& services, const ClusterKey& key, Memories<Memory>& memories) {
   const auto* cached = services.store.find(kube::kOpenBaoClusters, key);
   Memory& memory = memories.of(key, std::string(cached->uid()));
   if (memory.watching_since == WallTime{}) {
     memory.watching_since = services.clock.wall_now();
   }
+  return memory;
+}
+
+/// How a turn of either kind of upgrade looks and decides. The types are those of one kind;
+/// observe() and decide() are found beside them.
+template <class Memory, class Answers, class Observation, class Step>
+class TurnOfUpgrade : public ClusterTurn {
+ public:
+  TurnOfUpgrade(const Services& services,
+                std::shared_ptr<const api::Cluster> cluster,
+                Memory& memory)
+      : ClusterTurn(services, std::move(cluster)), memory_(memory) {}
+
+  async::Task<Result<Done>> look() final {
+    if (has_nothing_to_do()) {
+      memory_.token.reset();
+      memory_.waits = 0;
+      co_return Done{};
+    }
+    co_await servers::read_authority(services_, cluster_, memory_);
+    const Answers answers = co_await ask_servers();
+    // Spec and pods may have changed while the servers were asked.
+    auto now_known = known_in(services_, cluster_->key, memory_);
+    if (!now_known) {
+      co_return Done{};
+    }
+    asked_ = true;
+    cluster_ = std::move(now_known);
+    read_record();
+    seen_ = observed(answers);
+    if (seen_.snapshot) {
+      auto snapshot =
+          co_await with_words(services_.api, cluster_, order_under_way(gate()), *seen_.snapshot);
+      if (!snapshot) {
+        co_return snapshot.error();
+      }
+      seen_.snapshot = std::move(snapshot).value();
+    }
+    step_ = decide(record_, seen_);
+    co_return Done{};
+  }
+
+ protected:
+  /// Judged by the cluster and its objects alone, before anybody is asked.
+  virtual bool has_nothing_to_do() = 0;
+  virtual async::Task<Answers> ask_servers() = 0;
+  /// Sets record_ from cluster_.
+  virtual void read_record() { record_ = record_of(*cluster_); }
+  /// REQUIRES: record_ has an upgrade of this kind.
+  virtual SnapshotGate gate() const = 0;
+
+  Teller teller() const { return {services_, *cluster_, api::kUpgradeOperation}; }
+  Observation observed(const Answers& answers) const {
+    return observe(services_.store,
+                   *cluster_,
+                   record_,
+                   answers,
+                   memory_,
+                   services_.openbao_repository,
+                   services_.clock.wall_now());
+  }
+
+  Memory& memory_;
+  Observation seen_;
+  Step step_;
+  bool asked_ = false;  // the servers: there is an upgrade, or one begins
+  bool quiet_ = false;
+  bool in_vain_ = false;
+};
+
+/// A turn of one kind of upgrade, on the cluster as it is now.
+template <class UpgradeTurn, class Memory>
+std::unique_ptr<Turn> begin_upgrade(const Services& services,
+                                    const ClusterKey& key,
+                                    Memories<Memory>& memories) {
+  Memory& memory = memory_of(services, key, memories);
   auto cluster = known_in(services, key, memory);
   if (cluster && api::reaches_old_servers(*cluster)) {
     return nullptr;  // the move goes first, and requests are for it
