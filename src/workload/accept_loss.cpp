@@ -73,7 +73,7 @@ async::Task<bool> put_token_aside(Pass& pass) {
 /// What status says of the old life goes; the seal key stays, and fits copies of it.
 async::Task<void> begin_anew(Pass& pass) {
   const bool aside = co_await put_token_aside(pass);
-  if (!aside || !pass.may_write()) {
+  if (!aside) {
     co_return;
   }
   status::WorkloadStatus fresh;

@@ -88,6 +88,8 @@ struct Pass {
   kube::Ref ref(const kube::Resource& resource, std::string name) const {
     return {resource, {cluster.key.namespace_, std::move(name)}};
   }
+  /// Both clients refuse the writes of an operator that does not lead. Ask this only before you
+  /// tell people of a write that is still to come.
   bool may_write() const { return services.may_write(); }
 };
 

@@ -9,7 +9,7 @@ namespace baokeeper::workload {
 
 async::Task<PeerRemoval> remove_peer(Pass& pass, std::string id) {
   const auto leader = active_pod(pass.observe());
-  if (!leader || !pass.may_write()) {
+  if (!leader) {
     co_return PeerRemoval{false, false, "nobody leads"};
   }
   auto token = co_await operator_token(pass, pass.endpoint(*leader));

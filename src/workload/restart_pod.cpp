@@ -5,9 +5,6 @@
 namespace baokeeper::workload {
 
 async::Task<void> restart_pod(Pass& pass, PodView pod, std::string why) {
-  if (!pass.may_write()) {
-    co_return;
-  }
   kube::DeleteOptions options;
   options.uid = pod.uid;
   options.resource_version = pod.resource_version;

@@ -79,10 +79,6 @@ async::Task<SecretRead> read_secret(Pass& pass, std::string name) {
 
 async::Task<SecretRead> create_secret(Pass& pass, resources::Desired desired) {
   SecretRead made;
-  if (!pass.may_write()) {
-    pass.failed(make_error(ErrorKind::Cancelled, "leadership was lost"), "Secret not created");
-    co_return made;
-  }
   const std::string what = desired.ref.text() + " could not be created";
   auto answer = co_await pass.services.api.create(
       desired.ref,
@@ -115,10 +111,6 @@ async::Task<bool> keep_secret(Pass& pass, kube::Object secret) {
   }
   kube::Object patch;
   patch["metadata"] = std::move(metadata);
-  if (!pass.may_write()) {
-    pass.failed(make_error(ErrorKind::Cancelled, "leadership was lost"), "Secret not changed");
-    co_return false;
-  }
   kube::Ref ref = pass.ref(kube::kSecrets, name);
   kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
   const auto written =
@@ -133,18 +125,17 @@ async::Task<bool> keep_secret(Pass& pass, kube::Object secret) {
 }
 
 async::Task<bool> drop_secret(Pass& pass, kube::Object secret, std::string reason) {
-  if (!pass.may_write()) {
-    co_return false;
-  }
   const std::string name = kube::key_of(secret).name;
-  telemetry::audit("SecretDeleted",
-                   pass.cluster.key.namespace_,
-                   pass.cluster.key.name,
-                   {{"secret", name}, {"reason", reason}});
   kube::DeleteOptions options;
   options.uid = kube::uid_of(secret);
   const auto gone =
       co_await pass.services.api.remove(pass.ref(kube::kSecrets, name), std::move(options));
+  if (!gone.is(ErrorKind::Cancelled)) {  // also without an answer: it may be gone
+    telemetry::audit("SecretDeleted",
+                     pass.cluster.key.namespace_,
+                     pass.cluster.key.name,
+                     {{"secret", name}, {"reason", reason}});
+  }
   if (!gone && !gone.is(ErrorKind::NotFound)) {
     pass.failed(gone.error(), "Secret " + name + " could not be deleted");
     co_return false;

@@ -122,9 +122,6 @@ async::Task<std::optional<pki::KeyPair>> renew_authority(Pass& pass,
     pass.failed(renewed.error(), "The CA could not be renewed");
     co_return authority;
   }
-  if (!pass.may_write()) {
-    co_return authority;
-  }
   const std::string name = api::tls_ca_name(pass.cluster);
   kube::Object patch;
   kube::Object& metadata = kube::make_at(patch, {"metadata"});

@@ -73,10 +73,6 @@ async::Task<bool> retain_secrets(Pass& pass) {
 }
 
 async::Task<bool> remove(Pass& pass, kube::Ref ref, std::string uid) {
-  if (!pass.may_write()) {
-    pass.failed(make_error(ErrorKind::Cancelled, "leadership was lost"), "not deleted");
-    co_return false;
-  }
   const std::string what = ref.text() + " could not be deleted";
   kube::DeleteOptions options;
   options.uid = std::move(uid);

@@ -20,7 +20,7 @@ std::string available_message(const kube::Object& status) {
 
 async::Task<void> step_deletion_status(Pass& pass) {
   const bool lasts = pass.lasts("Deleting", pass.facts.progress, kStopPatience);
-  if ((!lasts && pass.facts.problems.empty()) || !pass.may_write()) {
+  if (!lasts && pass.facts.problems.empty()) {
     co_return;
   }
   kube::Object fields = status::summarize_deletion(

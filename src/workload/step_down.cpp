@@ -21,11 +21,14 @@ async::Task<HandOver> step_down(Pass& pass, PodView leader, std::string reason) 
   if (!token && !is_transient(token.error().kind)) {
     co_return HandOver::Refused;
   }
-  if (!token || !pass.may_write()) {
+  if (!token) {
     co_return HandOver::NotNow;
   }
   const auto done =
       co_await pass.services.bao.step_down(pass.endpoint(leader), std::move(token).value());
+  if (done.is(ErrorKind::Cancelled)) {
+    co_return HandOver::NotNow;
+  }
   pass.memory.next_step_down = pass.services.clock.now() + kBetweenStepDowns;
   telemetry::audit("StepDown",
                    pass.cluster.key.namespace_,

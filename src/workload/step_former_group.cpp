@@ -123,7 +123,7 @@ bool is_taken(const Pass& pass, const kube::Cached& object) {
 
 async::Task<Result<kube::Object>> take_over(Pass& pass, kube::Ref ref, kube::Object live) {
   const std::string_view before = pass.cluster.source_uid();
-  if (before.empty() || kube::controller_uid_of(live) != before || !pass.may_write()) {
+  if (before.empty() || kube::controller_uid_of(live) != before) {
     co_return live;
   }
   array owners = kube::array_at(live, {"metadata", "ownerReferences"});

@@ -25,7 +25,7 @@ async::Task<void> step_missing_pods(Pass& pass) {
   const bool lasts = pass.lasts(kLasting, missing, kTimeToMake);
   // Once for each that goes missing; then with the slow pass, for whatever stands in the way now
   // will have sent no word of its end either.
-  if (!lasts || (pass.memory.lasting[kLasting].acted && !pass.full) || !pass.may_write()) {
+  if (!lasts || (pass.memory.lasting[kLasting].acted && !pass.full)) {
     co_return;
   }
   pass.memory.lasting[kLasting].acted = true;

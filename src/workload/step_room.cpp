@@ -113,12 +113,15 @@ async::Task<std::string> hand_over(Pass& pass, PodView leader) {
   }
   auto token = co_await operator_token(pass, pass.endpoint(leader));
   const bool settled = co_await leads_long_enough(pass, leader);
-  if (!token || !settled || !pass.may_write()) {
+  if (!token || !settled) {
     pass.wake_after(std::chrono::seconds{2});
     co_return std::string();
   }
   const auto done =
       co_await pass.services.bao.step_down(pass.endpoint(leader), std::move(token).value());
+  if (done.is(ErrorKind::Cancelled)) {
+    co_return std::string();
+  }
   // Where Raft chose one without room, or nobody else, it is not asked all the time.
   const auto pause = kBetweenHandOvers * (1 << std::min(pass.memory.hand_overs++, 5U));
   pass.memory.next_step_down =

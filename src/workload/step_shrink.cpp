@@ -118,8 +118,7 @@ async::Task<void> perform(Pass& pass, ShrinkDecision decision) {
   const auto claim = seen.claims.find(decision.ordinal);
   if (decision.kind == Kind::StepDown) {
     if (auto leader = active_pod(seen)) {
-      PodView asked = std::move(*leader);
-      co_await step_down(pass, std::move(asked), "Shrink");
+      co_await step_down(pass, std::move(*leader), "Shrink");
     }
   } else if (decision.kind == Kind::RemovePeer) {
     co_await leave_raft(pass, std::move(name));
@@ -170,7 +169,7 @@ async::Task<void> step_shrink(Pass& pass) {
           fmt::format(
               "spec.replicas is {}, and more servers run: {}", pass.cluster.replicas(), why));
     }
-  } else if (decision.kind != Kind::Settled && pass.may_write()) {
+  } else if (decision.kind != Kind::Settled) {
     const bool current = co_await is_current(pass);
     if (current) {
       co_await perform(pass, std::move(decision));

@@ -47,9 +47,6 @@ void tell_refusal(Pass& pass, const ClaimView& claim, const StorageDecision& wan
 }
 
 async::Task<void> resize(Pass& pass, ClaimView claim, StorageDecision wanted) {
-  if (!pass.may_write()) {
-    co_return;
-  }
   kube::Object patch;
   kube::make_at(patch, {"metadata"})["uid"] = claim.uid;
   kube::make_at(patch, {"spec", "resources", "requests"})["storage"] = wanted.size;
@@ -94,7 +91,7 @@ async::Task<bool> remove(Pass& pass, kube::Ref ref, kube::DeleteOptions options)
 /// Removes a claim that never had a volume, so that the StatefulSet makes it as spec says now. One
 /// with the old claim template in it goes first, its pods stay, and the next pass makes it again.
 async::Task<void> make_anew(Pass& pass, ClaimView claim) {
-  if (!pass.may_write() || api::operation_lock(pass.cluster) || is_frozen(pass.cluster)) {
+  if (api::operation_lock(pass.cluster) || is_frozen(pass.cluster)) {
     co_return;
   }
   // The StatefulSet goes first, and an old list shows no volume where there is one by now.

@@ -187,10 +187,6 @@ async::Task<void> write_object(Pass& pass, resources::Desired desired, NeededWri
     note_foreign(pass, std::string(desired.ref.resource.kind), desired.ref.key.name);
     co_return;
   }
-  if (!pass.may_write()) {
-    pass.failed(make_error(ErrorKind::Cancelled, "leadership was lost"), "not applied");
-    co_return;
-  }
   if (desired.ref.resource == kube::kStatefulSets && !exclusive) {
     const bool known = co_await knows_cluster_now(pass, desired.ref);
     if (!known) {
