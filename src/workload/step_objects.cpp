@@ -227,6 +227,10 @@ async::Task<void> step_objects(Pass& pass) {
   }
   pass.as_spec_says =
       live.view && !accepted && live_hash == template_hash(stateful_set_in(desired));
+  if (pass.as_spec_says && pass.settings_in_place && api::upgrade_status(pass.cluster)) {
+    // The upgrade is about to put its image into this template, which then need not be read back.
+    pass.memory.accepted[inputs.revision] = resources::render_accepted(inputs);
+  }
   if (accepted) {
     resources::use_server_image(*accepted, inputs.release.image);
     inputs.accepted = &*accepted;
