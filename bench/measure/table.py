@@ -15,6 +15,7 @@ ORDER = [
     "scale",
     "hundred",
     "repair",
+    "in-place",
     "upgrade",
     "blue-green",
     "upgrades",

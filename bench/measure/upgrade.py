@@ -1,4 +1,4 @@
-"""upgrade: 2.6.2 -> 2.7.2 on the real node under a writer, in place and by replacement, by phase."""
+"""in-place, upgrade: 2.6.2 -> 2.7.2 on the real node under a writer, in place and by replacement."""
 
 import statistics
 import time
@@ -125,22 +125,32 @@ def _add_runs(table, mode, runs):
     _add_split(table, mode, runs)
 
 
+def measure_in_place(table):
+    # By turns, and medians of both: the kubelet looks at its pods once a second, so that one run
+    # differs from the next by a second and more.
+    runs, lower = [], []
+    for _ in range(IN_PLACE_RUNS):
+        runs.append(Run())
+        lower.append(bare.upgraded(True))
+    times = sorted(run.seconds for run in runs)
+    seconds, words = statistics.median(times), ", ".join(f"{spent:.1f}" for spent in times)
+    table.add("2.6.2 -> 2.7.2 in place, edit -> Running", seconds, "s", 12, words)
+    words = "bare: " + ", ".join(f"{spent:.1f}" for spent in sorted(lower))
+    ratio = seconds / statistics.median(lower)
+    table.add("... times the bare servers of the same run", ratio, "", 1.8, words)
+    _add_runs(table, "in place", runs)
+    api.delete("Namespace", None, NAMESPACE, missing_ok=True)
+    until("the namespace to be gone", lambda: api.get("Namespace", None, NAMESPACE) is None)
+    table.detail(in_place=times, bare=lower, requests=audit.table(runs[-1].sent))
+
+
 def measure(table):
-    in_place = [Run() for _ in range(IN_PLACE_RUNS)]
     replaced = [Run(upgrade={"podUpdate": "Replace"}) for _ in range(REPLACE_RUNS)]
-    lower_in_place, lower = bare.upgraded(True), bare.upgraded(False)
-    seconds = statistics.median(run.seconds for run in in_place)
-    table.add("2.6.2 -> 2.7.2 in place, edit -> Running", seconds, "s", 12)
-    table.add("... times the bare servers of the same run", seconds / lower_in_place, "", 1.8)
+    lower = bare.upgraded(False)
     seconds = statistics.median(run.seconds for run in replaced)
     table.add("2.6.2 -> 2.7.2 by replacement, edit -> Running", seconds, "s")
     table.add("... times the bare servers of the same run", seconds / lower, "", 1.2)
-    _add_runs(table, "in place", in_place)
     _add_runs(table, "by replacement", replaced)
     _add_hand_overs(table)
     api.delete("Namespace", None, NAMESPACE, missing_ok=True)
-    table.detail(
-        in_place=[run.seconds for run in in_place],
-        replaced=[run.seconds for run in replaced],
-        requests=audit.table(in_place[-1].sent),
-    )
+    table.detail(replaced=[run.seconds for run in replaced])
