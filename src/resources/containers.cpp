@@ -47,14 +47,6 @@ Object locked_down(bool non_root) {
   return context;
 }
 
-/// How often a server may fail to have started. spec counts in steps of five seconds.
-int startup_failures(const api::Cluster& cluster) {
-  constexpr std::int64_t kUsual = 60;
-  constexpr std::int64_t kSeconds = 5;
-  return static_cast<int>(
-      kSeconds * kube::number_at(cluster.spec, {"probes", "startup", "failureThreshold"}, kUsual));
-}
-
 struct ProbeTiming {
   std::string_view mode;
   int period_seconds;
@@ -88,6 +80,20 @@ Object probe(const api::Cluster& cluster, const ProbeTiming& timing) {
           {"periodSeconds", timing.period_seconds},
           {"timeoutSeconds", 5},
           {"failureThreshold", timing.failures}};
+}
+
+/// A server that never listens is killed when its time to start is over; spec counts that in steps
+/// of five seconds. A startup probe would say the same, and cost each restart a second: the kubelet
+/// asks for readiness only at its next look at the pod.
+Object liveness_probe(const api::Cluster& cluster) {
+  constexpr std::int64_t kUsualSteps = 60;
+  constexpr std::int64_t kStepSeconds = 5;
+  const auto steps =
+      kube::number_at(cluster.spec, {"probes", "startup", "failureThreshold"}, kUsualSteps);
+  Object made = probe(cluster, kLiveness);
+  made["initialDelaySeconds"] =
+      steps * kStepSeconds - std::int64_t{kLiveness.period_seconds} * (kLiveness.failures - 1);
+  return made;
 }
 
 kube::json::array ports(const api::Cluster& cluster) {
@@ -241,8 +247,7 @@ Object server_container(const Inputs& inputs) {
                                       Object{{"name", "UMASK"}, {"value", "0077"}}}},
                    {"volumeMounts", server_mounts(cluster)},
                    {"securityContext", locked_down(false)},
-                   {"startupProbe", probe(cluster, {"startup", 1, startup_failures(cluster)})},
-                   {"livenessProbe", probe(cluster, kLiveness)},
+                   {"livenessProbe", liveness_probe(cluster)},
                    {"readinessProbe", probe(cluster, kReadiness)},
                    {"terminationMessagePolicy", "FallbackToLogsOnError"}};
   for (auto& variable : seal_variables(inputs)) {

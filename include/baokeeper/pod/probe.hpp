@@ -15,7 +15,7 @@
 namespace baokeeper::pod {
 
 enum class ProbeMode {
-  Startup,    // does anything listen?
+  Startup,    // does anything listen? Only pods of earlier operators ask this
   Liveness,   // does the server answer, sealed and uninitialised included? A listening port is
               // enough when it does not
   Readiness,  // is the server unsealed, and active or long enough a standby? Where its volume is

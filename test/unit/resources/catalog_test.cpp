@@ -69,6 +69,21 @@ TEST(Catalog, AppliesPrerequisitesFirst) {
                           "Service team/demo-active"));
 }
 
+TEST(Catalog, KillsNoServerBeforeItsTimeToStartIsOver) {
+  auto golden_case = example("default");
+  const auto killed_after = [&golden_case] {
+    const Object set = stateful_set(golden_case.inputs());
+    const auto& server = kube::array_at(set, {"spec", "template", "spec", "containers"}).at(0);
+    const Object& probe = kube::object_at(server.get_object(), {"livenessProbe"});
+    return kube::number_at(probe, {"initialDelaySeconds"}) +
+           kube::number_at(probe, {"periodSeconds"}) *
+               (kube::number_at(probe, {"failureThreshold"}) - 1);
+  };
+  EXPECT_EQ(killed_after(), 5 * 60);
+  kube::make_at(golden_case.cluster.spec, {"probes", "startup"})["failureThreshold"] = 240;
+  EXPECT_EQ(killed_after(), 20 * 60);
+}
+
 TEST(Catalog, NothingThatIsHashedHasASecretOfTheSeal) {
   auto golden_case = example("default");
   const auto hash_with = [&golden_case](const char* pin) {
