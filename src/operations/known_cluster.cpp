@@ -1,7 +1,6 @@
 #include "known_cluster.hpp"
 
 #include "baokeeper/api/labels.hpp"
-#include "baokeeper/api/names.hpp"
 #include "baokeeper/api/supported.hpp"
 
 #include <fmt/format.h>
@@ -21,12 +20,6 @@ std::string spec_problem(const api::Cluster& cluster) {
   return api::summary(api::validate(cluster));
 }
 
-async::Task<Result<Done>> read_workload(kube::Api& api, kube::Store& store, api::Cluster cluster) {
-  std::vector<kube::Ref> objects{
-      {kube::kStatefulSets, {cluster.key.namespace_, api::stateful_set_name(cluster)}}};
-  co_return co_await read_workload(api, store, std::move(cluster), std::move(objects));
-}
-
 async::Task<Result<Done>> read_workload(kube::Api& api,
                                         kube::Store& store,
                                         api::Cluster cluster,
@@ -41,12 +34,14 @@ async::Task<Result<Done>> read_workload(kube::Api& api,
   }
   kube::ListOptions options;
   options.label_selector = fmt::format("{}={}", api::kClusterLabel, cluster.key.name);
-  const auto pods = co_await api.list(kube::kPods, cluster.key.namespace_, std::move(options));
-  if (!pods) {
-    co_return pods.error();
-  }
-  for (const auto& pod : pods->items) {
-    store.write_through(kube::kPods, pod, 0);
+  for (const kube::Resource& kind : {kube::kPods, kube::kPersistentVolumeClaims}) {
+    const auto listed = co_await api.list(kind, cluster.key.namespace_, options);
+    if (!listed) {
+      co_return listed.error();
+    }
+    for (const auto& object : listed->items) {
+      store.write_through(kind, object, 0);
+    }
   }
   co_return Done{};
 }

@@ -20,11 +20,8 @@ std::shared_ptr<const api::Cluster> cluster_in(const kube::Store& store, const C
 /// can.
 std::string spec_problem(const api::Cluster& cluster);
 
-/// The StatefulSet of `cluster` and its pods as the API server has them, into the store. An object
-/// that is gone stays in the store until its watch or a list tells. The first error ends it.
-async::Task<Result<Done>> read_workload(kube::Api& api, kube::Store& store, api::Cluster cluster);
-
-/// The same of `objects` and all the pods of `cluster`.
+/// `objects`, and all pods and volumes of `cluster`, as the API server has them, into the store. An
+/// object that is gone stays in the store until its watch or a list tells. The first error ends it.
 async::Task<Result<Done>> read_workload(kube::Api& api,
                                         kube::Store& store,
                                         api::Cluster cluster,

@@ -30,6 +30,23 @@ TEST(Upgrade, CostsFewRequests) {
   EXPECT_LE(of_status, 12);
 }
 
+TEST(Upgrade, ReadsVolumesAgainBeforeItGivesUpOnOne) {
+  Stage stage;
+  ASSERT_EQ(stage.perform("cluster c"), "");
+  // The watch says that a volume is pending, and loses the event which says that it is bound.
+  stage.world().life().api.drop_event = [](const kube::WatchEvent& event, std::size_t) {
+    return kube::text_at(event.object, {"status", "phase"}) == "Bound";
+  };
+  ASSERT_TRUE(stage.world().server.edit(
+      {kube::kPersistentVolumeClaims, {"ns", "data-c-2"}},
+      [](kube::Object& claim) { kube::make_at(claim, {"status"})["phase"] = "Pending"; },
+      "status",
+      "somebody"));
+  stage.perform("run 1s");
+  stage.perform("version c 2.7.2");
+  EXPECT_THAT(stage.perform("until c upgrade over"), testing::HasSubstr("UpgradeComplete"));
+}
+
 /// The event types of the audit lines among `lines`, in order.
 std::vector<std::string> audited(const std::vector<std::string>& lines) {
   std::vector<std::string> types;

@@ -192,9 +192,17 @@ async::Task<Outcome> make_commit(const Services& services,
   co_return outcome;
 }
 
-/// What the API server says itself of the StatefulSet and the pods, into the store.
-async::Task<Outcome> look_again(const Services& services, api::Cluster cluster, Memory& memory) {
-  const auto read = co_await read_workload(services.api, services.store, std::move(cluster));
+/// What the API server says itself of everything that a phase may wait for, into the store.
+async::Task<Outcome> look_again(const Services& services,
+                                api::Cluster cluster,
+                                Record record,
+                                Memory& memory) {
+  const std::string& ns = cluster.key.namespace_;
+  std::vector<kube::Ref> refs{{kube::kStatefulSets, {ns, api::stateful_set_name(cluster)}}};
+  if (const auto& snapshot = record.upgrade->snapshot; snapshot && !snapshot->job.empty()) {
+    refs.push_back({kube::kJobs, {ns, snapshot->job}});
+  }
+  const auto read = co_await read_workload(services.api, services.store, cluster, std::move(refs));
   if (!read && is_transient(read.error().kind)) {
     co_return outcome_of(read.error());
   }
@@ -243,7 +251,7 @@ async::Task<Outcome> perform(const Services& services,
     case Act::DeletePod:
       co_return co_await delete_pod(services, *cluster, step.ordinal, uid_at(seen, step.ordinal));
     case Act::LookAgain:
-      co_return co_await look_again(services, *cluster, memory);
+      co_return co_await look_again(services, *cluster, record, memory);
     case Act::MakeCommit:
       co_return co_await make_commit(services, cluster, seen, servers, memory);
     case Act::AcquireLock:  // the turn takes it
