@@ -44,7 +44,7 @@ std::optional<RolloutDecision> reason_to_wait(const Observation& seen, int next)
     }
     if (found == seen.pods.end() || found->second.deleting) {
       return wait("PodMissing",
-                  fmt::format("Pod {} of the StatefulSet is not there yet.", ordinal));
+                  fmt::format("The next one waits until {} is back.", seen.pod_name(ordinal)));
     }
     const PodView& pod = found->second;
     if (ordinal > next && pod.revision != set.update_revision) {
@@ -217,7 +217,9 @@ RolloutDecision decide_rollout(const Observation& seen) {
     return replace(*left, "does not run with the template that it has, and gets the changed one.");
   }
   if (set.partition == 0 && !set.on_delete) {
-    return wait("RestartingPods", fmt::format("{} pods still run the old template.", outdated));
+    return wait("RestartingPods",
+                outdated == 1 ? "The last pod is being replaced."
+                              : fmt::format("{} pods still run the old template.", outdated));
   }
   const int next =
       (set.on_delete ? partition_of_pods(seen) : std::min(set.partition, set.replicas)) - 1;

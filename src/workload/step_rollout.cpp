@@ -59,12 +59,26 @@ bool waits_for_restarts(const api::Cluster& cluster) {
          (!lock || lock->operation == api::kUpgradeOperation);
 }
 
+/// Another key or seal takes several rounds of restarts, which would look like a loop otherwise.
+std::string purpose_of(const status::WorkloadStatus& workload) {
+  const auto& rotation = workload.key_rotation;
+  if (rotation && rotation->stage != api::KeyRotation::Stage::Over) {
+    return fmt::format("for the new unseal key, round {} of 3",
+                       static_cast<int>(rotation->stage) + 1);
+  }
+  if (workload.seal_change) {
+    return fmt::format("for the new seal, round {} of 2", workload.seal_change->both ? 1 : 2);
+  }
+  return "with changed settings";
+}
+
 /// How far a restart has come, for whoever watches one that is only routine.
-std::string progress_of(const Observation& seen) {
+std::string progress_of(const Pass& pass, const Observation& seen) {
   const auto done = std::count_if(seen.pods.begin(), seen.pods.end(), [&](const auto& entry) {
     return entry.second.ready && entry.second.revision == seen.stateful_set->update_revision;
   });
-  return fmt::format("Servers restart one by one with changed settings: {} of {} done.",
+  return fmt::format("Servers restart one by one {}: {} of {} done.",
+                     purpose_of(pass.workload),
                      done,
                      seen.stateful_set->replicas);
 }
@@ -81,7 +95,7 @@ async::Task<void> step_rollout(Pass& pass) {
     co_return;
   }
   if (pass.workload.initialized) {
-    pass.facts.restarting = progress_of(pass.observe());
+    pass.facts.restarting = progress_of(pass, pass.observe());
     co_await confirm_following(pass);
   }
   const Observation seen = pass.observe();
@@ -132,7 +146,7 @@ async::Task<void> step_rollout(Pass& pass) {
     co_await restart_pod(pass, seen.pods.at(decision.ordinal), decision.message);
     pass.wake_after(std::chrono::seconds{1});
   } else if (decision.kind == RolloutDecisionKind::Wait) {
-    pass.facts.restarting = fmt::format("{} {}", progress_of(seen), decision.message);
+    pass.facts.restarting = fmt::format("{} {}", progress_of(pass, seen), decision.message);
     pass.facts.settings_fail = decision.reason == kTemplateFails;
     if (pass.memory.blind_restarts && decision.reason == "ServerNotBack") {
       pass.facts.restarting +=
