@@ -3,6 +3,7 @@
 #include "sim/bao/logical.hpp"
 
 #include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/duration.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -122,6 +123,9 @@ void forget_noise(kube::json::value& value) {
       "blueControllerRevision",
       "initialization",
       "sealKeyFingerprint"};
+  if (value.is_string() && parse_rfc3339(value.get_string())) {
+    value = "a time";  // whatever went wrong has shifted it
+  }
   if (auto* object = value.if_object()) {
     for (auto member = object->begin(); member != object->end();) {
       if (noise.contains(std::string(member->key()))) {
