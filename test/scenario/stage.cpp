@@ -191,6 +191,7 @@ std::string Stage::perform(const std::string& line) {
       {"servers", &Stage::servers},
       {"writes", &Stage::writes},
       {"quiet", &Stage::quiet},
+      {"cost", &Stage::cost},
       {"objects", &Stage::objects},
       {"annotation", &Stage::annotation},
       {"field", &Stage::field},

@@ -87,6 +87,7 @@ class Stage {
   std::string servers(Arguments& arguments);
   std::string writes(Arguments& arguments);
   std::string quiet(Arguments& arguments);
+  std::string cost(Arguments& arguments);
   std::string objects(Arguments& arguments);
   std::string annotation(Arguments& arguments);
   std::string field(Arguments& arguments);
@@ -115,6 +116,7 @@ class Stage {
   TakenOverCommands taken_over_{*this};
   std::function<void(OperatorLife&)> prepare_;
   bool lose_init_answer_ = false;
+  std::size_t requests_told_ = 0;              // by `cost`
   std::map<std::string, std::size_t> hashes_;  // that were shown
   std::string taken_;  // a Secret of this name cannot be made, and is not there
   bool term_at_init_ = false;

@@ -6,7 +6,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <set>
+#include <utility>
 
 namespace baokeeper::scenario {
 
@@ -84,6 +86,17 @@ std::string Stage::quiet(Arguments& arguments) {
     text += now[i].text() + "\n";
   }
   return text;
+}
+
+/// cost: the requests to the API server since the last time, Events aside, and the writes of status
+/// among them; then forgets the writes. REQUIRES: the same operator has run since.
+std::string Stage::cost(Arguments&) {
+  const auto of_status =
+      std::ranges::count(world_.writes(), "status", &sim::JournalEntry::subresource);
+  const std::size_t all = world_.life().api.requests();
+  world_.forget_trace();
+  return fmt::format(
+      "requests {}, of status {}\n", all - std::exchange(requests_told_, all), of_status);
 }
 
 /// objects KIND...: names of what exists in the namespace.
