@@ -4,52 +4,47 @@ target_include_directories(scenario PUBLIC ${CMAKE_SOURCE_DIR}/test)
 target_link_libraries(scenario PUBLIC baokeeper_app sim_bao sim_kube sim_objectstore)
 
 baokeeper_test(scenario_test SOURCES scenario_test.cpp LIBS scenario TIER scenario TIMEOUT 900)
-# The gate plays these, in entries of about the same length; the tier plays all.
-function(baokeeper_stories name)
+function(baokeeper_more_stories name)
   list(TRANSFORM ARGN PREPEND "*/")
   list(JOIN ARGN ":" filter)
   add_test(NAME ${name} COMMAND scenario_test --gtest_brief=1 --gtest_filter=${filter} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   set_tests_properties(${name} PROPERTIES LABELS scenario TIMEOUT 300 COST 100)
+endfunction()
+# The gate plays these, in entries of about the same length; the tier plays all. The gate has five minutes on a new machine:
+# a story that joins it should take another one's place.
+function(baokeeper_stories name)
+  baokeeper_more_stories(${name} ${ARGN})
   baokeeper_in_gate(scenario_test ${name})
 endfunction()
 baokeeper_stories(stories_of_clusters create self_init status_of_others drift grow leader_lost certificates delete_volumes
-                  join_interrupted wiped_server key_brought shrink external_certificates hardened edge drill_once
-                  version_with_v ordinary_values volume_full volume_full_unseen certificate_names_missing several_refused
-                  paused_without_pods changes_undone metrics_alerts)
-baokeeper_stories(stories_of_kubernetes api_server_moves template_after_crash storage_mistyped members_edited
-                  watched_namespaces watched_labels images_block images_warn images_of_jobs)
+                  join_interrupted wiped_server key_brought shrink external_certificates hardened edge drill_once version_with_v
+                  ordinary_values volume_full volume_full_unseen certificate_names_missing several_refused paused_without_pods
+                  metrics_alerts)
+baokeeper_stories(stories_of_kubernetes api_server_moves template_after_crash storage_mistyped members_edited watched_namespaces
+                  watched_labels images_block images_warn images_of_jobs)
 baokeeper_stories(stories_of_other_operators taken_over taken_over_paused taken_over_blue_green taken_over_transit
                   taken_over_refused taken_over_half_upgraded taken_over_mid_blue_green)
-baokeeper_stories(stories_of_logins login_keys login_keys_missed login_keys_not_followed nobody_signs_in self_init_opened
-                  upgrade_refused_right)
-baokeeper_stories(stories_of_keys seal_key_awaited seal_key_copies seal_key_named seal_refuses_keys seal_refuses_label seal_refuses_self_init
-                  restored_elsewhere template_crashes template_fails_leader
-                  template_cannot_lead pod_terminating secret_owners secrets_refuse_changes)
+baokeeper_stories(stories_of_logins login_keys login_keys_missed login_keys_not_followed nobody_signs_in upgrade_refused_right)
+baokeeper_stories(stories_of_keys seal_key_awaited seal_key_copies seal_key_named seal_refuses_keys seal_refuses_label
+                  seal_refuses_self_init restored_elsewhere template_crashes pod_terminating secret_owners secrets_refuse_changes)
 baokeeper_stories(stories_of_operations backup_really restore_really upgrade_in_place upgrade_replace upgrade_revert
-                  upgrade_refused_mounts upgrade_refused_versions upgrade_lock_of_old upgrade_one_server
-                  upgrade_five_servers upgrade_lock_lost upgrade_override upgrade_asked_about upgrade_pending upgrade_image_missing
-                  upgrade_two_leaders upgrade_other_leader upgrade_snapshot_taken upgrade_revert_late
-                  upgrade_retry_tokens upgrade_new_breaks upgrade_from_2_5 upgrade_from_2_5_early)
-baokeeper_stories(stories_of_two_colours blue_green_back_too_late blue_green_behind blue_green_broken
-                  blue_green_force_rollback blue_green_green_dies blue_green_leader_dies blue_green_no_operator
-                  blue_green_one blue_green_refused_versions blue_green_votes_early)
-baokeeper_stories(stories_of_taking_over blue_green_backup_meanwhile blue_green_blue_sick blue_green_frozen
-                  blue_green_glass_votes blue_green_last_copy blue_green_leads_early blue_green_plugin blue_green_promote
-                  blue_green_rollback blue_green_restart_first)
-baokeeper_stories(stories_of_moves move_in move_in_back move_in_killed move_in_refused move_in_away move_in_requests
-                  move_in_shamir move_in_shamir_back move_in_shamir_keys move_in_shamir_killed)
+                  upgrade_refused_mounts upgrade_one_server upgrade_lock_lost upgrade_asked_about upgrade_pending
+                  upgrade_image_missing upgrade_snapshot_taken upgrade_revert_late upgrade_from_2_5 upgrade_costs)
+baokeeper_stories(stories_of_two_colours blue_green_back_too_late blue_green_behind blue_green_broken blue_green_leader_dies
+                  blue_green_one blue_green_refused_versions)
+baokeeper_stories(stories_of_taking_over blue_green_last_copy blue_green_leads_early blue_green_promote blue_green_rollback)
+baokeeper_stories(stories_of_moves move_in move_in_refused move_in_away move_in_shamir)
 baokeeper_stories(stories_of_backups backup_schedule_changed backup_restore_unknown backup_secret_missing backup_missed
-                  backup_killed backup_manual backup_removed backup_scheduled backup_paused backup_fails
-                  backup_never_good drill_bad_input drill_damaged drill_lost drill_removed)
+                  backup_killed backup_manual backup_scheduled backup_never_good drill_bad_input drill_damaged)
 baokeeper_stories(stories_of_restores restore_object_missing restore_job_refused restore_killed_before restore_killed_after
-                  restore_unverified restore_operator_restarts restore_bad_input restore_refused restore_paused
-                  restore_well restore_answer_lost restore_two restore_not_restored restore_override restore_fresh_taken
-                  restore_fresh_deleted restore_fresh_other_key restore_fresh_kept restore_fresh_disposable)
+                  restore_unverified restore_operator_restarts restore_bad_input restore_refused restore_well restore_answer_lost
+                  restore_two restore_not_restored restore_fresh_taken restore_fresh_deleted restore_fresh_disposable)
 # The API's other group: the same stories, with another answer to one question.
-baokeeper_stories(stories_of_other_group create self_init grow leader_lost drift delete_volumes seal_key_copies upgrade_in_place
-                  upgrade_replace blue_green_promote backup_scheduled restore_well restore_fresh_kept drill_once)
-set_tests_properties(stories_of_other_group PROPERTIES ENVIRONMENT "OPENBAO_API_GROUP=kubebao.org")
-set_tests_properties(stories_of_operations stories_of_two_colours stories_of_taking_over PROPERTIES COST 250)  # the longest
+baokeeper_stories(stories_of_other_group create drift delete_volumes upgrade_in_place backup_scheduled restore_well)
+baokeeper_more_stories(more_of_other_group self_init grow leader_lost seal_key_copies upgrade_replace blue_green_promote
+                  restore_fresh_kept drill_once)
+set_tests_properties(stories_of_other_group more_of_other_group PROPERTIES ENVIRONMENT "OPENBAO_API_GROUP=kubebao.org")
+set_tests_properties(stories_of_operations stories_of_clusters stories_of_taking_over PROPERTIES COST 250)  # the longest
 
 baokeeper_test(invariants_test SOURCES invariants_test.cpp LIBS scenario TIER scenario TIMEOUT 120)
 baokeeper_test(executor_test SOURCES executor_test.cpp LIBS scenario baokeeper_operations TIER scenario TIMEOUT 300)
