@@ -179,6 +179,7 @@ TEST(Colours, AnAdoptedClusterServesByItsRevision) {
   EXPECT_EQ(serving_colour(cluster_with(status_with(status))).revision, "");
 }
 
+// Seen in another operator: Blue is rendered with the new image meanwhile.
 TEST(Colours, BlueIsFrozenWhileAnUpgradeRuns) {
   BlueGreenStatus status = full();
   EXPECT_EQ(serving_colour(cluster_with(status_with(status))), status.blue);

@@ -1,5 +1,4 @@
-// docs/operations/blue-green.md shows the rows as they are, and docs/testing.md names tests that
-// exist. BAOKEEPER_REWRITE=1 writes the rows anew.
+// docs/operations/blue-green.md shows the rows as they are. BAOKEEPER_REWRITE=1 writes them anew.
 #include "../../../src/operations/blue_green/phases.hpp"
 #include "../../../src/operations/blue_green/preflight.hpp"
 #include "blue_green_cluster.hpp"
@@ -23,7 +22,6 @@ namespace baokeeper::operations::blue_green {
 namespace blue_green_document_test {
 
 constexpr const char* kPage = "docs/operations/blue-green.md";
-constexpr const char* kTestingPage = "docs/testing.md";
 
 std::string text_of(const std::filesystem::path& path) {
   std::ostringstream text;
@@ -94,33 +92,6 @@ void compare(const std::string& name, const std::string& wanted) {
 TEST(BlueGreenPage, ShowsThePhases) { compare("phases", phase_table()); }
 
 TEST(BlueGreenPage, ShowsTheChecks) { compare("checks", check_table()); }
-
-TEST(TestingPage, NamesTestsThatExist) {
-  std::string tests;
-  for (const char* directory :
-       {"test/unit/operations", "test/unit/operations/blue_green_model", "test/unit/api"}) {
-    for (const auto& entry : std::filesystem::directory_iterator(directory)) {
-      if (entry.path().filename().string().starts_with("blue_green") ||
-          entry.path().filename() == "model_test.cpp") {
-        tests += entry.is_regular_file() ? text_of(entry.path()) : "";
-      }
-    }
-  }
-  const std::string text = text_of(kTestingPage);
-  const std::string table = text.substr(text.find("| What went wrong | Test |"));
-  const std::regex name(R"(([A-Z]\w+)\.([A-Z]\w+))");
-  int found = 0;
-  for (auto match = std::sregex_iterator(table.begin(), table.end(), name);
-       match != std::sregex_iterator();
-       ++match, ++found) {
-    const std::string suite = (*match)[1];
-    const std::string test = (*match)[2];
-    const std::regex wanted(suite == "Mistake" ? "Seed::" + test + "[,)]"
-                                               : "TEST(_F)?\\(" + suite + ",\\s+" + test + "\\)");
-    EXPECT_TRUE(std::regex_search(tests, wanted)) << match->str();
-  }
-  EXPECT_GT(found, 30);
-}
 
 /// Every reason that a decision waits for, stops for or takes an upgrade back for. The sources are
 /// read as text: whoever writes a reason in a new form extends the patterns.

@@ -20,6 +20,7 @@ api::CheckVerdict verdict_of(const Step& step, std::string_view name) {
   return api::CheckVerdict::Unknown;
 }
 
+// Seen in another operator: nothing is checked before it starts.
 TEST(BlueGreenPreflight, RunsTheChecksOfARollingUpgradeToo) {
   auto seen = healthy();
   seen.wish.version = "2.5.0";
@@ -34,6 +35,7 @@ TEST(BlueGreenPreflight, RunsTheChecksOfARollingUpgradeToo) {
   EXPECT_EQ(next.blue_green->checks.size(), step.checks.size()) << "they stay to be read";
 }
 
+// Seen in another operator: nothing is checked before it starts.
 TEST(BlueGreenPreflight, WaitsForASickBlueServer) {
   auto seen = healthy();
   seen.blue.pods[1].ready = false;
@@ -181,6 +183,7 @@ TEST_F(HookTest, IsCommittedBeforeItsJobCanExist) {
   EXPECT_TRUE(is(step(), Note::Announce)) << "its Job may be gone by now";
 }
 
+// Seen in another operator: the result of an earlier hook counts, or it runs twice.
 TEST_F(HookTest, ThatMayHaveRunIsNeverRunAgainByItself) {
   go();
   go();
@@ -229,6 +232,7 @@ TEST_F(HookTest, ThatFailsTakesTheUpgradeBackOrAsks) {
   EXPECT_EQ(step().kind, Step::Kind::Fail);
 }
 
+// Seen in another operator: the result of an earlier hook counts, or it runs twice.
 TEST_F(HookTest, OfAnEarlierAttemptIsNoAnswer) {
   go();
   record.blue_green->hook->stage = HookStage::TerminalObserved;

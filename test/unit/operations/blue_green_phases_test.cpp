@@ -53,6 +53,7 @@ TEST(BlueGreenStart, WorksWithOneServer) {
   EXPECT_TRUE(goes_to(decide(record, seen), DeployingGreen));
 }
 
+// Seen in another operator: a Job for each phase, needed or not.
 TEST(BlueGreenPhases, GoOneAfterTheOtherWithoutAJobWhereNoneIsNeeded) {
   EXPECT_TRUE(goes_to(decide(in(Preflight, healthy()), healthy()), DeployingGreen));
   EXPECT_TRUE(waits(decide(in(DeployingGreen, healthy()), healthy()), "GreenNotReady"));
@@ -70,6 +71,7 @@ TEST(Joining, AServerThatDoesNotJoinByItselfIsToldTo) {
   EXPECT_EQ(step.action, MeshAction::Join);
 }
 
+// Seen in another operator: a Green server that crashes deletes Green in any phase.
 TEST(Deploying, ABrokenImageEndsTheAttemptAtOnce) {
   auto seen = beside();
   seen.green.pods[1].ready = seen.green.pods[1].running = false;
@@ -90,6 +92,7 @@ TEST(Deploying, AnImageOfAnotherVersionEndsTheAttempt) {
   EXPECT_EQ(decide(in(DeployingGreen, healthy()), seen).reason, "ImageVersionMismatch");
 }
 
+// Seen in another operator: a phase lasts for ever, and backups wait for it.
 TEST(Deploying, HasADeadline) {
   const auto step = decide(in(DeployingGreen, healthy()), later(healthy(), minutes(11)));
   EXPECT_TRUE(takes_back(step, RollbackCleanup));
@@ -122,6 +125,7 @@ TEST(Syncing, MeasuresEachServersOwnIndexAgainWhateverWasMeasuredBefore) {
   EXPECT_TRUE(is(decide(record, seen), Note::Unsynced));
 }
 
+// Seen in another operator: lag is measured once, or not at all.
 TEST(Syncing, WithoutAnIndexThereIsNoPromotion) {
   auto record = in(Syncing, healthy());
   auto seen = beside();
@@ -202,6 +206,7 @@ TEST(Jobs, AreBelievedOnlyWhereTheConfigurationShowsIt) {
   EXPECT_EQ(decide(record, seen).kind, Step::Kind::Wait);
 }
 
+// Seen in another operator: lag is measured once, or not at all.
 TEST(Jobs, MeasureAgainBeforeTheyAreMade) {
   auto seen = beside();
   seen.green.servers[0].applied_index = 0;
@@ -274,6 +279,7 @@ TEST(Demoting, SaysWhenTheLeaderSteppedDown) {
   EXPECT_EQ(record.blue_green->last_step_down, seen.now);
 }
 
+// Seen in another operator: a demotion that failed is not noticed.
 TEST(Demoting, EndsWithExactlyGreenAsVotersAndAGreenLeader) {
   const auto record = in(DemotingBlue, healthy());
   EXPECT_TRUE(is(decide(record, promoted()), Note::BeginJob));
@@ -289,6 +295,7 @@ TEST(Demoting, EndsWithExactlyGreenAsVotersAndAGreenLeader) {
   EXPECT_FALSE(goes_to(decide(record, seen), Cleanup));
 }
 
+// Seen in another operator: clients are moved before Green leads, or after Blue has left Raft.
 TEST(Cleanup, MovesTheServicesBeforeAnyBlueServerLeavesRaft) {
   auto record = in(Cleanup, healthy());
   auto seen = moved();
@@ -348,6 +355,7 @@ TEST(Cleanup, LeavesAStatefulSetThatIsNotOursAlone) {
   EXPECT_TRUE(waits(decide(record, seen), "WorkloadNotOwned"));
 }
 
+// Seen in another operator: dead peers and volumes are left behind.
 TEST(RetiredVolumes, GoAfterTheirHoldAndNeverAsTheLastCopy) {
   auto seen = healthy();
   seen.wish.version = "2.6.2";
@@ -404,6 +412,7 @@ TEST(RollingBack, GoesForwardOnceGreenHasLed) {
   EXPECT_EQ(next.blue_green->rollback_reason, "");
 }
 
+// Seen in another operator: the cleanup of a rollback removes Blue.
 TEST(RollbackCleanup, RemovesGreenAndNothingElse) {
   auto record = in(RollbackCleanup, healthy());
   auto seen = beside();

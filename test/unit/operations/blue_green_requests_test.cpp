@@ -45,6 +45,7 @@ TEST(Rollback, IsAnsweredWithWhatIsLeftPastThePointOfNoReturn) {
   }
 }
 
+// Seen in another operator: it is taken back when Blue has left, or cannot lead any more.
 TEST(Rollback, TheFirstLeadershipOfGreenIsThePointWhateverThePhaseSays) {
   auto seen = asking(promoted(), "1");
   lead(seen, Side::Green, 0);
@@ -81,6 +82,7 @@ TEST(Rollback, StopsTheJobThatIsUnderWayFirst) {
   EXPECT_EQ(record.handled.rollback, "1");
 }
 
+// Seen in another operator: a request acts on the next upgrade too.
 TEST(ForceRollback, AValueActsOnce) {
   auto seen = beside();
   seen.wish.requests.force_rollback = "true";
@@ -136,6 +138,7 @@ TEST(Requests, APromoteAtAnotherTimeIsAnsweredAndForgotten) {
   EXPECT_EQ(after(record, step, seen).handled.promote, "now");
 }
 
+// Seen in another operator: a hold that nobody sees.
 TEST(Promotion, ThatIsManualWaitsWithoutTheLockAndWithoutADeadline) {
   auto seen = beside();
   seen.wish.auto_promote = false;
@@ -172,6 +175,7 @@ TEST(Promotion, ThatIsManualWaitsWithoutTheLockAndWithoutADeadline) {
   EXPECT_TRUE(is(decide(record, seen), Note::Announce));
 }
 
+// Seen in another operator: setting the version back deletes Green in any phase.
 TEST(Drift, TakesBackWhileThatIsPossible) {
   auto other = beside();
   other.wish.version = "2.7.3";
@@ -188,6 +192,7 @@ TEST(Drift, TakesBackWhileThatIsPossible) {
   EXPECT_TRUE(goes_to(decide(in(DemotingBlue, healthy()), past), Cleanup));
 }
 
+// Seen in another operator: scaling looks like another revision.
 TEST(Drift, ANumberOfReplicasIsNone) {
   // Weakness 14: they are frozen, and the servers are scaled when it is over.
   auto seen = beside();
@@ -195,6 +200,7 @@ TEST(Drift, ANumberOfReplicasIsNone) {
   EXPECT_TRUE(is(decide(in(Syncing, healthy()), seen), Note::Synced));
 }
 
+// Seen in another operator: a failed target is started again for ever, with the lock held.
 TEST(FailedTarget, IsStartedAgainByARequestOrAChangeOnly) {
   auto record = idle_record();
   record.blue_green.emplace().phase = Idle;
@@ -237,6 +243,8 @@ Record beyond_repair(const Observation& seen) {
   return record;
 }
 
+// Seen in another operator: the steps for a person name pods that do not exist; the nonce can be
+// guessed.
 TEST(BreakGlass, IsEnteredWithANonceAndStepsForThisCluster) {
   const auto seen = promoted();
   auto record = beyond_repair(seen);
