@@ -282,7 +282,10 @@ void Invariants::taken_down(const std::string& pod, const std::string& cluster, 
       }
     }
   }
-  if (voters > 1) {
+  // No quorum waits for a server without a vote, such as one that has just joined in a move.
+  const bool votes = std::ranges::any_of(
+      members, [&](const auto& one) { return one.node_id == pod && one.voter; });
+  if (voters > 1 && votes) {
     down[pod] = server->incarnation;
   }
 }
