@@ -1,5 +1,5 @@
 // What the stories of moves (stories/move_in*.txt) do not tell: that nobody but OpenBao ever sees
-// the unseal keys of people, and what is counted.
+// the unseal keys of people, and that a bad network does not make them wrong.
 #include "scenario/stage.hpp"
 
 #include "baokeeper/telemetry/log.hpp"
@@ -65,6 +65,30 @@ TEST(MoveIn, NobodyRepeatsUnsealKeys) {
   EXPECT_TRUE(leaks.any_log());
   EXPECT_THAT(leaks.found(), testing::IsEmpty());
 }
+
+class UnsealRequest : public testing::TestWithParam<sim::BaoFault> {};
+
+TEST_P(UnsealRequest, ThatIsLostDoesNotMakeTheKeysWrong) {
+  Stage stage;
+  stage.perform("old-cluster 3 2.6.2 shamir");
+  stage.perform("old-keys 3");
+  bool spoiled = false;
+  stage.world().life().bao.on_call([&spoiled](const sim::BaoCall& call) {
+    const bool now = call.path == "sys/unseal" && !std::exchange(spoiled, true);
+    return now ? GetParam() : sim::BaoFault::None;
+  });
+  stage.perform(kCluster);
+  const auto trace = stage.perform("until c moved AwaitingPromotion");
+  EXPECT_TRUE(spoiled);
+  EXPECT_THAT(trace, testing::HasSubstr("Normal AwaitingPromotion"));
+  EXPECT_THAT(trace, testing::Not(testing::HasSubstr("UnsealKeysRefused")));
+}
+
+INSTANTIATE_TEST_SUITE_P(MoveIn,
+                         UnsealRequest,
+                         testing::Values(sim::BaoFault::FailBefore,
+                                         sim::BaoFault::LoseAnswer,
+                                         sim::BaoFault::Hang));
 
 }  // namespace move_in_test
 }  // namespace baokeeper::scenario

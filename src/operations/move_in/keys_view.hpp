@@ -8,7 +8,8 @@ namespace baokeeper::operations::move_in {
 /// How a sealed server took the unseal keys.
 enum class KeysTaken {
   Yes,       // it is open, or will be once it has the data
-  NotAsked,  // it does not know yet how many it needs
+  NotAsked,  // it does not know yet how many it needs, or could not be reached
+  Unsure,    // one answer was lost, which says nothing about the keys
   Refused,
   Stuck,  // it answers nothing about its seal any more, as one that joins with wrong keys
 };

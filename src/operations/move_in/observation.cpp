@@ -65,7 +65,8 @@ std::vector<int> sealed_of_ours(const Observation& seen) {
   std::vector<int> sealed;
   for (const auto& [ordinal, server] : seen.ours.servers) {
     const auto taken = seen.keys_taken.find(ordinal);
-    const bool waits = taken == seen.keys_taken.end() || taken->second == KeysTaken::Refused;
+    const bool waits = taken == seen.keys_taken.end() || taken->second == KeysTaken::Refused ||
+                       taken->second == KeysTaken::Unsure;
     if (server.answered && server.initialized && server.sealed && waits) {
       sealed.push_back(ordinal);
     }

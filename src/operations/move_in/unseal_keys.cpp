@@ -48,7 +48,11 @@ async::Task<ServerView> look_until_open(const Services& services, bao::Endpoint 
   co_return view;
 }
 
-async::Task<KeysTaken> open_server(const Services& services, bao::Endpoint at, const Keys& keys) {
+/// `unsure`: the last time it did not answer a key.
+async::Task<KeysTaken> open_server(const Services& services,
+                                   bao::Endpoint at,
+                                   const Keys& keys,
+                                   bool unsure) {
   const auto seal = co_await services.bao.seal_status(at);
   if (!seal || seal->threshold == 0) {
     co_return KeysTaken::NotAsked;  // it has not reached the old servers yet
@@ -68,7 +72,13 @@ async::Task<KeysTaken> open_server(const Services& services, bao::Endpoint at, c
     co_return KeysTaken::Yes;
   }
   if (error && is_unknown_outcome(*error)) {
-    co_return KeysTaken::Stuck;
+    // Wrong keys are never answered. So is a request that the network has lost, but only once, and
+    // the server answers other questions then.
+    const auto after = co_await services.bao.seal_status(at);
+    co_return after && !unsure ? KeysTaken::Unsure : KeysTaken::Stuck;
+  }
+  if (error == ErrorKind::Unreachable || error == ErrorKind::Cancelled) {
+    co_return KeysTaken::NotAsked;
   }
   // One that has just joined opens as soon as it has received enough of the data.
   co_return !error && !seal->migration ? KeysTaken::Yes : KeysTaken::Refused;
@@ -112,11 +122,17 @@ async::Task<Outcome> open_servers(const Services& services,
     if (at == ours.end() || pod == seen.ours.pods.end()) {
       continue;
     }
-    const KeysTaken taken = co_await open_server(services, at->second, keys);
+    const auto before = seen.keys_taken.find(ordinal);
+    const bool unsure = before != seen.keys_taken.end() && before->second == KeysTaken::Unsure;
+    const KeysTaken taken = co_await open_server(services, at->second, keys, unsure);
     if (taken == KeysTaken::NotAsked) {
-      co_return failed(fmt::format("{} has not reached the old servers yet", pod->second.name));
+      co_return failed(fmt::format("{} does not answer, or has not reached the old servers yet",
+                                   pod->second.name));
     }
     memory.keys_taken[pod->second.start()] = taken;
+    if (taken == KeysTaken::Unsure) {
+      co_return failed(fmt::format("{} did not answer when it got a key", pod->second.name));
+    }
     if (taken != KeysTaken::Yes) {
       memory.refused_keys = kube::text_at(*secret, {"metadata", "resourceVersion"});
       co_return refused(fmt::format("{} did not open", pod->second.name), "UnsealKeysRefused");
