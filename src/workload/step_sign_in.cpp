@@ -30,10 +30,8 @@ async::Task<void> look_for_others(Pass& pass) {
   if (!token) {
     co_return;
   }
-  bao::Endpoint at = pass.endpoint(leader);
-  std::string root;
-  const auto mounts = co_await pass.services.bao.auth_mounts(
-      std::move(at), std::move(token).value(), std::move(root));
+  const auto mounts =
+      co_await pass.services.bao.auth_mounts(pass.endpoint(leader), std::move(token).value(), {});
   pass.memory.others_sign_in =
       mounts && !std::all_of(mounts->begin(), mounts->end(), is_first_login);
 }
@@ -66,6 +64,17 @@ async::Task<void> step_sign_in(Pass& pass) {
   }
   const std::string audience =
       api::executor_audience(pass.cluster, pass.services.settings.jwt_audience);
+  const Observation seen = pass.observe();
+  if (!pass.workload.initialized && !seen.stateful_set && seen.claims.empty()) {
+    pass.problem(
+        "NobodyCanSignIn",
+        fmt::format("Nobody will be able to sign in: spec.selfInit.requests creates no login. "
+                    "Add one first, because the servers read it only once, at their first start: "
+                    "for example oidc.enabled: true and {}. If you will restore a snapshot into "
+                    "this cluster, you need none.",
+                    example(pass.cluster, audience)));
+    co_return;
+  }
   pass.problem("NobodyCanSignIn",
                fmt::format("Nobody can sign in: spec.selfInit.requests creates no login, and it is "
                            "read only once. Delete the cluster with its volumes and make it again, "
