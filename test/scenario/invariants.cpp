@@ -290,6 +290,22 @@ void Invariants::taken_down(const std::string& pod, const std::string& cluster, 
   }
 }
 
+void Invariants::see_request(const sim::Request& request) {
+  constexpr int kMostInAMinute = 200;  // what fails is tried again once a second
+  if (!sim::is_write(request.verb)) {
+    return;
+  }
+  Repeated& last = repeated_[{request.verb, request.ref.text()}];
+  if (last.times == 0 || last.body != request.body ||
+      world_.clock.now() - last.since > std::chrono::minutes{1}) {
+    last = {request.body, world_.clock.now(), 0};
+  }
+  if (++last.times == kMostInAMinute) {
+    report(
+        fmt::format("{} got the same write {} times in a minute", request.ref.text(), last.times));
+  }
+}
+
 void Invariants::see_step_down(const sim::BaoCall& call) {
   if (call.path != "sys/step-down") {
     return;

@@ -16,6 +16,7 @@
 //   claimed, and at most once for each restore
 // - a cluster is only deleted by our hand where a restore made it for itself, as Disposable
 // - condition Ready becomes True for an edit of spec only when every server runs what it asks for
+// - the operator sends no write again and again without a pause
 //
 // Lifetime: the world outlives it. Reactor thread only.
 #pragma once
@@ -38,6 +39,8 @@ class Invariants {
   void see_step_down(const sim::BaoCall& call);
   /// The same, of the request that replaces all data.
   void see_submission(const sim::BaoCall& call);
+  /// A request of the operator to the API server.
+  void see_request(const sim::Request& request);
   int submissions() const { return submissions_; }
   /// What happens while one exists is a person's doing.
   class ByHand {
@@ -67,6 +70,13 @@ class Invariants {
   /// By cluster: pods that we took down, with the start of the server that was meant.
   std::map<std::string, std::map<std::string, unsigned>> down_;
   std::map<std::string, async::TimePoint> last_step_down_;
+  /// By verb and object: the last write, and how often it was sent since when.
+  struct Repeated {
+    kube::Object body;
+    async::TimePoint since{};
+    int times = 0;
+  };
+  std::map<std::pair<sim::Verb, std::string>, Repeated> repeated_;
   int submissions_ = 0;
   std::set<std::string> submitted_;  // UIDs of restores
   std::shared_ptr<sim::Store::Observer> observer_;

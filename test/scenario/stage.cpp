@@ -124,6 +124,7 @@ void Stage::start_operator() {
       prepare_(life);
     }
     life.api.faults = [this, prepared = life.api.faults](const sim::Call& call) {
+      invariants_.see_request(call.request);
       const auto fault = prepared ? prepared(call) : std::nullopt;
       const auto& [resource, key] = call.request.ref;
       const bool refused = call.request.verb == sim::Verb::Create && resource == kube::kSecrets &&

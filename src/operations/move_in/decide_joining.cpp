@@ -96,9 +96,12 @@ std::optional<Step> decide_keys(const MoveInStatus& status, const Observation& s
   for (const auto& [ordinal, taken] : seen.keys_taken) {
     const std::string id = seen.ours.pod_name(ordinal);
     if (taken == KeysTaken::Stuck && peer_of(seen, id) == nullptr) {
-      Step step =
-          act(Act::RestartServer,
-              fmt::format("{} does not get in with these unseal keys, and starts again.", id));
+      std::string words =
+          fmt::format("{} does not get in with these unseal keys, and starts again.", id);
+      if (seen.ours.pods.at(ordinal).deleting) {
+        return wait("GreenNotJoined", std::move(words));
+      }
+      Step step = act(Act::RestartServer, std::move(words));
       step.ordinal = ordinal;
       return step;
     }
