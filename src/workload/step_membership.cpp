@@ -126,6 +126,19 @@ async::Task<void> look_for_outsiders(Pass& pass) {
   }
 }
 
+/// Whether a server that has crashed cannot have stored anything for anybody. After the crash it
+/// calls itself initialized although it has no keys; then it has to be sealed, and its first run
+/// too short for clients.
+bool has_never_served(const Observation& seen, const PodView& pod) {
+  constexpr std::chrono::minutes kFirstRun{2};
+  const auto server = seen.servers.find(pod.ordinal);
+  const auto restarted = parse_rfc3339(pod.started_at);
+  const bool sealed_at_once = server != seen.servers.end() && server->second.answered &&
+                              server->second.sealed && restarted &&
+                              *restarted - pod.created_at <= kFirstRun;
+  return pod.found_no_data && (!pod.labelled_initialized || sealed_at_once);
+}
+
 /// A server that initialised itself, and whose seal took no keys, leaves a volume that nobody can
 /// ever open. True: that is so, and nothing else is to be done in this pass.
 async::Task<bool> look_at_refusal(Pass& pass) {
@@ -143,7 +156,7 @@ async::Task<bool> look_at_refusal(Pass& pass) {
   }
   if (!known) {
     std::string words = seal_refusal_in(server.last_words);
-    if (words.empty() || !server.found_no_data || server.labelled_initialized) {
+    if (words.empty() || !has_never_served(seen, server)) {
       co_return false;
     }
     pass.workload.initialization_volume = claim->second.uid;
