@@ -70,12 +70,12 @@ std::string newest_version(const kube::Store& store, const api::Cluster& cluster
 
 /// The operator that led before this one wrote something that lists did not show yet when `cluster`
 /// was read. What was decided from it would undo that: the workload's fields say whether the
-/// cluster has data.
+/// cluster has data, and those of operations how far each has come. The rest is only a summary.
 bool knows_too_little(const kube::Store& store,
                       const api::Cluster& cluster,
                       std::string_view manager) {
   const auto* newest = store.find(kube::kOpenBaoClusters, cluster.key);
-  if (manager != kWorkloadManager || newest == nullptr ||
+  if (manager == kStatusManager || newest == nullptr ||
       newest->resource_version() == cluster.resource_version) {
     return false;
   }
