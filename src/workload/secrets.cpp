@@ -144,12 +144,19 @@ async::Task<bool> drop_secret(Pass& pass, kube::Object secret, std::string reaso
 }
 
 void note_foreign(Pass& pass, const std::string& kind, const std::string& name) {
-  pass.problem("ForeignObject",
-               fmt::format("{0} {1} exists and does not belong to this cluster. It is left as it "
-                           "is; rename or delete it, or give the OpenBaoCluster another name.",
-                           kind,
-                           name),
-               true);
+  const bool named_after_account =
+      !kube::text_at(pass.cluster.spec, {"serviceAccount", "name"}).empty() &&
+      (name == api::role_name(pass.cluster) || name == api::role_binding_name(pass.cluster));
+  pass.problem(
+      "ForeignObject",
+      fmt::format("{0} {1} exists and does not belong to this cluster. It is left as it "
+                  "is; rename or delete it, or {2}.",
+                  kind,
+                  name,
+                  named_after_account
+                      ? "give this cluster an account of its own in spec.serviceAccount.name"
+                      : "give the OpenBaoCluster another name"),
+      true);
 }
 
 Sensitive<std::string> random_seal_key() {
