@@ -138,6 +138,7 @@ const std::vector<Row>& rows() {
         "metadata.ownerReferences",
         "metadata.finalizers",
         "metadata.deletionTimestamp",
+        "spec.accessModes",
         "spec.resources",
         "spec.storageClassName",
         "spec.volumeName",

@@ -36,6 +36,10 @@ async::Task<void> step_claims(Pass& pass) {
   std::vector<kube::Object> patches;
   for (const auto* cached :
        pass.services.store.of_cluster(pass.cluster.key, kube::kPersistentVolumeClaims)) {
+    if (cached->name() == api::audit_claim_name(pass.cluster) ||
+        cached->name() == api::acme_claim_name(pass.cluster)) {
+      continue;  // these have an owner, and each pass would put the label back
+    }
     const kube::Object claim = kube::Store::parse(*cached);
     const auto known_as = kube::annotation_of(claim, api::kRaftDomainAnnotation);
     kube::Object metadata = resources::pruning_patch(claim);

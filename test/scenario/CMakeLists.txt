@@ -20,7 +20,7 @@ baokeeper_stories(stories_of_clusters create self_init status_of_others drift gr
                   join_interrupted wiped_server key_brought shrink external_certificates hardened edge drill_once version_with_v
                   ordinary_values volume_full volume_full_unseen certificate_names_missing several_refused paused_without_pods
                   metrics_alerts)
-baokeeper_stories(stories_of_kubernetes api_server_moves template_after_crash storage_mistyped members_edited watched_namespaces
+baokeeper_stories(stories_of_kubernetes api_server_moves template_after_crash storage_mistyped members_edited shared_volumes watched_namespaces
                   watched_labels images_block images_warn images_of_jobs)
 baokeeper_stories(stories_of_other_operators taken_over taken_over_paused taken_over_blue_green taken_over_transit
                   taken_over_refused taken_over_half_upgraded taken_over_mid_blue_green)

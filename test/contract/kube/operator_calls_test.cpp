@@ -147,6 +147,21 @@ CONTRACT(AVolumeIsDeletedByItsUidAndOutlivesThatForItsPod) {
   EXPECT_TRUE(late.is(ErrorKind::NotFound));
 }
 
+CONTRACT(ASharedVolumeIsAppliedAgainAfterItWasBound) {
+  const Ref ref{kube::kPersistentVolumeClaims, {world.ns, "c-audit"}};
+  Object claim = claim_of("files", "c");
+  claim["apiVersion"] = "v1";
+  claim["kind"] = "PersistentVolumeClaim";
+  kube::make_at(claim, {"metadata"})["name"] = ref.key.name;
+  const kube::WriteOptions options{"workload", {}, true, false};
+  const auto made = co_await world.api.apply(ref, claim, options);
+  CO_ASSERT_OK(made);
+  co_await must_patch(world, ref, {{"spec", json::object{{"volumeName", "volume"}}}});
+  const auto again = co_await world.api.apply(ref, claim, options);
+  CO_ASSERT_OK(again);
+  EXPECT_EQ(kube::text_at(*again, {"spec", "volumeName"}), "volume");
+}
+
 CONTRACT(VolumesAreFoundByTheirCluster) {
   for (const auto& [name, cluster] :
        {std::pair("data-c-0", "c"), std::pair("data-c-1", "c"), std::pair("data-c-0-0", "c-0")}) {

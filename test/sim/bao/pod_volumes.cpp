@@ -133,7 +133,9 @@ async::Task<Result<std::string>> find_pod_claim(kube::Api& api, kube::Object pod
       co_return make_error(ErrorKind::Conflict,
                            fmt::format("persistentvolumeclaim \"{}\" is being deleted", claim));
     }
-    uid = std::string(kube::uid_of(*found));
+    if (uid.empty() || kube::text_at(element.as_object(), {"name"}) == "data") {
+      uid = std::string(kube::uid_of(*found));  // not one for audit logs or ACME's cache
+    }
   }
   co_return uid;
 }

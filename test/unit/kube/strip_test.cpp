@@ -68,7 +68,8 @@ TEST(Strip, ClaimAndJobKeepTheirProgress) {
       stripped(kPersistentVolumeClaims, R"({"metadata":{},"spec":{"accessModes":["ReadWriteOnce"],
       "resources":{"requests":{"storage":"1Gi"}},"storageClassName":"s","volumeName":"v"},
       "status":{"phase":"Bound","accessModes":[],"capacity":{"storage":"1Gi"},"conditions":[]}})"),
-      R"({"metadata":{},"spec":{"resources":{"requests":{"storage":"1Gi"}},"storageClassName":"s","volumeName":"v"},)"
+      R"({"metadata":{},"spec":{"accessModes":["ReadWriteOnce"],)"
+      R"("resources":{"requests":{"storage":"1Gi"}},"storageClassName":"s","volumeName":"v"},)"
       R"("status":{"capacity":{"storage":"1Gi"},"conditions":[],"phase":"Bound"}})");
   EXPECT_EQ(
       stripped(kJobs,
