@@ -210,8 +210,8 @@ class RegistryChecker : public Checker {
     logins.emplace_back();  // what everybody may read needs none
     const async::TimePoint deadline = clock_.now() + kTime;
     Result<std::string> answer;
-    for (auto& login : logins) {
-      Session session(http_, options_, question.ca_pem, *image, std::move(login), deadline);
+    for (const auto& login : logins) {
+      Session session(http_, options_, question.ca_pem, *image, login, deadline);
       auto next = co_await ask(session, *image, *key);
       const bool refused = next.is(ErrorKind::Unauthorized) || next.is(ErrorKind::NotFound);
       if (!refused || &login == &logins.front()) {

@@ -24,7 +24,7 @@ PLACES = {
     "vault": CLUSTER,
 }
 # Of other programs, or made by the page itself.
-OTHERS = re.compile(r"openbao-(0|seal|active|operator)|statefulset openbao|migrate|create namespace|token=|moved|drill|-new|NEW")
+OTHERS = re.compile(r"openbao-(0|seal|active|operator)|old-keys|statefulset openbao|migrate|create namespace|token=|moved|drill|-new|NEW")
 
 
 def commands(page):

@@ -27,9 +27,12 @@ ISOLATED = "BAO_CONFIG_TEST_ISOLATED"
 # Sinks that only a network namespace keeps on this machine, with what the server says where their
 # service is missing (None: it starts).
 CLOUD_SINKS = {
+    "acme": None,
     "telemetry_circonus": None,
     "telemetry_stackdriver": "could not find default credentials",
 }
+# A server with such a seal starts only where its provider is played: test/live has a story for each.
+NEEDS_PROVIDER = re.compile(r'^seal "(?!static")', re.MULTILINE)
 # Files with something that shows only in an active server.
 INITIALISED = {
     "audit",
@@ -58,7 +61,7 @@ def cases(directory):
 
 class ConfigTest(unittest.TestCase):
     def started(self, version, text, wanted):
-        server = Server(version, text)
+        server = Server(version, text.replace("/etc/bao/acme-ca/", "/etc/bao/tls/"))  # any CA will do
         self.addCleanup(server.__exit__)
         server.__enter__()
         status = server.wait_for(wanted)
@@ -78,6 +81,8 @@ class ConfigTest(unittest.TestCase):
             for case in cases("config"):
                 with self.subTest(version=version, case=case.stem):
                     if number(version) < number(oldest_server(case)):
+                        continue
+                    if NEEDS_PROVIDER.search(case.read_text()):
                         continue
                     if case.stem in CLOUD_SINKS and not os.environ.get(ISOLATED):
                         print(f"not started: {case.stem}: no network namespace for its sink")

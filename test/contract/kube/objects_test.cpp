@@ -273,7 +273,7 @@ CONTRACT(StatusAndSpecAreWrittenApart) {
   auto body = small_cluster();
   body["status"] = json::object{{"phase", "Running"}};
   const auto made = co_await must_create(world, ref, body);
-  EXPECT_FALSE(made.contains("status"));
+  EXPECT_EQ(kube::text_at(made, {"status", "phase"}), "");  // only the schema's default is there
   EXPECT_EQ(kube::number_at(made, {"metadata", "generation"}), 1);
   Object both{{"spec", json::object{{"replicas", 5}}},
               {"status", json::object{{"phase", "Running"}}}};

@@ -230,7 +230,7 @@ CONTRACT(RestoresAndTenantsAreAnsweredInTheirStatus) {
     CO_ASSERT_OK(opened);
     const bool restores = ref.resource == kube::kOpenBaoRestores;
     Object status{{"conditions",
-                   json::array{json::object{{"type", restores ? "RestoreComplete" : "Provisioned"},
+                   json::array{json::object{{"type", restores ? "Ready" : "Provisioned"},
                                             {"status", "False"},
                                             {"reason", "NotSupported"},
                                             {"message", "nothing was done"},

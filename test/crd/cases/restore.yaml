@@ -2,7 +2,7 @@
 # expect: accepted
 # returns: spec.force=false
 # returns: spec.source.target.region=us-east-1
-# returns: status=absent
+# returns: status.phase=Pending
 apiVersion: openbao.org/v1alpha1
 kind: OpenBaoRestore
 metadata:
