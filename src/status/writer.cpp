@@ -204,12 +204,13 @@ async::Task<Result<api::Cluster>> Writer::write_now(const api::Cluster& cluster,
                                                     std::string resource_version) {
   const bool exact = !resource_version.empty();
   Error conflict;
+  bool patched = false;  // then what has changed in status is this write's own doing
   for (int i = 0; i < kTries; ++i) {
     std::string version = exact ? resource_version : newest_version(store_, cluster);
     if (version.empty()) {
       co_return make_error(ErrorKind::NotFound, "the cluster is another one now");
     }
-    if (knows_too_little(store_, cluster, manager)) {
+    if (!patched && knows_too_little(store_, cluster, manager)) {
       co_return make_error(ErrorKind::Conflict, "the status was read before it last changed");
     }
     kube::Object body = body_of(cluster, fields, version);
@@ -228,6 +229,7 @@ async::Task<Result<api::Cluster>> Writer::write_now(const api::Cluster& cluster,
       kube::WriteOptions as_before{manager, "status", false, false};
       written = co_await api_.merge_patch(std::move(same), std::move(patch), std::move(as_before));
       if (written) {
+        patched = true;
         resource_version = exact ? kube::resource_version_of(*written) : std::string_view();
         store_.write_through(kube::kOpenBaoClusters, written.value(), 0);
         continue;
