@@ -28,14 +28,14 @@ def created():
     return float(re.search(r"total Ready ([0-9.]+) s", words.getvalue())[1])
 
 
-def upgraded(in_place):
+def upgraded(in_place, reported=False):
     """Seconds that upgrading three bare servers takes by hand-written calls, under a writer."""
     floor, words = _floor(), io.StringIO()
     with contextlib.redirect_stdout(words):
         floor.servers.make_namespace()
         writer = floor.servers.Writer(floor.create())
         time.sleep(2)
-        floor.rolling(writer, in_place)
+        floor.rolling(writer, in_place, reported)
         writer.stopped = True
     floor.servers.delete_namespace(wait=True)
     print("  " + words.getvalue().strip().splitlines()[-1], flush=True)

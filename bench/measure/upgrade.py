@@ -128,20 +128,24 @@ def _add_runs(table, mode, runs):
 def measure_in_place(table):
     # By turns, and medians of both: the kubelet looks at its pods once a second, so that one run
     # differs from the next by a second and more.
-    runs, lower = [], []
+    runs, lower, reported = [], [], []
     for _ in range(IN_PLACE_RUNS):
         runs.append(Run())
         lower.append(bare.upgraded(True))
+        reported.append(bare.upgraded(True, reported=True))
     times = sorted(run.seconds for run in runs)
     seconds, words = statistics.median(times), ", ".join(f"{spent:.1f}" for spent in times)
     table.add("2.6.2 -> 2.7.2 in place, edit -> Running", seconds, "s", 12, words)
-    words = "bare: " + ", ".join(f"{spent:.1f}" for spent in sorted(lower))
-    ratio = seconds / statistics.median(lower)
-    table.add("... times the bare servers of the same run", ratio, "", 1.8, words)
+    for what, bare_times, limit in (
+        ("... times the bare servers of the same run", lower, 1.8),
+        ("... times bare servers that wait for the kubelet's Ready", reported, None),
+    ):
+        words = "bare: " + ", ".join(f"{spent:.1f}" for spent in sorted(bare_times))
+        table.add(what, seconds / statistics.median(bare_times), "", limit, words)
     _add_runs(table, "in place", runs)
     api.delete("Namespace", None, NAMESPACE, missing_ok=True)
     until("the namespace to be gone", lambda: api.get("Namespace", None, NAMESPACE) is None)
-    table.detail(in_place=times, bare=lower, requests=audit.table(runs[-1].sent))
+    table.detail(in_place=times, requests=audit.table(runs[-1].sent))
 
 
 def measure(table):
