@@ -97,8 +97,8 @@ async::Task<void> bring_back(Pass& pass, resources::Desired desired) {
 }
 
 /// An operator that just came may have an old picture of the cluster, from lists that lag: what it
-/// renders from that would take an upgrade's new image back. False: it was old, and the next pass
-/// has the new one.
+/// renders from that would take an upgrade's new image back, or let servers initialise themselves
+/// with an old spec. False: it was old, and the next pass has the new one.
 async::Task<bool> knows_cluster_now(Pass& pass, kube::Ref stateful_set) {
   if (pass.memory.cluster_is_known) {
     co_return true;
@@ -187,7 +187,7 @@ async::Task<void> write_object(Pass& pass, resources::Desired desired, NeededWri
     note_foreign(pass, std::string(desired.ref.resource.kind), desired.ref.key.name);
     co_return;
   }
-  if (desired.ref.resource == kube::kStatefulSets && !exclusive) {
+  if (desired.ref.resource == kube::kStatefulSets && !(exclusive && pass.first_life)) {
     const bool known = co_await knows_cluster_now(pass, desired.ref);
     if (!known) {
       co_return;
