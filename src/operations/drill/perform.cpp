@@ -1,5 +1,7 @@
 #include "perform.hpp"
 
+#include "../job/make_once.hpp"
+
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/resources/restore_test.hpp"
 #include "baokeeper/status/workload_status.hpp"
@@ -119,8 +121,8 @@ async::Task<Outcome> remove_key(const Services& services, ClusterKey key, std::s
   }
   kube::DeleteOptions options;
   options.uid = std::string(kube::uid_of(*found));
-  const auto gone = co_await services.api.remove(std::move(ref), std::move(options));
-  co_return gone || gone.is(ErrorKind::NotFound) ? Outcome{} : outcome_of(gone.error());
+  const auto gone = co_await remove_if_there(services, std::move(ref), std::move(options));
+  co_return gone ? Outcome{} : outcome_of(gone.error());
 }
 
 async::Task<Outcome> remove_restore(const Services& services, ClusterKey key, std::string uid) {
@@ -128,8 +130,8 @@ async::Task<Outcome> remove_restore(const Services& services, ClusterKey key, st
   kube::DeleteOptions options;
   options.uid = std::move(uid);
   options.propagation = "Background";
-  const auto gone = co_await services.api.remove(std::move(ref), std::move(options));
-  co_return gone || gone.is(ErrorKind::NotFound) ? Outcome{} : outcome_of(gone.error());
+  const auto gone = co_await remove_if_there(services, std::move(ref), std::move(options));
+  co_return gone ? Outcome{} : outcome_of(gone.error());
 }
 
 }  // namespace

@@ -60,9 +60,21 @@ async::Task<Result<kube::Object>> make_once(const Services& services,
 async::Task<Result<Done>> remove_if_there(const Services& services,
                                           kube::Ref ref,
                                           kube::DeleteOptions options) {
-  const auto gone = co_await services.api.remove(std::move(ref), std::move(options));
+  const auto version_in_store = [&services, &ref] {
+    const auto* cached = services.store.find(ref.resource, ref.key);
+    return cached == nullptr ? std::string() : std::string(cached->resource_version());
+  };
+  const std::string before = version_in_store();
+  const auto gone = co_await services.api.remove(ref, std::move(options));
   if (!gone && !gone.is(ErrorKind::NotFound)) {
     co_return gone.error();
+  }
+  if (!gone && !before.empty() && version_in_store() == before) {
+    // The watch has not told of its end. Every turn would delete it again until the next list.
+    const kube::Object last{
+        {"metadata",
+         {{"namespace", ref.key.namespace_}, {"name", ref.key.name}, {"resourceVersion", before}}}};
+    services.store.erase(ref.resource, last);
   }
   co_return Done{};
 }

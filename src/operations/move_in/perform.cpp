@@ -1,5 +1,6 @@
 #include "perform.hpp"
 
+#include "../job/make_once.hpp"
 #include "../removal.hpp"
 #include "unseal_keys.hpp"
 
@@ -78,9 +79,9 @@ async::Task<Outcome> restart_server(const Services& services,
   kube::DeleteOptions options;
   options.uid = pod->second.uid;
   options.grace_seconds = 1;
-  const auto gone = co_await services.api.remove(
-      {kube::kPods, {cluster->key.namespace_, pod->second.name}}, std::move(options));
-  co_return gone || gone.is(ErrorKind::NotFound) ? Outcome{} : outcome_of(gone.error());
+  const auto gone = co_await remove_if_there(
+      services, {kube::kPods, {cluster->key.namespace_, pod->second.name}}, std::move(options));
+  co_return gone ? Outcome{} : outcome_of(gone.error());
 }
 
 async::Task<Outcome> move_peers(const Services& services, job::PeerInputs inputs) {

@@ -26,8 +26,8 @@ async::Task<Outcome> remove(const Services& services, kube::Ref ref, std::string
   kube::DeleteOptions options;
   options.propagation = "Background";
   options.uid = std::move(uid);
-  const auto gone = co_await services.api.remove(std::move(ref), std::move(options));
-  co_return gone || gone.is(ErrorKind::NotFound) ? Outcome{} : outcome_of(gone.error());
+  const auto gone = co_await remove_if_there(services, std::move(ref), std::move(options));
+  co_return gone ? Outcome{} : outcome_of(gone.error());
 }
 
 void audit(const api::Restore& restore, std::string_view event, const std::string& uid) {
