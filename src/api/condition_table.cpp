@@ -337,6 +337,7 @@ const std::vector<ConditionRow>& condition_table() {
       {kReconciling, False, "Stalled", "Nothing goes on before a person acts."},
       {kStalled, True, "SettingsFail", "A server crashes with changed settings."},
       {kStalled, False, "NotStalled", "Nothing waits for a person."},
+      {kStalled, False, "SpecChanged", "It was stalled; the last edit may mend that."},
       {kStalled, False, "Paused", "spec.paused is set: nothing is looked at."},
       {kReconciling, True, "MovingIn", "The data comes from servers elsewhere."},
       {kMovingIn, True, "InProgress", "The data comes from the servers in spec.moveFrom."},

@@ -124,6 +124,17 @@ void set_readiness(const api::Cluster& cluster,
         list, make_condition(type, status, std::string(reason), message), cluster.generation, now);
   };
   const Why stalled = stalled_by(cluster, facts, list);
+  // A refusal is about this spec. Anything else may be left from the spec before: Helm and Flux
+  // would call the edit that mends it a failure, and might roll it back.
+  const bool is_refused = facts.refused || cluster.profile() == api::Profile::Unset;
+  if (facts.edit_may_mend && !stalled.reason.empty() && !is_refused && !facts.paused) {
+    const std::string message =
+        "spec was changed. The operator is finding out whether that mends this: " + stalled.message;
+    set(condition::kReady, ConditionStatus::False, "SpecChanged", message);
+    set(condition::kReconciling, ConditionStatus::True, "SpecChanged", message);
+    set(condition::kStalled, ConditionStatus::False, "SpecChanged", message);
+    return;
+  }
   const bool goes_on = stalled.reason.empty();
   if (facts.paused && goes_on) {
     const std::string message = "spec.paused is true, so the operator does nothing.";

@@ -286,6 +286,19 @@ bool rolls_out(const Pass& pass, const Observation& seen) {
   return is_news && pass.workload.initialized && pending;
 }
 
+/// Operations and pods need a moment to answer an edit of a stalled cluster.
+bool edit_may_mend(Pass& pass) {
+  constexpr std::chrono::seconds kMoment{15};
+  const auto conditions = api::parse_conditions(kube::at(pass.cluster.status, {"conditions"}));
+  const auto* stalled = api::find(conditions, api::condition::kStalled);
+  const bool edited =
+      stalled != nullptr && (stalled->status == api::ConditionStatus::True
+                                 ? stalled->observed_generation != pass.cluster.generation
+                                 : stalled->reason == "SpecChanged");
+  const std::string edit = edited ? std::to_string(pass.cluster.generation) : "";
+  return !pass.lasts("EditedWhileStalled", edit, kMoment) && edited;
+}
+
 status::Ingress ingress_facts(const Pass& pass) {
   const api::Cluster& cluster = pass.cluster;
   if (!kube::flag_at(cluster.spec, {"ingress", "enabled"})) {
@@ -388,6 +401,7 @@ async::Task<void> step_status(Pass& pass) {
   note_seal_change(pass);
   note_key_rotation(pass);
   pass.facts.seal_changes = pass.workload.seal_change || pass.workload.key_rotation;
+  pass.facts.edit_may_mend = edit_may_mend(pass);
   pass.facts.rolls_out = rolls_out(pass, seen);
   const kube::Object before = pass.cluster.status;
   kube::Object fields =

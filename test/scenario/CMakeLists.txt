@@ -29,7 +29,8 @@ baokeeper_stories(stories_of_keys seal_key_awaited seal_key_copies seal_key_name
                   seal_refuses_self_init restored_elsewhere template_crashes pod_terminating secret_owners secrets_refuse_changes)
 baokeeper_stories(stories_of_operations backup_really restore_really upgrade_in_place upgrade_replace upgrade_revert
                   upgrade_refused_mounts upgrade_one_server upgrade_lock_lost upgrade_asked_about upgrade_pending
-                  upgrade_image_missing upgrade_snapshot_taken upgrade_revert_late upgrade_from_2_5 upgrade_costs)
+                  upgrade_image_missing upgrade_snapshot_taken upgrade_revert_late upgrade_from_2_5 upgrade_costs
+                  upgrade_stalled_and_edited)
 baokeeper_stories(stories_of_two_colours blue_green_back_too_late blue_green_behind blue_green_broken blue_green_leader_dies
                   blue_green_one blue_green_refused_versions)
 baokeeper_stories(stories_of_taking_over blue_green_last_copy blue_green_leads_early blue_green_promote blue_green_rollback)

@@ -118,6 +118,7 @@ void Invariants::see_cluster(const sim::Change& change) {
     see_cluster_go(change);
   }
   see_ready(change);
+  see_stalled(change);
   const auto& before = kube::object_at(*change.before, {"status", "release"});
   const auto& after = kube::object_at(*change.object, {"status", "release"});
   const bool initialized = kube::flag_at(*change.before, {"status", "initialized"});
@@ -162,6 +163,30 @@ void Invariants::see_ready(const sim::Change& change) {
     report(fmt::format("{}: Ready for generation {}, and not every server runs what it asks for",
                        change.ref.key.text(),
                        generation));
+  }
+}
+
+/// Helm and Flux give up at the first Stalled=True for their edit, and may roll the edit back.
+void Invariants::see_stalled(const sim::Change& change) {
+  const auto stalled_for = [](const kube::Object& object) -> std::int64_t {
+    const auto conditions = api::parse_conditions(kube::at(object, {"status", "conditions"}));
+    const auto* stalled = api::find(conditions, api::condition::kStalled);
+    const bool is_true = stalled != nullptr && stalled->status == api::ConditionStatus::True;
+    return is_true ? stalled->observed_generation : 0;
+  };
+  const std::string name = change.ref.key.text();
+  const auto before = stalled_for(*change.before);
+  const auto now = stalled_for(*change.object);
+  if (before == now) {
+    return;
+  }
+  const auto again = stalled_again_.extract(name);
+  if (before != 0 && now != 0) {
+    stalled_again_[name] = world_.clock.now();
+  } else if (again && before == kube::number_at(*change.object, {"metadata", "generation"}) &&
+             world_.clock.now() - again.mapped() < std::chrono::seconds{15}) {
+    report(fmt::format(
+        "{}: Stalled for generation {}, which is the edit that ended it", name, before));
   }
 }
 

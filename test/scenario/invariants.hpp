@@ -16,6 +16,7 @@
 //   claimed, and at most once for each restore
 // - a cluster is only deleted by our hand where a restore made it for itself, as Disposable
 // - condition Ready becomes True for an edit of spec only when every server runs what it asks for
+// - condition Stalled is not repeated for the edit that ends it
 // - the operator sends no write again and again without a pause
 //
 // Lifetime: the world outlives it. Reactor thread only.
@@ -58,6 +59,7 @@ class Invariants {
   void see_cluster_go(const sim::Change& change);
   void see_release_left(const kube::Object& cluster);
   void see_ready(const sim::Change& change);
+  void see_stalled(const sim::Change& change);
   void see_stateful_set(const sim::Change& change);
   void see_workload_go(const sim::Change& change);
   void see_pod(const sim::Change& change);
@@ -70,6 +72,8 @@ class Invariants {
   /// By cluster: pods that we took down, with the start of the server that was meant.
   std::map<std::string, std::map<std::string, unsigned>> down_;
   std::map<std::string, async::TimePoint> last_step_down_;
+  /// By cluster: when Stalled was carried over to the edit that spec has now.
+  std::map<std::string, async::TimePoint> stalled_again_;
   /// By verb and object: the last write, and how often it was sent since when.
   struct Repeated {
     kube::Object body;

@@ -38,6 +38,24 @@ TEST(Readiness, TrueWhereTheServersAreAsSpecSays) {
   EXPECT_EQ(told(running()), "True False False AsSpecified");
 }
 
+TEST(Readiness, AnEditGetsTimeToMendWhatStalled) {
+  Facts facts = running();
+  facts.settings_fail = true;
+  facts.restarting = "A server crashes.";
+  facts.edit_may_mend = true;
+  EXPECT_EQ(told(facts), "False True False SpecChanged");
+  facts.edit_may_mend = false;
+  EXPECT_EQ(told(facts), "False False True SettingsFail");
+}
+
+TEST(Readiness, ARefusedEditIsStalledAtOnce) {
+  Facts facts = running();
+  facts.refused = true;
+  facts.problems.push_back({"InvalidField", "spec.replicas is wrong.", true});
+  facts.edit_may_mend = true;
+  EXPECT_EQ(told(facts), "False False True InvalidField");
+}
+
 TEST(Readiness, FalseFromAnEditUntilItIsCarriedOut) {
   Facts facts = running();
   facts.observed = false;
