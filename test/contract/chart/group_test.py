@@ -1,9 +1,9 @@
 #!/usr/bin/python3
 """Another apiGroup is refused while clusters would be left alone: real Helm asks an API server in memory.
 
-usage: test/contract/chart/group_test.py [unittest arguments]
+usage: test/contract/chart/group_test.py DIRECTORY_WITH_THE_PROGRAMS [unittest arguments]
 
-It needs helm, and baokeeper-sandbox (`dev/build --preset dev baokeeper-sandbox`).
+It needs helm, and baokeeper-sandbox in that directory (`dev/build --preset dev baokeeper-sandbox`).
 """
 
 import os
@@ -21,13 +21,14 @@ from stage import api, sandbox  # noqa: E402
 from stage.cluster import manifest  # noqa: E402
 
 THERE = "kubebao.org"
+PROGRAMS = sandbox.PROGRAMS
 
 
 class Group(unittest.TestCase):
     def setUp(self):
         directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
         more = ("--pods", "instant")
-        self.kubeconfig = self.enterContext(sandbox.api_server(directory, more=more))
+        self.kubeconfig = self.enterContext(sandbox.api_server(directory, PROGRAMS, more))
 
     def upgrade(self, group):
         """What Helm has against it; "" when it is done."""
@@ -68,7 +69,5 @@ if __name__ == "__main__":
     except unittest.SkipTest as missing:
         print(f"skipped: {missing}")
         sys.exit(manifests.SKIPPED)
-    if not (sandbox.PROGRAMS / "baokeeper-sandbox").exists():
-        print("skipped: baokeeper-sandbox is not built")
-        sys.exit(manifests.SKIPPED)
+    PROGRAMS = Path(sys.argv.pop(1))
     unittest.main()
