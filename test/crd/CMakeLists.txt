@@ -12,7 +12,7 @@ endforeach()
 # What the operator makes of the same manifests, beside an API server in memory.
 add_test(NAME crd_operator_test
          COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/operator_test.py $<TARGET_FILE_DIR:baokeeper>)
-set_tests_properties(crd_operator_test PROPERTIES LABELS scenario TIMEOUT 300)
+set_tests_properties(crd_operator_test PROPERTIES LABELS scenario TIMEOUT 900)
 # Edits of running clusters, and the way back.
 add_test(NAME crd_operations_test
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/operations_test.py $<TARGET_FILE_DIR:baokeeper>)

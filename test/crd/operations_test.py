@@ -184,7 +184,8 @@ class Campaign:
             raise AssertionError(f"stalls without a field: {said['Ready']['message']}")
         subject.patch(difference(cluster["spec"], explained.MINIMAL))
         until("the edit to be taken back", subject.ready, 90, 0.2, subject.words)
-        until("the same objects", lambda: subject.objects() == before, 30, 0.5)
+        until("the same objects", lambda: subject.objects() == before, 30, 0.5,
+              lambda: str(difference(before, subject.objects())))
         return "works" if ready else said["Ready"]["reason"]
 
 

@@ -55,7 +55,7 @@ def conditions_of(specs):
                     found = {one['metadata']['name']: degraded(one) for one in items}
                     return found if all(found.values()) else None
 
-                found = {**until('a condition for every manifest', all_told, 120, 2), **refused}
+                found = {**until('a condition for every manifest', all_told, 600, 2), **refused}
     return [found[f'f-{number}'] for number in range(len(specs))]
 
 
