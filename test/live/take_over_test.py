@@ -24,41 +24,6 @@ ACCOUNT = "openbao-operator-controller"
 SKIPPED = 77
 PATIENCE = 120  # seconds for one command
 
-OTHER = """
-apiVersion: apps/v1
-kind: Deployment
-metadata:
-  name: openbao-operator-controller
-spec:
-  replicas: 2
-  selector: {matchLabels: {app.kubernetes.io/component: controller}}
-  template:
-    metadata: {labels: {app.kubernetes.io/component: controller}}
-    spec:
-      serviceAccountName: openbao-operator-controller
-      containers:
-      - name: manager
-        image: example.com/openbao-operator:0.6.3
-        command: [/manager, controller]
-        env:
-        - {name: OPERATOR_SERVICE_ACCOUNT_NAME, value: openbao-operator-controller}
----
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: openbao-operator-controller
-  labels:
-    helm.sh/chart: openbao-operator-0.6.3
----
-apiVersion: admissionregistration.k8s.io/v1
-kind: ValidatingAdmissionPolicyBinding
-metadata:
-  name: openbao-operator-openbao-lock-managed-resource-mutations-binding
-spec:
-  policyName: openbao-operator-openbao-lock-managed-resource-mutations
-  validationActions: [Deny]
-"""
-
 
 def helm_program():
     return shutil.which("helm", path=os.environ["PATH"] + os.pathsep + CACHE)
@@ -77,9 +42,7 @@ class TakeOver(unittest.TestCase):
         self.addCleanup(server.terminate)
         self.assertIn("in memory at", server.stdout.readline())
         self.other = directory / "openbao-operator"
-        (self.other / "templates").mkdir(parents=True)
-        (self.other / "Chart.yaml").write_text("{apiVersion: v2, name: openbao-operator, version: 0.6.3}")
-        (self.other / "templates/all.yaml").write_text(OTHER)
+        shutil.copytree(Path(__file__).parent / "other_operator/chart", self.other)
         self.helm("install", "openbao-operator", self.other, "--create-namespace")
 
     def helm(self, *words, fails=False):

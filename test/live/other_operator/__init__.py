@@ -3,12 +3,13 @@
 import base64
 import os
 import shutil
+import subprocess
 import tempfile
 from pathlib import Path
 
 import yaml
 from sandbox import images
-from stage import ROOT, api, certificates
+from stage import CLUSTER_CACHE, ROOT, api, certificates
 from stage.cluster import Cluster
 from stage.sandbox import PROGRAMS, LeaderEndpoint
 from stage.waiting import until
@@ -21,6 +22,7 @@ MANAGER = "openbao-operator"  # its field manager
 CREATED = ("Secret", "PersistentVolumeClaim")  # the others it applied
 INIT_IMAGE = "ghcr.io/dc-tec/openbao-init"
 INIT_TAG = ":0.1.0"
+OPERATOR_IMAGE = "example.com/openbao-operator:0.6.3"  # as chart/ names it
 MADE_WITH = "2.6.2"  # version of OpenBao in these files
 
 
@@ -45,6 +47,20 @@ def bring_images(version):
     images.made_from_openbao["openbao/openbao"] = added
     images.made_from_openbao[images.OPENBAO] = added
     return f":{version}"
+
+
+def load_images(_version):
+    """The same for a node, and an image of their operator in which nothing happens."""
+    init = [f"{HERE / 'bao-wrapper'}=/bao-wrapper", f"{HERE / 'bao-probe'}=/bao-probe"]
+    init += [f"{HERE / 'bao-config-init'}=/bao-init-config", f"{ROOT / 'build/release/baokeeper'}=/baokeeper"]
+    init += [f"{shutil.which('busybox')}=/bin/sh"]
+    made = {INIT_IMAGE + INIT_TAG: init, OPERATOR_IMAGE: [f"{CLUSTER_CACHE / 'pause'}=/manager"]}
+    with tempfile.TemporaryDirectory() as directory:
+        archive = Path(directory) / "image.tar"
+        for name, files in made.items():
+            subprocess.run([ROOT / "dev/cluster/image", "--entrypoint=/none", name, archive, *files], check=True)
+            subprocess.run([ROOT / "dev/cluster/load", archive], check=True, stdout=subprocess.DEVNULL)
+    return INIT_TAG
 
 
 def _documents(name, namespace, version, tag):
@@ -84,14 +100,14 @@ def _encoded(data):
     return {key: base64.b64encode(value).decode() for key, value in data.items()}
 
 
-def make(name, namespace, version, target=False):
+def make(name, namespace, version, target=False, images_by=bring_images):
     """The cluster of test/takeover/NAME.yaml, with all its servers Ready. REQUIRES: no operator runs.
 
-    `target`: spec.controllerJWTMode is Target.
+    `target`: spec.controllerJWTMode is Target. `images_by`: load_images on a node.
     """
     cluster = OtherCluster(namespace, name)
     secrets, owner, root_token = _secrets(cluster), None, None
-    for body in _documents(name, namespace, version, bring_images(version)):
+    for body in _documents(name, namespace, version, images_by(version)):
         metadata = body["metadata"]
         if body["kind"] == "OpenBaoCluster":
             del metadata["uid"]

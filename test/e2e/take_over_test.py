@@ -1,0 +1,108 @@
+#!/usr/bin/env python3
+"""The commands of docs/takeover.md on a real node, while a client writes: take over, give back, take over for good.
+
+The chart's Jobs run with the rights that the chart gives them, and the other operator's admission policy is in force.
+"""
+
+import subprocess
+import sys
+import time
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+sys.path[:0] = [str(ROOT / "dev"), str(ROOT / "test/live")]
+import other_operator
+from stage import NODE_ADDRESS, api, installation
+from stage.cluster import NEWER_VERSION, VERSION
+from stage.story import Story, main
+from stage.waiting import stays, until
+from stage.writer import Writer
+
+THEIR_CONTROLLER = "openbao-operator-controller"
+ADMISSION = "/apis/admissionregistration.k8s.io/v1"
+POLICY = "openbao-operator-openbao-lock-managed-resource-mutations"
+
+
+def helm(*words):
+    done = subprocess.run(["helm", *words, "--namespace", installation.NAMESPACE], capture_output=True, text=True, check=False)
+    if done.returncode:
+        raise AssertionError(f"helm {' '.join(map(str, words))}\n{done.stdout}{done.stderr}")
+    return done.stdout + done.stderr
+
+
+def take_over():
+    repository, _, tag = installation.image().rpartition(":")
+    values = f"takeOver=true,image.repository={repository},image.tag={tag}"
+    return helm("install", "baokeeper", ROOT / "helm/baokeeper", "--set", values, "--wait")
+
+
+def their_pods():
+    return api.at(api.get("Deployment", installation.NAMESPACE, THEIR_CONTROLLER), "status", "readyReplicas", default=0)
+
+
+class TakeOver(Story):
+    def setUp(self):
+        super().setUp()
+        self.addCleanup(installation.install)
+        installation.uninstall()
+        self.addCleanup(helm, "uninstall", "openbao-operator", "--ignore-not-found")
+        self.addCleanup(installation.uninstall)
+        # Their policy names the API server by its Service, which this network does not see.
+        to_the_api = {"podSelector": {}, "policyTypes": ["Egress"], "egress": [{"to": [{"ipBlock": {"cidr": f"{NODE_ADDRESS}/32"}}]}]}
+        api.apply({"kind": "NetworkPolicy", "metadata": {"name": "api-server", "namespace": self.namespace}, "spec": to_the_api})
+        self.vault = other_operator.make("dev", self.namespace, VERSION, images_by=other_operator.load_images)
+        self.clusters.append(self.vault)
+        self.vault.wait_voters(3)
+        self.lock_their_objects()
+        helm("install", "openbao-operator", other_operator.HERE / "chart", "--wait")
+
+    def lock_their_objects(self):
+        """The policy that their chart binds: nobody deletes a Service of a cluster."""
+        rule = {"apiGroups": [""], "apiVersions": ["v1"], "operations": ["DELETE"], "resources": ["services"]}
+        here = {"matchLabels": {"kubernetes.io/metadata.name": self.namespace}}
+        spec = {"matchConstraints": {"resourceRules": [rule], "namespaceSelector": here}, "validations": [{"expression": "false"}]}
+        api.must("POST", f"{ADMISSION}/validatingadmissionpolicies", {"metadata": {"name": POLICY}, "spec": spec})
+        self.addCleanup(api.must, "DELETE", f"{ADMISSION}/validatingadmissionpolicies/{POLICY}")
+
+    def is_locked(self):
+        return api.call("DELETE", api.path("Service", self.namespace, "dev") + "?dryRun=All")[0] >= 400
+
+    def assert_looked_after(self):
+        self.vault.wait_condition("Ready", "AsSpecified", "True", 120)
+        until("their policy to be out of force", lambda: not self.is_locked(), 30)
+        api.delete("Service", self.namespace, "dev-active")
+        until("the Service to be back", lambda: api.get("Service", self.namespace, "dev-active"), 60)
+
+    def test_there_and_back_and_there_again(self):
+        servers = self.vault.identities()
+        until("their policy to be in force", self.is_locked, 30)
+        with Writer(self.vault) as writer:
+            began = time.monotonic()
+            self.assertIn("scaled from 2 to 0", take_over())
+            self.assertEqual(their_pods(), 0)
+            self.assert_looked_after()
+
+            helm("uninstall", "baokeeper")
+            until("their operator to run again", lambda: their_pods() == 2, 60)
+            until("their policy to be in force again", self.is_locked, 30)
+
+            take_over()
+            helm("uninstall", "openbao-operator")
+            # A new pod needs the ServiceAccount that their release made.
+            installation.kill()
+            installation.wait_ready()
+            self.assert_looked_after()
+            stays("no server restarts", lambda: self.vault.identities() == servers, 15)
+            gap, failed = writer.gap_since(began)
+            self.record(write_gap_seconds=gap, failed_writes=failed)
+            self.assertEqual(failed, 0)
+
+            self.vault.change(version=NEWER_VERSION, image=f"openbao/openbao:{NEWER_VERSION}")
+            upgraded = lambda: self.vault.status().get("currentVersion") == NEWER_VERSION
+            until("the first upgrade", upgraded, 400, last=self.vault.describe)
+            self.vault.wait_condition("Ready", "AsSpecified", "True", 120)
+        self.assertEqual(writer.lost(), [])
+
+
+if __name__ == "__main__":
+    main()
