@@ -125,6 +125,26 @@ CONTRACT(APersonsPatchTakesOwnership) {
   EXPECT_EQ(kube::object_at(*forced, {"data"}), (json::object{{"k", "1"}, {"l", "1"}, {"m", "1"}}));
 }
 
+CONTRACT(AMapThatWasAppliedEmptyKeepsItsFirstMember) {
+  const auto ref = config_map(world, "a");
+  co_await must_apply(world, ref, data({}), "one");
+  const auto applied = co_await must_apply(world, ref, data({{"k", "1"}}), "one");
+  EXPECT_EQ(kube::object_at(applied, {"data"}), (json::object{{"k", "1"}}));
+}
+
+CONTRACT(APatchMayGiveFieldsToAnotherManager) {
+  const auto ref = config_map(world, "a");
+  const auto made = co_await must_apply(world, ref, data({{"k", "1"}, {"l", "1"}}), "one");
+  json::array entries = kube::array_at(made, {"metadata", "managedFields"});
+  entries.at(0).as_object()["manager"] = "two";
+  Object patch;
+  kube::make_at(patch, {"metadata"})["managedFields"] = std::move(entries);
+  const auto patched = co_await must_patch(world, ref, std::move(patch));
+  EXPECT_EQ(owners(patched, "l"), (Owners{"two/Apply"}));
+  const auto applied = co_await must_apply(world, ref, data({{"k", "2"}}), "two");
+  EXPECT_EQ(kube::object_at(applied, {"data"}), (json::object{{"k", "2"}}));
+}
+
 CONTRACT(ApplyHoldsToItsPreconditions) {
   const auto ref = config_map(world, "a");
   auto with_uid = data({{"k", "1"}});

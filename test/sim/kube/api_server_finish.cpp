@@ -124,6 +124,8 @@ void confine(const Request& request, const Object& before, Object& after, bool o
     metadata["managedFields"] = managed;
   } else if (clears_owners(managed)) {
     metadata.erase("managedFields");
+  } else if (!reaches_status(request) && managed.is_array() && !managed.get_array().empty()) {
+    metadata["managedFields"] = managed;  // a client may say who owns what
   }
 }
 

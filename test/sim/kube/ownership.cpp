@@ -167,7 +167,9 @@ ApplyOutcome server_side_apply(const json::object& live,
     return outcome;
   }
   auto& mine = entry_for(entries, writer);
-  const auto dropped = left_by_others(without(mine.fields, wanted), entries, writer);
+  auto dropped = left_by_others(without(mine.fields, wanted), entries, writer);
+  // A map that was applied empty and has members now stays.
+  std::erase_if(dropped, [&wanted](const FieldPath& path) { return covers(wanted, path); });
   remove_fields(merged, dropped, rules);
   set_fields(mine, wanted, now);
   if (!dropped.empty() || !changed.empty()) {
@@ -184,7 +186,7 @@ void track_update(const json::object& live,
                   const FieldRules& rules,
                   std::string_view now,
                   bool status_apart) {
-  auto entries = entries_of(live);
+  auto entries = entries_of(written);
   const auto had = nodes_of(live, rules);
   const auto has = nodes_of(written, rules);
   auto touched = compare(live, written, rules).changed;
