@@ -5,9 +5,12 @@
 #include "secrets.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/other_operator.hpp"
 #include "baokeeper/base/hash.hpp"
 
 #include <fmt/format.h>
+
+#include <algorithm>
 
 namespace baokeeper::workload {
 namespace {
@@ -138,13 +141,33 @@ async::Task<bool> is_given_account(Pass& pass, kube::Ref ref) {
   co_return given;
 }
 
-/// The field manager of the other operator of this API.
-constexpr std::string_view kOtherManager = "openbao-operator";
-
 /// Another operator made it, and this one has not written it to the end yet.
 bool is_of_another(const Pass& pass, const kube::Ref& ref) {
   const auto* cached = pass.services.store.find(ref.resource, ref.key);
   return cached != nullptr && cached->rendered_hash().empty();
+}
+
+/// Of the answer to a write, which still has its managedFields.
+bool has_fields_of_another(const kube::Object& written) {
+  const auto& entries = kube::array_at(written, {"metadata", "managedFields"});
+  return std::any_of(entries.begin(), entries.end(), [](const auto& entry) {
+    return kube::text_at(entry.as_object(), {"manager"}) == api::kOtherManager &&
+           kube::text_at(entry.as_object(), {"operation"}) == "Apply";
+  });
+}
+
+/// An apply of nothing in the other operator's name removes what only it has applied.
+async::Task<Result<kube::Object>> drop_fields_of_another(Pass& pass,
+                                                         kube::Ref ref,
+                                                         std::string uid) {
+  kube::Object nothing{{"apiVersion", ref.resource.api_version()}, {"kind", ref.resource.kind}};
+  kube::Object& metadata = kube::make_at(nothing, {"metadata"});
+  metadata["name"] = ref.key.name;
+  metadata["namespace"] = ref.key.namespace_;
+  metadata["uid"] = uid;
+  kube::WriteOptions as_other{std::string(api::kOtherManager), {}, true, false};
+  co_return co_await pass.services.api.apply(
+      std::move(ref), std::move(nothing), std::move(as_other));
 }
 
 /// An apply removes only what nobody else applied: what another operator did would stay for ever,
@@ -154,17 +177,15 @@ bool is_of_another(const Pass& pass, const kube::Ref& ref) {
 /// begins again. Gives the resourceVersion after it, "" where a call failed, which is noted.
 async::Task<std::string> take_fields(Pass& pass, resources::Desired desired) {
   kube::Object body = desired.body;
-  kube::make_at(body, {"metadata", "annotations"}).erase(api::kRenderedHashAnnotation);
+  kube::Object& annotations = kube::make_at(body, {"metadata", "annotations"});
+  annotations.erase(api::kRenderedHashAnnotation);
+  if (annotations.empty()) {
+    kube::make_at(body, {"metadata"}).erase("annotations");  // an empty map would be a field
+  }
   auto both = co_await send(pass, desired.ref, std::move(body), false);
   if (both) {
-    kube::Object nothing{{"apiVersion", desired.ref.resource.api_version()},
-                         {"kind", desired.ref.resource.kind}};
-    kube::Object& metadata = kube::make_at(nothing, {"metadata"});
-    metadata["name"] = desired.ref.key.name;
-    metadata["namespace"] = desired.ref.key.namespace_;
-    metadata["uid"] = kube::uid_of(*both);
-    kube::WriteOptions as_other{std::string(kOtherManager), {}, true, false};
-    both = co_await pass.services.api.apply(desired.ref, std::move(nothing), std::move(as_other));
+    std::string uid(kube::uid_of(*both));
+    both = co_await drop_fields_of_another(pass, desired.ref, std::move(uid));
   }
   if (!both) {
     pass.failed(both.error(), desired.ref.text() + " could not be taken over");
@@ -216,6 +237,11 @@ async::Task<void> write_object(Pass& pass, resources::Desired desired, NeededWri
       co_return;
     }
     written = co_await send(pass, desired.ref, desired.body, false);
+  }
+  if (written && has_fields_of_another(*written)) {
+    // It has run again since the take-over. Its probes would stay in our pods, and never pass.
+    std::string uid(kube::uid_of(*written));
+    written = co_await drop_fields_of_another(pass, desired.ref, std::move(uid));
   }
   if (!written) {
     pass.failed(written.error(), desired.ref.text() + " could not be applied");

@@ -129,6 +129,7 @@ std::optional<std::string> TakenOverCommands::perform(const std::string& name,
   static const std::map<std::string, Command> commands = {
       {"made-by-another", &TakenOverCommands::load},
       {"half-upgraded", &TakenOverCommands::upgrade},
+      {"another-ran-again", &TakenOverCommands::run_again},
       {"restarts", &TakenOverCommands::restarts},
       {"owners", &TakenOverCommands::owners},
   };
@@ -240,6 +241,23 @@ std::string TakenOverCommands::upgrade(Arguments& arguments) {
   kube::make_at(patch, {"spec", "template", "spec"})["containers"] = std::move(containers);
   stage_.perform("tamper StatefulSet " + name + " " + kube::json::serialize(patch));
   return stage_.perform("run 2m");
+}
+
+/// another-ran-again FILE: somebody started the other operator, and it applied its StatefulSet.
+std::string TakenOverCommands::run_again(Arguments& arguments) {
+  std::string file;
+  arguments >> file;
+  World& world = stage_.world();
+  world.crash_operator();
+  for (auto& document : objects_of(file)) {
+    kube::Object& object = document.as_object();
+    if (kube::text_at(object, {"kind"}) == "StatefulSet") {
+      const kube::Ref set{kube::kStatefulSets, kube::key_of(object)};
+      own_by(object, world.object(kube::kOpenBaoClusters, set.key.name));
+      apply(world, set, std::move(object));
+    }
+  }
+  return {};
 }
 
 /// restarts: which pods are not as they were under the other operator.

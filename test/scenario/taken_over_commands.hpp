@@ -25,6 +25,7 @@ class TakenOverCommands {
 
   std::string load(Arguments& arguments);
   std::string upgrade(Arguments& arguments);
+  std::string run_again(Arguments& arguments);
   std::string restarts(Arguments& arguments);
   std::string owners(Arguments& arguments);
   std::string start_servers(const kube::Object& cluster, kube::Object token);

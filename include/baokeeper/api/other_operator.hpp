@@ -17,6 +17,9 @@ inline constexpr kube::Resource kAdmissionBindings{"admissionregistration.k8s.io
                                                    "ValidatingAdmissionPolicyBinding",
                                                    false};
 
+/// Its field manager, with which it applies the objects of a cluster.
+inline constexpr std::string_view kOtherManager = "openbao-operator";
+
 inline constexpr std::string_view kHelmRelease = "meta.helm.sh/release-name";
 inline constexpr std::string_view kHelmNamespace = "meta.helm.sh/release-namespace";
 
