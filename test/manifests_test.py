@@ -493,7 +493,8 @@ class TakeOver(unittest.TestCase):
         }
         for line in (ROOT / "test/job/take_over_calls.txt").read_text().splitlines():
             call, kind = line.split()
-            resource = kind.lower() + "s"
+            kind, slash, part = kind.partition("/")
+            resource = kind.lower() + "s" + slash + part
             for verb in ("create", "patch") if call == "apply" else (call,):
                 if kind != "Secret":  # by the name of Helm's record, which only a cluster tells
                     self.assertIn((verb, resource), granted)

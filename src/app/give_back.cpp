@@ -1,4 +1,5 @@
-// The way back: the other operator gets its ServiceAccount, its policies and its pods again.
+// The way back: the other operator gets its clusters, its ServiceAccount, its policies and its
+// pods again.
 #include "take_over.hpp"
 #include "take_over_answers.hpp"
 
@@ -54,7 +55,11 @@ async::Task<Result<Done>> TakeOver::give_back_once() {
   if (deployments.empty()) {
     say("The other operator is not installed any more: nobody looks after the clusters now.");
   } else {
-    ended = co_await return_account(noted->account);
+    // Before its policies are back, which would refuse that.
+    ended = co_await return_clusters();
+    if (ended) {
+      ended = co_await return_account(noted->account);
+    }
     if (ended) {
       ended = co_await bind_again(noted->bindings);
     }

@@ -51,6 +51,9 @@ class TakeOver {
 
   async::Task<Result<Done>> give_back_once();
   async::Task<Result<Done>> await_own_end();
+  async::Task<Result<Done>> return_clusters();
+  async::Task<Result<Done>> return_cluster(ObjectKey key);
+  async::Task<Result<Done>> return_servers(ObjectKey cluster);
   async::Task<Result<Done>> bind_again(kube::Object bindings);
   async::Task<Result<Done>> return_account(kube::Object account);
 

@@ -85,6 +85,11 @@ class TakeOver(Story):
             helm("uninstall", "baokeeper")
             until("their operator to run again", lambda: their_pods() == 2, 60)
             until("their policy to be in force again", self.is_locked, 30)
+            # It does not force its writes of status.
+            status = {"apiVersion": f"{api.GROUP}/v1alpha1", "kind": "OpenBaoCluster", "status": {"observedGeneration": 99}}
+            where = api.path("OpenBaoCluster", self.namespace, "dev", "status")
+            self.assertNotIn("conditions", self.vault.status())
+            api.must("PATCH", f"{where}?fieldManager=theirs&dryRun=All", status, api.APPLY)
 
             take_over()
             helm("uninstall", "openbao-operator")

@@ -46,6 +46,8 @@ const Ref kServiceAccount{kube::kServiceAccounts, {kNamespace, kAccount}};
 const Ref kLease{kube::kLeases, {kNamespace, "openbao-controller-leader.openbao.org"}};
 const Ref kNote{kube::kConfigMaps, {kNamespace, "baokeeper-taken-over"}};
 const Ref kTenant{kube::kOpenBaoTenants, {"other", "team"}};
+const Ref kCluster{kube::kOpenBaoClusters, {"other", "vault"}};
+const Ref kServers{kube::kStatefulSets, {"other", "vault"}};
 const Ref kOldPod{kube::kPods, {kNamespace, "openbao-operator-controller-6f-x"}};
 
 struct World : test::CoroTest {
@@ -80,6 +82,37 @@ struct World : test::CoroTest {
                json(R"({"spec":{"group":"kubebao.org","scope":"Namespaced",
       "names":{"plural":"openbaoclusters","kind":"OpenBaoCluster"},"versions":[{"name":"v1alpha1","served":true,
       "schema":{"openAPIV3Schema":{"type":"object","x-kubernetes-preserve-unknown-fields":true}}}]}})"));
+  }
+
+  /// Without force, as the other operator writes status.
+  sim::Reply apply(const Ref& ref, std::string_view body, std::string manager) {
+    sim::Request request;
+    request.verb = sim::Verb::Apply;
+    request.ref = ref;
+    request.body = json(body);
+    request.body["apiVersion"] = ref.resource.api_version();
+    request.body["kind"] = ref.resource.kind;
+    request.write.field_manager = std::move(manager);
+    request.subresource = request.body.contains("status") ? "status" : "";
+    return server.perform(request);
+  }
+
+  static std::string servers_with(const std::string& container) {
+    return R"({"metadata":{"labels":{"openbao.org/cluster":"vault"}},"spec":{"serviceName":"vault",
+      "selector":{"matchLabels":{"a":"b"}},
+      "template":{"metadata":{"labels":{"a":"b","openbao.org/component":"server"}},
+      "spec":{"containers":[{"image":"i","name":")" +
+           container + R"("}]}}}})";
+  }
+
+  /// As this operator leaves one.
+  void our_cluster() {
+    server.add(kCluster, json(R"({"spec":{"version":"2.6.2"}})"));
+    const auto* told = R"({"status":{"phase":"Running","conditions":[{"type":"Ready"}]}})";
+    const auto* noted = R"({"status":{"release":{"version":"2.6.2"}}})";
+    EXPECT_TRUE(apply(kCluster, told, "baokeeper-status").ok());
+    EXPECT_TRUE(apply(kCluster, noted, "baokeeper-operations").ok());
+    EXPECT_TRUE(apply(kServers, servers_with("ours"), "baokeeper-workload").ok());
   }
 
   void old_pod() {
@@ -166,9 +199,39 @@ CORO_TEST_F(World, GivesBackAServiceAccountThatHelmRemovedWithThisRelease) {
   expect_given_back();
 }
 
+CORO_TEST_F(World, TheOtherOperatorCanWriteWhatItGetsBack) {
+  other_operator();
+  const auto taken = co_await run();
+  CO_ASSERT_OK(taken);
+  our_cluster();
+  const auto back = co_await run(true);
+  CO_ASSERT_OK(back);
+  EXPECT_EQ(kube::object_at(server.object(kCluster), {"status"}), json(R"({"phase":"Running"})"));
+  EXPECT_TRUE(apply(kCluster, R"({"status":{"phase":"Upgrading"}})", "theirs").ok());
+  EXPECT_TRUE(apply(kServers, servers_with("theirs"), "openbao-operator").ok());
+  EXPECT_THAT(said, testing::Contains(HasSubstr("other/vault has Baokeeper's pods")));
+  const Object servers = server.object(kServers);
+  EXPECT_EQ(kube::array_at(servers, {"spec", "template", "spec", "containers"}).size(), 1U);
+}
+
+CORO_TEST_F(World, LeavesAClusterInAnOperationAsItIs) {
+  other_operator();
+  const auto taken = co_await run();
+  CO_ASSERT_OK(taken);
+  our_cluster();
+  EXPECT_TRUE(apply(kCluster, R"({"status":{"upgrade":{"fromVersion":"2.6.2"}}})", "any").ok());
+  const Object before = server.object(kCluster);
+  const auto back = co_await run(true);
+  CO_ASSERT_OK(back);
+  expect_given_back();
+  EXPECT_EQ(server.object(kCluster), before);
+  EXPECT_THAT(said, testing::Contains(HasSubstr("other/vault is in the middle of an operation")));
+}
+
 /// test/manifests_test.py looks whether the chart grants each of them.
 CORO_TEST_F(World, MakesNoOtherCallsThanThoseThatTheChartGrants) {
   other_operator();
+  our_cluster();
   for (const bool removed : {false, true}) {
     const auto taken = co_await run();
     CO_ASSERT_OK(taken);

@@ -75,8 +75,8 @@ helm.sh/hook-output-log-policy: hook-succeeded,hook-failed
 {{- end -}}
 
 {{/*
-What the two Jobs may do. Everywhere: look for the other operator, and take its admission policies out
-of force or put them back. The rest is in the release's namespace only, by name where a name is known.
+What the two Jobs may do. Everywhere: look for the other operator, take its admission policies out
+of force or put them back, and give it the fields of clusters and StatefulSets back. The rest is in the release's namespace only, by name where a name is known.
 */}}
 {{- define "baokeeper.takeOverWideRules" -}}
 - apiGroups: [apps]
@@ -90,7 +90,13 @@ of force or put them back. The rest is in the release's namespace only, by name 
   verbs: [list, patch]
 - apiGroups: [openbao.org, kubebao.org]
   resources: [openbaoclusters]
-  verbs: [list]
+  verbs: [get, list, patch]
+- apiGroups: [openbao.org, kubebao.org]
+  resources: [openbaoclusters/status]
+  verbs: [patch]
+- apiGroups: [apps]
+  resources: [statefulsets]
+  verbs: [get, list, patch]
 {{- end -}}
 
 {{- define "baokeeper.takeOverRules" -}}
