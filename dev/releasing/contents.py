@@ -72,12 +72,14 @@ def compiler():
 
 
 def plugin_packages(root):
-    """What dev/plugin compiles in: the machine's Boost, and the C and C++ libraries of its compiler."""
-    query = ["dpkg-query", "--show", "--showformat=${Version}", "libboost1.81-dev"]
-    boost = subprocess.run(query, capture_output=True, text=True, check=True).stdout
+    """What dev/plugin compiles in: the machine's Boost and fmt, and the C and C++ libraries of its compiler."""
+    rows = []
+    for name in ("libboost1.81-dev", "libfmt-dev"):
+        query = ["dpkg-query", "--show", "--showformat=${Version}", name]
+        found = subprocess.run(query, capture_output=True, text=True, check=True).stdout
+        rows.append((name, found, f"pkg:deb/debian/{name}@{found.replace('+', '%2B')}?distro=debian-12"))
     zig = re.search(r"^ziglang==(\S+)", (root / "dev/plugin.txt").read_text(), re.MULTILINE)[1]
-    rows = (("libboost1.81-dev", boost, f"pkg:deb/debian/libboost1.81-dev@{boost.replace('+', '%2B')}?distro=debian-12"),
-            ("ziglang", zig, f"pkg:pypi/ziglang@{zig}"))
+    rows.append(("ziglang", zig, f"pkg:pypi/ziglang@{zig}"))
     for name, version, purl in rows:
         reference = {"referenceCategory": "PACKAGE-MANAGER", "referenceType": "purl", "referenceLocator": purl}
         yield {"SPDXID": f"SPDXRef-plugin-{name}", "name": name, "versionInfo": version, **common(), "externalRefs": [reference]}

@@ -7,3 +7,7 @@ endforeach()
 # Its parts, without a build.
 add_test(NAME release_parts COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/parts_test.py)
 set_tests_properties(release_parts PROPERTIES LABELS "contract" TIMEOUT 120)
+
+# The plugin has a build of its own, which does not notice by itself when the plugin needs another module.
+add_test(NAME plugin_cross_build COMMAND ${CMAKE_SOURCE_DIR}/dev/plugin darwin-arm64)
+set_tests_properties(plugin_cross_build PROPERTIES LABELS toolchain TIMEOUT 1800)
