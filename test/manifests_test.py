@@ -468,12 +468,39 @@ class TakeOver(unittest.TestCase):
         weight = {name: int(notes["helm.sh/hook-weight"]) for name, notes in when.items()}
         self.assertLess(weight["baokeeper-take-over"], weight["baokeeper-crds"])
 
-    def test_their_rights_are_there_whenever_they_run(self):
+    def rights(self, job):
+        """The objects that Helm makes for the Job before it runs."""
+        when = self.jobs()[f"baokeeper-{job}"]["metadata"]["annotations"]["helm.sh/hook"]
         for item in hooks(*self.GIVEN):
-            if item["kind"] != "Job" and "take-over" in item["metadata"]["name"]:
-                notes = item["metadata"]["annotations"]
-                self.assertEqual(notes["helm.sh/hook"], "pre-install,pre-upgrade,post-delete")
-                self.assertLess(int(notes["helm.sh/hook-weight"]), -10)
+            notes = item["metadata"]["annotations"]
+            ours = item["metadata"]["labels"].get("app.kubernetes.io/component") == "take-over"
+            if ours and when in notes["helm.sh/hook"] and int(notes["helm.sh/hook-weight"]) < -10:
+                yield item
+
+    def granted(self, job, *kinds):
+        roles = of_kind(list(self.rights(job)), *kinds)
+        rules = [rule for role in roles for rule in role["rules"]]
+        return {(verb, resource) for rule in rules for verb in rule["verbs"] for resource in rule["resources"]}
+
+    def needed(self, job):
+        """An apply creates what is not there, and needs both rights."""
+        for line in (ROOT / "test/job/take_over_calls.txt").read_text().splitlines():
+            caller, call, kind = line.split()
+            kind, slash, part = kind.partition("/")
+            if caller == job and kind != "Secret":  # by the name of Helm's record, which only a cluster tells
+                for verb in ("create", "patch") if call == "apply" else (call,):
+                    yield verb, kind.lower() + "s" + slash + part
+
+    def test_their_rights_are_there_whenever_they_run(self):
+        for job in ("take-over", "give-back"):
+            kinds = sorted(item["kind"] for item in self.rights(job))
+            self.assertEqual(kinds, ["ClusterRole", "ClusterRoleBinding", "Role", "RoleBinding", "ServiceAccount"])
+
+    def test_the_way_back_knows_which_clusters_are_its_own(self):
+        found = hooks(*self.GIVEN, "--set", "watchNamespaces={a,b}", "--set-string", "watchSelector=team in (a)")
+        (job,) = [item for item in of_kind(found, "Job") if item["metadata"]["name"] == "baokeeper-give-back"]
+        words = job["spec"]["template"]["spec"]["containers"][0]["args"]
+        self.assertEqual(words[-2:], ["--watch-namespace=a,b", "--watch-label-selector=team in (a)"])
 
     def test_secrets_only_where_helm_remembers_the_other_release(self):
         for role in of_kind(hooks(*self.GIVEN), "Role", "ClusterRole"):
@@ -481,23 +508,11 @@ class TakeOver(unittest.TestCase):
                 self.assertNotIn("secrets", rule["resources"])
                 self.assertNotIn("*", rule["verbs"] + rule["resources"])
 
-    def test_may_make_every_call_that_it_makes(self):
-        """An apply creates what is not there, and needs both rights."""
-        granted = {
-            (verb, resource)
-            for role in of_kind(hooks(*self.GIVEN), "Role", "ClusterRole")
-            if "take-over" in role["metadata"]["name"]
-            for rule in role["rules"]
-            for verb in rule["verbs"]
-            for resource in rule["resources"]
-        }
-        for line in (ROOT / "test/job/take_over_calls.txt").read_text().splitlines():
-            call, kind = line.split()
-            kind, slash, part = kind.partition("/")
-            resource = kind.lower() + "s" + slash + part
-            for verb in ("create", "patch") if call == "apply" else (call,):
-                if kind != "Secret":  # by the name of Helm's record, which only a cluster tells
-                    self.assertIn((verb, resource), granted)
+    def test_each_may_make_its_calls_and_no_others_everywhere(self):
+        for job in ("take-over", "give-back"):
+            needed = set(self.needed(job))
+            self.assertEqual(needed - self.granted(job, "Role", "ClusterRole"), set(), job)
+            self.assertEqual(self.granted(job, "ClusterRole") - needed, set(), job)
 
     def test_its_pod_is_not_taken_for_the_operator(self):
         selector = of_kind(release(), "Deployment")[0]["spec"]["selector"]["matchLabels"]

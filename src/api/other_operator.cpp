@@ -1,5 +1,7 @@
 #include "baokeeper/api/other_operator.hpp"
 
+#include "baokeeper/api/labels.hpp"
+
 #include <algorithm>
 
 namespace baokeeper::api {
@@ -61,6 +63,16 @@ std::string_view other_service_account(const Object& deployment) {
     }
   }
   return {};
+}
+
+bool is_others_apply(const kube::json::value& entry) {
+  return text_at(entry.as_object(), {"manager"}) == kOtherManager &&
+         text_at(entry.as_object(), {"operation"}) == "Apply";
+}
+
+bool has_others_pods(const Object& stateful_set) {
+  const auto& labels = kube::object_at(stateful_set, {"spec", "template", "metadata", "labels"});
+  return !labels.contains(kComponentLabel);
 }
 
 bool is_others_policy(const Object& policy_or_binding) {

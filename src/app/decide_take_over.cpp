@@ -35,6 +35,14 @@ Object parsed(const Object& config_map, std::string_view key) {
 
 }  // namespace
 
+bool looks_after(const TakeOverRelease& release, const Object& cluster) {
+  const auto& names = release.watch_namespaces;
+  const bool watched =
+      names.empty() ||
+      std::find(names.begin(), names.end(), kube::key_of(cluster).namespace_) != names.end();
+  return watched && release.watch_selector.matches(cluster);
+}
+
 OtherDeployments other_deployments(std::vector<Object> all, const TakeOverRelease& release) {
   OtherDeployments found;
   for (auto& deployment : all) {

@@ -2,6 +2,8 @@
 // noted about it, so that the way back is one command. Pure: take_over.hpp looks and acts.
 #pragma once
 
+#include "label_selector.hpp"
+
 #include "baokeeper/base/result.hpp"
 #include "baokeeper/kube/object.hpp"
 
@@ -17,7 +19,12 @@ struct TakeOverRelease {
   std::string service_account;  // that the clusters admit
   std::string note;             // the ConfigMap that holds what was changed
   std::string helm_record;      // Secret in which Helm remembers the other release; "" for none
+  std::vector<std::string> watch_namespaces;  // empty: all
+  LabelSelector watch_selector;
 };
+
+/// Whether this release looks after the OpenBaoCluster. Other installations may have the others.
+bool looks_after(const TakeOverRelease& release, const kube::Object& cluster);
 
 /// The other operator's Deployments: `here`, in the release's namespace, and those of others.
 struct OtherDeployments {

@@ -22,12 +22,6 @@ bool has_our_fields(const kube::Object& object) {
   return std::any_of(entries.begin(), entries.end(), is_our_entry);
 }
 
-/// The other operator gives its servers no such label.
-bool has_our_pods(const kube::Object& stateful_set) {
-  const auto& labels = kube::object_at(stateful_set, {"spec", "template", "metadata", "labels"});
-  return labels.contains(api::kComponentLabel);
-}
-
 /// Sets of fields are trees of objects.
 void add_fields(kube::Object& to, const kube::Object& more) {
   for (const auto& field : more) {
@@ -41,9 +35,7 @@ kube::Object owners_after_us(const kube::Object& object, bool hand_on) {
   kube::Object fields;
   for (const auto& value : kube::array_at(object, {"metadata", "managedFields"})) {
     const auto& entry = value.as_object();
-    const bool is_heir = hand_on && kube::text_at(entry, {"manager"}) == api::kOtherManager &&
-                         kube::text_at(entry, {"operation"}) == "Apply";
-    if (is_our_entry(value) || is_heir) {
+    if (is_our_entry(value) || (hand_on && api::is_others_apply(value))) {
       add_fields(fields, kube::object_at(entry, {"fieldsV1"}));
     } else {
       entries.push_back(value);
@@ -100,6 +92,12 @@ async::Task<Result<Done>> TakeOver::return_cluster(ObjectKey key) {
   if (!cluster || !has_our_fields(*cluster)) {
     co_return done_or_gone(cluster);
   }
+  if (!looks_after(release_, *cluster)) {
+    say("OpenBaoCluster " + key.text() +
+        " belongs to another installation of Baokeeper, and stays as it is. If the other operator "
+        "watches its namespace, too, the two undo each other's changes: stop one of them.");
+    co_return Done{};
+  }
   const auto& status = kube::object_at(*cluster, {"status"});
   if (status.contains("operationLock") || status.contains("upgrade")) {
     say("OpenBaoCluster " + key.text() +
@@ -134,7 +132,7 @@ async::Task<Result<Done>> TakeOver::return_servers(ObjectKey cluster) {
     const kube::Ref ref{kube::kStatefulSets, kube::key_of(listed)};
     auto set = co_await api_.get(ref);
     if (set && has_our_fields(*set)) {
-      if (has_our_pods(*set)) {
+      if (!api::has_others_pods(*set)) {
         say("StatefulSet " + ref.key.text() +
             " has Baokeeper's pods, and the other operator's admission policy does not let it "
             "change them. The servers run on, but it cannot upgrade or scale them.");

@@ -55,6 +55,24 @@ int take_over(const TakeOverFlags& flags,
   return code;
 }
 
+/// As the operator of this release had them.
+void add_watched_clusters(CLI::App& command, TakeOverRelease& release) {
+  command
+      .add_option("--watch-namespace",
+                  release.watch_namespaces,
+                  "Only the clusters of these namespaces: a,b")
+      ->delimiter(',');
+  const auto select = [&release](const std::string& text) {
+    auto selector = LabelSelector::parse(text);
+    if (!selector) {
+      throw CLI::ValidationError("--watch-label-selector", selector.error().message);
+    }
+    release.watch_selector = std::move(selector).value();
+  };
+  command.add_option_function<std::string>(
+      "--watch-label-selector", select, "Only the clusters with these labels");
+}
+
 void add_direction(CLI::App& job, Chosen& chosen, const char* name, const char* words, bool back) {
   auto* command = job.add_subcommand(name, words);
   auto flags = std::make_shared<TakeOverFlags>();
@@ -72,6 +90,9 @@ void add_direction(CLI::App& job, Chosen& chosen, const char* name, const char* 
   command->add_option("--helm-record",
                       flags->release.helm_record,
                       "Secret in which Helm remembers the other operator's release");
+  if (back) {
+    add_watched_clusters(*command, flags->release);
+  }
   command->add_option("--pod-name", flags->pod_name, "Name of this Job's pod, for Events")
       ->envname("POD_NAME");
   add_api_flags(*command, flags->api, "Time for everything, such as 3m");

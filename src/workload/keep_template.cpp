@@ -2,9 +2,9 @@
 
 #include "decide_rollout.hpp"
 
-#include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/other_operator.hpp"
 
 namespace baokeeper::workload {
 namespace {
@@ -63,12 +63,6 @@ async::Task<std::optional<Accepted>> from_running(Pass& pass,
   co_return accepted;
 }
 
-/// Whether the pods of a template are another operator's: ours are labelled as servers.
-bool is_of_another(const kube::Object& stateful_set) {
-  const auto& labels = kube::object_at(stateful_set, {"spec", "template", "metadata", "labels"});
-  return !labels.contains(api::kComponentLabel);
-}
-
 }  // namespace
 
 bool keeps_template(const api::Cluster& cluster,
@@ -85,7 +79,7 @@ bool keeps_template(const api::Cluster& cluster,
     return true;  // accepted as it runs
   }
   const bool upgrades = api::upgrade_status(cluster) && server_image(live.object) != image;
-  if (upgrades && !is_frozen(cluster) && is_of_another(live.object)) {
+  if (upgrades && !is_frozen(cluster) && api::has_others_pods(live.object)) {
     return false;  // the pods change anyway, and get ours with it
   }
   if (settings_hash(live.object) == settings_hash(desired)) {

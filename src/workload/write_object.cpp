@@ -150,10 +150,7 @@ bool is_of_another(const Pass& pass, const kube::Ref& ref) {
 /// Of the answer to a write, which still has its managedFields.
 bool has_fields_of_another(const kube::Object& written) {
   const auto& entries = kube::array_at(written, {"metadata", "managedFields"});
-  return std::any_of(entries.begin(), entries.end(), [](const auto& entry) {
-    return kube::text_at(entry.as_object(), {"manager"}) == api::kOtherManager &&
-           kube::text_at(entry.as_object(), {"operation"}) == "Apply";
-  });
+  return std::any_of(entries.begin(), entries.end(), api::is_others_apply);
 }
 
 /// An apply of nothing in the other operator's name removes what only it has applied.
@@ -177,11 +174,7 @@ async::Task<Result<kube::Object>> drop_fields_of_another(Pass& pass,
 /// begins again. Gives the resourceVersion after it, "" where a call failed, which is noted.
 async::Task<std::string> take_fields(Pass& pass, resources::Desired desired) {
   kube::Object body = desired.body;
-  kube::Object& annotations = kube::make_at(body, {"metadata", "annotations"});
-  annotations.erase(api::kRenderedHashAnnotation);
-  if (annotations.empty()) {
-    kube::make_at(body, {"metadata"}).erase("annotations");  // an empty map would be a field
-  }
+  kube::make_at(body, {"metadata", "annotations"}).erase(api::kRenderedHashAnnotation);
   auto both = co_await send(pass, desired.ref, std::move(body), false);
   if (both) {
     std::string uid(kube::uid_of(*both));

@@ -123,10 +123,7 @@ struct World : test::CoroTest {
 
   async::Task<Result<Done>> run(bool back = false) {
     said.clear();
-    TakeOver work(client,
-                  clock,
-                  {kNamespace, "baokeeper", kAccount, kNote.key.name, "no-such-record"},
-                  std::chrono::minutes{3});
+    TakeOver work(client, clock, release, std::chrono::minutes{3});
     work.on_step([this](const std::string& sentence) { said.push_back(sentence); });
     work.on_deployment([this](const Object& deployment, const std::string& sentence) {
       told.push_back(sentence);
@@ -166,6 +163,8 @@ struct World : test::CoroTest {
 
   sim::ApiServer server{context, clock};
   sim::ApiClient client{server, "take-over"};
+  TakeOverRelease release{
+      kNamespace, "baokeeper", kAccount, kNote.key.name, "no-such-record", {}, {}};
   std::vector<std::string> said;
   std::vector<std::string> told;
   bool git_owns_it = false;  // and starts the other operator again
@@ -228,22 +227,54 @@ CORO_TEST_F(World, LeavesAClusterInAnOperationAsItIs) {
   EXPECT_THAT(said, testing::Contains(HasSubstr("other/vault is in the middle of an operation")));
 }
 
+CORO_TEST_F(World, LeavesTheClustersOfAnotherInstallationAlone) {
+  other_operator();
+  our_cluster();
+  const Object cluster = server.object(kCluster);
+  const Object servers = server.object(kServers);
+  for (const bool by_label : {false, true}) {
+    release.watch_namespaces.assign(by_label ? 0 : 1, "team");
+    release.watch_selector = LabelSelector::parse(by_label ? "team=a" : "").value();
+    const auto taken = co_await run();
+    CO_ASSERT_OK(taken);
+    const auto back = co_await run(true);
+    CO_ASSERT_OK(back);
+    expect_given_back();
+    EXPECT_EQ(server.object(kCluster), cluster);
+    EXPECT_EQ(server.object(kServers), servers);
+    EXPECT_THAT(said, testing::Contains(HasSubstr("other/vault belongs to another installation")));
+  }
+
+  release.watch_namespaces = {"team", "other"};
+  release.watch_selector = LabelSelector::parse("!team").value();
+  const auto taken = co_await run();
+  CO_ASSERT_OK(taken);
+  const auto back = co_await run(true);
+  CO_ASSERT_OK(back);
+  EXPECT_THAT(said, testing::Contains(HasSubstr("other/vault is the other operator's again")));
+}
+
 /// test/manifests_test.py looks whether the chart grants each of them.
 CORO_TEST_F(World, MakesNoOtherCallsThanThoseThatTheChartGrants) {
   other_operator();
   our_cluster();
+  std::set<std::string> calls;
+  std::size_t seen = 0;
+  const auto note_calls_of = [&](const std::string& job) {
+    for (const auto& entries = client.journal().entries(); seen < entries.size(); ++seen) {
+      calls.insert(job + " " + entries[seen].call());
+    }
+  };
   for (const bool removed : {false, true}) {
     const auto taken = co_await run();
     CO_ASSERT_OK(taken);
+    note_calls_of("take-over");
     if (removed) {
       server.remove(kServiceAccount);
     }
     const auto back = co_await run(true);
     CO_ASSERT_OK(back);
-  }
-  std::set<std::string> calls;
-  for (const auto& entry : client.journal().entries()) {
-    calls.insert(entry.call());
+    note_calls_of("give-back");
   }
   std::string made;
   for (const auto& call : calls) {

@@ -111,7 +111,8 @@ class TakeOver(unittest.TestCase):
     def test_uninstalling_this_release_gives_everything_back(self):
         before = self.live("Deployment", ACCOUNT)["spec"]
         self.take_over()
-        self.helm("upgrade", "baokeeper", CHART, "--reuse-values", "--no-hooks")  # has the account now
+        some = ["--set", "watchNamespaces={default},watchSelector=!team"]
+        self.helm("upgrade", "baokeeper", CHART, "--reuse-values", "--no-hooks", *some)  # has the account now
         hooks = self.helm("get", "hooks", "baokeeper").split("\n---\n")
         self.helm("uninstall", "baokeeper", "--no-hooks")
         self.run_hook("baokeeper-give-back", hooks)

@@ -74,20 +74,27 @@ helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 helm.sh/hook-output-log-policy: hook-succeeded,hook-failed
 {{- end -}}
 
-{{/*
-What the two Jobs may do. Everywhere: look for the other operator, take its admission policies out
-of force or put them back, and give it the fields of clusters and StatefulSets back. The rest is in the release's namespace only, by name where a name is known.
-*/}}
-{{- define "baokeeper.takeOverWideRules" -}}
+{{/* What the first Job may do everywhere: look for the other operator, and unbind its admission policies. */}}
+{{- define "baokeeper.wideRules.take-over" -}}
 - apiGroups: [apps]
   resources: [deployments]
   verbs: [list]
 - apiGroups: [admissionregistration.k8s.io]
   resources: [validatingadmissionpolicybindings]
-  verbs: [list, create, patch, delete]
+  verbs: [list, delete]
 - apiGroups: [openbao.org, kubebao.org]
   resources: [openbaotenants]
   verbs: [list, patch]
+- apiGroups: [openbao.org, kubebao.org]
+  resources: [openbaoclusters]
+  verbs: [list]
+{{- end -}}
+
+{{/* And the second: bind the policies again, and give back the fields of clusters and StatefulSets. */}}
+{{- define "baokeeper.wideRules.give-back" -}}
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [validatingadmissionpolicybindings]
+  verbs: [create, patch]
 - apiGroups: [openbao.org, kubebao.org]
   resources: [openbaoclusters]
   verbs: [get, list, patch]
@@ -99,6 +106,7 @@ of force or put them back, and give it the fields of clusters and StatefulSets b
   verbs: [get, list, patch]
 {{- end -}}
 
+{{/* What both may do in the release's namespace, by name where a name is known. */}}
 {{- define "baokeeper.takeOverRules" -}}
 - apiGroups: [apps]
   resources: [deployments]
@@ -171,6 +179,14 @@ spec:
         - --note={{ include "baokeeper.takeOverNote" $root }}
         {{- with .record }}
         - --helm-record={{ . }}
+        {{- end }}
+        {{- if eq .action "give-back" }}
+        {{- with include "baokeeper.watchedNamespaces" $root | fromYamlArray }}
+        - {{ printf "--watch-namespace=%s" (join "," .) | quote }}
+        {{- end }}
+        {{- with $root.Values.watchSelector }}
+        - {{ printf "--watch-label-selector=%s" . | quote }}
+        {{- end }}
         {{- end }}
         env:
         - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}

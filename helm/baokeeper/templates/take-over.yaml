@@ -7,7 +7,6 @@ after this release is uninstalled. The operator itself never has these rights: t
 {{- end }}
 {{- if and (include "baokeeper.givesBack" .) (.Values.rbac | default dict).create (include "baokeeper.clusterWide" .) }}
 {{- $name := printf "%s-take-over" (include "baokeeper.fullname" .) }}
-{{- $wide := printf "%s-take-over" (include "baokeeper.clusterWideName" .) }}
 {{- $both := ternary "pre-install,pre-upgrade,post-delete" "post-delete" (not (not .Values.takeOver)) }}
 apiVersion: v1
 kind: ServiceAccount
@@ -17,22 +16,28 @@ metadata:
   labels: {{- include "baokeeper.takeOverLabels" . | nindent 4 }}
   annotations: {{- include "baokeeper.takeOverHook" (dict "on" $both "weight" "-12") | nindent 4 }}
 automountServiceAccountToken: false
+{{- $actions := dict "give-back" "post-delete" }}
+{{- if .Values.takeOver }}
+{{- $_ := set $actions "take-over" "pre-install,pre-upgrade" }}
+{{- end }}
+{{- range $action, $on := $actions }}
+{{- $wide := printf "%s-%s" (include "baokeeper.clusterWideName" $) $action }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
   name: {{ $wide }}
-  labels: {{- include "baokeeper.takeOverLabels" . | nindent 4 }}
-  annotations: {{- include "baokeeper.takeOverHook" (dict "on" $both "weight" "-12") | nindent 4 }}
+  labels: {{- include "baokeeper.takeOverLabels" $ | nindent 4 }}
+  annotations: {{- include "baokeeper.takeOverHook" (dict "on" $on "weight" "-12") | nindent 4 }}
 rules:
-{{ include "baokeeper.takeOverWideRules" . }}
+{{ include (print "baokeeper.wideRules." $action) $ }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata:
   name: {{ $wide }}
-  labels: {{- include "baokeeper.takeOverLabels" . | nindent 4 }}
-  annotations: {{- include "baokeeper.takeOverHook" (dict "on" $both "weight" "-11") | nindent 4 }}
+  labels: {{- include "baokeeper.takeOverLabels" $ | nindent 4 }}
+  annotations: {{- include "baokeeper.takeOverHook" (dict "on" $on "weight" "-11") | nindent 4 }}
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -40,7 +45,8 @@ roleRef:
 subjects:
 - kind: ServiceAccount
   name: {{ $name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ $.Release.Namespace }}
+{{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

@@ -34,6 +34,12 @@ OtherProgram other_program(const kube::Object& deployment);
 /// The ServiceAccount that its controller signs in to OpenBao with.
 std::string_view other_service_account(const kube::Object& deployment);
 
+/// Whether an entry of managedFields holds what it has applied.
+bool is_others_apply(const kube::json::value& entry);
+
+/// Whether it made the pod template of a cluster's StatefulSet: ours are labelled as servers.
+bool has_others_pods(const kube::Object& stateful_set);
+
 /// A ValidatingAdmissionPolicy of it, or the binding that puts one into force. Left behind, they
 /// refuse what another operator writes.
 bool is_others_policy(const kube::Object& policy_or_binding);
