@@ -42,6 +42,15 @@ def _run(*command):
     return done.stdout
 
 
+def helm(*words, fails=False):
+    """What Helm says in the operator's namespace; it has to end as expected."""
+    command = [str(CLUSTER_CACHE / "helm"), *map(str, words), "--namespace", NAMESPACE]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    if (done.returncode != 0) != fails:
+        raise AssertionError(f"{' '.join(command)}\n{done.stdout}{done.stderr}")
+    return done.stdout + done.stderr
+
+
 def install_crds():
     """For an operator that runs without the chart, which brings them itself."""
     kubectl = str(CLUSTER_CACHE / "kubectl")
@@ -54,17 +63,15 @@ def install(**values):
     """Installs or changes the release and waits for its pods; `values` are the chart's."""
     repository, _, tag = image().rpartition(":")
     ensure_namespace(NAMESPACE)
-    command = [str(CLUSTER_CACHE / "helm"), "upgrade", "--install", RELEASE]
-    command += [str(ROOT / "helm" / "baokeeper"), "--namespace", NAMESPACE]
+    words = ["upgrade", "--install", RELEASE, ROOT / "helm" / "baokeeper"]
     for name, value in {"image.repository": repository, "image.tag": tag, **values}.items():
-        command += ["--set", f"{name.replace('__', '.')}={value}"]
-    _run(*command)
+        words += ["--set", f"{name.replace('__', '.')}={value}"]
+    helm(*words)
     wait_ready(values.get("replicas", 1))
 
 
 def uninstall():
-    command = [str(CLUSTER_CACHE / "helm"), "uninstall", RELEASE, "--namespace", NAMESPACE]
-    _run(*command, "--wait", "--ignore-not-found")
+    helm("uninstall", RELEASE, "--wait", "--ignore-not-found")
     until("the operator's pods to be gone", lambda: not pods(), 60)
 
 

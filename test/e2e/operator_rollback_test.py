@@ -10,21 +10,13 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "dev"))
 from releasing import version
-from stage import CLUSTER_CACHE, STATE, api, installation
+from stage import STATE, api, installation
+from stage.installation import helm
 from stage.story import Story, main
 from stage.waiting import until
 from stage.writer import Writer
 
 NEWER = STATE / "newer-release"
-
-
-def helm(*words, fails=False):
-    """What helm says; it has to end as expected."""
-    command = [str(CLUSTER_CACHE / "helm"), *words, "--namespace", installation.NAMESPACE]
-    done = subprocess.run(command, capture_output=True, text=True, check=False)
-    if (done.returncode != 0) != fails:
-        raise AssertionError(f"{' '.join(command)}\n{done.stdout}{done.stderr}")
-    return done.stdout + done.stderr
 
 
 def upgrade(chart, *words, fails=False):

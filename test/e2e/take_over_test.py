@@ -4,7 +4,6 @@
 The chart's Jobs run with the rights that the chart gives them, and the other operator's admission policy is in force.
 """
 
-import subprocess
 import sys
 import time
 from pathlib import Path
@@ -14,6 +13,7 @@ sys.path[:0] = [str(ROOT / "dev"), str(ROOT / "test/live")]
 import other_operator
 from stage import NODE_ADDRESS, api, installation
 from stage.cluster import NEWER_VERSION, VERSION
+from stage.installation import helm
 from stage.story import Story, main
 from stage.waiting import stays, until
 from stage.writer import Writer
@@ -21,13 +21,6 @@ from stage.writer import Writer
 THEIR_CONTROLLER = "openbao-operator-controller"
 ADMISSION = "/apis/admissionregistration.k8s.io/v1"
 POLICY = "openbao-operator-openbao-lock-managed-resource-mutations"
-
-
-def helm(*words):
-    done = subprocess.run(["helm", *words, "--namespace", installation.NAMESPACE], capture_output=True, text=True, check=False)
-    if done.returncode:
-        raise AssertionError(f"helm {' '.join(map(str, words))}\n{done.stdout}{done.stderr}")
-    return done.stdout + done.stderr
 
 
 def take_over():
