@@ -328,6 +328,7 @@ const std::vector<ConditionRow>& condition_table() {
       {kReconciling, True, "SpecChanged", "The last change of spec is being carried out."},
       {kReconciling, True, "Restarting", "Servers restart one by one."},
       {kReconciling, True, "ServersJoining", "New servers are joining."},
+      {kReconciling, True, "ServersLeaving", "More servers run than spec.replicas asks for."},
       {kReconciling, True, "Upgrading", "An upgrade is under way."},
       {kReconciling, True, "UpgradePending", "An upgrade is asked for and has not begun."},
       {kReconciling, True, "Restoring", "A restore replaces the data."},

@@ -101,6 +101,10 @@ Why work_of(const Facts& facts) {
   if (facts.seal_changes) {
     return {"ChangingSeal", "The servers are brought to another seal or unseal key."};
   }
+  if (facts.shrinks) {
+    return {"ServersLeaving",
+            "More servers run than spec.replicas asks for. They leave one by one."};
+  }
   if (!facts.observed || facts.rolls_out) {
     return {"SpecChanged", "The last change of spec is being carried out."};
   }

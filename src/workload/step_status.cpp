@@ -403,6 +403,8 @@ async::Task<void> step_status(Pass& pass) {
   pass.facts.seal_changes = pass.workload.seal_change || pass.workload.key_rotation;
   pass.facts.edit_may_mend = edit_may_mend(pass);
   pass.facts.rolls_out = rolls_out(pass, seen);
+  pass.facts.shrinks =
+      seen.stateful_set && seen.stateful_set->replicas > api::serving_colour(pass.cluster).replicas;
   const kube::Object before = pass.cluster.status;
   kube::Object fields =
       status::summarize(pass.cluster, pass.facts, format_rfc3339(pass.services.clock.wall_now()));

@@ -164,6 +164,12 @@ void Invariants::see_ready(const sim::Change& change) {
                        change.ref.key.text(),
                        generation));
   }
+  if (!set.empty() && kube::number_at(set, {"spec", "replicas"}) != cluster->replicas()) {
+    report(
+        fmt::format("{}: Ready for generation {}, with another number of servers than it asks for",
+                    change.ref.key.text(),
+                    generation));
+  }
 }
 
 /// Helm and Flux give up at the first Stalled=True for their edit, and may roll the edit back.

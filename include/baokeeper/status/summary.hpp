@@ -102,6 +102,7 @@ struct Facts {
   std::vector<Problem> problems;
   bool edit_may_mend = false;  // it was Stalled, and spec was edited a moment ago
   bool rolls_out = false;      // pods do not have the template yet that this spec asks for
+  bool shrinks = false;        // more servers run than spec asks for
   bool settings_fail = false;  // a server crashes with changed settings: `restarting` says it
   bool seal_changes = false;   // the data gets another seal, or the static seal another key
   MovingIn moving;
