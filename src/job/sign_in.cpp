@@ -5,13 +5,17 @@
 namespace baokeeper::job {
 namespace {
 
-Error told(Error why) {
+Error told(Error why, const LoginInputs& login) {
   const bool refused = why.kind == ErrorKind::Invalid || why.kind == ErrorKind::Forbidden ||
                        why.kind == ErrorKind::NotFound;
-  if (refused) {
-    why.reason = "LoginRefused";
+  if (!refused) {
+    why.message = "cannot log in: " + why.message;
+    return why;
   }
-  why.message = (refused ? "OpenBao does not accept the login: " : "cannot log in: ") + why.message;
+  why.reason = "LoginRefused";
+  why.message = "OpenBao does not accept the login. Check that mount " + login.mount +
+                " has role " + login.role + " (jwtAuthRole) for the Job's ServiceAccount. " +
+                why.message;
   return why;
 }
 
@@ -32,7 +36,7 @@ async::Task<Result<bao::Login>> sign_in(async::Clock& clock,
   auto asking = patiently(clock, ask);
   auto answer = co_await std::move(asking);
   if (!answer.ok()) {
-    co_return told(answer.error());
+    co_return told(answer.error(), login);
   }
   co_return std::move(answer).value();
 }
