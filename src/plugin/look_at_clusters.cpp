@@ -26,7 +26,7 @@ Finding about_state(const Object& cluster, const std::string& flags, bool everyw
   const bool broken =
       view.state == State::Down || view.state == State::NeedsYou || view.state == State::Warning;
   std::string words(to_string(view.state));
-  words += ", " + std::to_string(view.ready) + " of " + counted(view.replicas, "server") + " ready";
+  words += ", " + ready_servers(view);
   if (!broken) {
     const bool look = view.state == State::Paused || view.state == State::Unknown;
     return {look ? Grade::Look : Grade::Good,

@@ -176,6 +176,13 @@ Operation from_condition(const Object& condition, std::string kind) {
           .since = text(text_at(condition, {"lastTransitionTime"}))};
 }
 
+/// Work during which every server may be ready. If it is in trouble, the warning says more.
+bool carries_out_edit(const Object& cluster) {
+  const auto reason = text_at(condition_of(cluster, "Reconciling"), {"reason"});
+  return (reason == "SpecChanged" || reason == "ServersLeaving" || reason == "ChangingSeal") &&
+         !holds(cluster, "Degraded");
+}
+
 }  // namespace
 
 std::vector<Operation> operations_of(const Object& cluster, const std::string& flags) {
@@ -225,6 +232,9 @@ std::vector<Operation> operations_of(const Object& cluster, const std::string& f
   if (!seen && found.empty() && !is_new) {
     found.push_back(
         {.kind = "change", .waits_for = "The operator has not taken up the last edit yet."});
+  }
+  if (found.empty() && carries_out_edit(cluster)) {
+    found.push_back(from_condition(condition_of(cluster, "Reconciling"), "change"));
   }
   std::vector<Operation> sorted;
   for (const bool stopped : {true, false}) {

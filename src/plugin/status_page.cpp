@@ -30,8 +30,7 @@ std::string coloured(State state, const Style& style) {
 
 std::string heading(const Seen& seen, const View& view, const Style& style) {
   std::string line = style.strong(view.name) + " in " + view.where + ": " +
-                     coloured(view.state, style) + ", " + std::to_string(view.ready) + " of " +
-                     counted(view.replicas, "server") + " ready";
+                     coloured(view.state, style) + ", " + ready_servers(view);
   const auto wanted = text_at(seen.cluster, {"spec", "version"});
   if (view.version.empty()) {
     return line + ", version " + std::string(wanted) + " not started yet\n";
@@ -44,6 +43,7 @@ std::string servers_table(const std::vector<Server>& servers) {
   for (const auto& server : servers) {
     const std::string behind = !server.behind        ? "-"
                                : *server.behind == 0 ? "0"
+                               : *server.behind == 1 ? "1 entry"
                                                      : std::to_string(*server.behind) + " entries";
     rows.push_back({server.name, server.role, server.version, behind, printable(server.state)});
   }

@@ -132,6 +132,13 @@ std::string command_for(std::string_view verb, std::string_view name, const std:
   return "kubectl baokeeper " + std::string(verb) + " " + std::string(name) + flags;
 }
 
+std::string ready_servers(const View& view) {
+  if (view.ready > view.replicas) {
+    return counted(view.ready, "server") + " ready, " + std::to_string(view.replicas) + " wanted";
+  }
+  return std::to_string(view.ready) + " of " + counted(view.replicas, "server") + " ready";
+}
+
 View view_of(const Object& cluster, const std::string& flags) {
   View view;
   view.name = text_at(cluster, {"metadata", "name"});

@@ -65,6 +65,9 @@ struct View {
 /// when it is copied.
 View view_of(const Object& cluster, const std::string& flags = {});
 
+/// "2 of 3 servers ready"
+std::string ready_servers(const View& view);
+
 /// What the person should do, as a sentence with a command; begins with "nothing" where there is
 /// nothing to do.
 std::string next_step(const Object& cluster, const View& view, const std::string& flags = {});
