@@ -526,6 +526,31 @@ class TakeOver(unittest.TestCase):
             self.assertIn("takeOver: the Job needs rights", answer.stderr)
 
 
+class Tenants(unittest.TestCase):
+    def rights(self, *values):
+        """The operator's, without the roles for people."""
+        roles = of_kind(release("--set", ",".join(["rbac.aggregateClusterRoles=false", *values])), "Role", "ClusterRole")
+        rules = [rule for role in roles for rule in role["rules"]]
+        return {(verb, resource) for rule in rules for verb in rule["verbs"] for resource in rule.get("resources", [])}
+
+    def test_they_bring_the_rights_for_their_calls_and_no_others(self):
+        needed = set()
+        for line in (ROOT / "test/scenario/tenant_calls.txt").read_text().splitlines():
+            call, kind = line.split()
+            needed |= {(verb, kind.lower() + "s") for verb in (("create", "patch") if call == "apply" else (call,))}
+        self.assertEqual(self.rights("tenants.enabled=true") - self.rights(), needed)
+        without_labels = self.rights("tenants.enabled=true", "tenants.podSecurityLabels=false") - self.rights()
+        self.assertEqual(needed - without_labels, {("list", "namespaces"), ("patch", "namespaces")})
+
+    def test_the_operator_is_told(self):
+        self.assertNotIn("tenants", str(operator(release())["args"]))
+        self.assertIn("--tenants=all", operator(release("--set", "tenants.enabled=true"))["args"])
+        self.assertIn("--tenants=limits", operator(release("--set", "tenants.enabled=true,tenants.podSecurityLabels=false"))["args"])
+
+    def test_refused_where_it_cannot_see_them_all(self):
+        self.assertIn("tenants.enabled: ", helm("--set", "tenants.enabled=true,watchNamespaces={team}").stderr)
+
+
 class AdmissionPolicies(unittest.TestCase):
     """What they accept and refuse is in test/contract/admission."""
 

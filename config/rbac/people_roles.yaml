@@ -35,7 +35,7 @@ rules:
   resources: [openbaoclusters/scale]
   verbs: [get, update, patch]
 ---
-# Whether a namespace may have clusters is for those who administer it.
+# The quota and limits of a namespace are for those who administer it.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

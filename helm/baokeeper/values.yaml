@@ -52,6 +52,13 @@ leaseName: ""
 # back. docs/takeover.md has all of it; where there is no such operator, nothing happens.
 takeOver: false
 
+# OpenBaoTenants give a namespace a quota, limits and Pod Security labels: docs/operations/tenants.md.
+# Clusters need none. Switch it on in one release only, which watches all namespaces.
+tenants:
+  enabled: false
+  # false: leave the labels of namespaces alone. The operator then gets no right to change namespaces.
+  podSecurityLabels: true
+
 # Repository of the OpenBao server images; `:` and a cluster's spec.version are appended. spec.image
 # overrides it.
 openbaoRepository: docker.io/openbao/openbao

@@ -1,27 +1,11 @@
 // Nobody but the other operator's provisioner ends the deletion of an OpenBaoTenant that carries
 // its finalizer, and a namespace with one could never be deleted. It adds the finalizer again by
 // itself when it works again, so that there is nothing to note.
+#include "decide_tenants.hpp"
 #include "take_over.hpp"
 #include "take_over_answers.hpp"
 
 namespace baokeeper::app {
-namespace {
-
-constexpr std::string_view kTenantFinalizer = "openbao.org/openbaotenant-finalizer";
-
-/// Its finalizers but for that one; nothing where it does not have it.
-std::optional<kube::json::array> other_finalizers(const kube::Object& tenant) {
-  const auto& all = kube::array_at(tenant, {"metadata", "finalizers"});
-  kube::json::array others;
-  for (const auto& one : all) {
-    if (!one.is_string() || one.get_string() != kTenantFinalizer) {
-      others.push_back(one);
-    }
-  }
-  return others.size() == all.size() ? std::nullopt : std::optional(std::move(others));
-}
-
-}  // namespace
 
 /// Those of both API groups: each release of the other operator made them in its own.
 async::Task<Result<Done>> TakeOver::free_tenants() {
@@ -41,17 +25,13 @@ async::Task<Result<Done>> TakeOver::free_tenants_of(kube::Resource kind) {
     co_return tenants.error();
   }
   for (const auto& tenant : *tenants) {
-    auto others = other_finalizers(tenant);
-    if (!others) {
+    auto patch = without_others_finalizer(tenant);
+    if (!patch) {
       continue;
     }
     const auto key = kube::key_of(tenant);
-    kube::Object patch;
-    kube::Object& metadata = kube::make_at(patch, {"metadata"});
-    metadata["resourceVersion"] = kube::resource_version_of(tenant);
-    metadata["finalizers"] = std::move(*others);
     const auto patched =
-        co_await api_.merge_patch(kube::Ref{kind, key}, std::move(patch), take_over_writes());
+        co_await api_.merge_patch(kube::Ref{kind, key}, std::move(*patch), take_over_writes());
     const auto done = done_or_gone(patched);
     if (!done) {
       co_return done;

@@ -2,9 +2,9 @@
 
 #include "labelling_api.hpp"
 #include "other_group.hpp"
-#include "refused_kinds.hpp"
 #include "schema_check.hpp"
 #include "share.hpp"
+#include "tenants.hpp"
 #include "watches.hpp"
 
 #include "baokeeper/api/restore.hpp"
@@ -35,11 +35,6 @@ runtime::ControllerOptions controller_options(const OperatorOptions& options, st
 std::unique_ptr<kube::Api> labelling(kube::Api& api, const std::string& selector) {
   auto labels = LabelSelector::parse(selector).value().labels();
   return labels.empty() ? nullptr : std::make_unique<LabellingApi>(api, std::move(labels));
-}
-
-/// Owns what refuse_kind needs for as long as it runs.
-async::Task<void> refuse(RefusedKinds kinds, kube::Resource resource) {
-  co_await refuse_kind(kinds, resource);
 }
 
 }  // namespace
@@ -107,6 +102,8 @@ Operator::Operator(Dependencies dependencies, OperatorOptions options)
           [this](ClusterKey key) { return operate(std::move(key)); },
           [this] { return may_operate(); }),
       platform_known_(!options_.detect_platform) {
+  tenants_ = std::make_unique<Tenants>(
+      api_, dependencies_.clock, options_, dependencies_.notify, [this] { return may_write(); });
   if (!options_.schema_repair.empty()) {
     schema_ = std::make_unique<SchemaCheck>(api_, dependencies_.clock, options_.schema_repair);
   }
@@ -127,14 +124,7 @@ void Operator::start(async::TaskGroup& group) {
         api_, row.resource, std::move(reflector), store_, dependencies_.clock));
     group.spawn("watch " + std::string(row.resource.plural), reflectors_.back()->run());
   }
-  RefusedKinds kinds{api_,
-                     dependencies_.clock,
-                     options_.watch_namespace,
-                     options_.watch_length,
-                     dependencies_.notify,
-                     [this] { return may_write(); }};
-  group.spawn("refuse " + std::string(kube::kOpenBaoTenants.plural),
-              refuse(std::move(kinds), kube::kOpenBaoTenants));
+  group.spawn("tenants", tenants_->run());
   group.spawn("other API group",
               tell_of_other_group({api_,
                                    dependencies_.clock,

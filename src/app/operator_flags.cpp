@@ -92,6 +92,14 @@ Result<Done> choose_clusters(const OperatorFlags& flags, OperatorOptions& option
     options.watch_namespaces = std::move(names);
   }
   options.watch_selector = flags.watch_selector;
+  options.tenants = flags.tenants == "all"      ? TenantWork::All
+                    : flags.tenants == "limits" ? TenantWork::Limits
+                                                : TenantWork::None;
+  if (options.tenants != TenantWork::None && !listed(flags.watch_namespace).empty()) {
+    return make_error(ErrorKind::Misconfigured,
+                      "--tenants: an operator that watches some namespaces only cannot see all "
+                      "tenants; set it to off, or leave --watch-namespace empty");
+  }
   return Done{};
 }
 
@@ -159,6 +167,12 @@ std::shared_ptr<OperatorFlags> declare(CLI::App& command) {
                   "The Lease that the working operator holds. Two installations in one namespace "
                   "need two names")
       ->envname("LEADER_LEASE");
+  command
+      .add_option("--tenants",
+                  flags->tenants,
+                  "What an OpenBaoTenant's namespace gets: off (nothing), limits (a quota and "
+                  "limits), or all (also Pod Security labels)")
+      ->check(CLI::IsMember({"off", "limits", "all"}));
   command.add_option("--operator-namespace", flags->operator_namespace, "Where the operator runs")
       ->envname("POD_NAMESPACE");
   command.add_option("--pod-name", flags->pod_name, "Name of this operator's pod")

@@ -42,6 +42,7 @@ struct OperatorFlags {
   int slots = 32;
   std::string watch_selector;
   std::string leader_lease = kLeaderLease;
+  std::string tenants = "off";
 };
 
 /// Flags of the older operator that have nothing to set here are accepted, so that its manifests

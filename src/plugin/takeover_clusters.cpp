@@ -117,10 +117,11 @@ std::string rights_text(const std::vector<std::string>& clusters, const Style& s
 Fates fates_of_tenants(const kube::json::array& tenants) {
   Fates fates;
   for (const auto& item : tenants) {
-    fates.push_back({kube::key_of(item.get_object()).text(),
-                     Fate::Outcome::Gone,
-                     "has no effect any more: Baokeeper has its rights in all namespaces from its "
-                     "chart. Delete it when you want no way back"});
+    fates.push_back(
+        {kube::key_of(item.get_object()).text(),
+         Fate::Outcome::Stays,
+         "keeps its quota, limits and Pod Security labels. Edits of it have an effect with "
+         "the value tenants.enabled"});
   }
   return fates;
 }

@@ -163,6 +163,9 @@ Look look_around(World& world) {
       kube::make_at(look.made, {"serviceAccount"})["name"] = account;
     }
     look_at_values(world, look);
+    if (!look.tenants.empty() && !look.made.contains("watchNamespaces")) {
+      kube::make_at(look.made, {"tenants"})["enabled"] = true;
+    }
   }
   return look;
 }

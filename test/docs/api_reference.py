@@ -35,7 +35,7 @@ TEMPLATE = "clusterTemplate"
 HEAD = """# Every field
 
 As `kubectl explain` has them, with the tests that show each one at work. `render` is a manifest whose objects are kept in `test/golden`,
-`story` one of those that the operator is played through (`test/scenario/stories`), `server` a manifest that a real API server judges
+`story` one of those that the operator is played through (`test/scenario`), `server` a manifest that a real API server judges
 (`test/crd/cases`). `example`: it is tried with the values that its description offers, by the API server and by the operator.
 [What restarts servers](../versions.md#which-fields-restart-servers).
 """
@@ -80,12 +80,13 @@ def specs_of_manifests(folder):
 def specs_of_stories():
     """The same of the commands in which a person writes a spec."""
     decoder = json.JSONDecoder()
-    for file in sorted((ROOT / "test/scenario/stories").glob("*.txt")):
+    for file in sorted((ROOT / "test/scenario").glob("*/*.txt")):
         for line in file.read_text().splitlines():
             found = re.match(r"(?!#)\S+ .*?(\{\"spec\": )", line)
             if found:
                 written, _ = decoder.raw_decode(line[found.start(1) :])
-                kind = "OpenBaoRestore" if line.startswith("restore") else "OpenBaoCluster"
+                others = {"restore": "OpenBaoRestore", "tenant": "OpenBaoTenant", "quota": "ResourceQuota"}
+                kind = next((kind for word, kind in others.items() if line.startswith(word)), "OpenBaoCluster")
                 yield kind, written["spec"], file.stem
 
 

@@ -34,7 +34,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: >-
-          A namespace in which the operator may manage clusters: it gets the rights, limits and labels for that.
+          Gives a namespace a quota, limits and Pod Security labels. It needs tenants.enabled in the chart.
         type: object
         required: [spec]
         properties:

@@ -115,6 +115,28 @@ in the operator's own namespace, the last in namespace default.
   verbs: [get]
 {{- end -}}
 
+{{/* Only with tenants.enabled. */}}
+{{- define "baokeeper.tenantRules" -}}
+# Of a namespace's quotas and limits it can change the two of its tenant, and no others.
+- apiGroups: [""]
+  resources: [limitranges, resourcequotas]
+  resourceNames: [openbao-operator-tenant-limits, openbao-operator-tenant-quota]
+  verbs: [create, patch, delete]
+- apiGroups: [""]
+  resources: [limitranges]
+  verbs: [list]
+# To end the deletion of a tenant that has the Go operator's finalizer.
+- apiGroups: [{{ include "baokeeper.apiGroup" . }}]
+  resources: [openbaotenants]
+  verbs: [patch]
+{{- if eq (include "baokeeper.tenants" .) "all" }}
+# Pod Security labels.
+- apiGroups: [""]
+  resources: [namespaces]
+  verbs: [list, patch]
+{{- end }}
+{{- end -}}
+
 {{- define "baokeeper.ownNamespaceRules" -}}
 - apiGroups: [coordination.k8s.io]
   resources: [leases]

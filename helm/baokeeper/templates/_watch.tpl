@@ -19,6 +19,17 @@ true
 {{- end -}}
 {{- end -}}
 
+{{/* The operator's flag --tenants; nothing where they are off. */}}
+{{- define "baokeeper.tenants" -}}
+{{- $tenants := .Values.tenants | default dict -}}
+{{- if $tenants.enabled -}}
+{{- if include "baokeeper.watchedNamespaces" . | fromYamlArray -}}
+{{- fail "tenants.enabled: a release that watches some namespaces only cannot see all tenants; leave watchNamespaces empty, or make quotas and limits yourself" -}}
+{{- end -}}
+{{- ternary "limits" "all" (eq (toString $tenants.podSecurityLabels) "false") -}}
+{{- end -}}
+{{- end -}}
+
 {{/* The name of the Lease that a container's environment says; the operator's default otherwise. */}}
 {{- define "baokeeper.leaseOf" -}}
 {{- $name := "openbao-controller-leader.openbao.org" -}}

@@ -35,7 +35,11 @@ spec:
       - name: operator
         image: {{ include "baokeeper.image" . }}
         imagePullPolicy: {{ .Values.image.pullPolicy }}
-        args: {{- concat (list "operator" "--leader-elect") (.Values.extraArguments | default list) (.Values.extraArgs | default list) | toYaml | nindent 8 }}
+        {{- $words := list "operator" "--leader-elect" }}
+        {{- with include "baokeeper.tenants" . }}
+        {{- $words = append $words (print "--tenants=" .) }}
+        {{- end }}
+        args: {{- concat $words (.Values.extraArguments | default list) (.Values.extraArgs | default list) | toYaml | nindent 8 }}
         env:
         - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}

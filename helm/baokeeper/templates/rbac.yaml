@@ -14,6 +14,9 @@ rules:
 {{ include "baokeeper.otherNamespaceRules" . }}
 {{- end }}
 {{ include "baokeeper.reviewRules" . }}
+{{- if include "baokeeper.tenants" . }}
+{{ include "baokeeper.tenantRules" . }}
+{{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

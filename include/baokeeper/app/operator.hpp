@@ -27,6 +27,14 @@ namespace baokeeper::app {
 
 class SchemaCheck;
 class Share;
+class Tenants;
+
+/// What the operator makes in the namespace of an OpenBaoTenant.
+enum class TenantWork {
+  None,
+  Limits,  // a ResourceQuota and a LimitRange
+  All,     // and Pod Security labels
+};
 
 struct OperatorOptions {
   std::string watch_namespace;                                   // "" = all namespaces
@@ -45,6 +53,8 @@ struct OperatorOptions {
   std::string watch_selector;
   /// How registries are reached that are asked for signatures.
   registry::CheckerOptions registries;
+  /// REQUIRES: None, unless all namespaces are watched.
+  TenantWork tenants = TenantWork::None;
 };
 
 struct Dependencies {
@@ -108,6 +118,7 @@ class Operator {
   operations::Operations operations_;
   runtime::Controller operations_controller_;
   std::vector<std::unique_ptr<kube::Reflector>> reflectors_;
+  std::unique_ptr<Tenants> tenants_;
   std::unique_ptr<SchemaCheck> schema_;  // null: not asked for
   std::map<ClusterKey, async::TimePoint> told_of_schema_;
   bool platform_known_ = true;

@@ -136,6 +136,7 @@ TEST_F(TakeoverCommand, GivesThePoliciesThatUpgradesNeed) {
               HasSubstr("\nbao policy write openbao-operator - <<'END'\npath \"sys/health\""));
   EXPECT_THAT(page, HasSubstr("\nEND\n"));
   EXPECT_THAT(page, HasSubstr("team/t"));
+  EXPECT_THAT(page, HasSubstr("tenants:\n  enabled: true\n"));
 }
 
 TEST_F(TakeoverCommand, OverlooksNoClusterOfTheOtherGroup) {
