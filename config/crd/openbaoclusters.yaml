@@ -1821,8 +1821,8 @@ spec:
                     maxLength: 256
                   tokenSecretRef:
                     description: >-
-                      Secret in the same namespace whose key token holds an OpenBao token for upgrades. Older form, refused
-                      by this operator: upgrades log in with jwtAuthRole only.
+                      Older form, accepted without effect: upgrades use no token from a Secret. Where they log in, they use
+                      jwtAuthRole.
                     type: object
                     x-kubernetes-map-type: atomic
                     properties:

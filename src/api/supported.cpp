@@ -107,6 +107,12 @@ std::vector<FieldProblem> notices(const Cluster& cluster) {
     notice_replaced_image(
         "spec." + block + ".image", kube::text_at(cluster.spec, {block, "image"}), found);
   }
+  if (!kube::text_at(cluster.spec, {"upgrade", "tokenSecretRef", "name"}).empty()) {
+    found.push_back({"spec.upgrade.tokenSecretRef",
+                     "TokenSecretUnused",
+                     "spec.upgrade.tokenSecretRef is not used: upgrades need no token. Remove the "
+                     "field, and revoke the token."});
+  }
   notice_backup(cluster, found);
   notice_edge(cluster, found);
   notice_metrics(cluster, found);

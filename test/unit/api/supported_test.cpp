@@ -397,10 +397,6 @@ INSTANTIATE_TEST_SUITE_P(
                 "spec.upgrade.preUpgradeSnapshot",
                 kInvalid,
                 "needs spec.backup"},
-        Refusal{"upgrade: {tokenSecretRef: {name: t}}",
-                "spec.upgrade.tokenSecretRef",
-                kUnsupported,
-                "jwtAuthRole"},
         Refusal{"upgrade: {requests: {retry: '" + std::string(1024, 'x') + "'}}",
                 "spec.upgrade.requests.retry",
                 kInvalid,
@@ -523,6 +519,12 @@ TEST(Supported, AnEvenNumberOfServersWorksAndIsTold) {
   const auto told = notices(changed("replicas: 4"));
   ASSERT_EQ(verdict(told), "spec.replicas EvenReplicas\n");
   EXPECT_NE(told[0].message.find("Use an odd number"), std::string::npos);
+}
+
+TEST(Supported, ATokenForUpgradesIsAcceptedAndSaidToBeUnused) {
+  const auto cluster = changed("upgrade: {tokenSecretRef: {name: t}}");
+  EXPECT_EQ(verdict(validate(cluster)), "");
+  EXPECT_EQ(verdict(notices(cluster)), "spec.upgrade.tokenSecretRef TokenSecretUnused\n");
 }
 
 TEST(Supported, NamesMustFitIntoWhatIsDerivedFromThem) {
