@@ -3,6 +3,16 @@
 #include "baokeeper/status/workload_status.hpp"
 
 namespace baokeeper::operations {
+namespace {
+
+/// Of the answer to a DELETE: a finalizer or a grace period keeps the object for a while.
+bool is_still_ending(const kube::Object& answer) {
+  return kube::is_deleting(answer) &&
+         (!kube::array_at(answer, {"metadata", "finalizers"}).empty() ||
+          kube::number_at(answer, {"metadata", "deletionGracePeriodSeconds"}) > 0);
+}
+
+}  // namespace
 
 kube::WriteOptions as_operations(bool force) {
   return {std::string(status::kOperationsManager), {}, force, false};
@@ -69,8 +79,14 @@ async::Task<Result<Done>> remove_if_there(const Services& services,
   if (!gone && !gone.is(ErrorKind::NotFound)) {
     co_return gone.error();
   }
-  if (!gone && !before.empty() && version_in_store() == before) {
-    // The watch has not told of its end. Every turn would delete it again until the next list.
+  if (before.empty() || version_in_store() != before) {
+    co_return Done{};
+  }
+  // The watch has not told of it. If it never does, every turn would delete it again until the next
+  // list: so the store learns it from the answer.
+  if (gone && is_still_ending(*gone)) {
+    services.store.write_through(ref.resource, *gone, 0);
+  } else if (!gone) {
     const kube::Object last{
         {"metadata",
          {{"namespace", ref.key.namespace_}, {"name", ref.key.name}, {"resourceVersion", before}}}};

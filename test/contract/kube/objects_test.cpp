@@ -152,6 +152,8 @@ CONTRACT(FinalizersHoldAnObject) {
   CO_ASSERT_OK(removed);
   const auto held = co_await must_get(world, ref);
   EXPECT_TRUE(kube::is_deleting(held));
+  EXPECT_EQ(kube::resource_version_of(*removed), kube::resource_version_of(held));
+  EXPECT_TRUE(kube::is_deleting(*removed)) << "operations take the answer into their store";
   Object more{
       {"metadata",
        json::object{{"finalizers", json::array{"baokeeper.test/hold", "baokeeper.test/more"}}}}};
