@@ -1628,8 +1628,7 @@ spec:
                         maxLength: 2048
                       policyApproverRef:
                         description: >-
-                          ServiceAccount of an administrator who may approve changes of the policies of the operator;
-                          absent means nobody.
+                          Has no effect, because the operator never changes its policies in OpenBao.
                         type: object
                         required: [name, namespace]
                         properties:
@@ -2272,7 +2271,7 @@ spec:
                       clusterTemplate:
                         description: The new cluster; it has one server.
                         type: object
-                        required: [storage, tls, unseal, version]
+                        required: [storage, tls, unseal]
                         x-kubernetes-validations:
                         - rule: self.tls.enabled && self.tls.mode != 'ACME'
                           message: a restore target needs TLS of mode OperatorManaged or External
@@ -2280,8 +2279,7 @@ spec:
                         properties:
                           version:
                             description: >-
-                              OpenBao version of the new cluster, for example 2.7.2; it must be the version that took
-                              the snapshot.
+                              OpenBao version of the new cluster, for example 2.7.2; it must be the version that took the snapshot. A restore test may leave it out.
                             type: string
                             pattern: >-
                               ^v?(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*)(\.(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*))*)?(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?$
@@ -3075,6 +3073,34 @@ spec:
                                 additionalProperties:
                                   description: Value of this key.
                                   type: string
+                          configuration:
+                            description: Settings of the server that a seal plugin needs.
+                            type: object
+                            properties:
+                              plugin:
+                                description: How the server loads plugins; the plugins themselves are in spec.plugins.
+                                type: object
+                                properties:
+                                  autoDownload:
+                                    description: true downloads the images of spec.plugins at start, false lets the nodes pull them; from OpenBao 2.5.0 on.
+                                    type: boolean
+                                  autoRegister:
+                                    description: true registers spec.plugins in the catalogue at start; from OpenBao 2.5.0 on.
+                                    type: boolean
+                                  downloadBehavior:
+                                    description: >-
+                                      What a failed download means: fail stops the start, continue goes on; standard and direct
+                                      are older values. From OpenBao 2.5.0 on.
+                                    type: string
+                                    enum: [standard, direct, fail, continue]
+                                  filePermissions:
+                                    description: Octal mode that plugin files must have, for example "0755".
+                                    type: string
+                                  fileUID:
+                                    description: >-
+                                      User id that must own the plugin files, for example 100; absent leaves the default of OpenBao.
+                                    type: integer
+                                    format: int64
                           plugins:
                             description: Plugins that the seal needs.
                             type: array
@@ -3237,6 +3263,34 @@ spec:
                           namespace:
                             description: Has no effect; the Secret is in the namespace of this object.
                             type: string
+                      serviceAccountName:
+                        description: >-
+                          Existing ServiceAccount in that namespace that reads the snapshot, for example snapshot-reader. With it the
+                          test takes no Secret and no cloud identity from backup.target.
+                        type: string
+                        maxLength: 253
+                      roleArn:
+                        description: >-
+                          Role that the test assumes with the token of serviceAccountName, for example
+                          arn:aws:iam::123456789012:role/openbao-reader; only for s3.
+                        type: string
+                        maxLength: 2048
+                      workloadIdentity:
+                        description: Cloud identity of the test; needs serviceAccountName.
+                        type: object
+                        properties:
+                          serviceAccountAnnotations:
+                            description: Annotations that the ServiceAccount has; the operator does not put them there.
+                            type: object
+                            additionalProperties:
+                              description: Value of this key.
+                              type: string
+                          podLabels:
+                            description: Labels added to the pod of the Job; labels of the operator win.
+                            type: object
+                            additionalProperties:
+                              description: Value of this key.
+                              type: string
                       cleanupAfterSeconds:
                         description: >-
                           Seconds the new cluster is kept for inspection after a good test, at most 86400; absent
@@ -3511,6 +3565,22 @@ spec:
                 description: What the NetworkPolicies need to know.
                 type: object
                 properties:
+                  apiServerEgress:
+                    description: A further policy that lets the pods reach the Kubernetes API; absent means none.
+                    type: object
+                    required: [mode]
+                    properties:
+                      mode:
+                        description: Cilium makes a CiliumNetworkPolicy, because Cilium does not know the API server by its addresses.
+                        type: string
+                        enum: [Cilium]
+                      port:
+                        description: Port of the API server behind its Service, for example 443 on EKS and AKS; the default is 6443.
+                        type: integer
+                        format: int32
+                        default: 6443
+                        minimum: 1
+                        maximum: 65535
                   apiServerCIDR:
                     description: >-
                       Address range of the Kubernetes API, for example 10.43.0.1/32; absent means the address that
@@ -4524,7 +4594,7 @@ spec:
                     format: int32
                     minimum: 0
                   service:
-                    description: Service of these servers.
+                    description: Service NAME-read of these servers; while none of them is ready, the voters answer there.
                     type: object
                     properties:
                       enabled:
@@ -4534,6 +4604,19 @@ spec:
                         description: Type of the Service; absent means ClusterIP.
                         type: string
                         enum: [ClusterIP, NodePort, LoadBalancer]
+                      ipFamilyPolicy:
+                        description: >-
+                          Whether the Service has addresses of one IP family or of both; absent means the cluster's default.
+                        type: string
+                        enum: [SingleStack, PreferDualStack, RequireDualStack]
+                      ipFamilies:
+                        description: 'IP families of the Service, the first one first, for example [IPv6, IPv4].'
+                        type: array
+                        maxItems: 2
+                        items:
+                          description: One IP family.
+                          type: string
+                          enum: [IPv4, IPv6]
                       annotations:
                         description: Annotations of the Service.
                         type: object
@@ -6746,7 +6829,7 @@ spec:
                     format: int32
                     minimum: 0
                   healthyReplicas:
-                    description: Number that autopilot calls healthy.
+                    description: Number that are Ready and in Raft.
                     type: integer
                     format: int32
                     minimum: 0

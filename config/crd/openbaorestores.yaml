@@ -81,8 +81,8 @@ spec:
               message: expectedClusterID is needed with clusterTemplate
               fieldPath: .source
             - rule: >-
-                !has(self.clusterTemplate) || (has(self.source.expectedVersion) && self.source.expectedVersion ==
-                self.clusterTemplate.version)
+                !has(self.clusterTemplate) || (has(self.source.expectedVersion) && has(self.clusterTemplate.version) &&
+                self.source.expectedVersion == self.clusterTemplate.version)
               message: expectedVersion must be set and equal to clusterTemplate.version
               fieldPath: .source
             - rule: has(self.clusterTemplate) || !has(self.targetLifecycle)
@@ -361,6 +361,12 @@ spec:
                   true takes the lock from an upgrade or backup that holds it; needs force; the default is false.
                 type: boolean
                 default: false
+              serviceAccountName:
+                description: >-
+                  Existing ServiceAccount that the Job runs as, for example snapshot-reader; the operator does not change it.
+                  Absent means CLUSTER-restore-serviceaccount, which the operator makes.
+                type: string
+                maxLength: 253
               jwtAuthRole:
                 description: >-
                   JWT role that the restore signs in with; absent means openbao-operator-restore with selfInit.oidc,
@@ -390,7 +396,7 @@ spec:
               clusterTemplate:
                 description: Restores into a new cluster with one server instead of an existing one.
                 type: object
-                required: [storage, tls, unseal, version]
+                required: [storage, tls, unseal]
                 x-kubernetes-validations:
                 - rule: self.tls.enabled && self.tls.mode != 'ACME'
                   message: a restore target needs TLS of mode OperatorManaged or External
@@ -398,8 +404,7 @@ spec:
                 properties:
                   version:
                     description: >-
-                      OpenBao version of the new cluster, for example 2.7.2; it must be the version that took the
-                      snapshot.
+                      OpenBao version of the new cluster, for example 2.7.2; it must be the version that took the snapshot. A restore test may leave it out.
                     type: string
                     pattern: >-
                       ^v?(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*)(\.(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*))*)?(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?$
@@ -1167,6 +1172,34 @@ spec:
                         additionalProperties:
                           description: Value of this key.
                           type: string
+                  configuration:
+                    description: Settings of the server that a seal plugin needs.
+                    type: object
+                    properties:
+                      plugin:
+                        description: How the server loads plugins; the plugins themselves are in spec.plugins.
+                        type: object
+                        properties:
+                          autoDownload:
+                            description: true downloads the images of spec.plugins at start, false lets the nodes pull them; from OpenBao 2.5.0 on.
+                            type: boolean
+                          autoRegister:
+                            description: true registers spec.plugins in the catalogue at start; from OpenBao 2.5.0 on.
+                            type: boolean
+                          downloadBehavior:
+                            description: >-
+                              What a failed download means: fail stops the start, continue goes on; standard and direct
+                              are older values. From OpenBao 2.5.0 on.
+                            type: string
+                            enum: [standard, direct, fail, continue]
+                          filePermissions:
+                            description: Octal mode that plugin files must have, for example "0755".
+                            type: string
+                          fileUID:
+                            description: >-
+                              User id that must own the plugin files, for example 100; absent leaves the default of OpenBao.
+                            type: integer
+                            format: int64
                   plugins:
                     description: Plugins that the seal needs.
                     type: array

@@ -172,12 +172,15 @@ std::string Cluster::current_version() const {
 std::string Cluster::phase() const { return std::string(text_at(status, {"phase"})); }
 
 void write_size_as_text(Object& spec) {
-  auto* storage = spec.if_contains("storage");
-  auto* size = storage != nullptr && storage->is_object()
-                   ? storage->get_object().if_contains("size")
-                   : nullptr;
-  if (size != nullptr && size->is_number()) {
-    *size = kube::json::serialize(*size);
+  const auto write = [](Object& block) {
+    if (const auto& size = kube::at(block, {"storage", "size"}); size.is_number()) {
+      std::string text = kube::json::serialize(size);
+      kube::make_at(block, {"storage"})["size"] = text;
+    }
+  };
+  write(spec);
+  if (kube::at(spec, {"readReplicas"}).is_object()) {
+    write(kube::make_at(spec, {"readReplicas"}));
   }
 }
 

@@ -9,6 +9,8 @@
 #include "baokeeper/base/quantity.hpp"
 #include "baokeeper/base/version.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 namespace baokeeper::api {
@@ -18,7 +20,7 @@ namespace {
 constexpr std::size_t kLongestName = 52;
 /// "<c>-<revision>-<hash>" as well, of a StatefulSet's second set of servers.
 constexpr std::size_t kLongestBlueGreenName = 35;
-constexpr std::int64_t kMostReplicas = 5;
+constexpr std::int64_t kMostReplicas = 15;
 constexpr std::int64_t kLeastHardened = 3;
 
 /// The static seal and self-initialisation came with 2.4.0.
@@ -90,30 +92,12 @@ void check_profile(const Cluster& cluster, Problems& problems) {
 
 void check_replicas(const Cluster& cluster, Problems& problems) {
   const std::int64_t replicas = cluster.replicas();
-  if (replicas < 1) {
-    invalid(problems, "spec.replicas", "must be from 1 to 5");
-  } else if (replicas > kMostReplicas) {
-    not_supported(problems,
-                  "spec.replicas",
-                  "more than five voting servers make every write slower and bear hardly more "
-                  "losses; set it to 5");
-  }
-}
-
-void check_resources(const Cluster& cluster, Problems& problems) {
-  const auto& resources = kube::object_at(cluster.spec, {"resources"});
-  for (const auto* part : {"requests", "limits"}) {
-    for (const auto& quantity : kube::object_at(resources, {part})) {
-      const auto* text = quantity.value().if_string();
-      if (!quantity.value().is_number() && (text == nullptr || !parse_quantity(*text).ok())) {
-        invalid(problems,
-                "spec.resources." + std::string(part) + "." + std::string(quantity.key()),
-                "must be a quantity such as 500m or 1Gi");
-      }
-    }
-  }
-  if (!kube::array_at(resources, {"claims"}).empty()) {
-    not_supported(problems, "spec.resources.claims", "servers use no device claims; remove it");
+  if (replicas < 1 || replicas > kMostReplicas) {
+    invalid(problems,
+            "spec.replicas",
+            fmt::format("must be from 1 to {}, because every write waits for most of them; for "
+                        "more servers that answer reads, set spec.readReplicas.replicas",
+                        kMostReplicas));
   }
 }
 
@@ -171,25 +155,47 @@ void check_size(const Cluster& cluster, Problems& problems) {
                         "StorageInvalidSize",
                         "spec.storage.size must be a quantity above zero, such as 10Gi"});
   }
-  check_resources(cluster, problems);
+  check_resources(kube::object_at(cluster.spec, {"resources"}), "spec.resources", problems);
 }
 
-void check_pods(const Cluster& cluster, Problems& problems) {
-  const auto& metadata = kube::object_at(cluster.spec, {"podMetadata"});
+void check_resources(const Object& resources, const std::string& path, Problems& problems) {
+  for (const auto* part : {"requests", "limits"}) {
+    for (const auto& quantity : kube::object_at(resources, {part})) {
+      const auto* text = quantity.value().if_string();
+      if (!quantity.value().is_number() && (text == nullptr || !parse_quantity(*text).ok())) {
+        invalid(problems,
+                fmt::format("{}.{}.{}", path, part, std::string_view(quantity.key())),
+                "must be a quantity such as 500m or 1Gi");
+      }
+    }
+  }
+  if (!kube::array_at(resources, {"claims"}).empty()) {
+    not_supported(problems,
+                  path + ".claims",
+                  "the pods have no resourceClaims that this could name, so Kubernetes would "
+                  "refuse them; remove it");
+  }
+}
+
+void check_pod_metadata(const Object& metadata, const std::string& path, Problems& problems) {
   for (const auto& label : kube::object_at(metadata, {"labels"})) {
     if (is_reserved_pod_label(label.key())) {
       invalid(problems,
-              "spec.podMetadata.labels[" + std::string(label.key()) + "]",
+              path + ".labels[" + std::string(label.key()) + "]",
               "belongs to the operator or the server; choose another key");
     }
   }
   for (const auto& annotation : kube::object_at(metadata, {"annotations"})) {
     if (std::string_view(annotation.key()).starts_with("openbao.org/")) {
       invalid(problems,
-              "spec.podMetadata.annotations[" + std::string(annotation.key()) + "]",
+              path + ".annotations[" + std::string(annotation.key()) + "]",
               "belongs to the operator; choose another key");
     }
   }
+}
+
+void check_pods(const Cluster& cluster, Problems& problems) {
+  check_pod_metadata(kube::object_at(cluster.spec, {"podMetadata"}), "spec.podMetadata", problems);
   if (!kube::flag_at(cluster.spec, {"initContainer", "enabled"}, true)) {
     not_supported(problems,
                   "spec.initContainer.enabled",

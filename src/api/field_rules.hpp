@@ -27,6 +27,10 @@ void notice_references(const Object& object,
 void check_identity(const Cluster& cluster, Problems& problems);  // name, version, profile
 void check_size(const Cluster& cluster, Problems& problems);      // replicas, storage, resources
 void check_pods(const Cluster& cluster, Problems& problems);  // metadata, init container, restarts
+/// Of the voters or the read replicas; `path` names the block.
+void check_resources(const Object& resources, const std::string& path, Problems& problems);
+void check_pod_metadata(const Object& metadata, const std::string& path, Problems& problems);
+void check_read_replicas(const Cluster& cluster, Problems& problems);
 void check_listener(const Cluster& cluster, Problems& problems);  // TLS and ports
 void check_tuning(const Cluster& cluster, Problems& problems);    // configuration, autopilot
 void check_plugins(const Cluster& cluster, Problems& problems);

@@ -149,10 +149,9 @@ std::vector<FieldRow> self_init_rows() {
       {.path = "selfInit.oidc.enabled", .shape = Shape::Flag},
       {.path = "selfInit.oidc.issuer", .check = check_lines},
       {.path = "selfInit.oidc.audience", .check = check_lines},
-      {.path = "selfInit.oidc.policyApproverRef",
-       .shape = Shape::Object,
-       .support = Refused,
-       .message = "approval of policies is not part of this release; remove the block"},
+      {.path = "selfInit.oidc.policyApproverRef", .shape = Shape::Object},
+      {.path = "selfInit.oidc.policyApproverRef.name"},
+      {.path = "selfInit.oidc.policyApproverRef.namespace"},
       {.path = "selfInit.oidc.additionalSubjects", .shape = Shape::Object},
       {.path = "selfInit.oidc.additionalSubjects.operator", .shape = Shape::Texts},
       {.path = "selfInit.oidc.additionalSubjects.backup", .shape = Shape::Texts},
@@ -282,10 +281,35 @@ std::vector<FieldRow> operation_rows() {
       {.path = "upgrade.image", .check = check_program_image},
       {.path = "upgrade.requests", .shape = Shape::Object},
       {.path = "upgrade.requests.retry", .check = check_request},
-      {.path = "readReplicas",
-       .shape = Shape::Object,
-       .support = Refused,
-       .message = "read replicas are not part of this release; remove the block"},
+  };
+}
+
+std::vector<FieldRow> read_replica_rows() {
+  return {
+      {.path = "readReplicas", .shape = Shape::Object},
+      {.path = "readReplicas.replicas", .shape = Shape::Integer},
+      {.path = "readReplicas.service", .shape = Shape::Object},
+      {.path = "readReplicas.service.enabled", .shape = Shape::Flag},
+      {.path = "readReplicas.service.type", .one_of = "ClusterIP|NodePort|LoadBalancer"},
+      {.path = "readReplicas.service.annotations", .shape = Shape::TextMap},
+      {.path = "readReplicas.service.ipFamilyPolicy",
+       .one_of = "SingleStack|PreferDualStack|RequireDualStack"},
+      {.path = "readReplicas.service.ipFamilies",
+       .shape = Shape::Texts,
+       .check = check_ip_families},
+      {.path = "readReplicas.storage", .shape = Shape::Object},
+      {.path = "readReplicas.storage.size"},
+      {.path = "readReplicas.storage.storageClassName", .check = check_dns_subdomain},
+      {.path = "readReplicas.template", .shape = Shape::Object},
+      {.path = "readReplicas.template.metadata", .shape = Shape::Object},
+      {.path = "readReplicas.template.metadata.labels", .shape = Shape::TextMap},
+      {.path = "readReplicas.template.metadata.annotations", .shape = Shape::TextMap},
+      {.path = "readReplicas.template.resources", .shape = Shape::Tree},
+      {.path = "readReplicas.template.scheduling", .shape = Shape::Object},
+      {.path = "readReplicas.template.scheduling.nodeSelector", .shape = Shape::TextMap},
+      {.path = "readReplicas.template.scheduling.tolerations", .shape = Shape::Trees},
+      {.path = "readReplicas.template.scheduling.affinity", .shape = Shape::Tree},
+      {.path = "readReplicas.template.scheduling.topologySpreadConstraints", .shape = Shape::Trees},
   };
 }
 
@@ -342,6 +366,7 @@ std::vector<FieldRow> all_rows() {
                      &observability_rows,
                      &network_rows,
                      &move_rows,
+                     &read_replica_rows,
                      &operation_rows}) {
     const auto some = part();
     rows.insert(rows.end(), some.begin(), some.end());

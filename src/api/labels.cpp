@@ -27,6 +27,12 @@ Object server_labels(std::string_view cluster, std::string_view revision) {
   return labels;
 }
 
+Object read_labels(std::string_view cluster) {
+  Object labels = base_labels(cluster);
+  labels[kPoolLabel] = kReadPool;
+  return labels;
+}
+
 bool is_reserved_pod_label(std::string_view key) {
   static constexpr std::string_view kReserved[] = {kNameLabel,
                                                    kInstanceLabel,

@@ -1,6 +1,6 @@
 #include "baokeeper/api/other_operator.hpp"
 
-#include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/names.hpp"
 
 #include <algorithm>
 
@@ -71,8 +71,7 @@ bool is_others_apply(const kube::json::value& entry) {
 }
 
 bool has_others_pods(const Object& stateful_set) {
-  const auto& labels = kube::object_at(stateful_set, {"spec", "template", "metadata", "labels"});
-  return !labels.contains(kComponentLabel);
+  return word_of(array_at(first_container(stateful_set), {"command"}), 0) != kPodProgram;
 }
 
 bool is_others_policy(const Object& policy_or_binding) {

@@ -50,6 +50,10 @@ std::chrono::seconds Restore::cleanup_after() const {
   return std::chrono::seconds{std::max<std::int64_t>(0, count(spec, "cleanupAfterSeconds"))};
 }
 
+std::string Restore::given_account() const {
+  return std::string(kube::text_at(spec, {"serviceAccountName"}));
+}
+
 bool Restore::skips_seal_check() const { return force() && !fresh(); }
 
 bool Restore::owes_cleanup() const {

@@ -56,6 +56,7 @@ std::vector<FieldRow> make_restore_rows() {
       {.path = "source.expectedVersion", .check = check_server_version},
       {.path = "force", .shape = Shape::Flag},
       {.path = "overrideOperationLock", .shape = Shape::Flag},
+      {.path = "serviceAccountName", .check = check_dns_subdomain},
       {.path = "jwtAuthRole", .check = check_lines},
       {.path = "tokenSecretRef", .shape = Shape::Object},
       {.path = "tokenSecretRef.name", .check = check_dns_subdomain},

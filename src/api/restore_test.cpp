@@ -62,6 +62,15 @@ Object to_json(const LastRestoreTest& last) {
   return object;
 }
 
+void forget_identity(Object& target) {
+  for (const auto* member : {"credentialsSecretRef", "roleArn", "workloadIdentity"}) {
+    target.erase(member);
+  }
+  if (kube::at(target, {"s3"}).is_object()) {
+    kube::make_at(target, {"s3"}).erase("roleArn");
+  }
+}
+
 }  // namespace
 
 std::optional<RestoreTestSpec> restore_test_spec(const Cluster& cluster) {
@@ -76,6 +85,15 @@ std::optional<RestoreTestSpec> restore_test_spec(const Cluster& cluster) {
   spec.largest_size = count(from, "maxSnapshotSizeBytes");
   spec.cleanup_after = std::chrono::seconds(count(from, "cleanupAfterSeconds"));
   spec.target = object_at(cluster.spec, {"backup", "target"});
+  spec.account = trimmed(text_at(from, {"serviceAccountName"}));
+  if (!spec.account.empty()) {
+    forget_identity(spec.target);  // a test with an account of its own never gets the writer's
+  }
+  for (const auto* own : {"roleArn", "workloadIdentity"}) {
+    if (const auto* value = from.if_contains(own); value != nullptr && !spec.account.empty()) {
+      spec.target[own] = *value;
+    }
+  }
   spec.credentials_secret = trimmed(text_at(from, {"credentialsSecretRef", "name"}));
   if (!spec.credentials_secret.empty()) {
     spec.target["credentialsSecretRef"] = Object{{"name", spec.credentials_secret}};

@@ -74,6 +74,12 @@ void add_restore_test_rows(std::vector<FieldRow>& rows) {
        {.path = "backup.restoreTest.credentialsSecretRef", .shape = Shape::Object},
        {.path = "backup.restoreTest.credentialsSecretRef.name", .check = check_dns_subdomain},
        {.path = "backup.restoreTest.credentialsSecretRef.namespace"},
+       {.path = "backup.restoreTest.serviceAccountName", .check = check_dns_subdomain},
+       {.path = "backup.restoreTest.roleArn", .check = check_lines},
+       {.path = "backup.restoreTest.workloadIdentity", .shape = Shape::Object},
+       {.path = "backup.restoreTest.workloadIdentity.serviceAccountAnnotations",
+        .shape = Shape::TextMap},
+       {.path = "backup.restoreTest.workloadIdentity.podLabels", .shape = Shape::TextMap},
        {.path = "backup.restoreTest.cleanupAfterSeconds",
         .shape = Shape::Integer,
         .check = check_inspection},
@@ -104,9 +110,24 @@ void check_restore_test(const Cluster& cluster, Problems& problems) {
             "is needed: the namespace in which snapshots are restored for a test");
   }
   const std::string path = std::string(kPath) + ".clusterTemplate";
-  const kube::Object& wanted = spec->cluster_template;
+  for (const auto* identity : {"roleArn", "workloadIdentity"}) {
+    if (spec->account.empty() && !is_missing(from, identity)) {
+      invalid(problems,
+              std::string(kPath) + "." + identity,
+              "needs serviceAccountName: a cloud trusts an account by its name, and the one that "
+              "the operator makes has another name in every test");
+    }
+  }
+  kube::Object wanted = spec->cluster_template;
+  if (spec->version.empty()) {
+    wanted["version"] = cluster.version();  // of the next snapshot
+    if (!spec->image.empty()) {
+      invalid(
+          problems, path + ".version", "is needed with image: say which version that image has");
+    }
+  }
   if (!kube::at(from, {"clusterTemplate"}).is_object()) {
-    invalid(problems, path, "is needed: version, storage, tls and unseal of the copy");
+    invalid(problems, path, "is needed: storage, tls and unseal of the copy");
     return;
   }
   check_template(wanted, problems);

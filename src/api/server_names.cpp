@@ -4,6 +4,7 @@
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/read_replicas.hpp"
 
 #include <set>
 #include <utility>
@@ -33,6 +34,9 @@ ServerNames server_names(const Cluster& cluster) {
   }
   if (cluster.public_service_wanted()) {
     add_service(public_service_name(cluster) + ns);
+  }
+  if (read_service_wanted(cluster)) {
+    add_service(read_set_name(cluster) + ns);
   }
   for (const auto& [block, member] :
        {std::pair("ingress", "host"), std::pair("gateway", "hostname")}) {

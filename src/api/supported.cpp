@@ -86,6 +86,7 @@ std::vector<FieldProblem> validate(const Cluster& cluster) {
   check_seal(cluster, problems);
   check_size(cluster, problems);
   check_pods(cluster, problems);
+  check_read_replicas(cluster, problems);
   check_listener(cluster, problems);
   check_tuning(cluster, problems);
   check_plugins(cluster, problems);
@@ -102,6 +103,7 @@ std::vector<FieldProblem> validate(const Cluster& cluster) {
 }
 
 std::vector<FieldProblem> notices(const Cluster& cluster) {
+  constexpr std::int64_t kEnoughVoters = 7;
   std::vector<FieldProblem> found;
   for (const std::string block : {"initContainer", "upgrade"}) {
     notice_replaced_image(
@@ -112,6 +114,13 @@ std::vector<FieldProblem> notices(const Cluster& cluster) {
                      "TokenSecretUnused",
                      "spec.upgrade.tokenSecretRef is not used: upgrades need no token. Remove the "
                      "field, and revoke the token."});
+  }
+  if (!kube::object_at(cluster.spec, {"selfInit", "oidc", "policyApproverRef"}).empty()) {
+    found.push_back({"spec.selfInit.oidc.policyApproverRef",
+                     "SettingWithoutEffect",
+                     "spec.selfInit.oidc.policyApproverRef has no effect: the operator never "
+                     "changes its policies in OpenBao, so nobody has to approve them, and that "
+                     "ServiceAccount gets no login. Remove the block."});
   }
   notice_backup(cluster, found);
   notice_edge(cluster, found);
@@ -126,6 +135,14 @@ std::vector<FieldProblem> notices(const Cluster& cluster) {
          fmt::format("spec.replicas is {}. With an even number of servers the cluster survives no "
                      "more failures than with one server fewer. Use an odd number.",
                      replicas)});
+  }
+  if (const std::int64_t replicas = cluster.replicas(); replicas > kEnoughVoters) {
+    found.push_back({"spec.replicas",
+                     "ManyVoters",
+                     fmt::format("spec.replicas is {}, and every write waits for {} servers. For "
+                                 "more servers that answer reads, use spec.readReplicas.",
+                                 replicas,
+                                 replicas / 2 + 1)});
   }
   const Autopilot settings = autopilot(cluster);
   if (settings.cleanup_dead_servers && settings.min_quorum < cluster.replicas()) {

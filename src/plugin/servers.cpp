@@ -79,6 +79,9 @@ std::string role_of(const Object& cluster, const Object& pod, const Object* answ
   if (label_of(pod, api::kComponentLabel) == api::kLeavingComponent) {
     return "leaving";
   }
+  if (label_of(pod, api::kPoolLabel) == api::kReadPool) {
+    return "read replica";
+  }
   const Object& colours = object_at(cluster, {"status", "blueGreen"});
   const auto phase = text_at(colours, {"phase"});
   if (!phase.empty() && phase != "Idle" &&

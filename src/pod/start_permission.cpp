@@ -43,12 +43,12 @@ Naming naming_in(const std::string& members_file, const std::string& name) {
 }
 
 Result<Done> await_permission(const RenderOptions& options, const std::string& name) {
-  if (options.members.empty()) {
+  if (options.hold_file.empty()) {
     return Done{};
   }
   const bool empty = is_empty(options.data_directory);
   const bool told = std::filesystem::exists(told_file(options));
-  if (empty && naming_in(options.members, name) == Naming::None) {
+  if (empty && !options.members.empty() && naming_in(options.members, name) == Naming::None) {
     tell(options);
     if (!told) {
       std::ofstream(told_file(options)) << name;

@@ -25,12 +25,16 @@ Object acme_service(const Inputs& inputs);
 /// Selects the leader alone, by the label that the server itself writes.
 Object active_service(const Inputs& inputs);
 
+Object service_of_read_replicas(const Inputs& inputs, bool by_voters);
+
 /// For the servers; for the Jobs of backup and restore.
 Object network_policy(const Inputs& inputs);
 Object jobs_network_policy(const Inputs& inputs);
 
 Object accepted_map(const Inputs& inputs, const Accepted& accepted);
 Object stateful_set(const Inputs& inputs, const Accepted& accepted);
+/// Its selector. Kubernetes lets nobody change one, so a label that the live one has stays.
+Object pod_selector(const Inputs& inputs);
 /// The pods' part of it. A new version changes nothing in it but the server's image, and it is the
 /// same while a revision joins and when it serves. `config_hash`: SHA-256 of config.hcl in hex.
 Object pod_template(const Inputs& inputs, const std::string& config_hash);

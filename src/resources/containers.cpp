@@ -17,7 +17,7 @@
 namespace baokeeper::resources {
 namespace {
 
-constexpr std::string_view kProgram = "/utils/baokeeper";
+constexpr std::string_view kProgram = api::kPodProgram;
 constexpr std::string_view kTemplate = "/etc/bao/config/config.hcl";
 constexpr std::string_view kSelfInit = "/etc/bao/config-init/config.hcl";
 constexpr std::string_view kMembers = "/etc/bao/members";
@@ -159,15 +159,16 @@ void add_resources(Object& container, const Inputs& inputs) {
 
 Object render_container(const Inputs& inputs) {
   const auto& cluster = inputs.cluster;
-  std::vector<std::string> args{
-      "pod",
-      "render",
-      "--copy-to=" + std::string(kProgram),
-      "--template=" + std::string(kTemplate),
-      "--output=" + std::string(kRendered),
-      "--data-dir=/bao/data",
-      "--members=" + std::string(kMembers) + "/" + std::string(api::kMembersKey),
-      "--hold-file=" + std::string(kHoldFile)};
+  std::vector<std::string> args{"pod",
+                                "render",
+                                "--copy-to=" + std::string(kProgram),
+                                "--template=" + std::string(kTemplate),
+                                "--output=" + std::string(kRendered),
+                                "--data-dir=/bao/data"};
+  if (!inputs.read_replicas) {  // a server without a vote may start on an empty volume at any time
+    args.push_back("--members=" + std::string(kMembers) + "/" + std::string(api::kMembersKey));
+  }
+  args.push_back("--hold-file=" + std::string(kHoldFile));
   kube::json::array mounts{mount("config", "/etc/bao/config", true),
                            mount("members", kMembers, true),
                            mount("config-rendered", "/etc/bao/rendered-config"),

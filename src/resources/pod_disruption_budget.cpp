@@ -3,6 +3,7 @@
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/read_replicas.hpp"
 
 namespace baokeeper::resources {
 
@@ -22,6 +23,13 @@ Object pod_disruption_budget(const api::Cluster& cluster) {
                                                              "upgrade-snapshot",
                                                              "validation-hook",
                                                              "post-switch-validation-hook"}}}}}}}};
+  if (api::read_replicas(cluster) > 0) {
+    // A read replica that is away must not keep a node with a voter from being drained.
+    kube::make_at(object, {"spec", "selector"})["matchExpressions"].as_array().push_back(
+        Object{{"key", api::kPoolLabel},
+               {"operator", "NotIn"},
+               {"values", kube::json::array{api::kReadPool}}});
+  }
   return object;
 }
 

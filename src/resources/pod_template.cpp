@@ -24,6 +24,9 @@ Object pod_metadata(const Inputs& inputs, const std::string& config_hash) {
   for (const auto& label : api::server_labels(cluster.key.name, inputs.revision)) {
     labels[label.key()] = label.value();
   }
+  for (const auto& label : pod_selector(inputs)) {
+    labels[label.key()] = label.value();
+  }
   Object annotations = kube::object_at(wanted, {"annotations"});
   annotations[api::kConfigHashAnnotation] = config_hash;
   annotations[api::kRequestReadAnnotation] = std::to_string(api::kRequestRead.count());
@@ -65,8 +68,10 @@ Object security_context(const Inputs& inputs) {
 /// Servers keep away from each other where there is room, and start together where there is none.
 /// Those of a revision keep away from their own kind: the ones beside which they start will go.
 void spread(Object& pod, const Inputs& inputs) {
+  const std::string& name = inputs.cluster.key.name;
   const Object selector{
-      {"matchLabels", api::server_labels(inputs.cluster.key.name, inputs.revision)}};
+      {"matchLabels",
+       inputs.read_replicas ? api::read_labels(name) : api::server_labels(name, inputs.revision)}};
   pod["affinity"] = {{"podAntiAffinity",
                       {{"preferredDuringSchedulingIgnoredDuringExecution",
                         kube::json::array{Object{{"weight", 100},

@@ -7,6 +7,7 @@
 
 #include "baokeeper/api/audit_storage.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/read_replicas.hpp"
 
 namespace baokeeper::resources {
 namespace {
@@ -50,14 +51,16 @@ Object api_access() {
 }  // namespace
 
 bool initializes_itself(const Inputs& inputs) {
-  return inputs.cluster.self_init() && (inputs.revision.empty() || inputs.self_init_wanted);
+  return inputs.cluster.self_init() && !inputs.read_replicas &&
+         (inputs.revision.empty() || inputs.self_init_wanted);
 }
 
 kube::json::array pod_volumes(const Inputs& inputs, const std::string& config_hash) {
   const auto& cluster = inputs.cluster;
+  const std::string config = inputs.read_replicas ? api::read_config_map_name(cluster)
+                                                  : api::config_map_name(cluster, config_hash);
   kube::json::array volumes{
-      Object{{"name", "config"},
-             {"configMap", {{"name", api::config_map_name(cluster, config_hash)}}}},
+      Object{{"name", "config"}, {"configMap", {{"name", config}}}},
       // Optional: without it the servers that have data start all the same.
       Object{{"name", "members"},
              {"configMap", {{"name", api::members_map_name(cluster)}, {"optional", true}}}},

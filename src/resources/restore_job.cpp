@@ -95,6 +95,11 @@ std::vector<std::string> arguments(const Inputs& inputs,
   return args;
 }
 
+std::string account_of(const api::Cluster& cluster, const api::Restore& restore) {
+  const std::string given = restore.given_account();
+  return given.empty() ? api::restore_service_account_name(cluster) : given;
+}
+
 Object own_field(std::string_view name, std::string_view path) {
   return {{"name", name}, {"valueFrom", {{"fieldRef", {{"fieldPath", path}}}}}};
 }
@@ -149,11 +154,14 @@ std::vector<Desired> restore_access(const api::Cluster& cluster, const api::Rest
                         {"kind", kube::kRoles.kind},
                         {"name", api::restore_role_name(cluster)}};
   binding["subjects"] = array{{{"kind", kube::kServiceAccounts.kind},
-                               {"name", api::restore_service_account_name(cluster)},
+                               {"name", account_of(cluster, restore)},
                                {"namespace", cluster.key.namespace_}}};
-  std::vector<Desired> made{sealed(kube::kServiceAccounts, std::move(account)),
-                            sealed(kube::kRoles, std::move(role)),
-                            sealed(kube::kRoleBindings, std::move(binding))};
+  std::vector<Desired> made;
+  if (restore.given_account().empty()) {
+    made.push_back(sealed(kube::kServiceAccounts, std::move(account)));
+  }
+  made.push_back(sealed(kube::kRoles, std::move(role)));
+  made.push_back(sealed(kube::kRoleBindings, std::move(binding)));
   if (auto egress = identity_egress(restore.source().target); !egress.empty()) {
     Object policy =
         new_object(kube::kNetworkPolicies, cluster, api::restore_network_policy_name(cluster));
@@ -174,7 +182,7 @@ Desired restore_job(const Inputs& inputs, const api::Restore& restore) {
   StoreJob job;
   job.name = restore_job_name(restore);
   job.container = "restore";
-  job.service_account = api::restore_service_account_name(cluster);
+  job.service_account = account_of(cluster, restore);
   job.image =
       api::as_verified(cluster, api::restore_image(restore, cluster, inputs.operator_image));
   job.labels = labels(cluster);

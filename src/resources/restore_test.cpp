@@ -66,6 +66,9 @@ Desired restore_test(const api::Cluster& cluster,
                 {"targetLifecycle", "Disposable"},
                 {"source", std::move(source)},
                 {"clusterTemplate", std::move(copy)}};
+  if (!spec.account.empty()) {
+    wanted["serviceAccountName"] = spec.account;
+  }
   if (spec.cleanup_after.count() > 0) {
     wanted["cleanupAfterSeconds"] = spec.cleanup_after.count();
   }

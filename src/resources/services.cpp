@@ -5,6 +5,7 @@
 #include "baokeeper/api/acme.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/read_replicas.hpp"
 
 namespace baokeeper::resources {
 namespace {
@@ -42,10 +43,33 @@ Object client_selector(const Inputs& inputs) {
     servers[inputs.traffic.first] = inputs.traffic.second;
   }
   if (clients_use_acme(inputs) && api::acme(inputs.cluster)->cache_claim.empty() &&
-      inputs.cluster.replicas() > 1) {
+      inputs.cluster.replicas() + api::read_replicas(inputs.cluster) > 1) {
     servers[api::kActiveLabel] = "true";
   }
   return servers;
+}
+
+/// `wanted`: the block of spec that describes it.
+Object service_as_asked(const api::Cluster& cluster,
+                        const std::string& name,
+                        const Object& wanted,
+                        Object pods,
+                        kube::json::array ports) {
+  Object object = new_object(kube::kServices, cluster, name);
+  const auto& annotations = kube::object_at(wanted, {"annotations"});
+  if (!annotations.empty()) {
+    kube::make_at(object, {"metadata"})["annotations"] = annotations;
+  }
+  const auto type = kube::text_at(wanted, {"type"});
+  object["spec"] = {{"type", type.empty() ? "ClusterIP" : type},
+                    {"selector", std::move(pods)},
+                    {"ports", std::move(ports)}};
+  for (const auto* field : {"ipFamilyPolicy", "ipFamilies"}) {
+    if (const auto* value = wanted.if_contains(field)) {
+      object["spec"].get_object()[field] = *value;
+    }
+  }
+  return object;
 }
 
 }  // namespace
@@ -62,23 +86,22 @@ Object headless_service(const Inputs& inputs) {
 }
 
 Object public_service(const Inputs& inputs) {
-  Object object =
-      new_object(kube::kServices, inputs.cluster, api::public_service_name(inputs.cluster));
-  const auto& wanted = kube::object_at(inputs.cluster.spec, {"service"});
-  const auto& annotations = kube::object_at(wanted, {"annotations"});
-  if (!annotations.empty()) {
-    kube::make_at(object, {"metadata"})["annotations"] = annotations;
-  }
-  const auto type = kube::text_at(wanted, {"type"});
-  object["spec"] = {{"type", type.empty() ? "ClusterIP" : type},
-                    {"selector", client_selector(inputs)},
-                    {"ports", client_port(inputs, "api", api::kApiPort)}};
-  for (const auto* field : {"ipFamilyPolicy", "ipFamilies"}) {
-    if (const auto* value = wanted.if_contains(field)) {
-      object["spec"].get_object()[field] = *value;
-    }
-  }
-  return object;
+  return service_as_asked(inputs.cluster,
+                          api::public_service_name(inputs.cluster),
+                          kube::object_at(inputs.cluster.spec, {"service"}),
+                          client_selector(inputs),
+                          client_port(inputs, "api", api::kApiPort));
+}
+
+Object service_of_read_replicas(const Inputs& inputs, bool by_voters) {
+  const api::Cluster& cluster = inputs.cluster;
+  // Without a shared cache only the leader has the certificate of an ACME directory.
+  const bool lacks_acme = api::acme(cluster) && api::acme(cluster)->cache_claim.empty();
+  return service_as_asked(cluster,
+                          api::read_set_name(cluster),
+                          kube::object_at(cluster.spec, {"readReplicas", "service"}),
+                          by_voters ? client_selector(inputs) : api::read_labels(cluster.key.name),
+                          lacks_acme ? api_port() : client_port(inputs, "api", api::kApiPort));
 }
 
 Object acme_service(const Inputs& inputs) {

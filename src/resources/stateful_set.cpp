@@ -4,6 +4,7 @@
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/read_replicas.hpp"
 
 namespace baokeeper::resources {
 namespace {
@@ -66,10 +67,28 @@ Object update_strategy(const Inputs& inputs) {
 
 }  // namespace
 
+Object pod_selector(const Inputs& inputs) {
+  if (inputs.read_replicas) {
+    return api::read_labels(inputs.cluster.key.name);
+  }
+  Object selector = api::base_labels(inputs.cluster.key.name, inputs.revision);
+  if (inputs.live_stateful_set != nullptr) {
+    const auto& live =
+        kube::object_at(*inputs.live_stateful_set, {"spec", "selector", "matchLabels"});
+    if (const auto* pool = live.if_contains(api::kPoolLabel)) {
+      selector[api::kPoolLabel] = *pool;
+    }
+  }
+  return selector;
+}
+
 Object stateful_set(const Inputs& inputs, const Accepted& accepted) {
   const auto& cluster = inputs.cluster;
   Object object =
-      new_object(kube::kStatefulSets, cluster, api::stateful_set_name(cluster, inputs.revision));
+      new_object(kube::kStatefulSets,
+                 cluster,
+                 inputs.read_replicas ? api::read_set_name(cluster)
+                                      : api::stateful_set_name(cluster, inputs.revision));
   Object& annotations = kube::make_at(object, {"metadata", "annotations"});
   annotations[api::kTemplateHashAnnotation] = template_hash(accepted.pods);
   annotations[api::kSettingsHashAnnotation] = accepted.settings;
@@ -81,7 +100,7 @@ Object stateful_set(const Inputs& inputs, const Accepted& accepted) {
       {"replicas", inputs.replicas},
       {"podManagementPolicy", pod_management_policy(inputs.live_stateful_set)},
       {"updateStrategy", update_strategy(inputs)},
-      {"selector", {{"matchLabels", api::base_labels(cluster.key.name, inputs.revision)}}},
+      {"selector", {{"matchLabels", pod_selector(inputs)}}},
       {"template", accepted.pods},
       {"volumeClaimTemplates", kept_claim_templates(cluster, inputs.live_stateful_set)}};
   return object;

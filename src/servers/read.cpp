@@ -3,6 +3,7 @@
 #include "baokeeper/api/acme.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/image_reference.hpp"
 #include "baokeeper/base/render_report.hpp"
@@ -217,14 +218,19 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
   }
   view.ready = has_ready_condition(object) && !view.deleting;
   view.labelled_server = kube::label_of(object, api::kComponentLabel) == api::kServerComponent;
-  view.of_another = kube::label_of(object, api::kComponentLabel).empty();
   view.labelled_leaving = kube::label_of(object, api::kComponentLabel) == api::kLeavingComponent;
   view.labelled_active = kube::label_of(object, "openbao-active") == "true";
   view.labelled_initialized = kube::label_of(object, api::kInitializedLabel) == "true";
   view.serves_acme = !kube::annotation_of(object, api::kAcmeAnnotation).empty();
   view.admitted = !kube::annotation_of(object, api::kAdmittedAnnotation).empty();
   view.config_hash = kube::annotation_of(object, api::kConfigHashAnnotation);
+  view.settings = kube::annotation_of(object, api::kSettingsHashAnnotation);
   read_report(object, view);
+  // Its later releases label their servers as we do. Our pods tell which configuration they used,
+  // or have an annotation of ours.
+  view.of_another = kube::label_of(object, api::kComponentLabel).empty() ||
+                    (view.rendered_hash.empty() &&
+                     kube::annotation_of(object, api::kRequestReadAnnotation).empty());
   const auto room = parse_volume_room(kube::annotation_of(object, kVolumeRoomAnnotation));
   view.room = room == VolumeRoom::Unknown ? view.room : room;
   for (const auto& entry : kube::array_at(object, {"spec", "containers"})) {
@@ -303,17 +309,21 @@ std::map<int, PodView> pods_of(const kube::Store& store,
   return pods;
 }
 
-ServerSet read_set(const kube::Store& store,
-                   const api::Cluster& cluster,
-                   std::string_view revision) {
+namespace {
+
+ServerSet set_named(const kube::Store& store,
+                    const api::Cluster& cluster,
+                    std::string name,
+                    std::string_view revision) {
   ServerSet set;
-  set.name = api::stateful_set_name(cluster, revision);
+  set.name = std::move(name);
   if (const auto* cached = store.find(kube::kStatefulSets, {cluster.key.namespace_, set.name})) {
     const kube::Object object = kube::Store::parse(*cached);
     set.stateful_set = view_stateful_set(object);
+    kube::Object selector = kube::object_at(object, {"spec", "selector", "matchLabels"});
+    selector.erase(api::kPoolLabel);
     set.stateful_set->ours = !cluster.uid.empty() && cached->controller_uid() == cluster.uid &&
-                             kube::object_at(object, {"spec", "selector", "matchLabels"}) ==
-                                 api::base_labels(cluster.key.name, revision);
+                             selector == api::base_labels(cluster.key.name, revision);
   }
   set.pods = pods_of(store, cluster.key, set.name);
   for (const auto* cached : store.of_cluster(cluster.key, kube::kPersistentVolumeClaims)) {
@@ -324,6 +334,22 @@ ServerSet read_set(const kube::Store& store,
                            is_of_revision(object, cluster, revision);
       set.claims.insert(std::move(*claim));
     }
+  }
+  return set;
+}
+
+}  // namespace
+
+ServerSet read_set(const kube::Store& store,
+                   const api::Cluster& cluster,
+                   std::string_view revision) {
+  return set_named(store, cluster, api::stateful_set_name(cluster, revision), revision);
+}
+
+ServerSet read_replica_set(const kube::Store& store, const api::Cluster& cluster) {
+  ServerSet set = set_named(store, cluster, api::read_set_name(cluster), {});
+  if (set.stateful_set && (set.stateful_set->deleting || !set.stateful_set->ours)) {
+    set.stateful_set.reset();
   }
   return set;
 }

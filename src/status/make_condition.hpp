@@ -29,6 +29,13 @@ void set_ingress(const api::Cluster& cluster,
                  std::vector<api::Condition>& list,
                  std::string_view now);
 
+/// Whether the read replicas are ready, only where spec asks for some; and status.readReplicas.
+void set_read_replicas(const api::Cluster& cluster,
+                       const Facts& facts,
+                       std::vector<api::Condition>& list,
+                       std::string_view now);
+kube::Object to_json(const ReadReplicas& replicas);
+
 /// Whether images carry the signatures that spec wants, only where it does.
 void set_images(const api::Cluster& cluster,
                 const Facts& facts,

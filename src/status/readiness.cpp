@@ -16,7 +16,10 @@ namespace {
 
 /// Problems that keep a part of spec from coming true while every server serves. Others, such as a
 /// certificate that ends soon, are warnings: Degraded says them.
-constexpr std::array<std::string_view, 15> kAgainstSpec{"ForeignObject",
+constexpr std::array<std::string_view, 18> kAgainstSpec{"ForeignObject",
+                                                        "CiliumMissing",
+                                                        "CiliumPolicyRefused",
+                                                        "ReadReplicasBlocked",
                                                         "CRDOutdated",
                                                         "AutopilotRefused",
                                                         "GatewayAPIMissing",
@@ -111,6 +114,9 @@ Why work_of(const Facts& facts) {
   if (facts.joining > 0) {
     return {"ServersJoining", "New servers are joining."};
   }
+  if (!facts.read_replicas.work.empty()) {
+    return {"ReadReplicasChanging", facts.read_replicas.work};
+  }
   return {};
 }
 
@@ -161,9 +167,12 @@ void set_readiness(const api::Cluster& cluster,
     set(condition::kReconciling, ConditionStatus::False, "Stalled", "Condition Stalled says why.");
   }
   const Condition available = *api::find(list, condition::kAvailable);
+  const Condition* replicas = api::find(list, condition::kReadReplicasReady);
+  const bool lacks_replicas = replicas != nullptr && replicas->status != ConditionStatus::True;
   const Why not_ready = !goes_on                                    ? stalled
                         : !work.reason.empty()                      ? work
                         : available.status != ConditionStatus::True ? said_by(available)
+                        : lacks_replicas                            ? said_by(*replicas)
                                                                     : Why{};
   if (!not_ready.reason.empty()) {
     set(condition::kReady, ConditionStatus::False, not_ready.reason, not_ready.message);

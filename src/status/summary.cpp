@@ -446,6 +446,7 @@ kube::Object summarize(const api::Cluster& cluster, const Facts& facts, std::str
   set_security(cluster, facts, conditions, now);
   set_images(cluster, facts, conditions, now);
   set_ingress(cluster, facts, conditions, now);
+  set_read_replicas(cluster, facts, conditions, now);
   set_app_armor(cluster, facts, conditions, now);
   set(held(facts));
   set(restarting(facts));
@@ -464,6 +465,9 @@ kube::Object summarize(const api::Cluster& cluster, const Facts& facts, std::str
     status["observedGeneration"] = observed;
   }
   status["readyReplicas"] = facts.ready;
+  if (facts.read_replicas.shown) {
+    status["readReplicas"] = to_json(facts.read_replicas);
+  }
   std::string leader_now;
   if (facts.servers_known && !facts.leadership_moves) {
     leader_now = facts.active.size() == 1 ? facts.active.front() : "";

@@ -30,6 +30,7 @@ const std::vector<Owner>& owners() {
        {"phase",
         "activeLeader",
         "readyReplicas",
+        "readReplicas",
         "currentVersion",
         "observedGeneration",
         "conditions"}},

@@ -6,6 +6,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/resources/unowned.hpp"
+#include "baokeeper/servers/read.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
@@ -112,12 +113,18 @@ async::Task<void> ask_about_loss(Pass& pass, bool lost) {
     co_return;
   }
   word = word.empty() ? random_word() : word;
+  const bool copies = !servers::read_replica_set(pass.services.store, pass.cluster).claims.empty();
   pass.problem(
       kDataLost,
-      fmt::format("Every server found its volume empty, so the operator starts nothing. If the "
+      fmt::format("{}Every {} found its volume empty, so the operator starts nothing. If the "
                   "disks are only not mounted, mount them and delete the pods. If the data is "
                   "lost, restore a snapshot into a new cluster. To start again with an empty "
                   "cluster instead: kubectl -n {} annotate --overwrite openbaocluster {} {}={}",
+                  copies ? "The read replicas may hold the last copy of the data: save a snapshot "
+                           "from one of them first (bao operator raft snapshot save), because an "
+                           "empty cluster deletes their volumes. "
+                         : "",
+                  copies ? "voter" : "server",
                   pass.cluster.key.namespace_,
                   pass.cluster.key.name,
                   api::kAcknowledgeLossAnnotation,

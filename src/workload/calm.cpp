@@ -52,6 +52,7 @@ std::uint64_t standing(const Observation& seen, const status::Facts& facts) {
                         server.active,
                         server.following);
   }
+  text += fmt::format("\n{} {}", facts.read_replicas.ready, facts.read_replicas.work);
   for (const auto& problem : facts.problems) {
     text += "\n" + problem.reason;
   }

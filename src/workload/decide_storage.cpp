@@ -27,7 +27,8 @@ StorageDecision report(std::string reason, std::string message) {
 StorageDecision decide_surplus(const ClaimView& claim,
                                const std::string& size,
                                double wanted,
-                               double requested) {
+                               double requested,
+                               std::string_view field) {
   const auto capacity = parse_quantity(claim.capacity);
   const double has = capacity ? *capacity : requested;
   // A request that is taken back has to stay above what the volume has: one byte more will do.
@@ -41,12 +42,13 @@ StorageDecision decide_surplus(const ClaimView& claim,
   }
   const std::string& smallest = claim.capacity.empty() ? claim.request : claim.capacity;
   return report("StorageShrinkNotSupported",
-                fmt::format("The volume of PersistentVolumeClaim {0} has {1}, spec.storage.size "
-                            "asks for {2}. A volume cannot become smaller: set spec.storage.size "
+                fmt::format("The volume of PersistentVolumeClaim {0} has {1}, {3}.size "
+                            "asks for {2}. A volume cannot become smaller: set {3}.size "
                             "to {1} or more.",
                             claim.name,
                             smallest,
-                            size));
+                            size,
+                            field));
 }
 
 }  // namespace
@@ -54,7 +56,8 @@ StorageDecision decide_surplus(const ClaimView& claim,
 StorageDecision decide_storage(const api::Cluster& cluster,
                                const ClaimView& claim,
                                const PodView* pod,
-                               WallTime now) {
+                               WallTime now,
+                               std::string_view field) {
   const std::string size = wanted_size(cluster);
   const std::string storage_class = wanted_class(cluster);
   const auto wanted = parse_quantity(size);
@@ -76,24 +79,26 @@ StorageDecision decide_storage(const api::Cluster& cluster,
   }
   if (other_class) {
     return report("StorageClassChangeNotSupported",
-                  fmt::format("PersistentVolumeClaim {0} has storage class {1}, spec.storage asks "
+                  fmt::format("PersistentVolumeClaim {0} has storage class {1}, {3} asks "
                               "for {2}. A volume keeps its class: set "
-                              "spec.storage.storageClassName back to {1}.",
+                              "{3}.storageClassName back to {1}.",
                               claim.name,
                               claim.storage_class,
-                              storage_class));
+                              storage_class,
+                              field));
   }
   if (*requested > *wanted) {
-    return decide_surplus(claim, size, *wanted, *requested);
+    return decide_surplus(claim, size, *wanted, *requested, field);
   }
   if (claim.resize_failed) {
     return report("StorageResizeFailed",
                   fmt::format("The volume of PersistentVolumeClaim {0} has {1} and cannot become "
                               "as large as {2}; kubectl describe pvc {0} says why. Set "
-                              "spec.storage.size to what it can have; {1} will do.",
+                              "{3}.size to what it can have; {1} will do.",
                               claim.name,
                               claim.capacity,
-                              size));
+                              size,
+                              field));
   }
   if (claim.resize_needs_restart && pod != nullptr && !pod_trouble(*pod, now).empty()) {
     return {StorageDecisionKind::Remount,

@@ -24,11 +24,12 @@ struct StorageDecision {
   std::string size;
 };
 
-/// `pod`: the one that mounts the volume, or nullptr.
+/// `pod`: the one that mounts the volume, or nullptr. `field`: what messages call the block.
 StorageDecision decide_storage(const api::Cluster& cluster,
                                const ClaimView& claim,
                                const PodView* pod = nullptr,
-                               WallTime now = {});
+                               WallTime now = {},
+                               std::string_view field = "spec.storage");
 
 /// Whether the StatefulSet's claims are made as spec.storage says. They cannot be changed in it.
 bool claims_are_as_wanted(const api::Cluster& cluster, const StatefulSetView& set);

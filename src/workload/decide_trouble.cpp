@@ -291,7 +291,7 @@ std::string pod_trouble_start(const PodView& pod, const std::string& reason) {
                            "not set), or spec.plugins where it is a plugin's");
 }
 
-std::string volume_awaited(const PodView& pod, const ClaimView* claim) {
+std::string volume_awaited(const PodView& pod, const ClaimView* claim, std::string_view field) {
   // The scheduler says neither which claim nor which class: "pod has unbound immediate
   // PersistentVolumeClaims. not found".
   const bool waits = pod.waiting_reason == "Unschedulable" && claim != nullptr && !claim->bound &&
@@ -305,17 +305,19 @@ std::string volume_awaited(const PodView& pod, const ClaimView* claim) {
   return claim->storage_class.empty()
              ? fmt::format(
                    "Pod {} waits for a volume: {} No class is named in "
-                   "spec.storage.storageClassName, so the default one has to exist and to "
+                   "{}.storageClassName, so the default one has to exist and to "
                    "make volumes (kubectl get storageclass).",
                    pod.name,
-                   look)
+                   look,
+                   field)
              : fmt::format(
                    "Pod {} waits for a volume of storage class {}: {} Look whether that "
                    "class exists (kubectl get storageclass). As long as there is no "
-                   "volume, spec.storage.storageClassName can be corrected.",
+                   "volume, {}.storageClassName can be corrected.",
                    pod.name,
                    claim->storage_class,
-                   look);
+                   look,
+                   field);
 }
 
 std::string pod_trouble_message(const PodView& pod, const std::string& reason) {

@@ -43,8 +43,10 @@ std::string listed(const std::vector<std::string>& names);
 std::string pod_trouble(const PodView& pod, WallTime now);
 
 /// Of a pod that waits for its volume: whose class it is, and what can be changed. "" where that is
-/// not what it waits for.
-std::string volume_awaited(const PodView& pod, const ClaimView* claim);
+/// not what it waits for. `field`: the block of spec that asks for the volume.
+std::string volume_awaited(const PodView& pod,
+                           const ClaimView* claim,
+                           std::string_view field = "spec.storage");
 
 /// The sentence of that trouble, with what to do.
 std::string pod_trouble_message(const PodView& pod, const std::string& reason);

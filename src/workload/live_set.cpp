@@ -3,6 +3,8 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/servers/read.hpp"
 
+#include <algorithm>
+
 namespace baokeeper::workload {
 LiveSet live_set(const Pass& pass, const std::string& name) {
   LiveSet live;
@@ -51,6 +53,17 @@ resources::Inputs rendering_inputs(const Pass& pass,
   inputs.oidc.default_audience = settings.jwt_audience;
   inputs.live_stateful_set = live.view ? &live.object : nullptr;
   return inputs;
+}
+
+void note_running_pods(const Observation& seen, resources::Inputs& inputs) {
+  inputs.pods_carry_component =
+      std::all_of(seen.pods.begin(), seen.pods.end(), [](const auto& entry) {
+        return entry.second.labelled_server || entry.second.labelled_leaving;
+      });
+  for (const auto* pods : {&seen.pods, &seen.green.pods}) {
+    inputs.pods_serve_acme &= std::all_of(
+        pods->begin(), pods->end(), [](const auto& entry) { return entry.second.serves_acme; });
+  }
 }
 
 bool prerequisites_met(const Pass& pass) { return pass.tls_ready && pass.seal_ready; }

@@ -34,6 +34,9 @@ resources::Inputs rendering_inputs(const Pass& pass,
                                    const api::Colour& colour,
                                    const LiveSet& live);
 
+/// What Services have to know of the pods that run: how they are labelled, where they listen.
+void note_running_pods(const Observation& seen, resources::Inputs& inputs);
+
 /// The StatefulSet waits for what its pods mount; an existing one is kept as it is meanwhile.
 bool prerequisites_met(const Pass& pass);
 

@@ -67,6 +67,13 @@ struct SealCredentials {
   std::vector<std::string> keys;  // names alone
 };
 
+struct ReadReplicaMemory {
+  std::set<std::string> in_raft;  // names, as the leader listed them last
+  std::set<std::string> checked;  // PodView::start() of those that answered and were listed
+  bool unlisted = false;          // the operator cannot read the Raft configuration
+  bool in_doubt = false;          // the next pass asks them and the leader again
+};
+
 struct Memory {
   std::string uid;  // of the OpenBaoCluster; another UID is another cluster
   CertificateMemory certificates;
@@ -102,6 +109,7 @@ struct Memory {
   std::map<std::string, std::optional<resources::Accepted>> accepted;
   std::map<int, ServerMemory> servers;
   std::map<int, ServerMemory> green_servers;  // of an upgrade under way
+  ReadReplicaMemory read_replicas;
   std::vector<servers::Peer> peers;
   std::map<std::string, async::TimePoint> left_services;  // pods that are to leave Raft next
   async::TimePoint next_step_down{};
@@ -121,8 +129,9 @@ struct Memory {
   std::set<std::uint64_t> made;  // hashes of the rendered objects that were there, by kind and name
   std::uint64_t routes = 0;      // hash of the Gateway API's objects that are as wanted
   std::uint64_t monitors = 0;    // the same of the ServiceMonitor
-  std::string given_account;     // the service account of spec, where somebody else owns it
-  std::uint64_t standing = 0;    // of the last pass, see calm.hpp
+  std::uint64_t cilium_policies = 0;  // and of the CiliumNetworkPolicy
+  std::string given_account;          // the service account of spec, where somebody else owns it
+  std::uint64_t standing = 0;         // of the last pass, see calm.hpp
   async::TimePoint standing_since{};
   LoginTrouble login_trouble;
   std::optional<std::string> old_authority;  // CA of the servers that spec.moveFrom names

@@ -96,6 +96,10 @@ async::Task<void> remove_one(Pass& pass, OptionalKind kind) {
       co_await remove_object(pass, std::move(ref), std::move(uid));
       co_return;
     }
+    if (!live && is_transient(live.error().kind)) {  // it may be there
+      pass.failed(live.error(), ref.text() + " could not be read");
+      co_return;
+    }
   }
 }
 

@@ -48,7 +48,13 @@ void Pass::failed(const Error& why, const std::string& what) {
   const bool expected = why.kind == ErrorKind::Conflict || why.kind == ErrorKind::Cancelled ||
                         is_unknown_outcome(why.kind);
   if (!expected) {
+    if (why.kind == ErrorKind::Forbidden && !services.settings.tenant_role.empty()) {
+      problem(why.shown_reason(),
+              "The operator has rights only where an OpenBaoTenant is: create one for this "
+              "namespace if it has none.");
+    }
     problem(why.shown_reason(), fmt::format("{}: {}", what, why.message));
+    forbidden = forbidden || why.kind == ErrorKind::Forbidden;
   }
   if (!is_transient(why.kind) && why.kind != ErrorKind::Cancelled) {
     // Trying again at once cannot help; rights and objects in the way change without an event here.
@@ -188,6 +194,18 @@ async::Task<bool> persist(Pass& pass) {
   pass.cluster.resource_version = written->resource_version;
   pass.cluster.status = std::move(written->status);
   co_return true;
+}
+
+async::Task<bool> is_spec_current(Pass& pass) {
+  const auto live =
+      co_await pass.services.api.get(kube::Ref{kube::kOpenBaoClusters, pass.cluster.key});
+  const bool same =
+      live && !kube::is_deleting(live.value()) && kube::uid_of(live.value()) == pass.cluster.uid &&
+      kube::number_at(live.value(), {"metadata", "generation"}, 0) == pass.cluster.generation;
+  if (!same) {
+    pass.look_after(std::chrono::seconds{1});
+  }
+  co_return same;
 }
 
 bool is_frozen(const api::Cluster& cluster) {

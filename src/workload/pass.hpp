@@ -41,10 +41,12 @@ struct Pass {
   bool settings_in_place = false;  // ... or at least was rendered from the same settings
   bool traffic_placed = false;     // no client is sent to other servers than those that serve
   bool held_back = false;          // the StatefulSet waits for what its pods mount
+  bool saw_read_replicas = false;  // their step has run
   std::string restart_waits;       // what a restart of servers waits for
   std::optional<int> partition;    // the rollout's decision, for the next rendering
   std::optional<int> scale_to;     // the same of a server that has left
   bool on_delete = false;          // the same: pods that are deleted get the newest template
+  bool forbidden = false;          // the API server refused the operator a right
   bool again = false;              // a step changed what an earlier step depends on
   std::optional<Error> error;      // the API server let us down: retry with backoff
   std::optional<async::Duration> wake;
@@ -96,6 +98,10 @@ struct Pass {
 /// Writes the workload's part of status now, because the next effect depends on it being there.
 async::Task<bool> persist(Pass& pass);
 
+/// Whether spec is still what was decided on: a list that is behind may show one that asked for
+/// fewer servers. Ask before a step that cannot be taken back.
+async::Task<bool> is_spec_current(Pass& pass);
+
 // The steps, in their order. REQUIRES of each: the ones before it ran.
 
 /// Finalizer, validation, release. False: nothing else may be done in this pass.
@@ -118,6 +124,8 @@ async::Task<void> step_seal_key(Pass& pass);
 async::Task<void> step_seal_credentials(Pass& pass);
 /// Every rendered object, and what must not exist.
 async::Task<void> step_objects(Pass& pass);
+/// The way to the API server where Cilium enforces the network policies.
+async::Task<void> step_cilium_policy(Pass& pass);
 /// What a blue-green upgrade puts beside the serving servers.
 async::Task<void> step_green(Pass& pass);
 /// Tells waiting servers that they may start, once <c>-members names them.
@@ -140,6 +148,8 @@ async::Task<void> step_membership(Pass& pass);
 async::Task<void> step_shrink(Pass& pass);
 /// Restarts for a changed template.
 async::Task<void> step_rollout(Pass& pass);
+/// Servers that never vote.
+async::Task<void> step_read_replicas(Pass& pass);
 /// Raft autopilot settings.
 async::Task<void> step_autopilot(Pass& pass);
 /// Whether anybody can ever log in to a cluster that initialises itself.

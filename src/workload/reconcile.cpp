@@ -64,6 +64,7 @@ async::Task<void> run_steps(Pass& pass) {
   if (pass.held) {
     pass.workload.login_keys.clear();  // a snapshot brings the keys of its time
     co_await step_servers(pass);
+    co_await step_read_replicas(pass);
     co_return;
   }
   co_await step_seal_key(pass);
@@ -74,6 +75,7 @@ async::Task<void> run_steps(Pass& pass) {
   if (pass.error) {
     co_return;
   }
+  co_await step_cilium_policy(pass);
   co_await step_green(pass);
   if (pass.error) {
     co_return;
@@ -100,6 +102,7 @@ async::Task<void> run_steps(Pass& pass) {
   co_await step_login_keys(pass);
   co_await step_sign_in(pass);
   co_await step_rollout(pass);
+  co_await step_read_replicas(pass);
   co_await step_storage(pass);
   co_await step_claims(pass);
   co_await step_maintenance(pass);
@@ -152,7 +155,7 @@ async::Task<Result<NextPass>> Reconciler::reconcile(ClusterKey key) {
     bool go_on = co_await step_admission(pass);
     const status::Facts admitted = pass.facts;
     for (int round = 0; go_on && round < kRounds; ++round) {
-      pass.again = false;
+      pass.again = pass.saw_read_replicas = false;
       pass.facts = admitted;
       co_await run_steps(pass);
       pass.first_life = false;

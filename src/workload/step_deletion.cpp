@@ -9,6 +9,7 @@
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/servers/read.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
@@ -98,6 +99,9 @@ std::optional<std::pair<int, ClaimView>> claim_of_any_revision(const api::Cluste
   if (!name.starts_with(kPrefix)) {
     return std::nullopt;
   }
+  if (api::is_read_replica(cluster, name.substr(kPrefix.size()))) {
+    return servers::view_claim(object, api::read_set_name(cluster));
+  }
   const auto revision = api::revision_of_pod(cluster, name.substr(kPrefix.size()));
   return revision ? servers::view_claim(object, api::stateful_set_name(cluster, *revision))
                   : std::nullopt;
@@ -180,7 +184,8 @@ async::Task<bool> delete_volumes(Pass& pass, Whose whose) {
   }
   std::string names;
   for (const auto* pod : pass.services.store.of_cluster(pass.cluster.key, kube::kPods)) {
-    if (api::revision_of_pod(pass.cluster, pod->name())) {
+    if (api::revision_of_pod(pass.cluster, pod->name()) ||
+        api::is_read_replica(pass.cluster, pod->name())) {
       names.append(names.empty() ? "" : ", ").append(pod->name());
     }
   }
@@ -228,6 +233,20 @@ async::Task<bool> delete_secrets(Pass& pass, Whose whose) {
   co_return true;
 }
 
+/// Without rights in the namespace the operator can neither keep nor delete anything. That holds
+/// nobody up where nothing was ever started, or where the namespace goes with all that is in it,
+/// and has taken the operator's RoleBinding first.
+async::Task<bool> may_go_as_it_is(Pass& pass) {
+  const kube::Store& store = pass.services.store;
+  if (!pass.workload.initialized && stateful_sets(pass).empty() &&
+      store.of_cluster(pass.cluster.key, kube::kPersistentVolumeClaims).empty()) {
+    co_return true;
+  }
+  const kube::Ref ref{kube::kNamespaces, {"", pass.cluster.key.namespace_}};
+  const auto found = co_await pass.services.api.get(ref);
+  co_return found&& kube::is_deleting(found.value());
+}
+
 async::Task<void> drop_finalizer(Pass& pass) {
   kube::json::array kept;
   for (const auto& finalizer : pass.cluster.finalizers) {
@@ -266,6 +285,9 @@ async::Task<void> step_deletion(Pass& pass) {
     if (done) {
       done = co_await delete_secrets(pass, whose);
     }
+  }
+  if (!done && pass.forbidden) {
+    done = co_await may_go_as_it_is(pass);
   }
   if (done && pass.may_write()) {
     telemetry::audit("ClusterDeleted", pass.cluster.key.namespace_, pass.cluster.key.name);

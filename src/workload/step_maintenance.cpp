@@ -3,6 +3,7 @@
 #include "pass.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/servers/read.hpp"
 
 namespace baokeeper::workload {
@@ -14,7 +15,9 @@ async::Task<void> step_maintenance(Pass& pass) {
   for (const auto* cached : pass.services.store.of_cluster(pass.cluster.key, kube::kPods)) {
     const kube::Object pod = kube::Store::parse(*cached);
     const bool marked = kube::annotation_of(pod, api::kMaintenanceAnnotation) == "true";
-    if (servers::ordinal_of(cached->name(), set) && !cached->deleting() && marked != wanted) {
+    const bool serves = servers::ordinal_of(cached->name(), set) ||
+                        api::is_read_replica(pass.cluster, cached->name());
+    if (serves && !cached->deleting() && marked != wanted) {
       marked_wrong.emplace_back(cached->name(), cached->uid());
     }
   }

@@ -182,14 +182,7 @@ async::Task<void> step_objects(Pass& pass) {
     }
   }
   pass.memory.members = inputs.members;
-  inputs.pods_carry_component =
-      std::all_of(seen.pods.begin(), seen.pods.end(), [](const auto& entry) {
-        return entry.second.labelled_server || entry.second.labelled_leaving;
-      });
-  for (const auto* pods : {&seen.pods, &seen.green.pods}) {
-    inputs.pods_serve_acme &= std::all_of(
-        pods->begin(), pods->end(), [](const auto& entry) { return entry.second.serves_acme; });
-  }
+  note_running_pods(seen, inputs);
   inputs.traffic = traffic.label;
   inputs.partition = partition_to_keep(pass, live, seen);
   inputs.on_delete = !api::operation_lock(pass.cluster) && !is_frozen(pass.cluster) &&

@@ -96,20 +96,6 @@ async::Task<void> forget_ended(Pass& pass, Observation seen) {
   pass.look_after(std::chrono::seconds{10});
 }
 
-/// Whether spec is still what was decided on. A list that is behind may show one that asked for
-/// fewer servers, and nothing that is done here can be taken back.
-async::Task<bool> is_current(Pass& pass) {
-  const auto live =
-      co_await pass.services.api.get(kube::Ref{kube::kOpenBaoClusters, pass.cluster.key});
-  const bool same =
-      live && !kube::is_deleting(live.value()) && kube::uid_of(live.value()) == pass.cluster.uid &&
-      kube::number_at(live.value(), {"metadata", "generation"}, 0) == pass.cluster.generation;
-  if (!same) {
-    pass.look_after(std::chrono::seconds{1});
-  }
-  co_return same;
-}
-
 async::Task<void> perform(Pass& pass, ShrinkDecision decision) {
   const Observation seen = pass.observe();
   std::string name =
@@ -170,7 +156,7 @@ async::Task<void> step_shrink(Pass& pass) {
               "spec.replicas is {}, and more servers run: {}", pass.cluster.replicas(), why));
     }
   } else if (decision.kind != Kind::Settled) {
-    const bool current = co_await is_current(pass);
+    const bool current = co_await is_spec_current(pass);
     if (current) {
       co_await perform(pass, std::move(decision));
     }

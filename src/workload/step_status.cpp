@@ -6,6 +6,7 @@
 #include "measure.hpp"
 #include "move_facts.hpp"
 #include "pass.hpp"
+#include "read_replica_facts.hpp"
 #include "upgrade_facts.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
@@ -371,6 +372,7 @@ bool note_unwritten(Pass& pass, const Error& why) {
 async::Task<void> step_status(Pass& pass) {
   const Observation seen = pass.observe();
   count_ready(pass, seen);
+  count_read_replicas(pass);
   const bool idle = (pass.facts.refused && !pass.as_accepted) || pass.facts.paused;
   if (!idle) {
     note_pod_trouble(pass, seen);

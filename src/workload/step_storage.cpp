@@ -9,6 +9,8 @@
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/read_replicas.hpp"
+#include "baokeeper/servers/read.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
@@ -21,7 +23,11 @@ namespace {
 using StorageDecisionKind = StorageDecision::Kind;
 
 /// Why the API server did not take the request, and what to do.
-void tell_refusal(Pass& pass, const ClaimView& claim, const StorageDecision& wanted, Error error) {
+void tell_refusal(Pass& pass,
+                  const ClaimView& claim,
+                  const StorageDecision& wanted,
+                  std::string_view field,
+                  Error error) {
   if (wanted.kind == StorageDecisionKind::TakeBack) {
     pass.problem("StorageShrinkNotSupported",
                  fmt::format("PersistentVolumeClaim {0} asks for {1}, its volume has {2}, and this "
@@ -36,17 +42,18 @@ void tell_refusal(Pass& pass, const ClaimView& claim, const StorageDecision& wan
     pass.problem(
         "StorageResizeNotSupported",
         fmt::format("PersistentVolumeClaim {} could not grow to {}: {} Use a storage class "
-                    "that allows expansion, or set spec.storage.size back to {}.",
+                    "that allows expansion, or set {}.size back to {}.",
                     claim.name,
                     wanted.size,
                     error.message,
+                    field,
                     claim.request),
         true);
   }
   pass.look_after(std::chrono::minutes{5});
 }
 
-async::Task<void> resize(Pass& pass, ClaimView claim, StorageDecision wanted) {
+async::Task<void> resize(Pass& pass, ClaimView claim, StorageDecision wanted, std::string field) {
   kube::Object patch;
   kube::make_at(patch, {"metadata"})["uid"] = claim.uid;
   kube::make_at(patch, {"spec", "resources", "requests"})["storage"] = wanted.size;
@@ -70,7 +77,7 @@ async::Task<void> resize(Pass& pass, ClaimView claim, StorageDecision wanted) {
                                  claim.request,
                                  claim.capacity));
   } else if (written.is(ErrorKind::Invalid) || written.is(ErrorKind::Forbidden)) {
-    tell_refusal(pass, claim, wanted, written.error());
+    tell_refusal(pass, claim, wanted, field, written.error());
   } else {
     pass.failed(written.error(), "PersistentVolumeClaim " + claim.name + " could not be changed");
   }
@@ -137,25 +144,45 @@ async::Task<void> make_anew(Pass& pass, ClaimView claim) {
   }
 }
 
-}  // namespace
-
-async::Task<void> step_storage(Pass& pass) {
-  const Observation seen = pass.observe();
-  for (const auto& [ordinal, claim] : seen.claims) {
-    const auto pod = seen.pods.find(ordinal);
-    StorageDecision decision = decide_storage(
-        pass.cluster, claim, pod == seen.pods.end() ? nullptr : &pod->second, seen.now);
+/// `asking`: the cluster whose spec.storage these servers have; `field`: what people call that.
+async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, std::string field) {
+  const WallTime now = pass.services.clock.wall_now();
+  const bool of_voters = set.name != api::read_set_name(pass.cluster);
+  for (const auto& [ordinal, claim] : set.claims) {
+    const auto pod = set.pods.find(ordinal);
+    if (!of_voters && pod == set.pods.end()) {
+      continue;  // it is about to be deleted
+    }
+    StorageDecision decision =
+        decide_storage(asking, claim, pod == set.pods.end() ? nullptr : &pod->second, now, field);
     ClaimView changing = claim;
     if (decision.kind == StorageDecisionKind::Grow ||
         decision.kind == StorageDecisionKind::TakeBack) {
-      co_await resize(pass, std::move(changing), std::move(decision));
-    } else if (decision.kind == StorageDecisionKind::MakeAnew) {
-      co_await make_anew(pass, std::move(changing));
+      co_await resize(pass, std::move(changing), std::move(decision), field);
+    } else if (decision.kind == StorageDecisionKind::MakeAnew && of_voters) {
+      co_await make_anew(pass, std::move(changing));  // read replicas begin anew in their own step
     } else if (decision.kind == StorageDecisionKind::Remount) {
       co_await restart_pod(pass, pod->second, std::move(decision.message));
     } else if (decision.kind == StorageDecisionKind::Report) {
       pass.problem(std::move(decision.reason), std::move(decision.message));
     }
+  }
+}
+
+}  // namespace
+
+async::Task<void> step_storage(Pass& pass) {
+  Observation voters = pass.observe();
+  api::Cluster asking = std::move(voters.cluster);
+  ServerSet set = std::move(static_cast<ServerSet&>(voters));
+  co_await keep_volumes(pass, std::move(set), std::move(asking), "spec.storage");
+  if (api::read_replicas(pass.cluster) > 0) {
+    const bool own = !kube::object_at(pass.cluster.spec, {"readReplicas", "storage"}).empty();
+    std::string field = own ? "spec.readReplicas.storage" : "spec.storage";
+    co_await keep_volumes(pass,
+                          servers::read_replica_set(pass.services.store, pass.cluster),
+                          api::as_read_replicas(pass.cluster),
+                          std::move(field));
   }
 }
 

@@ -24,7 +24,7 @@ def backup(schedule="0 3 * * *", **target):
 
 ACME = {"directoryURL": "http://acme.example.com/directory", "domains": ["vault.example.com"]}
 AWSKMS = {"region": "eu-central-1", "kmsKeyID": "alias/vault"}
-READ_REPLICAS = {"replicas": 2}
+CLAIMS = {"claims": [{"name": "hsm"}]}
 # What is wrong -> the field that the answer must name, and how the smallest manifest is spoilt.
 BAD = {
     "version that is none": ("version", {"version": "latest-ish!"}),
@@ -55,7 +55,7 @@ BAD = {
         {"tls": {"enabled": True, "mode": "ACME", "acme": ACME}},
     ),
     "another seal": ("spec.unseal", {"unseal": {"type": "awskms", "awskms": AWSKMS}}),
-    "read replicas": ("spec.readReplicas", {"readReplicas": READ_REPLICAS}),
+    "device claims": ("spec.resources.claims", {"resources": CLAIMS}),
     "wrong type": ("replicas", {"replicas": "three"}),
     "unknown field": ("replica", {"replica": 3}),
 }
@@ -135,14 +135,14 @@ class Refusal(Story):
             for kind, name in vault.owned(set(OWNED_KINDS) - {"StatefulSet"})
         ]
         identities = vault.identities()
-        vault.change(readReplicas=READ_REPLICAS, configuration={"logLevel": "debug"})
+        vault.change(resources=CLAIMS, configuration={"logLevel": "debug"})
         found = vault.wait_condition("Degraded", "FieldNotSupported", "True")
-        self.assertIn("spec.readReplicas", found["message"])
+        self.assertIn("spec.resources.claims", found["message"])
         for kind, name, version in objects:
             now = api.get(kind, self.namespace, name)["metadata"]["resourceVersion"]
             self.assertEqual(now, version, f"{kind} {name} was changed")
         self.assertEqual(vault.identities(), identities)
-        vault.change(readReplicas=None, configuration=None)
+        vault.change(resources=None, configuration=None)
         vault.wait_running()
         self.assertEqual(vault.condition("Degraded")["status"], "False")
 

@@ -19,6 +19,11 @@ foreach(story sick_pods backup backup_load backup_trouble restore drill quorum_l
     LABELS live TIMEOUT 900 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 endforeach()
 
+add_test(NAME live_read_replicas
+         COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/story_test.py read_replicas 2.6.2 2.7.2)
+set_tests_properties(live_read_replicas PROPERTIES
+  LABELS live TIMEOUT 900 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+
 # The shortest. It waits more than it works: begun first, it costs the gate no time.
 baokeeper_in_gate(baokeeper live_create)
 set_tests_properties(live_create PROPERTIES COST 200)

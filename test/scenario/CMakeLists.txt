@@ -21,9 +21,9 @@ baokeeper_stories(stories_of_clusters create self_init status_of_others drift gr
                   ordinary_values volume_full volume_full_unseen certificate_names_missing several_refused paused_without_pods
                   metrics_alerts)
 baokeeper_stories(stories_of_kubernetes api_server_moves template_after_crash storage_mistyped members_edited shared_volumes watched_namespaces
-                  watched_labels images_block images_warn images_of_jobs)
+                  watched_labels images_block images_warn read_replicas_restore)
 baokeeper_stories(stories_of_other_operators taken_over taken_over_paused taken_over_blue_green taken_over_transit
-                  taken_over_refused taken_over_half_upgraded taken_over_mid_blue_green)
+                  taken_over_refused taken_over_half_upgraded taken_over_pools)
 baokeeper_stories(stories_of_logins login_keys login_keys_missed login_keys_not_followed nobody_signs_in upgrade_refused_right)
 baokeeper_stories(stories_of_keys seal_key_awaited seal_key_copies seal_key_named seal_refuses_keys seal_refuses_label
                   seal_refuses_self_init restored_elsewhere template_crashes pod_terminating secret_owners secrets_refuse_changes)

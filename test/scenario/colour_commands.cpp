@@ -11,6 +11,7 @@
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/pki/certificate.hpp"
 #include "baokeeper/pki/issue.hpp"
+#include "baokeeper/resources/cilium_policy.hpp"
 #include "baokeeper/resources/gateway.hpp"
 #include "baokeeper/resources/service_monitor.hpp"
 
@@ -406,13 +407,14 @@ std::string ColourCommands::publish(Arguments& arguments) {
   return {};
 }
 
-/// define gateways|monitors: somebody installs the definitions of the Gateway API, or of the
-/// Prometheus Operator, with the oldest version of each kind that serves.
+/// define gateways|monitors|cilium: somebody installs the definitions of the Gateway API, the
+/// Prometheus Operator or Cilium, with the oldest version of each kind that serves.
 std::string ColourCommands::define(Arguments& arguments) {
   std::string what;
   arguments >> what;
-  for (const auto& kind :
-       what == "monitors" ? resources::monitor_kinds() : resources::route_kinds()) {
+  for (const auto& kind : what == "monitors" ? resources::monitor_kinds()
+                          : what == "cilium" ? resources::cilium_kinds()
+                                             : resources::route_kinds()) {
     const kube::Resource& version = kind.versions.back();
     const std::string name = fmt::format("{}.{}", version.plural, version.group);
     const json::object names{{"plural", version.plural}, {"kind", version.kind}};

@@ -4,6 +4,7 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/base/version.hpp"
 #include "baokeeper/snapshot/object_key.hpp"
@@ -164,6 +165,13 @@ void Invariants::see_ready(const sim::Change& change) {
                        change.ref.key.text(),
                        generation));
   }
+  const auto readers = world_.object(kube::kStatefulSets, api::read_set_name(*cluster));
+  if (kube::number_at(readers, {"spec", "replicas"}) != api::read_replicas(*cluster) ||
+      kube::number_at(readers, {"status", "updatedReplicas"}) < api::read_replicas(*cluster)) {
+    report(fmt::format("{}: Ready for generation {}, and the read replicas are not as it asks",
+                       change.ref.key.text(),
+                       generation));
+  }
   if (!set.empty() && kube::number_at(set, {"spec", "replicas"}) != cluster->replicas()) {
     report(
         fmt::format("{}: Ready for generation {}, with another number of servers than it asks for",
@@ -221,7 +229,9 @@ void Invariants::see_workload_go(const sim::Change& change) {
     return;
   }
   for (const auto& member : active->data().group->configuration()) {
-    if (is_server_of(member.node_id, change.ref.key.name)) {
+    // Where the operator has no login, it leaves the entries of read replicas to autopilot.
+    const bool counts = member.voter || change.ref.key.name != name + "-read";
+    if (counts && is_server_of(member.node_id, change.ref.key.name)) {
       report(fmt::format("StatefulSet {} was deleted, and {} is in the Raft configuration",
                          change.ref.key.name,
                          member.node_id));
@@ -285,6 +295,14 @@ void Invariants::taken_down(const std::string& pod, const std::string& cluster, 
   if (group.has_old_keys(*server)) {
     return;  // it would refuse any other one that came back before it
   }
+  const bool votes = std::ranges::any_of(
+      members, [&](const auto& one) { return one.node_id == pod && one.voter; });
+  if (set_of(pod) == cluster + "-read") {
+    if (votes) {
+      report(fmt::format("read replica {} was taken down although it votes", pod));
+    }
+    return;
+  }
   look();
   std::size_t voters = 0, left = 0;
   for (const auto& member : members) {
@@ -307,15 +325,13 @@ void Invariants::taken_down(const std::string& pod, const std::string& cluster, 
       pod == set_of(pod) + "-0") {
     for (const auto& member : members) {
       const auto other = world_.object(kube::kPods, member.node_id);
-      if (member.node_id != pod && !other.empty() &&
+      if (member.voter && member.node_id != pod && !other.empty() &&
           image_in(kube::object_at(other, {"spec"})) != text_at(upgrade, {"targetImage"})) {
         report(fmt::format("{} led and was taken down before {} was updated", pod, member.node_id));
       }
     }
   }
   // No quorum waits for a server without a vote, such as one that has just joined in a move.
-  const bool votes = std::ranges::any_of(
-      members, [&](const auto& one) { return one.node_id == pod && one.voter; });
   if (voters > 1 && votes) {
     down[pod] = server->incarnation;
   }
@@ -360,7 +376,7 @@ void Invariants::see_submission(const sim::BaoCall& call) {
   }
   ++submissions_;
   const auto* server = world_.fleet.find(call.server);
-  if (server == nullptr) {
+  if (server == nullptr || !server->data().group) {
     return;
   }
   const auto slash = server->spec.cluster.find('/');
@@ -372,6 +388,13 @@ void Invariants::see_submission(const sim::BaoCall& call) {
   for (const auto& object : world_.server.store().list(kube::kOpenBaoRestores, ns)) {
     claimed = claimed || (kube::uid_of(*object) == hold &&
                           kube::at(*object, {"status", "submissionClaim"}).is_object());
+  }
+  for (const auto& member : server->data().group->configuration()) {
+    const auto* other = world_.fleet.find(member.server_key);
+    if (set_of(member.node_id).ends_with("-read") && other != nullptr && other->participates()) {
+      report(
+          fmt::format("{} got a snapshot while read replica {} ran", call.server, member.node_id));
+    }
   }
   if (hold.empty() || !claimed) {
     report(fmt::format("{} got a snapshot, and no restore that holds its cluster had claimed",

@@ -13,7 +13,8 @@
 // - the leader is taken down last where it leads from ordinal 0, unless leadership moved
 // - sys/step-down goes to servers that lead, and never twice within 12 s
 // - a snapshot is sent to a server only while a restore of its cluster holds the cluster and has
-//   claimed, and at most once for each restore
+//   claimed, at most once for each restore, and while no read replica runs
+// - no read replica that has a vote is taken down
 // - a cluster is only deleted by our hand where a restore made it for itself, as Disposable
 // - condition Ready becomes True for an edit of spec only when every server runs what it asks for
 // - condition Stalled is not repeated for the edit that ends it

@@ -6,6 +6,7 @@
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/resources/cilium_policy.hpp"
 #include "baokeeper/resources/gateway.hpp"
 #include "baokeeper/resources/service_monitor.hpp"
 
@@ -87,7 +88,8 @@ const kube::Resource& resource_of(const std::string& kind) {
       return resource;
     }
   }
-  for (const auto& kinds : {resources::route_kinds(), resources::monitor_kinds()}) {
+  for (const auto& kinds :
+       {resources::route_kinds(), resources::monitor_kinds(), resources::cilium_kinds()}) {
     for (const auto& optional : kinds) {
       if (optional.versions.back().kind == kind) {
         return optional.versions.back();

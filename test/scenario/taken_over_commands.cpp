@@ -8,6 +8,7 @@
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/members.hpp"
 #include "baokeeper/pki/issue.hpp"
 
 #include <fmt/format.h>
@@ -41,6 +42,49 @@ std::vector<kube::json::value> objects_of(const std::string& file) {
     }
   }
   return sim::read_yaml(text);
+}
+
+/// What its releases with read replicas (0.6, by their source) do otherwise: servers carry a
+/// component and a pool, and the pool is in the selector, which nobody can change.
+void put_into_pool(kube::Object& set, std::string_view pool) {
+  kube::make_at(set, {"spec", "selector", "matchLabels"})[api::kPoolLabel] = pool;
+  kube::Object& labels = kube::make_at(set, {"spec", "template", "metadata", "labels"});
+  labels[api::kPoolLabel] = pool;
+  labels[api::kComponentLabel] = api::kServerComponent;
+}
+
+/// Their StatefulSet, from that of the voters.
+kube::Object read_replicas_beside(kube::Object set, const kube::Object& cluster) {
+  const std::string name = kube::key_of(cluster).name;
+  kube::make_at(set, {"metadata"})["name"] = name + "-read";
+  kube::make_at(set, {"spec"})["replicas"] =
+      kube::at(cluster, {"spec", "readReplicas", "replicas"});
+  put_into_pool(set, api::kReadPool);
+  for (auto& volume : kube::make_at(set, {"spec", "template", "spec"})["volumes"].as_array()) {
+    if (kube::text_at(volume.as_object(), {"name"}) == "config") {
+      kube::make_at(volume.as_object(), {"configMap"})["name"] = name + "-config-read";
+    }
+  }
+  return set;
+}
+
+/// `object` as those releases write it, and what they put beside it.
+std::vector<kube::Object> with_pools(kube::Object object, const kube::Object& cluster) {
+  const auto kind = kube::text_at(object, {"kind"});
+  const bool reads = kube::number_at(cluster, {"spec", "readReplicas", "replicas"}) > 0;
+  std::vector<kube::Object> objects{object};
+  if (kind == "StatefulSet") {
+    put_into_pool(objects.front(), "voter");
+    if (reads) {
+      objects.push_back(read_replicas_beside(object, cluster));
+    }
+  } else if (reads && kube::key_of(object).name == kube::key_of(cluster).name + "-config") {
+    kube::Object& map = objects.emplace_back(object);
+    kube::make_at(map, {"metadata"})["name"] = kube::key_of(object).name + "-read";
+    kube::make_at(map, {"data"})["config.hcl"] =
+        joining_without_vote(std::string(kube::text_at(object, {"data", "config.hcl"})));
+  }
+  return objects;
 }
 
 void put(kube::Object& secret, const std::string& key, const std::string& value) {
@@ -138,10 +182,12 @@ std::optional<std::string> TakenOverCommands::perform(const std::string& name,
 }
 
 /// made-by-another FILE [JSON]: no operator runs, and the cluster of test/takeover/FILE.yaml does;
-/// members of the JSON are in its spec, too.
+/// members of the JSON are in its spec, too. FILE+pools: as a release with read replicas makes it.
 std::string TakenOverCommands::load(Arguments& arguments) {
   std::string file;
   arguments >> file;
+  const bool pools = file.ends_with("+pools");
+  file = file.substr(0, file.find('+'));
   const std::string more = rest_of(arguments);
   World& world = stage_.world();
   if (world.operator_runs()) {
@@ -172,6 +218,11 @@ std::string TakenOverCommands::load(Arguments& arguments) {
     }
     if (ref.key.name == kube::key_of(cluster).name + "-root-token") {
       token = std::move(object);  // there is none yet
+    } else if (is_applied(ref.resource) && pools) {
+      for (auto& written : with_pools(std::move(object), cluster)) {
+        const kube::Ref where{ref.resource, kube::key_of(written)};
+        apply(world, where, std::move(written));
+      }
     } else if (is_applied(ref.resource)) {
       apply(world, ref, std::move(object));
     } else {
@@ -200,7 +251,8 @@ std::string TakenOverCommands::start_servers(const kube::Object& cluster, kube::
     const kube::Ref ref{kube::kSecrets, kube::key_of(token)};
     world.server.add(ref, std::move(token), std::string(kTheirManager));
   }
-  const auto wanted = kube::number_at(cluster, {"spec", "replicas"});
+  const auto wanted = kube::number_at(cluster, {"spec", "replicas"}) +
+                      kube::number_at(cluster, {"spec", "readReplicas", "replicas"});
   const auto ready = [&] { return count_ready(world, name) == wanted; };
   if (!stage_.wait(ready, std::chrono::minutes{20})) {
     return fmt::format("{} of {} servers are Ready after 20m\n", count_ready(world, name), wanted);

@@ -44,6 +44,7 @@ inline constexpr std::string_view kLeader = "OpenBaoLeader";
 inline constexpr std::string_view kNodeSecurityCapabilityMismatch =
     "NodeSecurityCapabilityMismatch";
 inline constexpr std::string_view kIngressReady = "IngressIntegrationReady";
+inline constexpr std::string_view kReadReplicasReady = "ReadReplicasReady";
 inline constexpr std::string_view kImagesVerified = "ImagesVerified";
 inline constexpr std::string_view kPaused = "Paused";
 inline constexpr std::string_view kRestoring = "Restoring";

@@ -1,6 +1,6 @@
 // Labels on everything that we own. The base labels are also the StatefulSet's selector, which
 // Kubernetes never lets anyone change: exactly these four, or a running cluster could not be taken
-// over.
+// over. A selector that has kPoolLabel besides keeps it.
 #pragma once
 
 #include "baokeeper/api/cluster.hpp"
@@ -18,6 +18,10 @@ inline constexpr std::string_view kClusterLabel = "openbao.org/cluster";
 /// never in the StatefulSet's selector.
 inline constexpr std::string_view kComponentLabel = "openbao.org/component";
 inline constexpr std::string_view kRevisionLabel = "openbao.org/revision";
+/// On read replicas. Later releases of the other operator have it on voters, too, and in the
+/// selector of their StatefulSet.
+inline constexpr std::string_view kPoolLabel = "openbao.org/workload-pool";
+inline constexpr std::string_view kReadPool = "read-replica";
 /// Written on pods by the StatefulSet controller: the template that each was made from.
 inline constexpr std::string_view kControllerRevisionLabel = "controller-revision-hash";
 
@@ -47,6 +51,8 @@ Object base_labels(std::string_view cluster, std::string_view revision);
 Object server_labels(std::string_view cluster);
 /// The same of the servers of one revision; "" is that of a StatefulSet without one.
 Object server_labels(std::string_view cluster, std::string_view revision);
+/// The selector of the read replicas' StatefulSet.
+Object read_labels(std::string_view cluster);
 /// True for a label key that a person may not set on pods: ours, the StatefulSet controller's, or
 /// service registration's.
 bool is_reserved_pod_label(std::string_view key);

@@ -82,6 +82,9 @@ inline constexpr std::string_view kAcknowledgeLossAnnotation = "openbao.org/ackn
 inline constexpr std::string_view kServerContainer = "openbao";
 inline constexpr std::string_view kInitContainer = "bao-config-init";
 
+/// Where the init container puts this program, which then starts the server.
+inline constexpr std::string_view kPodProgram = "/utils/baokeeper";
+
 inline constexpr int kApiPort = 8200;
 inline constexpr int kClusterPort = 8201;
 

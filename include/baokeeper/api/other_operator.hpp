@@ -37,7 +37,7 @@ std::string_view other_service_account(const kube::Object& deployment);
 /// Whether an entry of managedFields holds what it has applied.
 bool is_others_apply(const kube::json::value& entry);
 
-/// Whether it made the pod template of a cluster's StatefulSet: ours are labelled as servers.
+/// Whether it made the pod template of a cluster's StatefulSet: ours start our program.
 bool has_others_pods(const kube::Object& stateful_set);
 
 /// A ValidatingAdmissionPolicy of it, or the binding that puts one into force. Left behind, they

@@ -174,6 +174,9 @@ struct Restore {
   /// That cluster goes when the restore is over.
   bool disposable() const;
   std::chrono::seconds cleanup_after() const;
+  /// spec.serviceAccountName: an account of somebody else that the Job runs as; "" = the operator
+  /// makes one.
+  std::string given_account() const;
   /// The server is not asked whether its seal fits: force, into a cluster that has data to lose
   /// anyway. A new one has the right key or is of no use, so there the server looks.
   bool skips_seal_check() const;

@@ -32,11 +32,12 @@ struct RestoreTestSpec {
   std::int64_t every_backups = 0;  // everySuccessfulBackups; 0 where the schedule counts
   std::string namespace_;
   std::string credentials_secret;  // in that namespace, as backup.target names its own; "" = none
+  std::string account;             // serviceAccountName, in that namespace; "" = one is made
   std::chrono::seconds cleanup_after{0};
   std::int64_t largest_size = 0;  // maxSnapshotSizeBytes; 0: any
-  Object target;                  // of the restore: backup.target with these credentials
+  Object target;                  // of the restore: backup.target with the identity of the test
   Object cluster_template;        // clusterTemplate, as it is
-  std::string version;            // of the template
+  std::string version;            // of the template; "" = that of each snapshot
   std::string image;              // of the template; "" = the one of the version
   bool static_seal = true;        // of the template: the copy needs the cluster's own key
 

@@ -84,6 +84,8 @@ struct Inputs {
   bool pods_serve_acme = true;
   /// Whom servers join that come in without a vote, besides their own cluster: join_blocks().
   std::string join{};
+  /// The pods and the StatefulSet are those of the read replicas.
+  bool read_replicas = false;
 };
 
 }  // namespace baokeeper::resources

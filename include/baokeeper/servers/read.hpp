@@ -33,5 +33,7 @@ std::map<int, PodView> pods_of(const kube::Store& store,
 ServerSet read_set(const kube::Store& store,
                    const api::Cluster& cluster,
                    std::string_view revision);
+/// The same of the read replicas. A StatefulSet that is being deleted, or is not ours, is left out.
+ServerSet read_replica_set(const kube::Store& store, const api::Cluster& cluster);
 
 }  // namespace baokeeper::servers

@@ -63,6 +63,7 @@ struct PodView {
   bool admitted = false;              // it was told that it is named
   std::string config_hash;            // of the configuration that its template was made for
   std::string rendered_hash;          // of the one that its init container used; "" = not told
+  std::string settings;               // of a read replica: hash of what spec asked of it
   std::string started_at;             // of the running container
   std::int64_t restarts = 0;
   std::optional<int> last_exit;  // exit code of the container's last end

@@ -67,6 +67,18 @@ struct Images {
 /// The Ingress of spec.ingress. Awaited: it has no address yet, and spec says to wait for one.
 enum class Ingress { Unwanted, Awaited, Ready };
 
+struct ReadReplicas {
+  bool shown = false;  // spec asks for some, or some are still there
+  int wanted = 0;
+  int ready = 0;
+  bool raft_is_known = true;  // false: the next two are not told
+  int registered = 0;         // in the Raft configuration, when it was read last
+  int healthy = 0;            // both
+  int bound = 0;              // their claims that have a volume
+  std::string storage_class;
+  std::string work;  // a sentence while the operator changes them, or waits to
+};
+
 struct Facts {
   bool refused = false;  // spec cannot work: nothing was rendered
   bool paused = false;
@@ -107,6 +119,7 @@ struct Facts {
   bool seal_changes = false;   // the data gets another seal, or the static seal another key
   MovingIn moving;
   Images images;
+  ReadReplicas read_replicas;
   Ingress ingress = Ingress::Unwanted;
 };
 
@@ -120,8 +133,8 @@ kube::Object summarize_deletion(const api::Cluster& cluster,
                                 std::string_view now_text);
 
 /// The members of `status` that the status manager applies: phase, activeLeader, readyReplicas,
-/// currentVersion, observedGeneration, conditions. `now_text`: RFC 3339, for conditions that
-/// change.
+/// currentVersion, readReplicas, observedGeneration, conditions. `now_text`: RFC 3339, for
+/// conditions that change.
 kube::Object summarize(const api::Cluster& cluster, const Facts& facts, std::string_view now_text);
 
 }  // namespace baokeeper::status

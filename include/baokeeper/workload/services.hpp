@@ -28,6 +28,8 @@ struct Settings {
   std::string operator_service_account;
   std::string openbao_repository = "docker.io/openbao/openbao";  // image = repository:version
   std::string jwt_audience = "openbao-internal";
+  /// The ClusterRole that OpenBaoTenants bind to the operator; "" = it has its rights without them.
+  std::string tenant_role{};
   resources::Platform platform = resources::Platform::Kubernetes;
   resources::ApiServer api_server;
   async::Duration safety_pass = std::chrono::minutes{5};  // ± 20 %

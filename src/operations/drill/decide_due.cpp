@@ -132,7 +132,7 @@ bool says(const api::RestoreTestStatus& test, const api::Condition& wanted) {
 
 CopyVersion copy_version(const api::RestoreTestSpec& spec, const api::LatestSnapshot& snapshot) {
   CopyVersion found;
-  if (same_version(spec.version, snapshot.version)) {
+  if (spec.version.empty() || same_version(spec.version, snapshot.version)) {
     return found;
   }
   const auto wanted = parse_version(spec.version);

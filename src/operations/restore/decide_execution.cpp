@@ -166,6 +166,12 @@ Step decide_execution(const api::Restore& restore, const Observation& seen) {
       if (auto over = decide_too_late(restore, seen)) {
         return *over;
       }
+      if (holds(restore, seen) && seen.read_replicas_run) {
+        // The restored data would not say that they have no vote, and OpenBao would give them one.
+        Step waiting = wait("WaitingForPod", "The read replicas stop before the data is replaced.");
+        waiting.until = seen.now + std::chrono::seconds{2};
+        return waiting;
+      }
       return holds(restore, seen) ? act(Act::GrantAccess, Change::Commit) : act(Act::Hold);
     case ExecutionStage::Committed:
       return decide_committed(restore, seen);

@@ -59,11 +59,12 @@ struct Observation {
   std::vector<api::FieldProblem> problems;   // of the restore's spec
   std::vector<api::FieldProblem> obstacles;  // of the cluster as it is
   // Asked only while the restore is being checked.
-  std::optional<api::FieldProblem> secret;
+  std::optional<api::FieldProblem> secret;  // or a ServiceAccount that the Job lacks
   lock::Existence lock_holder = lock::Existence::Unknown;
   // Of the cluster that it makes, with clusterTemplate.
   std::optional<api::FieldProblem> in_the_way;  // asked only before it is reserved
   std::optional<servers::ClaimView> claim;      // of its first volume
+  bool read_replicas_run = false;  // the workload pass stops them once the cluster is held
   // Of the Job.
   JobReading job;
   std::string job_uid;

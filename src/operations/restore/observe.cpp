@@ -172,6 +172,12 @@ Observation observe(const kube::Store& store,
   seen.cluster = view_cluster(*cluster);
   seen.preparation = resources::restore_preparation(restore, *cluster);
   if (restore.status.execution) {
+    const auto replicas = servers::read_replica_set(store, *cluster);
+    // A pod that was to end long ago is on a node that is gone.
+    seen.read_replicas_run = (replicas.stateful_set && replicas.stateful_set->replicas > 0) ||
+                             std::ranges::any_of(replicas.pods, [&seen](const auto& entry) {
+                               return !entry.second.deleting || seen.now < entry.second.ends_by;
+                             });
     const auto* cached =
         store.find(kube::kJobs, {cluster->key.namespace_, resources::restore_job_name(restore)});
     const kube::Object job = cached == nullptr ? kube::Object{} : kube::Store::parse(*cached);

@@ -34,6 +34,19 @@ async::Task<Observation> ask_before(kube::Api& api,
     seen.secret =
         api::FieldProblem{trouble->field, "Restore" + trouble->reason, std::move(trouble->message)};
   }
+  if (const std::string name = restore->given_account(); !seen.secret && !name.empty()) {
+    const kube::Ref ref{kube::kServiceAccounts, {restore->key.namespace_, name}};
+    const auto account = co_await api.get(ref);
+    if (account.is(ErrorKind::NotFound)) {  // the Job would wait for it without a word
+      seen.secret = api::FieldProblem{
+          "spec.serviceAccountName",
+          "RestoreAccountMissing",
+          fmt::format("spec.serviceAccountName: there is no ServiceAccount {} in namespace {}. "
+                      "Create it, or leave the field out",
+                      name,
+                      ref.key.namespace_)};
+    }
+  }
   if (seen.cluster->lock) {
     seen.lock_holder =
         co_await lock::ask_holder(api, cluster->key.namespace_, seen.cluster->lock->holder);

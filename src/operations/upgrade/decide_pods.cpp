@@ -19,6 +19,8 @@ using api::WayBack;
 constexpr int kMostStepDowns = 5;
 // kube-proxy's own, by default.
 constexpr std::chrono::seconds kBetweenRoutes{1};
+// Less than the time that a server has for its turn.
+constexpr std::chrono::minutes kForReadReplicas{2};
 
 bool contains(const std::vector<int>& list, int value) {
   return std::find(list.begin(), list.end(), value) != list.end();
@@ -138,9 +140,35 @@ std::optional<Step> wait_for_routes(const Observation& seen, int target) {
   return step;
 }
 
+/// Standbys get a new version before a server of it leads. The workload pass restarts the read
+/// replicas meanwhile; no quorum needs them, so the leader does not wait for them for long.
+std::optional<Step> wait_for_read_replicas(const Record& record,
+                                           const Observation& seen,
+                                           int target) {
+  const api::UpgradeStatus& upgrade = *record.upgrade;
+  const WallTime end =
+      upgrade.pod_started_at.value_or(WallTime{}) + upgrade.paused + kForReadReplicas;
+  if (leader_of(seen) != target || seen.now >= end || must_hurry(record, seen)) {
+    return std::nullopt;
+  }
+  for (const auto& [ordinal, pod] : seen.read_replicas) {
+    if (pod.ready && pod.image != upgrade.target_image) {
+      Step step = wait(
+          "PodNotReady",
+          fmt::format("The read replicas get {} before the leader does.", upgrade.target_version));
+      step.until = end;
+      return step;
+    }
+  }
+  return std::nullopt;
+}
+
 Step begin_pod(const Record& record, const Observation& seen, int target) {
   const api::UpgradeStatus& upgrade = *record.upgrade;
   if (const auto held = guard(record, seen, target)) {
+    return *held;
+  }
+  if (const auto held = wait_for_read_replicas(record, seen, target)) {
     return *held;
   }
   const auto pod = seen.pods.find(target);

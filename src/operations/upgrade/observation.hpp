@@ -122,6 +122,7 @@ struct Observation : servers::LedSet, BeforeStart {
   bool held_by_person = false;  // break glass that nobody acknowledged
   lock::Existence lock_holder = lock::Existence::Unknown;  // where another holds the lock
   Wish wish;
+  std::map<int, PodView> read_replicas;
   TemplateDifference difference = TemplateDifference::Unknown;
   std::string difference_text;                           // what else differs, for modeReason
   std::optional<std::vector<std::string>> versions_led;  // sys/version-history

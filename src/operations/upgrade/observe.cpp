@@ -6,6 +6,7 @@
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/resources/executor.hpp"
@@ -219,6 +220,7 @@ Observation observe(const kube::Store& store,
     seen.has_seal_plugin = api::seal_plugin(cluster) != nullptr;
   }
   if (record.upgrade && !record.upgrade->operation_id.empty()) {
+    seen.read_replicas = servers::pods_of(store, cluster.key, api::read_set_name(cluster));
     seen.pulls = pulls_of(store, cluster, *record.upgrade);
     seen.next_snapshot = next_order(cluster, gate_of(*record.upgrade), now);
     if (is_under_way(record.upgrade->snapshot)) {

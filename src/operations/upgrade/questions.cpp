@@ -277,7 +277,13 @@ async::Task<void> ask_before_start(const Sources& sources,
                                    Answers& answers) {
   const auto state = co_await sources.bao.autopilot_state(leader, token);
   if (state) {
-    answers.autopilot = AutopilotView{state->healthy, state->failure_tolerance};
+    // Autopilot calls a cluster unhealthy for a server without a vote, too.
+    const auto is_sick = [](const bao::AutopilotServer& server) { return !server.healthy; };
+    const bool voters_well = std::ranges::any_of(state->servers, is_sick) &&
+                             std::ranges::none_of(state->servers, [&](const auto& server) {
+                               return is_sick(server) && server.wanted != "non-voter";
+                             });
+    answers.autopilot = AutopilotView{state->healthy || voters_well, state->failure_tolerance};
   }
   const auto seal = co_await sources.bao.seal_status(leader);
   if (seal) {

@@ -1,6 +1,7 @@
 // What lets clients in from outside: a kind that every server has, and some that it may lack.
 #include "contract/kube/contract.hpp"
 
+#include "baokeeper/resources/cilium_policy.hpp"
 #include "baokeeper/resources/gateway.hpp"
 #include "baokeeper/resources/service_monitor.hpp"
 
@@ -34,7 +35,8 @@ CONTRACT(AnIngressAndItsServiceGoUnderTheirUids) {
 
 CONTRACT(AKindWithoutDefinitionIsNotFound) {
   std::vector<resources::OptionalKind> kinds;
-  for (const auto& some : {resources::route_kinds(), resources::monitor_kinds()}) {
+  for (const auto& some :
+       {resources::route_kinds(), resources::monitor_kinds(), resources::cilium_kinds()}) {
     kinds.insert(kinds.end(), some.begin(), some.end());
   }
   for (const auto& kind : kinds) {

@@ -77,8 +77,20 @@ INSTANTIATE_TEST_SUITE_P(
                 kInvalid,
                 "must be true"},
         Refusal{"profile: Soft", "spec.profile", kInvalid, "Development"},
-        Refusal{"replicas: 0", "spec.replicas", kInvalid, "from 1 to 5"},
-        Refusal{"replicas: 7", "spec.replicas", kUnsupported, "set it to 5"},
+        Refusal{"replicas: 0", "spec.replicas", kInvalid, "from 1 to 15"},
+        Refusal{"replicas: 16", "spec.replicas", kInvalid, "spec.readReplicas.replicas"},
+        Refusal{"readReplicas: {replicas: 101}",
+                "spec.readReplicas.replicas",
+                kInvalid,
+                "from 0 to 100"},
+        Refusal{"readReplicas: {storage: {size: lots}}",
+                "spec.readReplicas.storage.size",
+                kInvalid,
+                "10Gi"},
+        Refusal{"readReplicas: {template: {metadata: {labels: {openbao-active: a}}}}",
+                "spec.readReplicas.template.metadata.labels[openbao-active]",
+                kInvalid,
+                "another key"},
         Refusal{"replicas: 3.5", "spec.replicas", kInvalid, "whole number"},
         Refusal{"storage: {size: lots}", "spec.storage.size", "StorageInvalidSize", "10Gi"},
         Refusal{"storage: {size: '0'}", "spec.storage.size", "StorageInvalidSize", "above zero"},
@@ -503,6 +515,8 @@ TEST(Supported, WhatHasNoEffectIsNotRefused) {
        "image: r.example/baokeeper:1, requests: {retry: '2026-11-28T03:00:00Z'}}"),
       "unseal: {type: static, credentialsSecretRef: {name: ''}}",
       "readReplicas: {replicas: 0}",
+      "readReplicas: {replicas: 2, storage: {size: 2Gi, storageClassName: ''}}",
+      "replicas: 7",
       "selfInit: {enabled: false, requests: []}",
       "selfInit: {enabled: false, oidc: {enabled: true}}",
       "configuration: {raft: {autopilot: {cleanupDeadServers: true}}}",
@@ -555,7 +569,8 @@ TEST(Supported, SummaryNamesEveryFieldWithItsWayOut) {
   EXPECT_EQ(summary({}), "");
   EXPECT_EQ(summary(validate(changed("{replicas: 0, paused: 1, surprise: 1}"))),
             "spec.paused must be true or false. spec.surprise: this release does not know the "
-            "field; remove it. spec.replicas must be from 1 to 5.");
+            "field; remove it. spec.replicas must be from 1 to 15, because every write waits for "
+            "most of them; for more servers that answer reads, set spec.readReplicas.replicas.");
 }
 
 TEST(Supported, AnImageThatNamesAnotherVersionIsRefused) {

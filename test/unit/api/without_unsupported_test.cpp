@@ -18,7 +18,8 @@ Cluster cluster(const char* more) {
 }
 
 TEST(WithoutUnsupported, KeepsTheRestOfTheSpec) {
-  const auto asked = cluster(R"({"readReplicas": {"replicas": 2}, "selfInit": {"enabled": true,
+  const auto asked =
+      cluster(R"({"resources": {"claims": [{"name": "a"}]}, "selfInit": {"enabled": true,
     "requests": [{"name": "a", "operation": "update", "path": "sys/auth/userpass",
                   "headers": {"X-A": ["b"]}, "authMethod": {"type": "userpass"}}]}})");
   auto problems = validate(asked);
@@ -26,7 +27,7 @@ TEST(WithoutUnsupported, KeepsTheRestOfTheSpec) {
   problems.push_back({"spec.selfInit.requests[0].headers", std::string(kFieldNotSupported), ""});
   const auto rest = without_unsupported(asked, problems);
   ASSERT_TRUE(rest);
-  EXPECT_FALSE(rest->contains("readReplicas"));
+  EXPECT_FALSE(kube::object_at(*rest, {"resources"}).contains("claims"));
   const auto& request = kube::array_at(*rest, {"selfInit", "requests"}).at(0).as_object();
   EXPECT_FALSE(request.contains("headers"));
   EXPECT_TRUE(request.contains("authMethod"));
@@ -36,13 +37,14 @@ TEST(WithoutUnsupported, KeepsTheRestOfTheSpec) {
 TEST(WithoutUnsupported, IsNothingWhereServersWouldGetOtherCertificates) {
   const auto asked = cluster("{}");
   const std::string reason(kFieldNotSupported);
-  EXPECT_TRUE(without_unsupported(asked, {{"spec.readReplicas", reason, ""}}));
+  EXPECT_TRUE(without_unsupported(asked, {{"spec.resources.claims", reason, ""}}));
   EXPECT_FALSE(without_unsupported(asked, {{"spec.tls.mode", reason, ""}}));
   EXPECT_FALSE(without_unsupported(asked, {{"spec.unseal.type", reason, ""}}));
 }
 
 TEST(WithoutUnsupported, IsNothingWhereAFieldIsWrong) {
-  const auto asked = cluster(R"({"readReplicas": {"replicas": 2}, "storage": {"size": "much"}})");
+  const auto asked =
+      cluster(R"({"resources": {"claims": [{"name": "a"}]}, "storage": {"size": "much"}})");
   EXPECT_FALSE(without_unsupported(asked, validate(asked)));
 }
 

@@ -53,10 +53,10 @@ Fate fate_of(Object object) {
 TEST(Takeover, SaysOfEachClusterWhatTheOperatorWouldSay) {
   EXPECT_EQ(fate_of(ready_cluster()).outcome, Fate::Outcome::Stays);
   EXPECT_EQ(fate_of(cluster("paused", "true")).outcome, Fate::Outcome::Waits);
-  const auto refused = fate_of(cluster("readReplicas", R"({"replicas":2})"));
+  const auto refused = fate_of(cluster("resources", R"({"claims":[{"name":"a"}]})"));
   EXPECT_EQ(refused.outcome, Fate::Outcome::Refused);
   EXPECT_THAT(refused.words, HasSubstr("is repaired"));
-  EXPECT_THAT(refused.words, HasSubstr("spec.readReplicas"));
+  EXPECT_THAT(refused.words, HasSubstr("spec.resources.claims"));
   EXPECT_THAT(fate_of(cluster("replicas", "0")).words, HasSubstr("nobody repairs it"));
 }
 
