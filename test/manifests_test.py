@@ -547,6 +547,24 @@ class Tenants(unittest.TestCase):
         self.assertIn("--tenants=all", operator(release("--set", "tenants.enabled=true"))["args"])
         self.assertIn("--tenants=limits", operator(release("--set", "tenants.enabled=true,tenants.podSecurityLabels=false"))["args"])
 
+    def test_with_roles_it_has_no_secret_and_makes_nothing_outside_of_them(self):
+        made = release("--set", "rbac.aggregateClusterRoles=false,tenants.enabled=true,tenants.roles=true")
+        role = next(word for word in operator(made)["args"] if word.startswith("--tenant-role=")).partition("=")[2]
+        roles = {one["metadata"]["name"]: one["rules"] for one in of_kind(made, "ClusterRole")}
+        bound = [one["roleRef"]["name"] for one in of_kind(made, "ClusterRoleBinding")]
+        self.assertNotIn(role, bound)
+        everywhere = [rule for rule in roles[role.removesuffix("-tenant")] if "resourceNames" not in rule]
+        held = {(verb, kind) for rule in everywhere for verb in rule["verbs"] for kind in rule.get("resources", [])}
+        self.assertEqual({kind for verb, kind in held if verb in ("create", "delete")},
+                         {"events", "tokenreviews", "subjectaccessreviews"})
+        self.assertNotIn("secrets", {kind for _, kind in held})
+        # It watches all that it does otherwise, and in a tenant's namespace it lacks nothing.
+        usual = self.rights("tenants.enabled=true")
+        self.assertEqual({one for one in usual if one[0] == "watch"} - held, {("watch", "leases"), ("watch", "endpointslices")})
+        limited = self.rights("tenants.enabled=true", "tenants.roles=true")
+        self.assertEqual(limited ^ usual, {("bind", "clusterroles"), ("delete", "rolebindings")})
+        self.assertIn("tenants.roles: ", helm("--set", "tenants.roles=true").stderr)
+
     def test_refused_where_it_cannot_see_them_all(self):
         self.assertIn("tenants.enabled: ", helm("--set", "tenants.enabled=true,watchNamespaces={team}").stderr)
 

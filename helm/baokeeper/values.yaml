@@ -58,6 +58,8 @@ tenants:
   enabled: false
   # false: leave the labels of namespaces alone. The operator then gets no right to change namespaces.
   podSecurityLabels: true
+  # true: the operator may read Secrets and make objects only in namespaces that have a tenant.
+  roles: false
 
 # Repository of the OpenBao server images; `:` and a cluster's spec.version are appended. spec.image
 # overrides it.

@@ -47,6 +47,18 @@ auto rank_of(const kube::Object& tenant, const std::string& operator_namespace) 
                     key.name);
 }
 
+kube::Object object_of_tenant(const kube::Resource& resource,
+                              std::string_view name,
+                              const kube::Object& tenant) {
+  kube::Object object{{"apiVersion", resource.api_version()}, {"kind", resource.kind}};
+  kube::Object& metadata = kube::make_at(object, {"metadata"});
+  metadata["name"] = name;
+  metadata["namespace"] = target_of(tenant);
+  kube::make_at(metadata, {"labels"})[api::kComponentLabel] = "tenant";
+  kube::make_at(metadata, {"annotations"})["openbao.org/tenant"] = kube::key_of(tenant).text();
+  return object;
+}
+
 TenantVerdict provisioned(const std::string& target, TenantWork work) {
   return {TenantReason::Provisioned,
           fmt::format("Namespace {} has its quota and its limits{}.",
@@ -148,13 +160,19 @@ const std::vector<TenantPart>& tenant_parts() {
   return *parts;
 }
 
+kube::Object render_binding(const kube::Object& tenant, const workload::Settings& settings) {
+  kube::Object object = object_of_tenant(kube::kRoleBindings, kTenantBinding, tenant);
+  object["roleRef"] = {{"apiGroup", kube::kRoleBindings.group},
+                       {"kind", "ClusterRole"},
+                       {"name", settings.tenant_role}};
+  object["subjects"] = kube::json::array{kube::Object{{"kind", kube::kServiceAccounts.kind},
+                                                      {"name", settings.operator_service_account},
+                                                      {"namespace", settings.operator_namespace}}};
+  return object;
+}
+
 kube::Object render_part(const TenantPart& part, const kube::Object& tenant) {
-  kube::Object object{{"apiVersion", part.resource.api_version()}, {"kind", part.resource.kind}};
-  kube::Object& metadata = kube::make_at(object, {"metadata"});
-  metadata["name"] = part.name;
-  metadata["namespace"] = target_of(tenant);
-  kube::make_at(metadata, {"labels"})[api::kComponentLabel] = "tenant";
-  kube::make_at(metadata, {"annotations"})["openbao.org/tenant"] = kube::key_of(tenant).text();
+  kube::Object object = object_of_tenant(part.resource, part.name, tenant);
   const auto& given = kube::at(tenant, {"spec", part.field});
   object["spec"] = given.is_object() ? given : kube::parse_or_null(part.standard);
   return object;

@@ -53,7 +53,12 @@ struct TenantPart {
 const std::vector<TenantPart>& tenant_parts();
 kube::Object render_part(const TenantPart& part, const kube::Object& tenant);
 
-/// Selects all that render_part() makes.
+/// The RoleBinding that gives the operator its rights in the tenant's namespace, where it has none
+/// from its chart.
+inline constexpr std::string_view kTenantBinding = "baokeeper-tenant";
+kube::Object render_binding(const kube::Object& tenant, const workload::Settings& settings);
+
+/// Selects all that render_part() and render_binding() make.
 inline constexpr std::string_view kTenantPartSelector = "openbao.org/component=tenant";
 
 /// The patch that makes a namespace admit restricted pods only, and a selector of those that have

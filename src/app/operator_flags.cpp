@@ -95,6 +95,12 @@ Result<Done> choose_clusters(const OperatorFlags& flags, OperatorOptions& option
   options.tenants = flags.tenants == "all"      ? TenantWork::All
                     : flags.tenants == "limits" ? TenantWork::Limits
                                                 : TenantWork::None;
+  options.settings.tenant_role = flags.tenant_role;
+  if (options.tenants == TenantWork::None && !flags.tenant_role.empty()) {
+    return make_error(ErrorKind::Misconfigured,
+                      "--tenant-role: tenants are off, so the operator would get rights nowhere; "
+                      "set --tenants to limits or all");
+  }
   if (options.tenants != TenantWork::None && !listed(flags.watch_namespace).empty()) {
     return make_error(ErrorKind::Misconfigured,
                       "--tenants: an operator that watches some namespaces only cannot see all "
@@ -173,6 +179,9 @@ std::shared_ptr<OperatorFlags> declare(CLI::App& command) {
                   "What an OpenBaoTenant's namespace gets: off (nothing), limits (a quota and "
                   "limits), or all (also Pod Security labels)")
       ->check(CLI::IsMember({"off", "limits", "all"}));
+  command.add_option("--tenant-role",
+                     flags->tenant_role,
+                     "ClusterRole that the operator binds to itself in each tenant's namespace");
   command.add_option("--operator-namespace", flags->operator_namespace, "Where the operator runs")
       ->envname("POD_NAMESPACE");
   command.add_option("--pod-name", flags->pod_name, "Name of this operator's pod")

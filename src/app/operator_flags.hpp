@@ -43,6 +43,7 @@ struct OperatorFlags {
   std::string watch_selector;
   std::string leader_lease = kLeaderLease;
   std::string tenants = "off";
+  std::string tenant_role;
 };
 
 /// Flags of the older operator that have nothing to set here are accepted, so that its manifests

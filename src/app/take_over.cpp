@@ -5,6 +5,7 @@
 #include "baokeeper/api/other_operator.hpp"
 #include "baokeeper/async/backoff.hpp"
 #include "baokeeper/kube/lease.hpp"
+#include "baokeeper/kube/list_whole.hpp"
 
 #include <algorithm>
 
@@ -259,18 +260,11 @@ async::Task<Result<Done>> TakeOver::free_lease(std::vector<Object> deployments) 
 async::Task<Result<std::vector<Object>>> TakeOver::all(kube::Resource resource,
                                                        std::string ns,
                                                        std::string selector) {
-  std::vector<Object> found;
-  kube::ListOptions options;
-  options.label_selector = std::move(selector);
-  do {
-    auto page = co_await api_.list(resource, ns, options);
-    if (!page) {
-      co_return page.error();
-    }
-    std::move(page->items.begin(), page->items.end(), std::back_inserter(found));
-    options.continue_token = page->continue_token;
-  } while (!options.continue_token.empty());
-  co_return found;
+  auto listed = co_await kube::list_whole(api_, resource, std::move(ns), std::move(selector));
+  if (!listed) {
+    co_return listed.error();
+  }
+  co_return std::move(listed->items);
 }
 
 async::Task<Result<TakeOverNote>> TakeOver::read_note() {

@@ -3,6 +3,7 @@
 #include "baokeeper/async/backoff.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
+#include "baokeeper/kube/list_whole.hpp"
 #include "baokeeper/status/workload_status.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
@@ -20,27 +21,9 @@ constexpr std::chrono::seconds kTenantRepair = std::chrono::minutes{5};
 /// The Go operator's name: what it applied for a tenant is ours then, and the other way round.
 kube::WriteOptions as_provisioner() { return {.field_manager = "openbao-provisioner"}; }
 
-async::Task<Result<kube::ListPage>> list_whole(kube::Api& api,
-                                               kube::Resource resource,
-                                               std::string ns,
-                                               std::string selector) {
-  kube::ListPage whole;
-  kube::ListOptions options;
-  options.label_selector = std::move(selector);
-  do {
-    auto page = co_await api.list(resource, ns, options);
-    if (!page) {
-      co_return page.error();
-    }
-    std::move(page->items.begin(), page->items.end(), std::back_inserter(whole.items));
-    whole.resource_version = page->resource_version;
-    options.continue_token = page->continue_token;
-  } while (!options.continue_token.empty());
-  co_return whole;
-}
-
 std::string digest_of_part(const kube::Object& wanted, const kube::Object& live) {
-  return sha256_hex(kube::canonical_text(wanted) + kube::canonical_text(kube::at(live, {"spec"})));
+  return sha256_hex(kube::canonical_text(wanted) + kube::canonical_text(kube::at(live, {"spec"})) +
+                    kube::canonical_text(kube::at(live, {"subjects"})));
 }
 
 /// Trouble that passes is no verdict: the status stays as it is.
@@ -88,7 +71,8 @@ async::Task<void> Tenants::run() {
 
 /// Ends when a tenant has changed, or when it is time to look again.
 async::Task<Result<Done>> Tenants::work_and_watch() {
-  auto listed = co_await list_whole(api_, kube::kOpenBaoTenants, options_.watch_namespace, "");
+  auto listed =
+      co_await kube::list_whole(api_, kube::kOpenBaoTenants, options_.watch_namespace, "");
   if (!listed) {
     co_return listed.error();
   }
@@ -149,11 +133,15 @@ async::Task<Result<Done>> Tenants::round(std::vector<kube::Object> tenants) {
   co_return Done{};
 }
 
-/// Three lists, however many tenants there are.
+/// One list for each kind, however many tenants there are.
 async::Task<Result<Done>> Tenants::look() {
-  for (const auto& part : tenant_parts()) {
+  std::vector<TenantPart> parts = tenant_parts();
+  if (!options_.settings.tenant_role.empty()) {
+    parts.push_back({kube::kRoleBindings, kTenantBinding, {}, {}});
+  }
+  for (const auto& part : parts) {
     std::string selector(kTenantPartSelector);
-    auto listed = co_await list_whole(api_, part.resource, "", std::move(selector));
+    auto listed = co_await kube::list_whole(api_, part.resource, "", std::move(selector));
     if (!listed) {
       co_return listed.error();
     }
@@ -166,7 +154,7 @@ async::Task<Result<Done>> Tenants::look() {
   }
   if (options_.tenants == TenantWork::All) {
     std::string selector = restricted_selector();
-    const auto listed = co_await list_whole(api_, kube::kNamespaces, "", std::move(selector));
+    const auto listed = co_await kube::list_whole(api_, kube::kNamespaces, "", std::move(selector));
     if (!listed) {
       co_return listed.error();
     }
@@ -191,6 +179,14 @@ async::Task<Result<TenantVerdict>> Tenants::prepare(kube::Object tenant, TenantV
     }
     if (written.is(ErrorKind::NotFound)) {
       co_return outcome;
+    }
+  }
+  if (!options_.settings.tenant_role.empty()) {
+    kube::Ref ref{kube::kRoleBindings, {target, std::string(kTenantBinding)}};
+    kube::Object wanted = render_binding(tenant, options_.settings);
+    const auto written = co_await write_part(std::move(ref), std::move(wanted));
+    if (!written) {
+      outcome = verdict_of(tenant, "the RoleBinding of the operator", written.error());
     }
   }
   if (options_.tenants == TenantWork::All && !found_.restricted.contains(target)) {
@@ -221,7 +217,8 @@ async::Task<Result<Done>> Tenants::write_part(kube::Ref ref, kube::Object wanted
   co_return Done{};
 }
 
-/// The labels stay: without them the namespace would admit pods that it never did before.
+/// The labels stay: without them the namespace would admit pods that it never did before. The
+/// operator's rights stay as long as clusters need it.
 async::Task<void> Tenants::remove_left_parts(std::set<std::string> prepared) {
   std::erase_if(written_, [&prepared](const auto& one) {
     return !prepared.contains(one.first.key.namespace_);
@@ -229,6 +226,14 @@ async::Task<void> Tenants::remove_left_parts(std::set<std::string> prepared) {
   for (const auto& entry : found_.parts) {
     if (prepared.contains(entry.first.key.namespace_)) {
       continue;
+    }
+    if (entry.first.resource == kube::kRoleBindings) {
+      const auto clusters =
+          co_await kube::list_whole(api_, kube::kOpenBaoClusters, entry.first.key.namespace_, "");
+      if (!clusters || !clusters->items.empty()) {
+        unfinished_ = true;
+        continue;
+      }
     }
     kube::DeleteOptions options;
     options.uid = std::string(kube::uid_of(entry.second));

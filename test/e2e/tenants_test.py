@@ -60,6 +60,30 @@ class Tenants(Story):
         stays("no server restarts", lambda: vault.identities() == servers, 5)
         self.assertEqual(api.must("GET", self.ours)["metadata"]["labels"][ENFORCE], "restricted")
 
+    def test_with_roles_the_operator_has_rights_in_tenants_only(self):
+        installation.install(tenants__enabled="true", tenants__roles="true")
+        early = self.cluster("early").create(1)
+        told = until("the cluster to say why", lambda: early.condition("Degraded").get("status") == "True" and early.condition("Degraded"))
+        self.assertIn("OpenBaoTenant", told["message"])
+        early.delete()
+        early.wait_gone(30)
+
+        vault = self.cluster().create()
+        body = {"metadata": {"name": self.namespace}, "spec": {"targetNamespace": self.namespace}}
+        api.must("POST", self.tenants, {"apiVersion": f"{api.GROUP}/v1alpha1", "kind": "OpenBaoTenant", **body})
+        self.addCleanup(api.call, "DELETE", self.tenant)
+        self.wait_reason("Provisioned")
+        vault.wait_running()
+        api.must("DELETE", self.tenant)
+        until("quota and limits to go", lambda: not self.parts("resourcequotas") + self.parts("limitranges"), 30)
+        vault.change(version=NEWER_VERSION, image=f"openbao/openbao:{NEWER_VERSION}")
+        until("the upgrade", lambda: vault.status().get("currentVersion") == NEWER_VERSION, 300, last=vault.describe)
+
+        # A namespace that is deleted loses its RoleBindings before the operator has seen to its clusters.
+        api.delete("RoleBinding", self.namespace, "baokeeper-tenant")
+        api.must("DELETE", self.ours)
+        until("the namespace to go", lambda: api.call("GET", self.ours)[0] == 404, 120, last=vault.describe)
+
 
 if __name__ == "__main__":
     main()

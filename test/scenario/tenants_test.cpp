@@ -26,7 +26,8 @@ class TenantStage {
   }
 
   /// operator off|limits|all|stopped; namespace NAME [JSON]; tenant NS/NAME JSON (a merge patch of
-  /// it); delete NS/NAME; quota NS/NAME JSON|gone; refuse KIND; run TIME; show NS; quiet TIME
+  /// it); delete NS/NAME; quota NS/NAME JSON|gone; refuse KIND; run TIME; show NS; quiet TIME;
+  /// roles (the chart has tenants.roles); cluster NS/NAME [gone]
   std::string perform(const std::string& line) {
     std::istringstream words(line);
     std::string command, name;
@@ -46,6 +47,10 @@ class TenantStage {
       world.server.remove({kQuotas, key});
     } else if (command == "quota") {
       put({kQuotas, key}, rest);
+    } else if (command == "cluster") {
+      cluster(key, rest);
+    } else if (command == "roles") {
+      limit_rights();
     } else if (command == "refuse") {
       refuse(name);
     } else if (command == "show") {
@@ -71,6 +76,14 @@ class TenantStage {
                             kube::key_of(*object).name,
                             kube::canonical_text(kube::at(*object, {"spec"})));
       }
+    }
+    if (!world.server.object(binding_in(ns)).empty()) {
+      text += "  RoleBinding baokeeper-tenant\n";
+    }
+    for (const auto& cluster : world.server.store().list(kube::kOpenBaoClusters, ns)) {
+      text += fmt::format("  OpenBaoCluster {} {}\n",
+                          kube::key_of(*cluster).name,
+                          kube::text_at(*cluster, {"status", "phase"}));
     }
     for (const auto& tenant : world.server.store().list(kube::kOpenBaoTenants, ns)) {
       text += fmt::format("  OpenBaoTenant {} provisioned {}\n",
@@ -106,6 +119,32 @@ class TenantStage {
     }
   }
 
+  static kube::Ref binding_in(const std::string& ns) {
+    return {kube::kRoleBindings, {ns, "baokeeper-tenant"}};
+  }
+
+  void cluster(const ObjectKey& key, const std::string& how) {
+    if (how == "gone") {
+      world.server.remove({kube::kOpenBaoClusters, key});
+    } else {
+      put({kube::kOpenBaoClusters, key},
+          R"({"spec": {"version": "2.6.2", "profile": "Development", "replicas": 1,
+          "storage": {"size": "1Gi"}, "tls": {"enabled": true}}})");
+    }
+  }
+
+  /// Of what the chart withholds, Secrets stand for all: nothing is made before them.
+  void limit_rights() {
+    world.options.settings.tenant_role = "baokeeper-tenant";
+    world.server.authorize = [this](const sim::Request& request) -> std::optional<sim::Reply> {
+      if (request.ref.resource != kube::kSecrets ||
+          !world.server.object(binding_in(request.ref.key.namespace_)).empty()) {
+        return std::nullopt;
+      }
+      return sim::failure(403, "Forbidden", "secrets is forbidden");
+    };
+  }
+
   /// As a webhook does; "nothing" ends it.
   void refuse(const std::string& kind) {
     world.server.authorize = [kind](const sim::Request& request) -> std::optional<sim::Reply> {
@@ -137,6 +176,7 @@ std::string play(TenantStage& stage, const Script& script) {
 /// test/manifests_test.py looks whether the chart grants these, and nothing more.
 std::set<std::string> calls_for_tenants() {
   std::set<std::string> calls = calls_under_contract();
+  calls.insert({"list RoleBinding", "delete RoleBinding"});  // with tenants.roles
   std::ifstream file("test/scenario/tenant_calls.txt");
   for (std::string line; std::getline(file, line);) {
     calls.insert(line);

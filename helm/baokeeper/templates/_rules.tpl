@@ -70,6 +70,9 @@ in the operator's own namespace, the last in namespace default.
 - apiGroups: [monitoring.coreos.com]
   resources: [servicemonitors]
   verbs: [get, create, patch, delete]
+- apiGroups: [cilium.io]
+  resources: [ciliumnetworkpolicies]
+  verbs: [get, create, patch, delete]
 - apiGroups: [policy]
   resources: [poddisruptionbudgets]
   verbs: [get, list, watch, create, patch, delete]
@@ -135,6 +138,58 @@ in the operator's own namespace, the last in namespace default.
   resources: [namespaces]
   verbs: [list, patch]
 {{- end }}
+{{- end -}}
+
+{{/* With tenants.roles, everywhere, instead of the first set. */}}
+{{- define "baokeeper.onlookerRules" -}}
+# To tell a cluster that its namespace has no tenant, and to let it be deleted there.
+- apiGroups: [{{ include "baokeeper.apiGroup" . }}]
+  resources: [openbaoclusters, openbaorestores]
+  verbs: [get, list, watch, patch]
+- apiGroups: [{{ include "baokeeper.apiGroup" . }}]
+  resources: [openbaotenants]
+  verbs: [list, watch]
+- apiGroups: [{{ include "baokeeper.apiGroup" . }}]
+  resources: [openbaoclusters/status, openbaorestores/status, openbaotenants/status]
+  verbs: [patch]
+- apiGroups: [{{ include "baokeeper.otherApiGroup" . }}]
+  resources: [openbaoclusters]
+  verbs: [get, list]
+- apiGroups: [events.k8s.io]
+  resources: [events]
+  verbs: [create, patch]
+# One watch for each kind serves all namespaces.
+- apiGroups: [""]
+  resources: [configmaps, persistentvolumeclaims, pods, serviceaccounts, services]
+  verbs: [list, watch]
+- apiGroups: [apps]
+  resources: [statefulsets]
+  verbs: [list, watch]
+# `get`: a restore that is deleted looks whether its Job is gone.
+- apiGroups: [batch]
+  resources: [jobs]
+  verbs: [get, list, watch]
+- apiGroups: [networking.k8s.io]
+  resources: [ingresses, networkpolicies]
+  verbs: [list, watch]
+- apiGroups: [policy]
+  resources: [poddisruptionbudgets]
+  verbs: [list, watch]
+- apiGroups: [rbac.authorization.k8s.io]
+  resources: [roles, rolebindings]
+  verbs: [list, watch]
+- apiGroups: [""]
+  resources: [resourcequotas]
+  verbs: [list]
+# It can write one RoleBinding in a namespace, and bind one role that it does not have itself.
+- apiGroups: [rbac.authorization.k8s.io]
+  resources: [rolebindings]
+  resourceNames: [baokeeper-tenant]
+  verbs: [create, patch, delete]
+- apiGroups: [rbac.authorization.k8s.io]
+  resources: [clusterroles]
+  resourceNames: [{{ include "baokeeper.tenantRole" . }}]
+  verbs: [bind]
 {{- end -}}
 
 {{- define "baokeeper.ownNamespaceRules" -}}

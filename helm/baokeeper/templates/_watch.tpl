@@ -30,6 +30,16 @@ true
 {{- end -}}
 {{- end -}}
 
+{{/* The ClusterRole that tenants bind to the operator; nothing where it has its rights without them. */}}
+{{- define "baokeeper.tenantRole" -}}
+{{- if (.Values.tenants | default dict).roles -}}
+{{- if not (include "baokeeper.tenants" .) -}}
+{{- fail "tenants.roles: without tenants the operator would get rights nowhere; set tenants.enabled, too" -}}
+{{- end -}}
+{{- include "baokeeper.clusterWideName" . }}-tenant
+{{- end -}}
+{{- end -}}
+
 {{/* The name of the Lease that a container's environment says; the operator's default otherwise. */}}
 {{- define "baokeeper.leaseOf" -}}
 {{- $name := "openbao-controller-leader.openbao.org" -}}

@@ -36,6 +36,9 @@ spec:
         image: {{ include "baokeeper.image" . }}
         imagePullPolicy: {{ .Values.image.pullPolicy }}
         {{- $words := list "operator" "--leader-elect" }}
+        {{- with include "baokeeper.tenantRole" . }}
+        {{- $words = append $words (print "--tenant-role=" .) }}
+        {{- end }}
         {{- with include "baokeeper.tenants" . }}
         {{- $words = append $words (print "--tenants=" .) }}
         {{- end }}

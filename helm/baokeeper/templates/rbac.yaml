@@ -2,6 +2,18 @@
 {{- $name := include "baokeeper.fullname" . }}
 {{- $wide := include "baokeeper.clusterWideName" . }}
 {{- $namespaces := include "baokeeper.watchedNamespaces" . | fromYamlArray }}
+{{- $tenantRole := include "baokeeper.tenantRole" . }}
+{{- if $tenantRole }}
+# The operator binds this to itself in the namespace of each OpenBaoTenant.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ $tenantRole }}
+  labels: {{- include "baokeeper.labels" . | nindent 4 }}
+rules:
+{{ include "baokeeper.clusterOperationRules" . }}
+---
+{{- end }}
 {{- if include "baokeeper.clusterWide" . }}
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -10,7 +22,7 @@ metadata:
   labels: {{- include "baokeeper.labels" . | nindent 4 }}
 rules:
 {{- if not $namespaces }}
-{{ include "baokeeper.clusterOperationRules" . }}
+{{ include (ternary "baokeeper.onlookerRules" "baokeeper.clusterOperationRules" (not (empty $tenantRole))) . }}
 {{ include "baokeeper.otherNamespaceRules" . }}
 {{- end }}
 {{ include "baokeeper.reviewRules" . }}
