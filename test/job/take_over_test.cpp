@@ -6,6 +6,7 @@
 #include "sim/kube/api_client.hpp"
 
 #include "baokeeper/api/cluster.hpp"
+#include "baokeeper/api/names.hpp"
 #include "baokeeper/api/other_operator.hpp"
 
 #include <gmock/gmock.h>
@@ -101,8 +102,9 @@ struct World : test::CoroTest {
     return R"({"metadata":{"labels":{"openbao.org/cluster":"vault"}},"spec":{"serviceName":"vault",
       "selector":{"matchLabels":{"a":"b"}},
       "template":{"metadata":{"labels":{"a":"b","openbao.org/component":"server"}},
-      "spec":{"containers":[{"image":"i","name":")" +
-           container + R"("}]}}}})";
+      "spec":{"containers":[{"image":"i","command":[")" +
+           std::string(container == "ours" ? api::kPodProgram : "/utils/bao-wrapper") +
+           R"("],"name":")" + container + R"("}]}}}})";
   }
 
   /// As this operator leaves one.

@@ -48,7 +48,9 @@ set_tests_properties(stories_of_other_group more_of_other_group PROPERTIES ENVIR
 set_tests_properties(stories_of_operations stories_of_clusters stories_of_taking_over PROPERTIES COST 250)  # the longest
 
 baokeeper_test(tenants_test SOURCES tenants_test.cpp LIBS scenario TIER scenario TIMEOUT 300)
-baokeeper_in_gate(tenants_test tenants_test)
+add_test(NAME stories_of_tenants COMMAND tenants_test --gtest_brief=1 --gtest_filter=*Trace* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+set_tests_properties(stories_of_tenants PROPERTIES LABELS scenario TIMEOUT 120)
+baokeeper_in_gate(tenants_test stories_of_tenants)
 baokeeper_test(invariants_test SOURCES invariants_test.cpp LIBS scenario TIER scenario TIMEOUT 120)
 baokeeper_test(executor_test SOURCES executor_test.cpp LIBS scenario baokeeper_operations TIER scenario TIMEOUT 300)
 baokeeper_test(room_test SOURCES room_test.cpp LIBS sim_kube baokeeper_operations TIER scenario TIMEOUT 60)
