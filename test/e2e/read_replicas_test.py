@@ -48,7 +48,8 @@ class ReadReplicas(RestoreStory):
             voters = {name: life for name, life in vault.identities().items() if "-read-" not in name}
             began = time.monotonic()
             self.wait_as_asked(vault, vault.change(readReplicas={"replicas": 0}), 0, 3)
-            until("the voters to answer at the Service", lambda: writer.resumed_after(time.monotonic() - 0.2))
+            removed = time.monotonic()
+            until("the voters to answer at the Service", lambda: writer.resumed_after(removed))
             gap, failed = writer.gap_since(began)
         self.record(upgrade_seconds=upgrade[0], upgrade_gap_seconds=upgrade[1], upgrade_failed_writes=upgrade[2],
                     removal_gap_seconds=gap, removal_failed_writes=failed)

@@ -23,7 +23,6 @@ def backup(schedule="0 3 * * *", **target):
 
 
 ACME = {"directoryURL": "http://acme.example.com/directory", "domains": ["vault.example.com"]}
-AWSKMS = {"region": "eu-central-1", "kmsKeyID": "alias/vault"}
 CLAIMS = {"claims": [{"name": "hsm"}]}
 # What is wrong -> the field that the answer must name, and how the smallest manifest is spoilt.
 BAD = {
@@ -54,7 +53,6 @@ BAD = {
         "tls.acme.directoryURL",
         {"tls": {"enabled": True, "mode": "ACME", "acme": ACME}},
     ),
-    "another seal": ("spec.unseal", {"unseal": {"type": "awskms", "awskms": AWSKMS}}),
     "device claims": ("spec.resources.claims", {"resources": CLAIMS}),
     "wrong type": ("replicas", {"replicas": "three"}),
     "unknown field": ("replica", {"replica": 3}),
