@@ -6,6 +6,7 @@ swallows what is sent to it.
 """
 
 import itertools
+import os
 import subprocess
 
 from stage import NODE_ADDRESS
@@ -14,6 +15,9 @@ from . import API_ADDRESS
 
 PODS = "10.244.0.0/16"
 GATEWAY = "169.254.1.1"  # needs no owner: its hardware address is told to each pod
+# Pods are then known by an IPv6 address alone. They keep the other one for the API server and Services.
+IPV6 = os.environ.get("SANDBOX_IPV6") == "1"
+PODS_6, GATEWAY_6 = "fd00:244::", "fe80::1"
 _numbers = itertools.count(1)
 
 
@@ -38,6 +42,10 @@ def open_node():
     )
     with open("/proc/sys/net/ipv4/ip_forward", "w", encoding="ascii") as forward:
         forward.write("1")
+    if IPV6:
+        _ip([f"addr add {PODS_6}ffff/128 dev lo nodad", f"route add blackhole {PODS_6}/64"])
+        with open("/proc/sys/net/ipv6/conf/all/forwarding", "w", encoding="ascii") as forward:
+            forward.write("1")
 
 
 def add_address(address):
@@ -77,6 +85,11 @@ class Attachment:
             "-n",
             self.name,
         )
+        if IPV6:
+            self.address = f"{PODS_6}{number:x}"
+            _ip([f"addr add {GATEWAY_6}/64 dev {self.name} nodad", f"route add {self.address}/128 dev {self.name}"])
+            inner = [f"addr add {self.address}/128 dev eth0 nodad", f"route add ::/0 via {GATEWAY_6} dev eth0"]
+            _ip(inner, "-n", self.name)
 
         for name, value in (settings or {}).items():
             set_it = [*self.enter(), "tee", "/proc/sys/" + name.replace(".", "/")]

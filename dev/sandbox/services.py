@@ -8,6 +8,7 @@ the file again after five seconds: an old answer lasts as long as one from that 
 import asyncio
 import contextlib
 import functools
+import os
 import random
 import threading
 
@@ -18,8 +19,9 @@ from . import DATA, HOSTS
 from .network import add_address, remove_address
 
 BUFFER_BYTES = 1 << 16
-DOMAIN = "svc.cluster.local"
-ROOT_SEARCH = ("cluster.local",)  # of this machine
+CLUSTER_DOMAIN = os.environ.get("CLUSTER_DOMAIN", "cluster.local")  # the operator reads it, too
+DOMAIN = f"svc.{CLUSTER_DOMAIN}"
+ROOT_SEARCH = (CLUSTER_DOMAIN,)  # of this machine
 
 
 def selected(service, pods):
@@ -43,7 +45,7 @@ def search_of(pod):
     more = api.at(spec, "dnsConfig", "searches", default=[])
     if spec.get("dnsPolicy") == "None":
         return tuple(more)
-    return (f"{namespace}.{DOMAIN}", DOMAIN, "cluster.local", *more)
+    return (f"{namespace}.{DOMAIN}", DOMAIN, CLUSTER_DOMAIN, *more)
 
 
 def _records(services, pods):

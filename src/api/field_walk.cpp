@@ -109,7 +109,7 @@ class Walk {
   void field(const value& found, const std::string& pattern, const std::string& shown) {
     const FieldRow* row = table_.find(pattern);
     if (row == nullptr) {
-      not_supported(problems_, shown, "this release does not know the field; remove it");
+      not_supported(problems_, shown, std::string(kUnknownField));
       return;
     }
     const bool may_be_anything =

@@ -1,8 +1,29 @@
 // Fields of spec about what is outside of the servers: metrics, Services, routes, the network.
 #include "fields.hpp"
+#include "target_rules.hpp"
 #include "value_checks.hpp"
 
+#include <algorithm>
+
 namespace baokeeper::api {
+namespace {
+
+std::string check_server_proxy(const kube::json::value& value) {
+  return text_of(value).find('@') == std::string_view::npos
+             ? check_proxy_url(value)
+             : "must not hold a password, because everybody who may read pods would see it; let "
+               "the proxy admit the pods by their addresses";
+}
+
+std::string check_direct_hosts(const kube::json::value& value) {
+  const bool well = std::ranges::all_of(value.as_array(), [](const auto& host) {
+    constexpr std::string_view kOfNames = "abcdefghijklmnopqrstuvwxyz0123456789.-:*";
+    return !text_of(host).empty() && text_of(host).find_first_not_of(kOfNames) == std::string::npos;
+  });
+  return well ? "" : "must hold names in small letters, one in each entry, such as kms.example.com";
+}
+
+}  // namespace
 
 std::vector<FieldRow> observability_rows() {
   return {
@@ -92,6 +113,8 @@ std::vector<FieldRow> network_rows() {
       {.path = "network.apiServerEgress", .shape = Shape::Object},
       {.path = "network.apiServerEgress.mode", .one_of = "Cilium"},
       {.path = "network.apiServerEgress.port", .shape = Shape::Integer},
+      {.path = "network.httpsProxy", .check = check_server_proxy},
+      {.path = "network.noProxy", .shape = Shape::Texts, .check = check_direct_hosts},
       {.path = "network.dnsNamespace", .check = check_dns_label},
       {.path = "network.dnsEndpointIPs", .shape = Shape::Texts, .check = check_ip_addresses},
       {.path = "network.egressRules", .shape = Shape::Trees},

@@ -7,17 +7,37 @@
 #include "baokeeper/api/read_replicas.hpp"
 
 #include <set>
+#include <sstream>
 #include <utility>
 
 namespace baokeeper::api {
 
-ServerNames server_names(const Cluster& cluster) {
+std::string cluster_domain_in(std::string_view resolv_conf) {
+  constexpr std::string_view kServices = "svc.";
+  std::istringstream lines{std::string(resolv_conf)};
+  for (std::string line; std::getline(lines, line);) {
+    std::istringstream words(line);
+    std::string word, before;
+    if (!(words >> word) || word != "search") {
+      continue;
+    }
+    // NAMESPACE.svc.DOMAIN comes first, and a namespace may be called svc.
+    for (; words >> word; before = word) {
+      if (word.starts_with(kServices) && before.ends_with("." + word)) {
+        return word.substr(kServices.size(), word.find_last_not_of('.') + 1 - kServices.size());
+      }
+    }
+  }
+  return std::string(kUsualDomain);
+}
+
+ServerNames server_names(const Cluster& cluster, std::string_view domain) {
   const std::string ns = "." + cluster.key.namespace_ + ".svc";
   std::set<std::string> dns{"localhost", tls_server_name(cluster)};
   std::set<std::string> addresses{"127.0.0.1"};
   const auto add_service = [&](const std::string& name) {
     dns.insert(name);
-    dns.insert(name + ".cluster.local");
+    dns.insert(name + "." + std::string(domain));
   };
   add_service("*." + headless_service_name(cluster) + ns);
   add_service(headless_service_name(cluster) + ns);

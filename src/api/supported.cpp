@@ -9,6 +9,7 @@
 #include "seal_rules.hpp"
 
 #include "baokeeper/api/autopilot.hpp"
+#include "baokeeper/api/kept_fields.hpp"
 #include "baokeeper/api/program_image.hpp"
 #include "baokeeper/base/sentences.hpp"
 
@@ -80,6 +81,12 @@ void notice_references(const Object& object,
 }
 
 std::vector<FieldProblem> validate(const Cluster& cluster) {
+  Problems broken = broken_rules(cluster);
+  const std::vector<std::string> kept = fields_to_keep(cluster, broken);
+  return without_kept(cluster, std::move(broken), kept);
+}
+
+std::vector<FieldProblem> broken_rules(const Cluster& cluster) {
   Problems problems;
   check_identity(cluster, problems);
   walk_fields(spec_fields(), cluster.spec, "spec", problems);

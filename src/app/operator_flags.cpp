@@ -10,6 +10,8 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <fstream>
+#include <sstream>
 
 namespace baokeeper::app {
 namespace {
@@ -32,6 +34,12 @@ std::string service_cidr() {
     return {};
   }
   return host + (host.find(':') == std::string::npos ? "/32" : "/128");
+}
+
+std::string own_cluster_domain() {
+  std::ostringstream text;
+  text << std::ifstream("/etc/resolv.conf").rdbuf();
+  return api::cluster_domain_in(text.str());
 }
 
 /// What a person runs to bring the API's definitions, from wherever this program is.
@@ -182,6 +190,12 @@ std::shared_ptr<OperatorFlags> declare(CLI::App& command) {
   command.add_option("--tenant-role",
                      flags->tenant_role,
                      "ClusterRole that the operator binds to itself in each tenant's namespace");
+  command
+      .add_option("--cluster-domain",
+                  flags->cluster_domain,
+                  "DNS domain of the Kubernetes cluster, for certificates; by default the one in "
+                  "/etc/resolv.conf, else cluster.local")
+      ->envname("CLUSTER_DOMAIN");
   command.add_option("--operator-namespace", flags->operator_namespace, "Where the operator runs")
       ->envname("POD_NAMESPACE");
   command.add_option("--pod-name", flags->pod_name, "Name of this operator's pod")
@@ -236,6 +250,14 @@ Result<OperatorOptions> to_options(const OperatorFlags& flags) {
         fmt::format("--leader-lease (or LEADER_LEASE): \"{}\" cannot be the name of a "
                     "Lease; use small letters, digits, - and .",
                     flags.leader_lease));
+  }
+  options.settings.cluster_domain =
+      flags.cluster_domain.empty() ? own_cluster_domain() : flags.cluster_domain;
+  if (!is_dns_name(options.settings.cluster_domain, 253, "-.")) {
+    return make_error(ErrorKind::Misconfigured,
+                      fmt::format("--cluster-domain (or CLUSTER_DOMAIN): \"{}\" is no domain; set "
+                                  "it to one such as cluster.local",
+                                  options.settings.cluster_domain));
   }
   options.schema_repair = schema_repair(flags);
   options.slots = static_cast<std::size_t>(flags.slots);

@@ -2,6 +2,7 @@
 
 #include "builders.hpp"
 #include "metadata.hpp"
+#include "server_proxy.hpp"
 
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/names.hpp"
@@ -75,6 +76,9 @@ std::string settings_hash(const Inputs& inputs) {
   Object settings{{"spec", std::move(spec)},
                   {"restartAt", inputs.cluster.restart_at()},
                   {"sealKey", inputs.seal_key_id}};
+  if (auto proxy = proxy_variables(inputs); !proxy.empty()) {
+    settings["proxy"] = std::move(proxy);  // all that pods have of spec.network
+  }
   if (!inputs.seal_credentials.empty()) {
     settings["sealCredentials"] = kube::json::value_from(inputs.seal_credentials);
   }

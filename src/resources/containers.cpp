@@ -6,6 +6,7 @@
 #include "plugin_directory.hpp"
 #include "pod_parts.hpp"
 #include "seal.hpp"
+#include "server_proxy.hpp"
 
 #include "baokeeper/api/acme.hpp"
 #include "baokeeper/api/audit_storage.hpp"
@@ -252,6 +253,9 @@ Object server_container(const Inputs& inputs) {
                    {"readinessProbe", probe(cluster, kReadiness)},
                    {"terminationMessagePolicy", "FallbackToLogsOnError"}};
   for (auto& variable : seal_variables(inputs)) {
+    container["env"].as_array().push_back(std::move(variable));
+  }
+  for (auto& variable : proxy_variables(inputs)) {
     container["env"].as_array().push_back(std::move(variable));
   }
   add_resources(container, inputs);

@@ -6,6 +6,7 @@
 #include "builders.hpp"
 #include "metadata.hpp"
 #include "seal.hpp"
+#include "server_proxy.hpp"
 
 #include "baokeeper/api/acme.hpp"
 #include "baokeeper/api/backup.hpp"
@@ -180,6 +181,7 @@ Object network_policy(const Inputs& inputs) {
                           {"ports", array{tcp(api::kApiPort), tcp(api::kClusterPort)}}});
   append(egress, acme_egress(cluster));
   append(egress, seal_egress(cluster));
+  append(egress, proxy_egress(cluster));
   append(egress, old_servers_egress(cluster));
   append(egress, array_at(cluster.spec, {"network", "egressRules"}));
   object["spec"] = {

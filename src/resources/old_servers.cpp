@@ -18,8 +18,6 @@ namespace {
 using kube::Object;
 using kube::json::array;
 
-constexpr std::string_view kUsualDomain = "cluster.local";
-
 std::vector<api::ServerAddress> old_addresses(const api::Cluster& cluster) {
   std::vector<api::ServerAddress> found;
   const auto from = api::move_from(cluster);
@@ -82,7 +80,7 @@ std::string join_blocks(const api::MoveFrom& from, std::string_view ca_pem) {
   return hcl.text();
 }
 
-Object old_servers_dns(const api::Cluster& cluster) {
+Object old_servers_dns(const api::Cluster& cluster, std::string_view usual) {
   std::set<std::string> domains;
   for (const auto& address : old_addresses(cluster)) {
     const std::string ns(namespace_in(address.host));
@@ -92,7 +90,7 @@ Object old_servers_dns(const api::Cluster& cluster) {
     const auto end = address.host.find(".svc") + std::string_view(".svc").size();
     const std::string rest = address.host.substr(end);
     domains.insert(
-        fmt::format("{}.svc.{}", ns, rest.size() > 1 ? rest.substr(1) : std::string(kUsualDomain)));
+        fmt::format("{}.svc.{}", ns, rest.size() > 1 ? rest.substr(1) : std::string(usual)));
   }
   array searches;
   for (const auto& domain : domains) {

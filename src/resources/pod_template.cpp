@@ -105,7 +105,7 @@ Object pod_template(const Inputs& inputs, const std::string& config_hash) {
   if (!pull_secrets.empty()) {
     pod["imagePullSecrets"] = pull_secrets;
   }
-  if (Object dns = old_servers_dns(cluster); !dns.empty()) {
+  if (Object dns = old_servers_dns(cluster, inputs.cluster_domain); !dns.empty()) {
     pod["dnsConfig"] = std::move(dns);  // once the move is over it goes with the next restart
   }
   spread(pod, inputs);

@@ -17,6 +17,7 @@ namespace {
 Inputs of_read_replicas(const Inputs& inputs, const api::Cluster& replicas) {
   Inputs made{replicas, inputs.release, inputs.operator_image, inputs.platform};
   made.revision = inputs.revision;  // by which <c>-public selects after a blue-green upgrade
+  made.cluster_domain = inputs.cluster_domain;
   made.seal_key_id = inputs.seal_key_id;
   made.seal_credentials = inputs.seal_credentials;
   made.replicas = inputs.replicas;

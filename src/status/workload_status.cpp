@@ -1,5 +1,7 @@
 #include "baokeeper/status/workload_status.hpp"
 
+#include "baokeeper/api/kept_fields.hpp"
+
 namespace baokeeper::status {
 namespace {
 
@@ -51,6 +53,7 @@ WorkloadStatus parse_workload_status(const kube::Object& status) {
                                   text({"workload", "lastError", "message"}),
                                   text({"workload", "lastError", "at"})};
   }
+  parsed.kept_fields = api::kept_fields(status);
   parsed.images = api::verified_images(status);
   return parsed;
 }
@@ -114,6 +117,9 @@ kube::Object to_json(const WorkloadStatus& status) {
     put(error, "reason", status.last_error->reason);
     put(error, "message", status.last_error->message);
     put(error, "at", status.last_error->at);
+  }
+  if (!status.kept_fields.empty()) {
+    workload["keptFields"] = kube::json::value_from(status.kept_fields);
   }
   if (!status.images.empty()) {
     workload["images"] = api::to_json(status.images);

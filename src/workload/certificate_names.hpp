@@ -2,14 +2,17 @@
 // they have not changed since.
 #pragma once
 
+#include "pass.hpp"
+
 #include "baokeeper/api/server_names.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/pki/certificate.hpp"
 
 namespace baokeeper::workload {
 
-inline pki::SubjectNames wanted_names(const api::Cluster& cluster) {
-  const api::ServerNames names = api::server_names(cluster);
+inline pki::SubjectNames wanted_names(const Pass& pass) {
+  const api::ServerNames names =
+      api::server_names(pass.cluster, pass.services.settings.cluster_domain);
   return {names.dns, names.ip_addresses};
 }
 

@@ -67,7 +67,7 @@ async::Task<std::optional<Found>> read_both(Pass& pass) {
 std::string missing_names(const pki::Certificate& certificate, const api::Cluster& cluster) {
   std::string text;
   int count = 0;
-  for (const auto& name : wanted_names(cluster).dns) {
+  for (const auto& name : api::server_names(cluster).dns) {
     const bool counts = name != "localhost" && name.front() != '*' && !name.ends_with(".local");
     if (counts && !pki::covers(certificate.names, name) && ++count <= 3) {
       text += (text.empty() ? "" : ", ") + name;
@@ -151,7 +151,7 @@ async::Task<void> look_at_external(Pass& pass) {
   }
   memory.serial = certificate->serial;
   memory.not_after = format_rfc3339(certificate->not_after);
-  memory.checked_names = hash_names(wanted_names(pass.cluster));
+  memory.checked_names = hash_names(wanted_names(pass));
   const WallTime notice = certificate->not_after - kRenewalNotice;
   memory.rotation_due = now < notice ? notice : certificate->not_after;
   pass.tls_ready = true;

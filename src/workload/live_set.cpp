@@ -45,6 +45,7 @@ resources::Inputs rendering_inputs(const Pass& pass,
   if (pass.memory.seal_credentials) {
     inputs.seal_credentials = pass.memory.seal_credentials->keys;
   }
+  inputs.cluster_domain = settings.cluster_domain;
   inputs.platform = settings.platform;
   inputs.api_server = settings.api_server;
   inputs.api_server.endpoints = pass.services.api_endpoints.current();

@@ -65,8 +65,9 @@ void Pass::failed(const Error& why, const std::string& what) {
 }
 
 void Pass::take(api::Cluster written) {
-  if (as_accepted) {
+  if (as_accepted || written.generation != cluster.generation) {
     written.spec = std::move(cluster.spec);
+    written.generation = cluster.generation;
   }
   cluster = std::move(written);
 }

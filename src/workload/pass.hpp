@@ -79,7 +79,8 @@ struct Pass {
   /// Notes a failed call; only the first counts. Conflicts and lost answers just make the pass run
   /// again.
   void failed(const Error& why, const std::string& what);
-  /// The cluster as the API server has it after a write. A spec that is refused does not come back.
+  /// The cluster as the API server has it after a write. A spec that is refused does not come back,
+  /// and one that was edited meanwhile waits for the next pass, which validates it.
   void take(api::Cluster written);
   /// An Event on the cluster.
   void event(bool warning, std::string reason, std::string action, std::string note);

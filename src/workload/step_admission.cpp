@@ -10,6 +10,7 @@
 #include "restore_facts.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/kept_fields.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/api/supported.hpp"
@@ -232,11 +233,37 @@ async::Task<bool> take_accepted_spec(Pass& pass, std::vector<api::FieldProblem> 
   co_return true;
 }
 
+/// What spec is refused for. Fields that only a rule of this release refuses are noted in status
+/// first, because the next edit takes away the proof that they were accepted.
+async::Task<std::vector<api::FieldProblem>> problems_of_spec(Pass& pass) {
+  const auto broken = api::broken_rules(pass.cluster);
+  std::vector<std::string> kept = api::fields_to_keep(pass.cluster, broken);
+  auto refused = api::without_kept(pass.cluster, broken, kept);
+  const auto news = api::without_kept(pass.cluster, broken, pass.workload.kept_fields);
+  if (news.size() == refused.size()) {
+    if (refused.empty()) {  // an edit that is refused may be taken back
+      pass.workload.kept_fields = std::move(kept);
+    }
+    co_return refused;
+  }
+  pass.workload.kept_fields = std::move(kept);
+  const bool noted = co_await persist(pass);
+  if (noted) {
+    pass.event(true,
+               "FieldKept",
+               "Reconcile",
+               "This release of the operator has a new rule. The cluster goes on as it is; the "
+               "rule applies when you change the field. " +
+                   api::summary(news));
+  }
+  co_return refused;
+}
+
 }  // namespace
 
 async::Task<bool> step_admission(Pass& pass) {
   pass.facts.paused = pass.cluster.paused();
-  const auto problems = api::validate(pass.cluster);
+  const auto problems = co_await problems_of_spec(pass);
   if (!problems.empty()) {
     pass.facts.refused = true;
     for (const auto& refused : problems) {
@@ -247,7 +274,7 @@ async::Task<bool> step_admission(Pass& pass) {
       co_return false;
     }
   }
-  if (pass.facts.paused) {
+  if (pass.facts.paused || pass.error) {
     co_return false;
   }
   const bool ours = co_await step_former_group(pass);

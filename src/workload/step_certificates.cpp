@@ -279,7 +279,7 @@ async::Task<void> issue(
 }
 
 async::Task<void> look_at_server_certificate(Pass& pass, pki::KeyPair authority) {
-  const pki::SubjectNames names = wanted_names(pass.cluster);
+  const pki::SubjectNames names = wanted_names(pass);
   const bool can_issue = !authority.key_pem.empty();
   if (pass.first_life) {
     std::string silently;
@@ -364,7 +364,7 @@ bool is_notice(std::string_view reason) {
 
 bool certificate_names_all(const Pass& pass) {
   return !pass.cluster.tls_enabled() ||
-         pass.memory.certificates.checked_names == hash_names(wanted_names(pass.cluster));
+         pass.memory.certificates.checked_names == hash_names(wanted_names(pass));
 }
 
 async::Task<void> step_certificates(Pass& pass) {
@@ -380,7 +380,7 @@ async::Task<void> step_certificates(Pass& pass) {
   }
   CertificateMemory& memory = pass.memory.certificates;
   const bool known = memory.ca_pem != nullptr && memory.trouble_reason.empty() &&
-                     memory.checked_names == hash_names(wanted_names(pass.cluster)) &&
+                     memory.checked_names == hash_names(wanted_names(pass)) &&
                      pass.services.clock.wall_now() < memory.rotation_due;
   if (known && !pass.reads_secrets) {
     pass.tls_ready = true;

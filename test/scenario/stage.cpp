@@ -168,6 +168,7 @@ std::string Stage::perform(const std::string& line) {
       {"busy", &Stage::busy},
       {"annotate", &Stage::annotate},
       {"status-by-others", &Stage::status_by_others},
+      {"accepted-earlier", &Stage::accepted_earlier},
       {"seal", &Stage::seal},
       {"refuse-keys", &Stage::refuse_keys},
       {"give-recovery-key", &Stage::give_recovery_key},

@@ -74,6 +74,7 @@ class Stage {
   std::string busy(Arguments& arguments);
   std::string annotate(Arguments& arguments);
   std::string status_by_others(Arguments& arguments);
+  std::string accepted_earlier(Arguments& arguments);
   std::string interrupt_join(Arguments& arguments);
   std::string wipe(Arguments& arguments);
   std::string accept_loss(Arguments& arguments);

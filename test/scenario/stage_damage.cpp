@@ -66,6 +66,21 @@ std::string Stage::status_by_others(Arguments& arguments) {
   return {};
 }
 
+/// accepted-earlier NAME: a release with fewer rules has looked at today's spec, and found it good.
+std::string Stage::accepted_earlier(Arguments& arguments) {
+  std::string name;
+  arguments >> name;
+  const auto generation =
+      kube::number_at(world_.object(kube::kOpenBaoClusters, name), {"metadata", "generation"});
+  edit_status(name, [generation](kube::Object& status) {
+    status["observedGeneration"] = generation;
+    for (auto& condition : status["conditions"].as_array()) {
+      condition.as_object()["observedGeneration"] = generation;
+    }
+  });
+  return {};
+}
+
 /// seal POD: somebody seals the server; it stays so until it is started again.
 std::string Stage::seal(Arguments& arguments) {
   std::string pod;

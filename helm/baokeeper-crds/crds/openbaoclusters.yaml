@@ -3582,6 +3582,22 @@ spec:
                         default: 6443
                         minimum: 1
                         maximum: 65535
+                  httpsProxy:
+                    description: >-
+                      Proxy through which the servers reach names outside of the cluster, such as a KMS, for example
+                      http://proxy.example.com:3128; absent means none. A change restarts the servers.
+                    type: string
+                    maxLength: 2048
+                  noProxy:
+                    description: >-
+                      Further names that the servers reach directly, for example [kms.example.com]. Addresses and names of Services
+                      never go through the proxy.
+                    type: array
+                    maxItems: 64
+                    items:
+                      description: One name, with all names below it.
+                      type: string
+                      maxLength: 253
                   apiServerCIDR:
                     description: >-
                       Address range of the Kubernetes API, for example 10.43.0.1/32; absent means the address that
@@ -6668,6 +6684,14 @@ spec:
                           audience:
                             description: Audience of that login; empty is the default of the operator.
                             type: string
+                  keptFields:
+                    description: >-
+                      Hashes of fields that an earlier release of the operator accepted and this one would refuse. They go on
+                      working until an edit changes them.
+                    type: array
+                    items:
+                      description: Hash of one field with its value.
+                      type: string
                   autopilotHash:
                     description: Hash of the autopilot settings that the servers were given last.
                     type: string

@@ -16,9 +16,16 @@ struct ServerNames {
   bool operator==(const ServerNames&) const = default;
 };
 
+/// What the names of Services end with, unless the Kubernetes cluster was set up with another one.
+inline constexpr std::string_view kUsualDomain = "cluster.local";
+
+/// The cluster's domain from a pod's /etc/resolv.conf, which lists svc.DOMAIN; the usual one where
+/// it lists none.
+std::string cluster_domain_in(std::string_view resolv_conf);
+
 /// Subject alternative names for the cluster's servers. No namespace-wide wildcard: it would let a
 /// server pass for any Service beside it.
-ServerNames server_names(const Cluster& cluster);
+ServerNames server_names(const Cluster& cluster, std::string_view domain = kUsualDomain);
 
 /// Whether a DNS name in a certificate is that of a server that a blue-green upgrade retired.
 bool is_retired_server_name(const Cluster& cluster, const std::string& name);

@@ -15,6 +15,7 @@ namespace baokeeper::api {
 
 inline constexpr std::string_view kFieldNotSupported = "FieldNotSupported";
 inline constexpr std::string_view kInvalidField = "InvalidField";
+inline constexpr std::string_view kUnknownField = "this release does not know the field; remove it";
 
 struct FieldProblem {
   std::string path;     // "spec.upgrade.strategy", "spec.plugins[2].sha256sum", "metadata.name"
@@ -27,7 +28,9 @@ struct FieldProblem {
 /// Names of the pre-flight checks that spec.upgrade.skipChecks may hold.
 const std::vector<std::string_view>& overridable_upgrade_checks();
 
-/// Everything in the object that cannot work, in the order of the object. Empty: render it.
+/// Every rule that the object breaks, in the order of the object.
+std::vector<FieldProblem> broken_rules(const Cluster& cluster);
+/// Those of them that it is refused for: see kept_fields.hpp. Empty: render it.
 std::vector<FieldProblem> validate(const Cluster& cluster);
 
 /// `spec` without the fields that this release does not support, so that a cluster that runs can be

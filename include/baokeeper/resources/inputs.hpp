@@ -4,6 +4,7 @@
 #pragma once
 
 #include "baokeeper/api/cluster.hpp"
+#include "baokeeper/api/server_names.hpp"
 
 #include <cstdint>
 #include <string>
@@ -86,6 +87,7 @@ struct Inputs {
   std::string join{};
   /// The pods and the StatefulSet are those of the read replicas.
   bool read_replicas = false;
+  std::string cluster_domain{api::kUsualDomain};
 };
 
 }  // namespace baokeeper::resources

@@ -18,7 +18,7 @@ std::string join_blocks(const api::MoveFrom& from, std::string_view ca_pem);
 
 /// dnsConfig of the servers' pods. The old ones may know each other by names that only their own
 /// namespace completes, as those of the openbao-helm chart do. An empty object: none is needed.
-kube::Object old_servers_dns(const api::Cluster& cluster);
+kube::Object old_servers_dns(const api::Cluster& cluster, std::string_view usual);
 
 /// Rules that let old and new servers reach each other, both ways.
 kube::json::array old_servers_egress(const api::Cluster& cluster);

@@ -52,6 +52,7 @@ struct WorkloadStatus {
   int replicas = 0;             // last accepted; 0: never recorded
   std::string autopilot_hash;   // of the settings that the servers accepted last
   std::string login_keys;       // of the API server's signing keys that the login was given last
+  std::vector<std::string> kept_fields;  // api/kept_fields.hpp
   std::optional<LastError> last_error;
   std::vector<api::VerifiedImage> images;
 

@@ -1,6 +1,7 @@
 // What a workload pass works with. References to services that outlive every task.
 #pragma once
 
+#include "baokeeper/api/server_names.hpp"
 #include "baokeeper/async/clock.hpp"
 #include "baokeeper/bao/client.hpp"
 #include "baokeeper/kube/api.hpp"
@@ -30,6 +31,7 @@ struct Settings {
   std::string jwt_audience = "openbao-internal";
   /// The ClusterRole that OpenBaoTenants bind to the operator; "" = it has its rights without them.
   std::string tenant_role{};
+  std::string cluster_domain{api::kUsualDomain};
   resources::Platform platform = resources::Platform::Kubernetes;
   resources::ApiServer api_server;
   async::Duration safety_pass = std::chrono::minutes{5};  // ± 20 %

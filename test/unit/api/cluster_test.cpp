@@ -211,6 +211,19 @@ TEST(ServerNames, CoverPodsAndServicesButNotTheNamespace) {
   EXPECT_THAT(names.dns, Not(Contains("c-public.ns.svc")));
   EXPECT_THAT(names.ip_addresses, ElementsAre("127.0.0.1", "192.0.2.7", "::1"));
   EXPECT_THAT(server_names(with_spec(R"({"service":{}})")).dns, Contains("c-public.ns.svc"));
+  EXPECT_THAT(server_names(with_spec("{}"), "corp.test").dns,
+              Contains("c-active.ns.svc.corp.test"));
+}
+
+TEST(ServerNames, TheDomainIsThatOfThePodsResolver) {
+  const auto of = [](const std::string& search) {
+    return cluster_domain_in("# search a.svc.no svc.no\nnameserver 10.96.0.10\nsearch " + search +
+                             "\noptions ndots:5\n");
+  };
+  EXPECT_EQ(of("ns.svc.corp.test svc.corp.test corp.test ec2.internal"), "corp.test");
+  EXPECT_EQ(of("svc.svc.corp.test. svc.corp.test. corp.test."), "corp.test");
+  EXPECT_EQ(of("svc.example.com example.com"), "cluster.local");  // a machine, not a pod
+  EXPECT_EQ(cluster_domain_in(""), "cluster.local");
 }
 
 Cluster with_blue_green(const std::string& members) {
