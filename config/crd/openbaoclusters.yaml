@@ -4662,7 +4662,7 @@ spec:
                             quantity(string(self)).compareTo(quantity(string(oldSelf))) >= 0
                           message: 'volumes cannot shrink: keep the present size or ask for more'
                       storageClassName:
-                        description: StorageClass of the volumes; absent means storage.storageClassName.
+                        description: StorageClass of the volumes. Without it they have the class of the voters.
                         type: string
                         maxLength: 253
                   template:
