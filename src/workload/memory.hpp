@@ -70,6 +70,7 @@ struct SealCredentials {
 struct ReadReplicaMemory {
   std::set<std::string> in_raft;  // names, as the leader listed them last
   std::set<std::string> checked;  // PodView::start() of those that answered and were listed
+  bool asked = false;             // a leader has answered this operator
   bool unlisted = false;          // the operator cannot read the Raft configuration
   bool in_doubt = false;          // the next pass asks them and the leader again
 };

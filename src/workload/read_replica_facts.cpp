@@ -55,7 +55,11 @@ void count_read_replicas(Pass& pass) {
   facts.shown = seen.wanted > 0 || seen.stateful_set || !seen.pods.empty() || !facts.work.empty();
   const std::set<std::string>& in_raft = pass.memory.read_replicas.in_raft;
   facts.raft_is_known = !pass.memory.read_replicas.unlisted;
-  facts.registered = static_cast<int>(in_raft.size());
+  // Until a leader answers, what the previous operator read is the newest that anybody knows.
+  facts.registered = static_cast<int>(
+      pass.memory.read_replicas.asked
+          ? std::ssize(in_raft)
+          : kube::number_at(pass.cluster.status, {"readReplicas", "registeredReplicas"}));
   for (const auto& [ordinal, pod] : seen.pods) {
     facts.ready += pod.ready ? 1 : 0;
     facts.healthy += pod.ready && in_raft.contains(pod.name) ? 1 : 0;

@@ -60,6 +60,7 @@ async::Task<void> learn_peers(Pass& pass, ReadReplicas& seen) {
     memory.in_doubt = true;
     co_return;
   }
+  memory.asked = true;
   memory.unlisted = seen.without_peers;
   memory.in_raft.clear();
   for (const servers::Peer& peer : seen.peers) {
