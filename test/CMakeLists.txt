@@ -44,11 +44,6 @@ baokeeper_test(blue_green_model_test TIMEOUT 900 LIBS baokeeper_operations SOURC
   ${model}/jobs.cpp ${model}/events.cpp ${model}/operator.cpp ${model}/mistakes.cpp
   ${model}/model_test.cpp)
 set_tests_properties(blue_green_model_test PROPERTIES COST 600)
-# Its beginning, about 20 seconds without optimisation; the tier searches to the end.
-add_test(NAME blue_green_search
-         COMMAND blue_green_model_test --gtest_brief=1 --gtest_filter=BlueGreenModel.BetweenVersions*)
-set_tests_properties(blue_green_search PROPERTIES ENVIRONMENT "BAOKEEPER_STATES=45000" COST 300 TIMEOUT 300 LABELS pure)
-baokeeper_in_gate(blue_green_model_test blue_green_search)
 
 # Its model checks are ten times slower there: fewer random worlds, and time for the rest.
 if(BAOKEEPER_SANITIZE)
