@@ -95,6 +95,9 @@ def managed_objects():
         pod = made("Pod", f"{CLUSTER}-{number}", template["metadata"]["labels"], spec=copy.deepcopy(template["spec"]))
         pod["spec"]["volumes"] = pod["spec"].get("volumes", []) + [{"name": "data", "emptyDir": {}}]
         found += [pod, made("PersistentVolumeClaim", f"data-{CLUSTER}-{number}", spec=claim)]
+    pool = {**LABELS, "openbao.org/workload-pool": "read-replica"}
+    found.append(made("Pod", f"{CLUSTER}-read-0", pool, spec=copy.deepcopy(pod["spec"])))
+    found.append(made("PersistentVolumeClaim", f"data-{CLUSTER}-read-0", pool, spec=claim))
     data = {"data": {"key": "a2V5"}}
     for name in ("unseal-key", "root-token", "tls-ca", "tls-server", "unseal-key-previous"):
         found.append(made("Secret", f"{CLUSTER}-{name}", **data))
