@@ -59,11 +59,6 @@ baokeeper_test(upgrade_test SOURCES upgrade_test.cpp LIBS scenario TIER scenario
 baokeeper_test(move_in_test SOURCES move_in_test.cpp LIBS scenario TIER scenario TIMEOUT 300)
 baokeeper_test(blue_green_test SOURCES blue_green_test.cpp LIBS scenario TIER scenario TIMEOUT 300)
 baokeeper_test(blue_green_questions_test SOURCES blue_green_questions_test.cpp LIBS scenario baokeeper_operations TIER scenario TIMEOUT 300)
-# Each needs an upgrade of its own: the gate asks two of them whether the rest can still be played.
-add_test(NAME blue_green_questions COMMAND blue_green_questions_test --gtest_brief=1
-         --gtest_filter=*AreAnsweredByBothColours*:*ShowBothColoursAsOurs WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
-set_tests_properties(blue_green_questions PROPERTIES LABELS scenario TIMEOUT 120)
-baokeeper_in_gate(blue_green_questions_test blue_green_questions)
 
 # Ten times slower there, and by far the longest: every second story, in parts, so that no core waits for it.
 if(BAOKEEPER_SANITIZE)
