@@ -284,8 +284,8 @@ std::vector<status::Problem> read_replica_problems(const ReadReplicas& seen) {
     } else if (is_outsider(seen, ordinal) && seen.leader && !has_our_data(seen, ordinal)) {
       blocked(
           fmt::format("Read replica {0} answers with the data of another cluster. If you do "
-                      "not need that data, delete PersistentVolumeClaim data-{0}; then the "
-                      "server joins with an empty volume.",
+                      "not need that data, delete PersistentVolumeClaim data-{0} and pod {0}; "
+                      "then the server joins with an empty volume.",
                       pod.name));
     } else if (server != nullptr && had_time(seen, pod) && !server->initialized) {
       message = fmt::format(
@@ -295,7 +295,7 @@ std::vector<status::Problem> read_replica_problems(const ReadReplicas& seen) {
     } else if (server != nullptr && had_time(seen, pod) && server->sealed) {
       message = fmt::format(
           "{0} stays sealed; kubectl logs {0} says why. To give it an empty "
-          "volume, delete PersistentVolumeClaim data-{0}.",
+          "volume, delete PersistentVolumeClaim data-{0} and pod {0}.",
           pod.name);
     }
     const bool told =

@@ -136,4 +136,28 @@ async::Task<std::string> place_optional(Pass& pass, OptionalObjects objects, std
   co_return missing;
 }
 
+async::Task<std::string> place_marked(Pass& pass,
+                                      Marker marker,
+                                      OptionalObjects objects,
+                                      std::uint64_t& done) {
+  const auto* made = pass.services.store.find(marker.ref.resource, marker.ref.key);
+  const bool ours = made != nullptr && made->controller_uid() == pass.cluster.uid;
+  const bool ends = objects.wanted.empty();
+  if (ends && !ours) {
+    co_return std::string();
+  }
+  std::string made_uid(ours ? made->uid() : std::string_view());
+  if (!ends) {
+    resources::Desired desired = marker.render(pass.cluster);
+    if (const NeededWrite needed = needed_write(pass, desired); needed != NeededWrite::None) {
+      co_await write_object(pass, std::move(desired), needed);
+    }
+  }
+  std::string missing = co_await place_optional(pass, std::move(objects), done);
+  if (ends && !pass.error) {
+    co_await remove_object(pass, std::move(marker.ref), std::move(made_uid));
+  }
+  co_return missing;
+}
+
 }  // namespace baokeeper::workload

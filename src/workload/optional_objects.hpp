@@ -25,4 +25,17 @@ struct OptionalObjects {
 /// people. Problems are noted.
 async::Task<std::string> place_optional(Pass& pass, OptionalObjects objects, std::uint64_t& done);
 
+/// An object of a kind that the operator watches. It exists for as long as there may be optional
+/// objects, so a cluster that never had any costs no request.
+struct Marker {
+  kube::Ref ref;
+  resources::Desired (*render)(const api::Cluster&);
+};
+
+/// As place_optional. The marker is made first, and removed after the last of the objects.
+async::Task<std::string> place_marked(Pass& pass,
+                                      Marker marker,
+                                      OptionalObjects objects,
+                                      std::uint64_t& done);
+
 }  // namespace baokeeper::workload

@@ -3,11 +3,13 @@
 #include "active_server.hpp"
 #include "read_peers.hpp"
 
+#include "baokeeper/telemetry/log.hpp"
+
 #include <algorithm>
 
 namespace baokeeper::workload {
 
-async::Task<PeerRemoval> remove_peer(Pass& pass, std::string id) {
+async::Task<PeerRemoval> remove_peer(Pass& pass, std::string id, std::string reason) {
   const auto leader = active_pod(pass.observe());
   if (!leader) {
     co_return PeerRemoval{false, false, "nobody leads"};
@@ -27,6 +29,12 @@ async::Task<PeerRemoval> remove_peer(Pass& pass, std::string id) {
                 });
   result.refused = !removed && !is_transient(removed.error().kind);
   result.why = !removed ? removed.error().message : unknown;
+  if (result.gone) {
+    telemetry::audit("PeerRemoved",
+                     pass.cluster.key.namespace_,
+                     pass.cluster.key.name,
+                     {{"peer", id}, {"reason", reason}});
+  }
   co_return result;
 }
 

@@ -15,7 +15,7 @@ struct PeerRemoval {
 };
 
 /// Removes the peer with exactly this id. REQUIRES: the caller has found, in this step, that the
-/// others hold the quorum without it.
-async::Task<PeerRemoval> remove_peer(Pass& pass, std::string id);
+/// others hold the quorum without it. `reason` is for the audit log.
+async::Task<PeerRemoval> remove_peer(Pass& pass, std::string id, std::string reason);
 
 }  // namespace baokeeper::workload

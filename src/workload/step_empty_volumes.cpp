@@ -9,7 +9,6 @@
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/duration.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 
@@ -57,7 +56,7 @@ void admit(Pass& pass, const std::string& name) {
 
 /// The old peer goes by its exact id, and its absence is read back from the leader.
 async::Task<void> remove_old_peer(Pass& pass, std::string name) {
-  const PeerRemoval removal = co_await remove_peer(pass, name);
+  const PeerRemoval removal = co_await remove_peer(pass, name, "EmptyVolume");
   if (!removal.gone) {
     pass.problem("JoinWaitsForLeader",
                  fmt::format("The volume of {} is empty, and its old entry is still in Raft{}{}.",
@@ -67,10 +66,6 @@ async::Task<void> remove_old_peer(Pass& pass, std::string name) {
     pass.look_after(removal.refused ? std::chrono::seconds{60} : std::chrono::seconds{2});
     co_return;
   }
-  telemetry::audit("PeerRemoved",
-                   pass.cluster.key.namespace_,
-                   pass.cluster.key.name,
-                   {{"peer", name}, {"reason", "EmptyVolume"}});
   pass.event(
       true,
       "EmptyVolume",

@@ -14,7 +14,6 @@
 
 #include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/servers/ask.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 
@@ -77,7 +76,7 @@ async::Task<void> learn_peers(Pass& pass, ReadReplicas& seen) {
 }
 
 async::Task<void> remove_entry(Pass& pass, std::string name) {
-  const PeerRemoval removal = co_await remove_peer(pass, name);
+  const PeerRemoval removal = co_await remove_peer(pass, name, "ReadReplica");
   pass.memory.peers.clear();
   if (!removal.gone) {
     pass.facts.read_replicas.work =
@@ -86,10 +85,6 @@ async::Task<void> remove_entry(Pass& pass, std::string name) {
     co_return;
   }
   pass.memory.read_replicas.in_raft.erase(name);
-  telemetry::audit("PeerRemoved",
-                   pass.cluster.key.namespace_,
-                   pass.cluster.key.name,
-                   {{"peer", name}, {"reason", "ReadReplica"}});
   pass.event(
       false,
       "ServerRemoved",

@@ -14,7 +14,6 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 
@@ -53,7 +52,7 @@ async::Task<void> leave_raft(Pass& pass, std::string name) {
     pass.wake_after(left + kLeavePatience - now);
     co_return;
   }
-  const PeerRemoval removal = co_await remove_peer(pass, name);
+  const PeerRemoval removal = co_await remove_peer(pass, name, "Shrink");
   if (!removal.gone) {
     pass.look_after(removal.refused ? std::chrono::seconds{60} : std::chrono::seconds{2});
     if (pass.lasts("ShrinkBlocked", name, kShrinkPatience)) {
@@ -64,10 +63,6 @@ async::Task<void> leave_raft(Pass& pass, std::string name) {
     co_return;
   }
   pass.memory.left_services.erase(name);
-  telemetry::audit("PeerRemoved",
-                   pass.cluster.key.namespace_,
-                   pass.cluster.key.name,
-                   {{"peer", name}, {"reason", "Shrink"}});
   pass.event(false,
              "ServerRemoved",
              "Shrink",

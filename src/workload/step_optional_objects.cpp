@@ -1,0 +1,45 @@
+// Objects for other controllers, whose kinds a Kubernetes cluster may lack: the ServiceMonitor of
+// spec.observability.metrics.serviceMonitor, and the CiliumNetworkPolicy of
+// spec.network.apiServerEgress.
+#include "optional_objects.hpp"
+
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/resources/cilium_policy.hpp"
+#include "baokeeper/resources/service_monitor.hpp"
+
+namespace baokeeper::workload {
+
+async::Task<void> step_service_monitor(Pass& pass) {
+  Marker service{pass.ref(kube::kServices, api::metrics_service_name(pass.cluster)),
+                 resources::metrics_service};
+  OptionalObjects monitors{
+      resources::monitor_kinds(), resources::monitors(pass.cluster), "ServiceMonitorRefused"};
+  const std::string missing =
+      co_await place_marked(pass, std::move(service), std::move(monitors), pass.memory.monitors);
+  if (!missing.empty()) {
+    pass.problem(
+        "ServiceMonitorMissing",
+        "spec.observability.metrics.serviceMonitor is on, and the API server does not know "
+        "the kind ServiceMonitor: install the Prometheus Operator's definitions, or set "
+        "enabled to false there. The operator looks again every minute.",
+        true);
+  }
+}
+
+async::Task<void> step_cilium_policy(Pass& pass) {
+  Marker mark{pass.ref(kube::kConfigMaps, resources::cilium_policy_name(pass.cluster)),
+              resources::cilium_policy_mark};
+  OptionalObjects policies{
+      resources::cilium_kinds(), resources::cilium_policies(pass.cluster), "CiliumPolicyRefused"};
+  const std::string missing = co_await place_marked(
+      pass, std::move(mark), std::move(policies), pass.memory.cilium_policies);
+  if (!missing.empty()) {
+    pass.problem("CiliumMissing",
+                 "spec.network.apiServerEgress.mode is Cilium, and the API server does not know "
+                 "the kind CiliumNetworkPolicy. Remove the block if this cluster has no Cilium, or "
+                 "one without that kind, such as GKE's. The operator looks again every minute.",
+                 true);
+  }
+}
+
+}  // namespace baokeeper::workload
