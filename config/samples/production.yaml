@@ -80,7 +80,7 @@ spec:
     - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}}             # CHANGE
     # The way to the object store. The way to the KMS is open already.
     egressRules:
-    - to: [{ipBlock: {cidr: 0.0.0.0/0}}]
+    - to: [{ipBlock: {cidr: 0.0.0.0/0}}, {ipBlock: {cidr: "::/0"}}]
       ports: [{protocol: TCP, port: 443}]
 
   backup:

@@ -1,6 +1,5 @@
 # Sourced by up, inside $CLUSTER_DIR: writes the certificates, credentials and configuration of
-# every component. All addresses are fixed and exist only inside the cluster's own network
-# namespace.
+# every component.
 
 write_certificates() {
   local key=(-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes)
@@ -9,7 +8,8 @@ write_certificates() {
   openssl req -x509 "${key[@]}" -days 30 -subj /CN=cluster-ca -keyout pki/ca.key -out pki/ca.crt
   openssl req "${key[@]}" -subj /CN=kube-apiserver -keyout pki/api.key -out pki/api.csr
   printf 'subjectAltName=%s' DNS:kubernetes,DNS:kubernetes.default,DNS:kubernetes.default.svc,\
-DNS:kubernetes.default.svc.cluster.local,DNS:localhost,IP:127.0.0.1,IP:10.96.0.1,IP:172.30.0.1 >pki/san
+"DNS:kubernetes.default.svc.$CLUSTER_DOMAIN,DNS:localhost,IP:127.0.0.1,IP:$api_address,"\
+IP:172.30.0.1,IP:fd00:30::1 >pki/san
   openssl x509 -req -in pki/api.csr -CA pki/ca.crt -CAkey pki/ca.key -CAcreateserial -days 30 \
     -extfile pki/san -out pki/api.crt
 }
@@ -61,6 +61,8 @@ state = "$CLUSTER_DIR/containerd/state"
   [plugins."io.containerd.grpc.v1.cri".cni]
     bin_dir = "/usr/lib/cni"
     conf_dir = "$CLUSTER_DIR/cni"
+  [plugins."io.containerd.grpc.v1.cri".registry]
+    config_path = "$CLUSTER_DIR/registries"
   [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc]
     runtime_type = "io.containerd.runc.v2"
 EOT
@@ -72,17 +74,18 @@ write_pod_network() {
 {"cniVersion": "0.4.0", "name": "pods", "plugins": [
   {"type": "bridge", "bridge": "cni0", "isGateway": true, "hairpinMode": true, "ipMasq": false,
    "ipam": {"type": "host-local", "dataDir": "$CLUSTER_DIR/cni-ipam",
-            "ranges": [[{"subnet": "10.244.0.0/24"}]], "routes": [{"dst": "0.0.0.0/0"}]}},
+            "ranges": [$(each '[{"subnet": "10.244.0.0/24"}]' '[{"subnet": "fd00:244::/64"}]')],
+            "routes": [$(each '{"dst": "0.0.0.0/0"}' '{"dst": "::/0"}')]}},
   {"type": "portmap", "capabilities": {"portMappings": true}}]}
 EOT
-  echo "nameserver 10.96.0.10" >resolv.conf
+  echo "nameserver $dns_address" >resolv.conf
 }
 
 write_kubelet() {
   cat >kubelet.yaml <<EOT
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration
-address: 172.30.0.1
+address: "$node_address"
 authentication: {anonymous: {enabled: true}, webhook: {enabled: false}}
 authorization: {mode: AlwaysAllow}
 cgroupDriver: cgroupfs
@@ -90,8 +93,8 @@ failCgroupV1: false
 failSwapOn: false
 maxPods: 250
 containerRuntimeEndpoint: unix://$CLUSTER_DIR/containerd.sock
-clusterDNS: [10.96.0.10]
-clusterDomain: cluster.local
+clusterDNS: ["$dns_address"]
+clusterDomain: $CLUSTER_DOMAIN
 resolvConf: $CLUSTER_DIR/resolv.conf
 imageGCHighThresholdPercent: 100
 imageGCLowThresholdPercent: 99

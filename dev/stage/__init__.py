@@ -14,7 +14,10 @@ CLUSTER_CACHE = pathlib.Path(
     os.environ.get("CLUSTER_CACHE", os.path.expanduser("~/.cache/cluster"))
 )
 STATE = ROOT / "build" / "stage"
-NODE_ADDRESS = "172.30.0.1"  # in the cluster's network; pods reach it
+IP_FAMILIES = os.environ.get("CLUSTER_IP_FAMILIES", "IPv4").split(",")
+DOMAIN = os.environ.get("CLUSTER_DOMAIN", "cluster.local")
+# In the cluster's network; pods reach it.
+NODE_ADDRESS = "172.30.0.1" if IP_FAMILIES[0] == "IPv4" else "fd00:30::1"
 
 os.environ.setdefault("CLUSTER_DIR", str(CLUSTER_DIR))
 os.environ.setdefault("CLUSTER_CACHE", str(CLUSTER_CACHE))

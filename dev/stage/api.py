@@ -27,6 +27,8 @@ KINDS = {
     "Secret": ("v1", "secrets", True),
     "ServiceAccount": ("v1", "serviceaccounts", True),
     "PersistentVolumeClaim": ("v1", "persistentvolumeclaims", True),
+    "ResourceQuota": ("v1", "resourcequotas", True),
+    "LimitRange": ("v1", "limitranges", True),
     "PersistentVolume": ("v1", "persistentvolumes", False),
     "StatefulSet": ("apps/v1", "statefulsets", True),
     "Deployment": ("apps/v1", "deployments", True),

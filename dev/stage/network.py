@@ -1,6 +1,7 @@
 """The cluster's own network namespace: its addresses exist only in there."""
 
 import os
+import socket
 import sys
 
 from . import CLUSTER_DIR
@@ -31,3 +32,12 @@ def enter():
     if not inside():
         sys.stdout.flush()
         os.execvp("nsenter", [*prefix(), sys.executable, *sys.argv])
+
+
+def family_of(address):
+    return socket.AF_INET6 if ":" in address else socket.AF_INET
+
+
+def host_and_port(address, port):
+    """As a URL has them."""
+    return f"[{address}]:{port}" if ":" in address else f"{address}:{port}"

@@ -16,6 +16,7 @@ import time
 
 from . import ROOT
 from . import certificates
+from .network import family_of, host_and_port
 
 CACHE = pathlib.Path(
     os.environ.get("OBJECTSTORE_CACHE", os.path.expanduser("~/.cache/objectstore"))
@@ -71,7 +72,7 @@ def start(address, directory, access_key, secret_key, buckets=(), tls=False, por
         (objects / name).mkdir(parents=True, exist_ok=True)
     port = port or free_port(address)
     command = [*ENDS_WITH_US, *prefix, str(PROGRAM)]
-    command += ["--quiet", "--port", f"{address}:{port}"]
+    command += ["--quiet", "--port", host_and_port(address, port)]
     ca_file = None
     if tls:
         ca_file, certificate, key = certificates.issue(directory, f"IP:{address},DNS:localhost")
@@ -82,14 +83,15 @@ def start(address, directory, access_key, secret_key, buckets=(), tls=False, por
         process = subprocess.Popen(
             command, env=environment, stdin=subprocess.DEVNULL, stdout=log, stderr=subprocess.STDOUT
         )
-    store = Store(process, f"http{'s' if tls else ''}://{address}:{port}", directory, ca_file)
+    endpoint = f"http{'s' if tls else ''}://{host_and_port(address, port)}"
+    store = Store(process, endpoint, directory, ca_file)
     if not prefix:
         wait_for(address, port, process, directory / "log")
     return store
 
 
 def free_port(address):
-    with socket.socket(socket.AF_INET6 if ":" in address else socket.AF_INET) as probe:
+    with socket.socket(family_of(address)) as probe:
         probe.bind((address, 0))
         return probe.getsockname()[1]
 

@@ -9,6 +9,7 @@ from pathlib import Path
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "dev"))
 from stage import NODE_ADDRESS, api, installation, node
 from stage.cluster import is_ready
+from stage.network import family_of
 from stage.openbao import PORT
 from stage.story import Story, main
 from stage.waiting import stays, until
@@ -105,7 +106,7 @@ class Access(Story):
         service = api.get("Service", "default", "kubernetes")["spec"]["clusterIP"]
         self.assertTrue(connects(pod, service, 443), "the API server, by its Service")
         self.assertTrue(connects(pod, vault.pod(1)["status"]["podIP"], PORT), "another server")
-        with socket.create_server((NODE_ADDRESS, 0)) as other:
+        with socket.create_server((NODE_ADDRESS, 0), family=family_of(NODE_ADDRESS)) as other:
             port = other.getsockname()[1]
             self.assertFalse(connects(pod, NODE_ADDRESS, port), "another program beside it")
 
