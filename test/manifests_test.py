@@ -260,10 +260,10 @@ class Rights(unittest.TestCase):
             "customresourcedefinitions": {"get"},
             "leases": {"get", "watch", "create", "patch"},
             "secrets": {"get", "create", "patch", "delete"},
-            # The garbage collector removes what belongs to a cluster.
-            "serviceaccounts": {"get", "list", "watch", "create", "patch"},
-            "roles": {"get", "list", "watch", "create", "patch"},
-            "networkpolicies": {"get", "list", "watch", "create", "patch"},
+            # On OpenShift a patch of the owner needs `delete`, too (test/e2e/openshift_test.py).
+            "serviceaccounts": {"get", "list", "watch", "create", "patch", "delete"},
+            "roles": {"get", "list", "watch", "create", "patch", "delete"},
+            "networkpolicies": {"get", "list", "watch", "create", "patch", "delete"},
         }
         for where, rule in self.rules():
             if rule.get("resources") == ["openbaoclusters"] and self.is_of_other_group(where, rule):
@@ -562,7 +562,7 @@ class Tenants(unittest.TestCase):
         usual = self.rights("tenants.enabled=true")
         self.assertEqual({one for one in usual if one[0] == "watch"} - held, {("watch", "leases"), ("watch", "endpointslices")})
         limited = self.rights("tenants.enabled=true", "tenants.roles=true")
-        self.assertEqual(limited ^ usual, {("bind", "clusterroles"), ("delete", "rolebindings")})
+        self.assertEqual(limited ^ usual, {("bind", "clusterroles")})
         self.assertIn("tenants.roles: ", helm("--set", "tenants.roles=true").stderr)
 
     def test_refused_where_it_cannot_see_them_all(self):

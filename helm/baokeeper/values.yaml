@@ -70,7 +70,7 @@ openbaoRepository: docker.io/openbao/openbao
 jwtAudience: openbao-internal
 
 # auto (asks the API server), kubernetes, or openshift (which chooses user ids itself, so none are
-# set).
+# set). `helm template` cannot ask: say openshift there.
 platform: auto
 
 crds:

@@ -30,7 +30,8 @@
 
 {{- define "baokeeper.podSecurityContext" -}}
 runAsNonRoot: true
-{{- if ne .Values.platform "openshift" }}
+{{- $found := .Capabilities.APIVersions.Has "security.openshift.io/v1" }}
+{{- if not (or (eq .Values.platform "openshift") (and $found (ne .Values.platform "kubernetes"))) }}
 runAsUser: 65532
 runAsGroup: 65532
 {{- end }}

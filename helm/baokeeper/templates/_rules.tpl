@@ -40,10 +40,11 @@ in the operator's own namespace, the last in namespace default.
 - apiGroups: [""]
   resources: [configmaps, services]
   verbs: [get, list, watch, create, patch, delete]
-# What goes with its cluster is removed by the garbage collector.
+# The operator deletes no account, role or network policy. It needs `delete` to set their owner
+# again where the admission plugin OwnerReferencesPermissionEnforcement is on, as on OpenShift.
 - apiGroups: [""]
   resources: [serviceaccounts]
-  verbs: [get, list, watch, create, patch]
+  verbs: [get, list, watch, create, patch, delete]
 # `update` is only handed on: the servers label their own pods, and nobody can grant a right that
 # they do not hold. `create` is for the short pods that bring a new image to a node.
 - apiGroups: [""]
@@ -57,10 +58,10 @@ in the operator's own namespace, the last in namespace default.
   verbs: [get, create, patch, delete]
 - apiGroups: [rbac.authorization.k8s.io]
   resources: [roles, rolebindings]
-  verbs: [get, list, watch, create, patch]
+  verbs: [get, list, watch, create, patch, delete]
 - apiGroups: [networking.k8s.io]
   resources: [networkpolicies]
-  verbs: [get, list, watch, create, patch]
+  verbs: [get, list, watch, create, patch, delete]
 - apiGroups: [networking.k8s.io]
   resources: [ingresses]
   verbs: [get, list, watch, create, patch, delete]
