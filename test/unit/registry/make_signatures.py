@@ -15,8 +15,8 @@ import tempfile
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parents[1] / "live"))
-from image_registry import Registry
+sys.path.insert(0, str(HERE.parents[2] / "dev"))
+from stage.image_registry import Registry
 
 KEYS = {
     "ecdsa": ["-algorithm", "EC", "-pkeyopt", "ec_paramgen_curve:P-256"],

@@ -1,5 +1,5 @@
 """An image registry in memory that speaks the OCI distribution API, as far as images and their
-signatures need it: cosign pushes to it, and the operator reads from it.
+signatures need it: cosign pushes to it, and the operator and the node read from it.
 
 With a login it answers as Docker Hub and others do: 401, the address of a token service, and a token
 for one repository.
@@ -13,11 +13,14 @@ import re
 import secrets
 import ssl
 import subprocess
+import tarfile
 import threading
 import urllib.parse
 
 MANIFEST = "application/vnd.oci.image.manifest.v1+json"
 INDEX = "application/vnd.oci.image.index.v1+json"
+CONFIG = "application/vnd.oci.image.config.v1+json"
+LAYER = "application/vnd.oci.image.layer.v1.tar"
 PAYLOAD = "application/vnd.dev.cosign.simplesigning.v1+json"
 SIGNATURE = "cosign container image signature"
 PATH = re.compile(r"/v2/(?P<name>.+?)/(?P<kind>manifests|blobs|referrers)/(?P<what>.*)")
@@ -53,9 +56,7 @@ class Registry(http.server.ThreadingHTTPServer):
         entries = []
         for platform in platforms:
             config = json.dumps({"architecture": platform, "os": "linux", "words": words}).encode()
-            self.blobs[digest_of(config)] = config
-            kind = "application/vnd.oci.image.config.v1+json"
-            about = {"mediaType": kind, "digest": digest_of(config), "size": len(config)}
+            about = self._keep_blob(CONFIG, config)
             image = {"schemaVersion": 2, "mediaType": MANIFEST, "config": about, "layers": []}
             entry = self.keep(name, MANIFEST, json.dumps(image).encode())
             entries.append(entry | {"platform": {"architecture": platform, "os": "linux"}})
@@ -64,6 +65,25 @@ class Registry(http.server.ThreadingHTTPServer):
         self.tags[name, tag] = entry["digest"]
         return entry["digest"]
 
+    def push_archive(self, name, tag, path):
+        """An image that runs, from a file of dev/cluster/image; gives its digest."""
+        with tarfile.open(path) as archive:
+            files = {member.name: archive.extractfile(member).read() for member in archive}
+        listed = json.loads(files["manifest.json"])[0]
+        layers = []
+        for layer in map(files.get, listed["Layers"]):
+            packed = "+gzip" if layer.startswith(b"\x1f\x8b") else ""
+            layers.append(self._keep_blob(LAYER + packed, layer))
+        config = self._keep_blob(CONFIG, files[listed["Config"]])
+        image = {"schemaVersion": 2, "mediaType": MANIFEST, "config": config, "layers": layers}
+        self.tags[name, tag] = self.keep(name, MANIFEST, json.dumps(image).encode())["digest"]
+        return self.tags[name, tag]
+
+    def _keep_blob(self, kind, content):
+        digest = digest_of(content)
+        self.blobs[digest] = content
+        return {"mediaType": kind, "digest": digest, "size": len(content)}
+
     def sign(self, name, digest, key):
         """As cosign sign --new-bundle-format=false does; `key`: a PEM file."""
         image = {"docker-manifest-digest": digest}
@@ -71,9 +91,8 @@ class Registry(http.server.ThreadingHTTPServer):
         payload = json.dumps({"critical": about, "optional": None}).encode()
         command = ["openssl", "dgst", "-sha256", "-sign", key]
         made = subprocess.run(command, input=payload, capture_output=True, check=True).stdout
-        self.blobs[digest_of(payload)] = payload
         notes = {"dev.cosignproject.cosign/signature": base64.b64encode(made).decode()}
-        layer = {"mediaType": PAYLOAD, "digest": digest_of(payload), "size": len(payload)}
+        layer = self._keep_blob(PAYLOAD, payload)
         manifest = {"schemaVersion": 2, "layers": [layer | {"annotations": notes}]}
         entry = self.keep(name, MANIFEST, json.dumps(manifest).encode())
         self.tags[name, digest.replace(":", "-") + ".sig"] = entry["digest"]
@@ -160,6 +179,10 @@ class _Handler(http.server.BaseHTTPRequestHandler):
     do_HEAD = do_GET
 
     def do_POST(self):
+        if self.path.startswith("/token"):  # containerd tries OAuth2 first, and then GET
+            self._body()
+            self._answer(404)
+            return
         self._answer(202, Location=urllib.parse.urlsplit(self.path).path + secrets.token_hex(8))
 
     def _body(self):
