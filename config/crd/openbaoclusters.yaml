@@ -397,7 +397,7 @@ spec:
                       type: string
                       default: ''
               resources:
-                description: Requests and limits of the OpenBao container; absent means none.
+                description: Requests and limits of the OpenBao container; absent means requests of 100m and 256Mi.
                 type: object
                 properties:
                   requests:
@@ -587,6 +587,28 @@ spec:
                       true gives pods and Jobs the AppArmor profile RuntimeDefault; absent leaves AppArmor to the
                       node.
                     type: boolean
+              jobResources:
+                description: >-
+                  Requests and limits of the short-lived pods: backups, restores, upgrades and hooks. Each
+                  amount replaces the operator's own. Set it where a LimitRange refuses those.
+                type: object
+                properties:
+                  requests:
+                    description: 'Amount that the scheduler reserves, for example cpu: 100m.'
+                    type: object
+                    additionalProperties:
+                      description: Reserved amount of this resource.
+                      pattern: >-
+                        ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                      x-kubernetes-preserve-unknown-fields: true
+                  limits:
+                    description: 'Most that such a pod may use, for example cpu: 400m.'
+                    type: object
+                    additionalProperties:
+                      description: Most that may be used of this resource.
+                      pattern: >-
+                        ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                      x-kubernetes-preserve-unknown-fields: true
               initContainer:
                 description: >-
                   Init container that puts the configuration into the pod; leave it out unless you need your own
@@ -3216,6 +3238,28 @@ spec:
                                       description: >-
                                         Request inside the claim that this container uses; absent means all of it.
                                       type: string
+                          jobResources:
+                            description: >-
+                              Requests and limits of the short-lived pods: backups, restores, upgrades and hooks. Each
+                              amount replaces the operator's own. Set it where a LimitRange refuses those.
+                            type: object
+                            properties:
+                              requests:
+                                description: 'Amount that the scheduler reserves, for example cpu: 100m.'
+                                type: object
+                                additionalProperties:
+                                  description: Reserved amount of this resource.
+                                  pattern: >-
+                                    ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                              limits:
+                                description: 'Most that such a pod may use, for example cpu: 400m.'
+                                type: object
+                                additionalProperties:
+                                  description: Most that may be used of this resource.
+                                  pattern: >-
+                                    ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                  x-kubernetes-preserve-unknown-fields: true
                           initContainer:
                             description: Init container of the pods.
                             type: object

@@ -156,6 +156,7 @@ void check_size(const Cluster& cluster, Problems& problems) {
                         "spec.storage.size must be a quantity above zero, such as 10Gi"});
   }
   check_resources(kube::object_at(cluster.spec, {"resources"}), "spec.resources", problems);
+  check_resources(kube::object_at(cluster.spec, {"jobResources"}), "spec.jobResources", problems);
 }
 
 void check_resources(const Object& resources, const std::string& path, Problems& problems) {

@@ -40,6 +40,7 @@ std::vector<FieldRow> general_rows() {
       {.path = "initContainer.enabled", .shape = Shape::Flag},
       {.path = "initContainer.image", .check = check_program_image},
       {.path = "resources", .shape = Shape::Tree},
+      {.path = "jobResources", .shape = Shape::Tree},
       {.path = "podMetadata", .shape = Shape::Object},
       {.path = "podMetadata.labels", .shape = Shape::TextMap},
       {.path = "podMetadata.annotations", .shape = Shape::TextMap},

@@ -98,7 +98,7 @@ Desired executor_job(const Inputs& inputs, const Attempt& attempt, ExecutorJob j
       {"args", arguments(inputs, attempt, job)},
       {"volumeMounts", mounts(cluster)},
       {"terminationMessagePolicy", "FallbackToLogsOnError"},
-      {"resources", small_resources()},
+      {"resources", job_resources(inputs.cluster, small_resources())},
       {"securityContext", restricted_container()}};
   Object spec{{"serviceAccountName", api::upgrade_service_account_name(cluster)},
               {"automountServiceAccountToken", false},

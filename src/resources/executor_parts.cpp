@@ -1,8 +1,11 @@
 #include "executor_parts.hpp"
 
+#include "canonical_quantity.hpp"
+
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/hash.hpp"
+#include "baokeeper/base/quantity.hpp"
 
 namespace baokeeper::resources {
 namespace {
@@ -66,6 +69,25 @@ Object restricted_container() {
 Object small_resources() {
   return {{"requests", {{"cpu", "10m"}, {"memory", "32Mi"}}},
           {"limits", {{"cpu", "500m"}, {"memory", "256Mi"}}}};
+}
+
+Object job_resources(const api::Cluster& cluster, Object usual) {
+  const Object given = canonical_resources(kube::object_at(cluster.spec, {"jobResources"}));
+  const auto amount = [](const Object& resources, const char* part, std::string_view name) {
+    const auto parsed = parse_milli_quantity(kube::text_at(resources, {part, name}));
+    return parsed.ok() ? std::optional(*parsed) : std::nullopt;
+  };
+  for (const auto& [part, other] : {std::pair{"requests", "limits"}, {"limits", "requests"}}) {
+    for (const auto& entry : kube::object_at(given, {part})) {
+      kube::make_at(usual, {part})[entry.key()] = entry.value();
+      const auto request = amount(usual, "requests", entry.key());
+      const auto limit = amount(usual, "limits", entry.key());
+      if (request && limit && *request > *limit && !amount(given, other, entry.key())) {
+        kube::make_at(usual, {other})[entry.key()] = entry.value();
+      }
+    }
+  }
+  return usual;
 }
 
 }  // namespace baokeeper::resources

@@ -34,5 +34,8 @@ Object restricted_pod(const Inputs& inputs, int user);
 Object restricted_container();
 /// Small fixed requests and limits, so that quotas that ask for them are met.
 Object small_resources();
+/// Of a container of a Job or a pull pod: `usual`, with each amount of spec.jobResources in its
+/// place. A usual amount gives way where a request would be above its limit.
+Object job_resources(const api::Cluster& cluster, Object usual);
 
 }  // namespace baokeeper::resources

@@ -31,7 +31,7 @@ Desired pull_pod(const Inputs& inputs,
                    {"imagePullPolicy", "IfNotPresent"},
                    {"command", array{"sh", "-c", "exec bao version > /dev/termination-log"}},
                    {"terminationMessagePolicy", "FallbackToLogsOnError"},
-                   {"resources", small_resources()},
+                   {"resources", job_resources(cluster, small_resources())},
                    {"securityContext", restricted_container()}};
   // The servers' account exists, and a registry's login that was added to it serves this pod too.
   // nodeName and not an affinity: a server runs there already, whatever the scheduler thinks of

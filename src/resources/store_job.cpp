@@ -229,7 +229,7 @@ Object store_job(const Inputs& inputs, const api::StoreTarget& target, StoreJob 
                    {"env", std::move(environment)},
                    {"volumeMounts", std::move(mounts)},
                    {"terminationMessagePolicy", "FallbackToLogsOnError"},
-                   {"resources", std::move(job.resources)},
+                   {"resources", job_resources(cluster, std::move(job.resources))},
                    {"securityContext", restricted_container()}};
   Object pod{{"serviceAccountName", job.service_account},
              {"automountServiceAccountToken", false},

@@ -31,11 +31,11 @@ Object security_of(const Inputs& inputs) {
 }
 
 Object container_of(const api::Cluster& cluster, const ValidationHook& hook) {
+  const Object usual{{"requests", {{"cpu", "100m"}, {"memory", "128Mi"}}},
+                     {"limits", {{"cpu", "500m"}, {"memory", "512Mi"}}}};
   Object container{{"name", "validation"},
                    {"image", api::as_verified(cluster, hook.image)},
-                   {"resources",
-                    {{"requests", {{"cpu", "100m"}, {"memory", "128Mi"}}},
-                     {"limits", {{"cpu", "500m"}, {"memory", "512Mi"}}}}},
+                   {"resources", job_resources(cluster, usual)},
                    {"securityContext", restricted_container()}};
   if (!hook.command.empty()) {
     container["command"] = texts(hook.command);

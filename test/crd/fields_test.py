@@ -32,6 +32,7 @@ EQUAL_BLOCKS = (
     ('OpenBaoCluster.spec.unseal', 'OpenBaoRestore.spec.clusterTemplate.unseal'),
     ('OpenBaoCluster.spec.plugins[]', 'OpenBaoRestore.spec.clusterTemplate.plugins[]'),
     ('OpenBaoCluster.spec.initContainer', 'OpenBaoRestore.spec.clusterTemplate.initContainer'),
+    ('OpenBaoCluster.spec.jobResources', 'OpenBaoRestore.spec.clusterTemplate.jobResources'),
     ('OpenBaoCluster.spec.podMetadata', 'OpenBaoCluster.spec.readReplicas.template.metadata'),
     ('OpenBaoCluster.spec.resources', 'OpenBaoCluster.spec.readReplicas.template.resources'),
     ('OpenBaoCluster.spec.network.egressRules[].to[]', 'OpenBaoCluster.spec.network.ingressRules[].from[]'),

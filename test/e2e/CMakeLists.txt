@@ -16,11 +16,11 @@ set(side_by_side access upgrade upgrade_disturbed restore refusal drill backup u
     neighbours quorum_lost upgrade_pending lost_volume leader_loss rotation seals config_change drift
     backup_load services self_init growth pause deletion upgrade_snapshot
     blue_green blue_green_rollback blue_green_switch blue_green_trouble blue_green_by_hand own_certificates samples waiting_tools
-    read_replicas)
+    read_replicas network quota)
 # These hurt the operator or the node of all, or measure them.
 set(alone create cured sick_pods drain login_keys operator_loss operator_upgrade operator_rollback upgrade_operator_killed backup_operator_killed
     restore_operator_killed drill_operator_killed blue_green_operator_killed one_namespace uninstall
-    flux argocd release_files take_over move_in tenants)
+    flux argocd release_files take_over move_in tenants openshift registry)
 foreach(story ${side_by_side} ${alone})
   e2e_program(${story} 1200 ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
   set_tests_properties(e2e_${story} PROPERTIES FIXTURES_REQUIRED stage)

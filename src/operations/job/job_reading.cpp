@@ -66,6 +66,14 @@ Condition condition_of(const kube::Object& job) {
   return found;
 }
 
+/// The Job controller writes the start time together with the count of the pods that it has made.
+bool got_no_pod(const kube::Object& job) {
+  const auto count = [&job](const char* kind) { return kube::number_at(job, {"status", kind}); };
+  return !text_at(job, {"status", "startTime"}).empty() &&
+         !kube::flag_at(job, {"spec", "suspend"}) &&
+         count("active") + count("succeeded") + count("failed") == 0;
+}
+
 job::JobResult result_of_restore(const ExpectedJob& expected, const job::RestoreReport& report) {
   job::JobResult result;
   result.operation = report.operation;
@@ -240,6 +248,13 @@ JobReading read_job(const ExpectedJob& expected,
   }
   if (trouble) {
     return read_trouble(expected, *trouble);
+  }
+  if (pod == nullptr && got_no_pod(*job)) {
+    return reading(JobReadingKind::CannotStart,
+                   expected,
+                   "Kubernetes refuses its pod, and \"kubectl describe job " + expected.name +
+                       "\" says why. If a LimitRange or a quota wants other requests or limits, "
+                       "set spec.jobResources of the OpenBaoCluster for the next Job");
   }
   return reading(
       JobReadingKind::Running, expected, pod == nullptr ? "no pod of it exists yet" : "it runs");

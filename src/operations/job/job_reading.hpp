@@ -39,7 +39,7 @@ struct JobReading {
     Failed,          // ended badly; `result` where its words could be read
     NeverScheduled,  // no node takes its pod, so far
     CannotPull,      // its image cannot be pulled, so far
-    CannotStart,     // its container cannot be made, so far
+    CannotStart,     // its pod or its container cannot be made, so far
     Evicted,         // the node put its pod out
     Deleted,         // the Job, or its pod under it, is gone
     NotOurs,         // somebody else's Job has the name

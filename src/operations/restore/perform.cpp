@@ -1,6 +1,7 @@
 #include "perform.hpp"
 
 #include "../job/make_once.hpp"
+#include "../job/meet_quota.hpp"
 #include "decide.hpp"
 #include "perform_target.hpp"
 
@@ -134,6 +135,7 @@ async::Task<Outcome> create_job(const Services& services,
                                 Memory& memory) {
   auto job = resources::restore_job(
       job_inputs(services, *cluster, cluster->release(), cluster->replicas()), *restore);
+  job = co_await meet_quota(services.api, cluster, std::move(job));
   kube::WriteOptions options = as_operations(false);
   const auto made = co_await services.api.create(job.ref, std::move(job.body), std::move(options));
   if (!made) {

@@ -1,6 +1,7 @@
 #include "make_snapshot_job.hpp"
 
 #include "../job/make_once.hpp"
+#include "../job/meet_quota.hpp"
 
 #include "baokeeper/api/backup.hpp"
 
@@ -34,6 +35,7 @@ async::Task<Outcome> make_snapshot_job(const Services& services,
   }
   auto job = resources::snapshot_job(
       job_inputs(services, *cluster, record.release, replicas), *spec, order, keys_in_use(record));
+  job = co_await meet_quota(services.api, cluster, std::move(job));
   const auto made = co_await make_once(services, std::move(job), created);
   co_return made ? Outcome{} : outcome_of(made.error());
 }

@@ -50,6 +50,9 @@ spec:
     supplementalGroups:
     - 1
     - 2
+  jobResources:
+    requests: {cpu: 100m}
+    limits: {cpu: 1}
   workloadHardening:
     appArmorEnabled: true
   initContainer:

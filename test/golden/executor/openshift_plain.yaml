@@ -6,6 +6,7 @@ spec:
   profile: Development
   replicas: 5
   storage: {size: 1Gi}
+  jobResources: {requests: {cpu: 0.2}, limits: {memory: 1Gi}}
   tls: {enabled: false}
   selfInit: {enabled: true, oidc: {enabled: true, audience: bao}}
 ---

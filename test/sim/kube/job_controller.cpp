@@ -102,8 +102,8 @@ void JobController::reconcile(const Ref& ref) {
     finish(ref, "Failed", "BackoffLimitExceeded", count);
     return;
   }
-  set_counts(ref, count);
   if (count.active > 0) {
+    set_counts(ref, count);
     return;
   }
   if (count.last_failure) {
@@ -111,11 +111,14 @@ void JobController::reconcile(const Ref& ref) {
         std::min<async::Duration>(10s * (1LL << std::min<std::int64_t>(count.failed - 1, 6)), 6min);
     const auto at = *count.last_failure + std::chrono::duration_cast<std::chrono::seconds>(pause);
     if (now < at) {
+      set_counts(ref, count);
       enqueue_after(ref, at - now);
       return;
     }
   }
+  // As the real one: the first status already counts the pod, unless it was refused.
   start_pod(job, static_cast<int>(count.failed) + 1);
+  set_counts(ref, count_pods(job));
 }
 
 JobController::Count JobController::count_pods(const Object& job) const {

@@ -149,6 +149,7 @@ TEST(Fields, AnswerAsWritten) {
 /// Fields whose content is handed on as it is; the API server, or OpenBao, looks at it.
 bool is_handed_on(const std::string& path) {
   for (const auto* root : {"resources",
+                           "jobResources",
                            "readReplicas.template.resources",
                            "readReplicas.template.scheduling",
                            "securityContext",

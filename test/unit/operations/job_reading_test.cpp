@@ -128,6 +128,12 @@ TEST_F(JobReadingTest, ThatStarts) {
   EXPECT_FALSE(running.over());
 }
 
+TEST_F(JobReadingTest, WhosePodIsRefused) {
+  job["status"] = {{"startTime", "2027-01-01T00:00:00Z"}};
+  expect(read(), JobReadingKind::CannotStart, "spec.jobResources");
+  expect(read_with_pod(), JobReadingKind::Running, "runs");
+}
+
 TEST_F(JobReadingTest, ThatSucceeded) {
   set_condition(condition("Complete"));
   end_with(job::Outcome::Succeeded, job::Reason::None, 0);

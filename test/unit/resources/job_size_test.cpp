@@ -1,4 +1,5 @@
 // How much memory, room and time the Jobs that move snapshots get, as their size asks for it.
+#include "../../../src/resources/executor_parts.hpp"
 #include "../../../src/resources/store_job.hpp"
 #include "golden/golden.hpp"
 
@@ -33,6 +34,20 @@ class JobSize : public testing::Test {
 
   golden::Case given;
 };
+
+TEST_F(JobSize, JobResourcesReplaceEachAmount) {
+  const auto with = [this](const char* wanted) {
+    given.cluster.spec["jobResources"] = kube::json::parse(wanted);
+    return kube::canonical_text(job_resources(given.cluster, small_resources()));
+  };
+  EXPECT_EQ(with("{}"), kube::canonical_text(small_resources()));
+  EXPECT_EQ(
+      with(R"({"requests": {"cpu": 0.2}})"),
+      R"({"limits":{"cpu":"500m","memory":"256Mi"},"requests":{"cpu":"200m","memory":"32Mi"}})");
+  EXPECT_EQ(with(R"({"requests": {"cpu": 1}, "limits": {"memory": "16Mi"}})"),
+            R"({"limits":{"cpu":"1","memory":"16Mi"},"requests":{"cpu":"1","memory":"16Mi"}})")
+      << "Kubernetes refuses a request above its limit";
+}
 
 TEST_F(JobSize, PartsAreAsAskedForUpToTenThousandOfThem) {
   volume("10Gi");
