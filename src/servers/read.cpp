@@ -5,7 +5,6 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/base/duration.hpp"
-#include "baokeeper/base/image_reference.hpp"
 #include "baokeeper/base/render_report.hpp"
 #include "baokeeper/servers/last_words.hpp"
 
@@ -249,11 +248,11 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
     view.restarts = kube::number_at(*server, {"restartCount"});
     const auto waits = kube::text_at(*server, {"state", "waiting", "reason"});
     view.lacks_image = waits == "ErrImagePull" || waits == "ImagePullBackOff";
-    // A digest is shown otherwise by every runtime; there the server's own version has to tell.
-    view.runs_spec_image =
-        view.running && (view.image.find('@') != std::string::npos ||
-                         same_image(kube::text_at(*server, {"image"}), view.image));
   }
+  const std::string_view noted = kube::annotation_of(object, kStartedWithAnnotation);
+  const std::string this_start = view.start() + " ";
+  view.started_with = noted.starts_with(this_start) ? noted.substr(this_start.size()) : view.image;
+  view.runs_spec_image = view.running && view.started_with == view.image;
   return view;
 }
 

@@ -10,7 +10,7 @@ import tempfile
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "dev"))
-from stage import CLUSTER_CACHE, CLUSTER_DIR, NODE_ADDRESS, STATE, api, certificates, installation
+from stage import CLUSTER_CACHE, CLUSTER_DIR, NODE_ADDRESS, STATE, api, certificates, installation, upgrading
 from stage.cluster import NEWER_VERSION, OLDER_VERSION, VERSION
 from stage.image_registry import Registry
 from stage.story import main
@@ -97,6 +97,19 @@ class PrivateRegistry(WholeLifeStory):
         vault.wait_restarted(before)
         self.assertTrue(vault.pod(0)["status"]["containerStatuses"][0]["imageID"].endswith(digest))
         self.assertEqual(vault.server(0).health()[1]["version"], VERSION)
+
+    def test_servers_go_to_another_name_of_their_image(self):
+        """The pods' status shows one name for both, and yet they restart one by one."""
+        self.registry.sign(SERVER, self.push(VERSION), self.key)
+        vault = self.cluster().create(3, image=f"docker.io/{SERVER}:{VERSION}", imagePullSecrets=PULL_SECRETS)
+        self.wait_ready(vault)
+        for restarts, change in enumerate([{"image": None}, {"imageVerification": self.policy}], 1):
+            with upgrading.Upgrading(vault) as seen:
+                vault.change(**change)
+                counts = lambda: [count for _uid, count in vault.identities().values()]
+                until("each to restart", lambda n=restarts: counts() == [n] * 3, 300, last=vault.describe)
+                upgrading.wait_at(vault, VERSION)
+            self.assertEqual(seen.fewest, 2)
 
     def test_warn_lets_it_run(self):
         self.push(VERSION)

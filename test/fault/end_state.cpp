@@ -117,6 +117,7 @@ void forget_noise(kube::json::value& value) {
       "nonce",
       "openbao.org/admitted",
       "openbao.org/pod-awaited",
+      "openbao.org/started-with",       // a UID and a time
       "openbao.org/restore-target-of",  // a UID
       "openbao.org/rendered-hash",      // hashes the owner's UID, too
       "controller-revision-hash",

@@ -38,6 +38,11 @@ struct StatefulSetView {
       false;  // controlled by the cluster's object, and its selector is that of its revision
 };
 
+/// On a pod whose image was changed in place: "<start> <image>", the start of its server at that
+/// moment and the image of that start. The pod's status cannot tell whether the kubelet has acted:
+/// it may show any name that the node has for the same content.
+inline constexpr std::string_view kStartedWithAnnotation = "openbao.org/started-with";
+
 /// One pod of the StatefulSet, and its server's container.
 struct PodView {
   std::string ns;
@@ -51,7 +56,8 @@ struct PodView {
   bool ready = false;
   WallTime ready_since{};        // when it was first seen so; long ago where nobody remembers
   bool running = false;          // container openbao runs
-  bool runs_spec_image = false;  // and was started from `image`
+  std::string started_with;      // the image of that start; `image` may have been changed since
+  bool runs_spec_image = false;  // it runs, and was started from `image`
   bool lacks_image = false;      // the container cannot get `image`
   bool deleting = false;
   bool labelled_server = false;       // carries the label that Services select servers by

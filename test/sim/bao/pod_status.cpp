@@ -44,7 +44,8 @@ json::object container_status(const ContainerState& state, std::string_view name
     last["terminated"] = termination(*state.last);
   }
   return {{"name", name},
-          {"image", state.image},
+          // Once it has the image, a runtime shows any of its names for the same content.
+          {"image", state.waiting.empty() ? "another-name.example/" + state.image : state.image},
           {"imageID", state.image},
           {"containerID", state.waiting.empty() ? container_id(state, name) : ""},
           {"ready", state.ready},

@@ -7,6 +7,22 @@ namespace views_test {
 
 kube::Object parse(std::string_view text) { return kube::parse_or_null(text).get_object(); }
 
+TEST(Ordinal, AChangedImageRunsOnceTheServerHasRestarted) {
+  auto pod = parse(R"({
+    "metadata": {"name": "c-0", "uid": "u"},
+    "spec": {"containers": [{"name": "openbao", "image": "new:1"}]},
+    "status": {"containerStatuses": [{"name": "openbao", "image": "mirror/new:1", "restartCount": 1,
+                                      "state": {"running": {"startedAt": "T"}}}]}})");
+  const auto runs_it = [&pod](const char* noted) {
+    kube::make_at(pod, {"metadata", "annotations"})[kStartedWithAnnotation] = noted;
+    return view_pod(pod, "c").value_or(PodView{}).runs_spec_image;
+  };
+  EXPECT_TRUE(runs_it("")) << "it was made with this image";
+  EXPECT_FALSE(runs_it("u/1/T old:1"));
+  EXPECT_TRUE(runs_it("u/0/S old:1"));
+  EXPECT_TRUE(runs_it("u/1/T new:1")) << "it was taken back before the kubelet acted";
+}
+
 TEST(Ordinal, OnlyExactNames) {
   EXPECT_EQ(ordinal_of("a-0", "a"), 0);
   EXPECT_EQ(ordinal_of("a-12", "a"), 12);
