@@ -17,8 +17,6 @@ each() {
 
 first() { [[ $CLUSTER_IP_FAMILIES = IPv4* ]] && echo "$1" || echo "$2"; }
 
-has_family() { [[ $CLUSTER_IP_FAMILIES = *$1* ]] && echo true || echo false; }
-
 node_addresses=$(each 172.30.0.1 fd00:30::1)
 node_address=${node_addresses%%,*}
 pod_ranges=$(each 10.244.0.0/16 fd00:244::/56)
