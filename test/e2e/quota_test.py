@@ -45,7 +45,7 @@ class Quota(WholeLifeStory):
         alone = self.cluster("alone").create(1, resources=fitting["resources"], **backing_up.spec(self.namespace, self.store))
         alone.wait_running()
         backing_up.ask(alone, "now")
-        until("the way out", lambda: "spec.jobResources" in api.dump(alone.status()), 120, last=alone.status)
+        until("the way out", lambda: "spec.jobResources" in api.dump(alone.events()), 120, last=alone.events)
         alone.change(deletionPolicy="DeleteAll")
         alone.delete()
         self.live(self.begin(fitting, **fitting))

@@ -17,6 +17,9 @@ using StepKind = Step::Kind;
 using schedule::instant;
 using schedule::Instant;
 
+/// A new pod may wait this long for a node or its image without being in trouble.
+constexpr std::chrono::minutes kUsualStart{1};
+
 Step step(StepKind kind, std::string reason = {}, std::string message = {}) {
   Step made;
   made.kind = kind;
@@ -38,7 +41,9 @@ Step decide_stuck(const api::ActiveBackup& active,
   const WallTime end = active.started_at + kSnapshotStartPatience;
   if (seen.now < end) {
     Step waiting = step(StepKind::Wait, std::move(verdict.reason), std::move(verdict.message));
-    waiting.until = end;
+    const WallTime told = active.started_at + kUsualStart;
+    waiting.stuck = seen.now >= told;
+    waiting.until = waiting.stuck ? end : told;
     return waiting;
   }
   Step giving_up = act(Act::DeleteJob);

@@ -35,6 +35,7 @@ struct Step {
   std::string reason;   // CamelCase
   std::string message;  // a sentence
   std::optional<WallTime> until;
+  bool stuck = false;  // Wait: the Job has not started for long enough to tell people
   std::optional<schedule::Instant> window;  // Schedule; Begin: the one after this backup's
   std::optional<schedule::Instant> missed;  // Schedule
   std::string hash;                         // Schedule, Begin: of the schedule

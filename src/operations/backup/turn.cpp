@@ -191,6 +191,10 @@ void BackupTurn::tell(bool stored) {
   if (stored) {
     backup::tell(teller, step_, record_, next_, seen_);
   }
+  if (step_.stuck && memory_.told_stuck != record_.backup.active->job) {
+    memory_.told_stuck = record_.backup.active->job;
+    teller.warn("BackupWaits", step_.reason + ": " + step_.message + ".");
+  }
   measure(teller, next_);
 }
 

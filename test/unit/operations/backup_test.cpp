@@ -179,6 +179,9 @@ TEST_F(Backup, AJobThatDoesNotStartIsBorneForAWhile) {
   job_is(JobReading::Kind::CannotPull);
   EXPECT_EQ(decided().kind, StepKind::Wait);
   EXPECT_EQ(decided().reason, "BackupImageUnavailable");
+  EXPECT_FALSE(decided().stuck);
+  seen.now = decided().until.value_or(seen.now);
+  EXPECT_TRUE(decided().stuck) << "people are told before it is given up";
   seen.now += kSnapshotStartPatience;
   const Step step = decided();
   EXPECT_EQ(step.act, Act::DeleteJob);
