@@ -1,5 +1,6 @@
 #include "baokeeper/base/image_reference.hpp"
 
+#include <algorithm>
 #include <string>
 
 namespace baokeeper {
@@ -43,6 +44,19 @@ std::string_view image_tag(std::string_view reference) {
 
 bool same_image(std::string_view a, std::string_view b) {
   return a == b || (!a.empty() && !b.empty() && full_reference(a) == full_reference(b));
+}
+
+bool may_stand_for(std::string_view found, std::string_view asked) {
+  const auto digest = [](std::string_view reference) {
+    return reference.substr(std::min(reference.find('@'), reference.size()));
+  };
+  if (!digest(asked).empty()) {
+    return digest(found) == digest(asked);
+  }
+  const auto tag = [](std::string_view reference) {
+    return image_tag(reference).empty() ? "latest" : image_tag(reference);
+  };
+  return tag(found) == tag(asked) || (image_tag(found).empty() && !digest(found).empty());
 }
 
 std::string with_digest(std::string_view reference, std::string_view digest) {

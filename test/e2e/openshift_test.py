@@ -5,9 +5,8 @@ import sys
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "dev"))
-from stage import api, installation, node
+from stage import api, installation, node, openshift
 from stage.cluster import OWNED_KINDS
-from stage.openshift import FIRST_ID, OpenShift
 from stage.story import main
 from stage.waiting import until
 from stage.whole_life import WholeLifeStory
@@ -26,14 +25,14 @@ class OnOpenShift(WholeLifeStory):
         api.apply({"kind": "NetworkPolicy", "metadata": {"name": "dns", "namespace": self.namespace}, "spec": spec})
         installation.uninstall()
         self.addCleanup(installation.install)
-        self.enterContext(OpenShift(installation.NAMESPACE, self.namespace))
+        self.enterContext(openshift.played_in(installation.NAMESPACE, self.namespace))
         installation.install()
 
     def test_whole_life(self):
         vault = self.begin()
         self.live(vault)
         for process in [node.container_process(installation.leader_pod()), *map(node.server_process, vault.pods())]:
-            self.assertEqual(Path(f"/proc/{process}").stat().st_uid, FIRST_ID)
+            self.assertEqual(Path(f"/proc/{process}").stat().st_uid, openshift.FIRST_ID)
         policy = api.get("NetworkPolicy", self.namespace, "vault-network-policy")
         self.assertIn("openshift-dns", api.dump(policy["spec"]))
 

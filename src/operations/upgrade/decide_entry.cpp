@@ -2,6 +2,7 @@
 #include "decide_phases.hpp"
 #include "preflight.hpp"
 
+#include "baokeeper/base/image_reference.hpp"
 #include "baokeeper/base/sentences.hpp"
 #include "baokeeper/base/version.hpp"
 
@@ -46,6 +47,20 @@ bool applies(UpgradePhase phase, const Record& record, const Observation& seen) 
     default:
       return true;
   }
+}
+
+/// A webhook that chooses the image of a new pod may not see a patch, and the nodes may be unable
+/// to pull the name that spec has.
+const PodView* one_with_rewritten_image(const api::UpgradeStatus& upgrade,
+                                        const Observation& seen) {
+  for (const auto& [ordinal, pod] : seen.pods) {
+    if (may_stand_for(pod.image, upgrade.from_image) &&
+        !same_image(pod.image, upgrade.from_image) &&
+        !same_image(pod.image, upgrade.target_image)) {
+      return &pod;
+    }
+  }
+  return nullptr;
 }
 
 /// Gives a server its new image before its turn, where it cannot get the old one any more and
@@ -220,6 +235,12 @@ Step decide_accept_template(const Record& record, const Observation& seen) {
   } else if (seen.difference == TemplateDifference::Other) {
     step.mode = UpgradeMode::Replace;
     step.message = fmt::format("More than images differs: {}", seen.difference_text);
+  } else if (const PodView* pod = one_with_rewritten_image(upgrade, seen)) {
+    step.mode = UpgradeMode::Replace;
+    step.message = fmt::format("{} has image {} instead of {}, probably from an admission webhook.",
+                               pod->name,
+                               pod->image,
+                               upgrade.from_image);
   } else {
     step.mode = UpgradeMode::InPlace;
   }

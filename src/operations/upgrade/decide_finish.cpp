@@ -1,6 +1,7 @@
 // The end of an upgrade, either way: convergence proven, or a clean stop.
 #include "decide_phases.hpp"
 
+#include "baokeeper/base/image_reference.hpp"
 #include "baokeeper/base/version.hpp"
 
 #include <fmt/format.h>
@@ -36,7 +37,7 @@ std::optional<Trouble> not_converged(const Record& record, const Observation& se
     }
     const PodView& pod = seen.pods.at(ordinal);
     const bool at_target = pod.revision == set->update_revision &&
-                           pod.image == upgrade.target_image &&
+                           may_stand_for(pod.image, upgrade.target_image) &&
                            (image_says_other ||
                             same_version(seen.servers.at(ordinal).version, upgrade.target_version));
     if (!at_target) {

@@ -3,6 +3,7 @@
 #include "decide_phases.hpp"
 #include "preflight.hpp"
 
+#include "baokeeper/base/image_reference.hpp"
 #include "baokeeper/base/version.hpp"
 
 #include <fmt/format.h>
@@ -30,7 +31,7 @@ bool is_updated(const Record& record, const Observation& seen, int ordinal) {
   const auto pod = seen.pods.find(ordinal);
   return pod != seen.pods.end() && !pod->second.deleting &&
          pod->second.revision == seen.stateful_set->update_revision &&
-         pod->second.image == record.upgrade->target_image;
+         may_stand_for(pod->second.image, record.upgrade->target_image);
 }
 
 /// A new server leads, and standbys that are not upgraded yet cannot hand requests on to it.
@@ -152,7 +153,7 @@ std::optional<Step> wait_for_read_replicas(const Record& record,
     return std::nullopt;
   }
   for (const auto& [ordinal, pod] : seen.read_replicas) {
-    if (pod.ready && pod.image != upgrade.target_image) {
+    if (pod.ready && !may_stand_for(pod.image, upgrade.target_image)) {
       Step step = wait(
           "PodNotReady",
           fmt::format("The read replicas get {} before the leader does.", upgrade.target_version));

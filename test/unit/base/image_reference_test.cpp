@@ -5,6 +5,17 @@
 namespace baokeeper {
 namespace image_reference_test {
 
+TEST(ImageTag, AsAWebhookMayRewriteIt) {
+  for (const auto* found : {"bao:2", "mirror:5000/hub/bao:2", "bao:2@sha256:a", "bao@sha256:a"}) {
+    EXPECT_TRUE(may_stand_for(found, "bao:2")) << found;
+  }
+  for (const auto* found : {"bao:1", "bao", "mirror:2/bao", "bao:1@sha256:a"}) {
+    EXPECT_FALSE(may_stand_for(found, "bao:2")) << found;
+  }
+  EXPECT_TRUE(may_stand_for("mirror/bao@sha256:a", "bao:2@sha256:a"));
+  EXPECT_FALSE(may_stand_for("bao:2", "bao:2@sha256:a"));
+}
+
 TEST(ImageTag, IsAfterTheRepositoryAndBeforeTheDigest) {
   EXPECT_EQ(image_tag("openbao:2.6.2"), "2.6.2");
   EXPECT_EQ(image_tag("registry.example.org:5000/openbao/openbao:2.6.2@sha256:ab"), "2.6.2");

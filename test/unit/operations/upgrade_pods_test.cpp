@@ -40,6 +40,19 @@ TEST(Walk, TheHighestOrdinalIsPatchedFirst) {
   EXPECT_EQ(unknown, in_pods(seen)) << "a lost answer changes no progress";
 }
 
+TEST(Walk, PodsWhoseImageAWebhookChoseAreReplaced) {
+  Observation seen = accepted();
+  seen.pods.at(2).image = "mirror.example/openbao:2.6.2";
+  Record record = running(seen, UpgradePhase::AcceptTemplate);
+  record = next_status(record, act(Act::AcceptRelease), {}, seen);
+  EXPECT_EQ(decide(record, seen).mode, UpgradeMode::Replace);
+
+  seen = accepted();
+  record = with_pod_2_in_flight(seen);
+  seen.pods.at(2).image = "mirror.example/openbao:2.7.2";
+  EXPECT_EQ(decide(record, seen).note, Note::CompletePod);
+}
+
 TEST(Walk, ReplaceLowersThePartition) {
   const Observation seen = accepted();
   Record record = in_pods(seen);
