@@ -169,6 +169,7 @@ const std::vector<Row>& rows() {
         "status.active",
         "status.succeeded",
         "status.failed",
+        "status.uncountedTerminatedPods",
         "status.startTime",
         "status.completionTime",
         "status.conditions.type",

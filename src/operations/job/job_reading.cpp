@@ -67,10 +67,12 @@ Condition condition_of(const kube::Object& job) {
 }
 
 /// The Job controller writes the start time together with the count of the pods that it has made.
+/// A pod that has just ended is in none of the counts for a moment, and listed instead.
 bool got_no_pod(const kube::Object& job) {
   const auto count = [&job](const char* kind) { return kube::number_at(job, {"status", kind}); };
   return !text_at(job, {"status", "startTime"}).empty() &&
          !kube::flag_at(job, {"spec", "suspend"}) &&
+         kube::object_at(job, {"status", "uncountedTerminatedPods"}).empty() &&
          count("active") + count("succeeded") + count("failed") == 0;
 }
 

@@ -131,6 +131,11 @@ TEST_F(JobReadingTest, ThatStarts) {
 TEST_F(JobReadingTest, WhosePodIsRefused) {
   job["status"] = {{"startTime", "2027-01-01T00:00:00Z"}};
   expect(read(), JobReadingKind::CannotStart, "spec.jobResources");
+  auto& uncounted = kube::make_at(job, {"status", "uncountedTerminatedPods"});
+  expect(read(), JobReadingKind::CannotStart, "refuses its pod");
+  uncounted["failed"] = json::array{"uid-pod"};
+  EXPECT_EQ(read().kind, JobReadingKind::Running) << "it had a pod, which is gone";
+  uncounted.clear();
   expect(read_with_pod(), JobReadingKind::Running, "runs");
 }
 
