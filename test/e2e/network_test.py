@@ -33,7 +33,7 @@ class Network(WholeLifeStory):
             public = Endpoint(address, vault.ca(), f"vault-public.{self.namespace}.svc.{DOMAIN}")
             self.assertTrue(vault.write(public, "by", address))
 
-        vault.change(service={"ipFamilyPolicy": None})
+        vault.change(service={"ipFamilyPolicy": "SingleStack"})
         left = lambda: api.get("Service", self.namespace, "vault-public")["spec"]["clusterIPs"]
         until("the Service to keep its first address alone", lambda: left() == addresses[:1], 30, last=left)
 
