@@ -78,7 +78,7 @@ TEST(Strip, ClaimAndJobKeepTheirProgress) {
       "status":{"succeeded":1,"conditions":[{"type":"Complete","status":"True","lastProbeTime":"t"}],"uncountedTerminatedPods":{}}})"),
       R"({"metadata":{"annotations":{"openbao.org/owner-uid":"u"},"labels":{"openbao.org/component":"backup"}},)"
       R"("spec":{"backoffLimit":0},)"
-      R"("status":{"conditions":[{"status":"True","type":"Complete"}],"succeeded":1}})");
+      R"("status":{"conditions":[{"status":"True","type":"Complete"}],"succeeded":1,"uncountedTerminatedPods":{}}})");
 }
 
 TEST(Strip, OtherKindsKeepAllButStatus) {
