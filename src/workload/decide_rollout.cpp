@@ -23,6 +23,14 @@ bool is_back(const Observation& seen, const PodView& pod, bool must_follow) {
          !server->second.sealed && (!must_follow || server->second.following);
 }
 
+/// Whether a restart costs nothing. One question without an answer does not show that: the server
+/// of a Ready pod may be the one that the quorum depends on.
+bool serves_nobody(const Observation& seen, const PodView& pod) {
+  const auto server = seen.servers.find(pod.ordinal);
+  return !pod.ready ||
+         (server != seen.servers.end() && server->second.answered && server->second.sealed);
+}
+
 /// Pods younger than this may still be starting; and however often a node gives out an old
 /// ConfigMap, they are not deleted in a tight loop.
 constexpr std::chrono::seconds kTimeToStart{10};
@@ -36,7 +44,7 @@ RolloutDecision replace(const PodView& pod, const std::string& why) {
 std::optional<RolloutDecision> reason_to_wait(const Observation& seen, int next) {
   const StatefulSetView& set = *seen.stateful_set;
   const auto candidate = seen.pods.find(next);
-  const bool is_down = candidate != seen.pods.end() && !is_back(seen, candidate->second, false);
+  const bool is_down = candidate != seen.pods.end() && serves_nobody(seen, candidate->second);
   for (int ordinal = is_down ? next + 1 : 0; ordinal < set.replicas; ++ordinal) {
     const auto found = seen.pods.find(ordinal);
     if (ordinal == next) {
@@ -72,7 +80,7 @@ std::optional<RolloutDecision> reason_to_wait(const Observation& seen, int next)
 const PodView* broken_for_good(const Observation& seen, std::string& why) {
   const StatefulSetView& set = *seen.stateful_set;
   for (const auto& [ordinal, pod] : seen.pods) {
-    if (pod.deleting || is_back(seen, pod, false)) {
+    if (pod.deleting || !serves_nobody(seen, pod)) {
       continue;
     }
     const bool abandoned = pod.revision != set.update_revision &&

@@ -48,6 +48,15 @@ TEST(Rollout, ReadyIsNotBack) {
   EXPECT_EQ(decision.reason, "ServerNotBack");
 }
 
+TEST(Rollout, OneQuestionWithoutAnAnswerDoesNotMakeAServerDispensable) {
+  Observation seen = held();
+  seen.pods.at(1).ready = false;
+  seen.servers.at(2).answered = false;
+  EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::Wait) << "c-0 would be alone";
+  seen.pods.at(2).revision = "abandoned";
+  EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::Wait);
+}
+
 TEST(Rollout, GoesOnWhenTheReplacedServerFollows) {
   Observation seen = held();
   seen.stateful_set->partition = 2;
