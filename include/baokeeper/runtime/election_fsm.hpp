@@ -17,8 +17,8 @@ struct ElectionTimings {
       std::chrono::seconds{10};  // a leader that could not renew for this long has lost
   std::chrono::nanoseconds retry =
       std::chrono::seconds{2};  // between two renewals, or two looks of a candidate
-  std::chrono::nanoseconds attempt =
-      std::chrono::seconds{4};  // one request; several fit into renew_deadline
+  /// One request. Two fit into renew_deadline, and an API server that takes 4 s is fast enough.
+  std::chrono::nanoseconds attempt = std::chrono::milliseconds{4800};
 };
 
 enum class ElectionAction {

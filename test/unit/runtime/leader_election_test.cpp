@@ -149,6 +149,14 @@ CORO_TEST_F(ElectionTest, ALeaderThatIsCutOffStopsBeforeAnotherStarts) {
   EXPECT_FALSE(group.failure());
 }
 
+CORO_TEST_F(ElectionTest, AnApiServerThatTakesFourSecondsCostsNothing) {
+  server.latency = 4100ms;
+  start(a);
+  co_await clock.sleep_for(10min);
+  EXPECT_TRUE(a.election.is_leader());
+  EXPECT_FALSE(a.lost_at);
+}
+
 CORO_TEST_F(ElectionTest, AShortOutageCostsNothing) {
   start(a);
   co_await clock.sleep_for(1s);
