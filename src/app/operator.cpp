@@ -184,7 +184,7 @@ void Operator::wake() {
 /// What every cluster's objects depend on has changed.
 void Operator::look_at_all() {
   for (const auto& key : store_.clusters()) {
-    controller_.enqueue(key);
+    controller_.enqueue(key, runtime::Cause::Routine);
   }
   wake();
 }
@@ -205,12 +205,14 @@ bool Operator::synced() const {
 }
 
 void Operator::changed(const ClusterKey& key, const kube::Resource& resource) {
+  // The first lists name every cluster.
+  const auto cause = ready() ? runtime::Cause::News : runtime::Cause::Routine;
   if (share_->concerns(key, resource)) {
-    controller_.enqueue(key);
-    operations_controller_.enqueue(key);
+    controller_.enqueue(key, cause);
+    operations_controller_.enqueue(key, cause);
   }
   if (const auto source = operations_.source_of(key)) {
-    operations_controller_.enqueue(*source);
+    operations_controller_.enqueue(*source, cause);
   }
 }
 

@@ -35,10 +35,10 @@ async::Task<Result<net::HttpResponse>> read_refusal(net::HttpStream& stream) {
 
 net::HttpClientLimits api_server_limits() {
   net::HttpClientLimits limits;
-  // Watches are not counted. More requests at once make the API server slower, not us faster, and
-  // each connection holds 70 KiB.
-  limits.connections = 8;
-  limits.connections_per_group = 8;
+  // Watches are not counted. More than the 16 routine looks can hold, so that a repair does not
+  // wait behind them at a slow API server; not many more, because each connection holds 70 KiB.
+  limits.connections = 24;
+  limits.connections_per_group = 24;
   limits.idle_timeout = std::chrono::seconds{10};
   return limits;
 }

@@ -11,6 +11,9 @@ namespace {
 
 using async::TimePoint;
 
+/// A look that waits this long is no longer part of what had happened.
+constexpr std::chrono::minutes kRoutineFrom{1};
+
 double seconds(async::Duration duration) { return std::chrono::duration<double>(duration).count(); }
 
 /// The Error that stands for an exception which is no cancellation: a bug, confined to its cluster.
@@ -37,6 +40,7 @@ Controller::Controller(boost::asio::io_context& context,
       options_(std::move(options)),
       reconcile_(std::move(reconcile)),
       ready_(std::move(ready)),
+      scheduler_((options_.slots + 1) / 2),
       asking_({.first = std::chrono::milliseconds{50},
                .limit = std::chrono::seconds{5},
                .jitter = 0,
@@ -56,15 +60,15 @@ Controller::Controller(boost::asio::io_context& context,
   runs_.on_failure([this](const std::string&) { stop(); });
 }
 
-void Controller::enqueue(const ClusterKey& key) { enqueue(key, clock_.now()); }
+void Controller::enqueue(const ClusterKey& key, Cause cause) { enqueue(key, clock_.now(), cause); }
 
-void Controller::enqueue(const ClusterKey& key, TimePoint at) {
+void Controller::enqueue(const ClusterKey& key, TimePoint at, Cause cause) {
   const auto failing = failing_.find(key);
   if (failing != failing_.end() && failing->second.backoff.attempts() >= 2) {
     // A cluster that keeps failing may itself cause the events that wake it.
     at = std::max(at, failing->second.last + options_.backoff.first);
   }
-  if (scheduler_.add(key, at)) {
+  if (scheduler_.add(key, at, cause)) {
     metrics_.add("workqueue_adds_total", {options_.name, options_.name});
   }
   changed_ = true;
@@ -126,13 +130,14 @@ TimePoint Controller::start_due() {
                      {options_.name, options_.name},
                      seconds(now - started->due));
     ++started_;
-    runs_.spawn(options_.name + " " + started->key.text(), reconcile_one(started->key));
+    runs_.spawn(options_.name + " " + started->key.text(),
+                reconcile_one(started->key, started->cause));
   }
   show_queue();
   return until;
 }
 
-async::Task<void> Controller::reconcile_one(ClusterKey key) {
+async::Task<void> Controller::reconcile_one(ClusterKey key, Cause cause) {
   const TimePoint started = clock_.now();
   Result<Requeue> result;
   std::exception_ptr thrown;
@@ -154,10 +159,13 @@ async::Task<void> Controller::reconcile_one(ClusterKey key) {
   if (thrown) {
     result = error_of(thrown);
   }
-  settle(key, result, started);
+  settle(key, cause, result, started);
 }
 
-void Controller::settle(const ClusterKey& key, const Result<Requeue>& result, TimePoint started) {
+void Controller::settle(const ClusterKey& key,
+                        Cause cause,
+                        const Result<Requeue>& result,
+                        TimePoint started) {
   const TimePoint now = clock_.now();
   const double took = seconds(now - started);
   metrics_.observe("controller_runtime_reconcile_time_seconds", {options_.name}, took);
@@ -172,7 +180,7 @@ void Controller::settle(const ClusterKey& key, const Result<Requeue>& result, Ti
   metrics_.observe(
       "openbao_reconcile_duration_seconds", {key.namespace_, key.name, options_.name}, took);
   if (!result.ok()) {
-    settle_error(key, result.error());
+    settle_error(key, cause, result.error());
     return;
   }
   failing_.erase(key);
@@ -180,11 +188,11 @@ void Controller::settle(const ClusterKey& key, const Result<Requeue>& result, Ti
     count("success");
   } else {
     count(result->delay() > async::Duration::zero() ? "requeue_after" : "requeue");
-    enqueue(key, now + result->delay());
+    enqueue(key, now + result->delay(), result->delay() < kRoutineFrom ? cause : Cause::Routine);
   }
 }
 
-void Controller::settle_error(const ClusterKey& key, const Error& error) {
+void Controller::settle_error(const ClusterKey& key, Cause cause, const Error& error) {
   const TimePoint now = clock_.now();
   const auto seed = fnv1a(key.text(), options_.seed);
   const auto found =
@@ -217,7 +225,7 @@ void Controller::settle_error(const ClusterKey& key, const Error& error) {
        {"error", error.message},
        {"attempt", std::to_string(found->second.backoff.attempts())},
        {"retry_in_seconds", std::to_string(static_cast<long>(seconds(delay)))}});
-  enqueue(key, now + delay);
+  enqueue(key, now + delay, delay < kRoutineFrom ? cause : Cause::Routine);
 }
 
 void Controller::count(const std::string& result) {
@@ -226,7 +234,15 @@ void Controller::count(const std::string& result) {
 
 /// As differences, because the controllers of several namespaces share a series.
 void Controller::show_queue() {
-  const auto depth = static_cast<double>(scheduler_.depth(clock_.now()));
+  // Counting walks through all that are due: of 10,000 it is done at every 100th turn.
+  constexpr double kWalkOfATurn = 100;
+  double depth = shown_depth_;
+  const bool idle =
+      scheduler_.running() == 0 && scheduler_.next().value_or(TimePoint::max()) > clock_.now();
+  if (++turns_since_count_ * kWalkOfATurn >= shown_depth_ || idle) {
+    turns_since_count_ = 0;
+    depth = static_cast<double>(scheduler_.depth(clock_.now()));
+  }
   const auto running = static_cast<double>(scheduler_.running());
   metrics_.add("workqueue_depth", {options_.name, options_.name}, depth - shown_depth_);
   metrics_.add("controller_runtime_active_workers", {options_.name}, running - shown_running_);

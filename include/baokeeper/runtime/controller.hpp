@@ -1,8 +1,9 @@
 // Runs a reconcile coroutine for each cluster that asks for it: at most `slots` at once, never two
 // for one cluster, in the order in which they became due, with a backoff of its own for each
-// cluster that fails. Starts nothing until `ready` (leader, stores synced). One cluster's error, or
-// bug, costs the others nothing but the slot while it lasts. Lifetime: outlives its run(); clock,
-// metrics and whatever `reconcile` uses outlive it. Reactor thread only.
+// cluster that fails. Routine looks get half of the slots at most. Starts nothing until `ready`
+// (leader, stores synced). One cluster's error, or bug, costs the others nothing but the slot while
+// it lasts. Lifetime: outlives its run(); clock, metrics and whatever `reconcile` uses outlive it.
+// Reactor thread only.
 #pragma once
 
 #include "baokeeper/async/backoff.hpp"
@@ -73,9 +74,9 @@ class Controller {
 
   /// Something about `key` changed: reconcile it as soon as a slot is free. After two failures in a
   /// row at most once a second.
-  void enqueue(const ClusterKey& key);
+  void enqueue(const ClusterKey& key, Cause cause = Cause::News);
   /// The same, from `at` on.
-  void enqueue(const ClusterKey& key, async::TimePoint at);
+  void enqueue(const ClusterKey& key, async::TimePoint at, Cause cause = Cause::News);
   /// ready() may have changed its answer.
   void wake();
   /// Starts nothing more and cancels what runs: on losing leadership, before anything else. Final.
@@ -92,9 +93,12 @@ class Controller {
  private:
   async::Task<void> dispatch();
   async::TimePoint start_due();
-  async::Task<void> reconcile_one(ClusterKey key);
-  void settle(const ClusterKey& key, const Result<Requeue>& result, async::TimePoint started);
-  void settle_error(const ClusterKey& key, const Error& error);
+  async::Task<void> reconcile_one(ClusterKey key, Cause cause);
+  void settle(const ClusterKey& key,
+              Cause cause,
+              const Result<Requeue>& result,
+              async::TimePoint started);
+  void settle_error(const ClusterKey& key, Cause cause, const Error& error);
   void count(const std::string& result);
   void show_queue();
 
@@ -113,6 +117,7 @@ class Controller {
   std::uint64_t started_ = 0;
   double shown_depth_ = 0;
   double shown_running_ = 0;
+  double turns_since_count_ = 0;
   bool changed_ = false;
   bool stopped_ = false;
   async::Notify wake_;

@@ -357,5 +357,32 @@ CORO_TEST_F(ControllerTest, AThousandClustersAllGetTheirTurn) {
   EXPECT_EQ(most, 10U);
 }
 
+CORO_TEST_F(ControllerTest, NewsDoesNotWaitBehindRoutineLooks) {
+  takes = 12s;
+  start(4);
+  for (int i = 0; i < 100; ++i) {
+    controller->enqueue({"ns", "routine-" + std::to_string(i)}, Cause::Routine);
+  }
+  controller->enqueue(kA, Cause::Routine);
+  co_await clock.sleep_for(1s);
+  controller->enqueue(kA);
+  co_await clock.sleep_for(1s);
+  EXPECT_EQ(trace, (std::vector<std::string>{"routine-0@0", "routine-1@0", "a@1"}));
+  co_await clock.sleep_for(1h);
+  EXPECT_EQ(trace.size(), 101U);
+  EXPECT_THAT(metrics.text(),
+              HasSubstr("workqueue_depth{name=\"workload\",controller=\"workload\"} 0\n"));
+}
+
+CORO_TEST_F(ControllerTest, ALookAfterMinutesIsRoutine) {
+  takes = 12s;
+  answer = [](const ClusterKey&) { return Requeue::after(5min); };
+  start(2);
+  controller->enqueue(kA);
+  controller->enqueue(kB);
+  co_await clock.sleep_for(6min);
+  EXPECT_EQ(trace, (std::vector<std::string>{"a@0", "b@0", "a@312", "b@324"}));
+}
+
 }  // namespace controller_test
 }  // namespace baokeeper::runtime
