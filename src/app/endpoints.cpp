@@ -26,6 +26,20 @@ async::Task<net::HttpReply> answer_health(net::HttpRequest request, HealthAnswer
   co_return plain(404, "not found\n");
 }
 
+/// Piece by piece: clusters are repaired in between, and the whole is never in memory.
+class Exposition final : public net::BodySource {
+ public:
+  static constexpr std::size_t kPiece = 128U << 10U;
+
+  explicit Exposition(const telemetry::Metrics& metrics) : metrics_(metrics) {}
+  std::string next() { return metrics_.text(cursor_, kPiece); }
+  async::Task<std::string> next_chunk() override { co_return next(); }
+
+ private:
+  const telemetry::Metrics& metrics_;
+  telemetry::Metrics::Cursor cursor_;
+};
+
 async::Task<net::HttpReply> answer_metrics(net::HttpRequest request,
                                            telemetry::Metrics& metrics,
                                            MetricsAccess* access) {
@@ -47,7 +61,11 @@ async::Task<net::HttpReply> answer_metrics(net::HttpRequest request,
     }
   }
   telemetry::measure_resource_usage(metrics);
-  net::HttpReply reply = plain(200, metrics.text());
+  auto exposition = std::make_unique<Exposition>(metrics);
+  net::HttpReply reply = plain(200, exposition->next());
+  if (reply.body.size() >= Exposition::kPiece) {
+    reply.source = std::move(exposition);
+  }
   reply.headers.set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
   co_return reply;
 }

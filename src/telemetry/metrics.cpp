@@ -7,6 +7,7 @@
 #include <cassert>
 #include <cmath>
 #include <limits>
+#include <ranges>
 
 namespace baokeeper::telemetry {
 namespace {
@@ -255,29 +256,41 @@ void Metrics::drop(std::string_view name, const std::vector<std::string>& labels
 }
 
 std::string Metrics::text() const {
+  Cursor cursor;
+  return text(cursor, std::numeric_limits<std::size_t>::max());
+}
+
+std::string Metrics::text(Cursor& cursor, std::size_t size) const {
   std::string text;
-  text.reserve(last_size_ + last_size_ / 16);
-  for (const auto& row : metric_catalog()) {
-    const std::size_t before = text.size();
-    append_head(text, row);
-    const std::size_t head = text.size();
+  for (; cursor.row < metric_catalog().size(); ++cursor.row, cursor.after.reset()) {
+    const MetricRow& row = metric_catalog()[cursor.row];
+    const auto rest = [&cursor](const auto& all) {
+      return std::ranges::subrange(cursor.after ? all.upper_bound(*cursor.after) : all.begin(),
+                                   all.end());
+    };
+    const auto tell = [&](const std::string& labels, const Series& series) {
+      if (!cursor.after) {
+        append_head(text, row);  // a metric without series is not told
+      }
+      append_series(text, row, labels, series);
+      cursor.after = labels;
+      return text.size() >= size;
+    };
     if (const int place = place_of(row); place >= 0) {
-      for (const auto& [cluster, values] : of_clusters_) {
+      for (const auto& [cluster, values] : rest(of_clusters_)) {
         const double value = values[static_cast<std::size_t>(place)];
-        if (!std::isnan(value)) {
-          append_sample(text, row, "", cluster, "", value);
+        if (!std::isnan(value) && tell(cluster, {value})) {
+          return text;
         }
       }
     } else if (const auto found = series_.find(row.name); found != series_.end()) {
-      for (const auto& [labels, series] : found->second) {
-        append_series(text, row, labels, series);
+      for (const auto& [labels, series] : rest(found->second)) {
+        if (tell(labels, series)) {
+          return text;
+        }
       }
     }
-    if (text.size() == head) {
-      text.resize(before);  // a metric without series is not told
-    }
   }
-  last_size_ = text.size();
   return text;
 }
 

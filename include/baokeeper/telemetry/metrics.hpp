@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -44,6 +45,15 @@ class Metrics {
   /// The exposition, series in stable order.
   std::string text() const;
 
+  /// How far the exposition has been told. Series may come and go between two pieces.
+  struct Cursor {
+    std::size_t row = 0;
+    std::optional<std::string> after;  // the last series of that row that was told
+  };
+  /// The next `size` bytes of it and the rest of their last series; "" at the end. The whole
+  /// exposition of 10,000 clusters is a quarter of the operator's memory.
+  std::string text(Cursor& cursor, std::size_t size) const;
+
  private:
   struct Distribution {
     std::vector<std::uint32_t> buckets;
@@ -66,7 +76,6 @@ class Metrics {
   // Gauges and counters that have no labels but the cluster's: a row for each cluster, with a place
   // for each metric, NaN where there is no series. A thousand clusters have tens of thousands.
   std::map<std::string, std::vector<double>> of_clusters_;
-  mutable std::size_t last_size_ = 0;  // of the exposition, so that the next grows in one piece
 };
 
 }  // namespace baokeeper::telemetry

@@ -216,5 +216,21 @@ TEST(MetricsDocument, ShowsTheCatalogue) {
   EXPECT_EQ(text.substr(begin, end - begin), catalog_table()) << "run with BAOKEEPER_REWRITE=1";
 }
 
+TEST(Metrics, PiecesMakeTheWholeAlsoWhileClustersGo) {
+  Metrics metrics;
+  for (const char* name : {"a", "b", "c"}) {
+    metrics.set("baokeeper_cluster_paused", {"ns", name}, 1);
+    metrics.observe("openbao_reconcile_duration_seconds", {"ns", name, "openbaocluster"}, 1);
+  }
+  Metrics::Cursor cursor;
+  std::string told = metrics.text(cursor, 1);
+  ASSERT_THAT(told, testing::EndsWith("\"a\"} 1\n"));
+  metrics.drop_cluster("ns", "b");
+  for (std::string piece; !(piece = metrics.text(cursor, 1)).empty();) {
+    told += piece;
+  }
+  EXPECT_EQ(told, metrics.text());
+}
+
 }  // namespace metrics_test
 }  // namespace baokeeper::telemetry
