@@ -5,9 +5,6 @@
 namespace baokeeper::bao {
 namespace {
 
-// Contexts of certificate authorities that nobody asked for in this time are dropped.
-constexpr std::chrono::hours kForgetTrust{1};
-
 net::HttpRequest to_http(const Request& request) {
   net::HttpRequest http;
   http.method = request.verb;
@@ -131,22 +128,21 @@ Result<net::Origin> HttpClient::origin_of(const Endpoint& at) {
 }
 
 Result<net::TlsContextPtr> HttpClient::tls_for(const Endpoint& at) {
-  const auto now = clock_.now();
-  std::erase_if(trusts_,
-                [now](const auto& entry) { return now - entry.second.used > kForgetTrust; });
   const std::string roots = at.ca_pem ? *at.ca_pem : std::string();
-  auto& trust = trusts_[roots];
-  trust.used = now;
-  if (!trust.tls) {
-    auto made = net::make_client_tls({.ca = roots});
-    if (!made.ok()) {
-      trusts_.erase(roots);
-      return make_error(ErrorKind::Misconfigured,
-                        fmt::format("{}: {}", at.text(), made.error().message));
-    }
-    trust.tls = std::move(*made);
+  if (const auto known = trusts_.find(roots); known != trusts_.end() && !known->second.expired()) {
+    return known->second.lock();
   }
-  return trust.tls;
+  auto made = net::make_client_tls({.ca = roots});
+  if (!made.ok()) {
+    return make_error(ErrorKind::Misconfigured,
+                      fmt::format("{}: {}", at.text(), made.error().message));
+  }
+  std::erase_if(trusts_, [](const auto& entry) { return entry.second.expired(); });
+  trusts_[roots] = *made;
+  if (roots.empty()) {
+    system_trust_ = *made;
+  }
+  return made;
 }
 
 }  // namespace baokeeper::bao

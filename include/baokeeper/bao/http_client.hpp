@@ -26,6 +26,8 @@ class HttpClient final : public ApiClient, private Transport {
 
   /// Any request, for what Client has no function for. As Transport::send.
   async::Task<Result<Answer>> request(Request request) { return send(std::move(request)); }
+  /// For how many sets of roots something is kept.
+  std::size_t trusts() const { return trusts_.size(); }
 
  private:
   async::Task<Result<Answer>> send(Request request) override;
@@ -34,13 +36,12 @@ class HttpClient final : public ApiClient, private Transport {
   Result<net::Origin> origin_of(const Endpoint& at);
   Result<net::TlsContextPtr> tls_for(const Endpoint& at);
 
-  struct Trust {
-    net::TlsContextPtr tls;
-    async::TimePoint used;
-  };
   net::HttpClient& http_;
   async::Clock& clock_;
-  std::map<std::string, Trust> trusts_;  // by PEM text of the roots
+  /// By PEM text of the roots. Each cluster has its own, and a context takes more memory than all
+  /// else of a cluster: it lives only while a request or an open connection has it.
+  std::map<std::string, net::TlsContextPtr::weak_type> trusts_;
+  net::TlsContextPtr system_trust_;  // slow to load, and one for all
 };
 
 }  // namespace baokeeper::bao

@@ -114,6 +114,16 @@ TEST_F(BaoHttpClientTest, KeepsOneConnectionAsLongAsTheRootsAreTheSame) {
   EXPECT_EQ(http_.connections(), 1U);
 }
 
+TEST_F(BaoHttpClientTest, KeepsNoRootsThatNoConnectionNeeds) {
+  auto at = endpoint(answering(200, kHealthy, true), "ns/a");
+  for (int i = 0; i < 10; ++i) {
+    at.ca_pem = std::make_shared<const std::string>(test::CertificateAuthority().pem());
+    const auto refused = await(client_.health(at));
+    EXPECT_FALSE(refused.ok());
+  }
+  EXPECT_LE(client_.trusts(), 2U);
+}
+
 TEST_F(BaoHttpClientTest, AHangingClusterCostsTheOthersNothing) {
   const auto sick = hanging();
   const auto well = answering(200, kHealthy);
