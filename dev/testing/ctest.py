@@ -40,7 +40,7 @@ class Selection:
 class Result:
     def __init__(self, tier):
         self.tier, self.seconds, self.why = tier, 0.0, ""
-        self.passed = self.failed = self.skipped = self.cases = self.points = 0
+        self.passed = self.failed = self.skipped = self.cases = self.points = self.all_points = 0
         self.skipped_why, self.failed_names = [], []
 
     @staticmethod
@@ -51,7 +51,7 @@ class Result:
 
     def line(self):
         counts = f"{self.passed} passed, {self.failed} failed, {self.skipped} skipped"
-        points = f", {self.points} points spoiled" if self.points else ""
+        points = f", {self.points} of {self.all_points} points spoiled" if self.points else ""
         cases = f" ({self.cases} cases{points})" if self.cases else ""
         return (
             f"{self.seconds:6.0f} s  {self.tier}: {counts}{cases}{self.why and '; ' + self.why}"
@@ -78,6 +78,8 @@ class Result:
                 self.cases += skipped is None
                 for told in case.iterfind("properties/property[@name='points']"):
                     self.points += int(told.get("value"))
+                for told in case.iterfind("properties/property[@name='all_points']"):
+                    self.all_points += int(told.get("value"))
                 if skipped is not None:
                     name = f"{case.get('classname')}.{case.get('name')}"
                     words = (skipped.get("message") or "").strip().splitlines()

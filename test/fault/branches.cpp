@@ -1,13 +1,15 @@
 #include "fault/branches.hpp"
 
-#include <fmt/format.h>
-
 #include <array>
 #include <csignal>
 #include <cstdio>
+#include <filesystem>
 #include <iostream>
 #include <stdexcept>
+#include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/sendfile.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -23,10 +25,36 @@ std::string read_all(int file) {
   return all;
 }
 
+/// A restore keeps its snapshot in an open file without a name. Both processes would write to it.
+void copy_nameless_files() {
+  std::vector<int> files;
+  for (const auto& entry : std::filesystem::directory_iterator("/proc/self/fd")) {
+    files.push_back(std::stoi(entry.path().filename()));
+  }
+  for (const int file : files) {
+    struct stat facts{};
+    if (file <= STDERR_FILENO || ::fstat(file, &facts) != 0 || !S_ISREG(facts.st_mode) ||
+        facts.st_nlink != 0) {
+      continue;
+    }
+    const int copy = ::memfd_create("copy", 0);
+    off_t from = 0;
+    if (::sendfile(copy, file, &from, static_cast<std::size_t>(facts.st_size)) != facts.st_size) {
+      ::_exit(1);
+    }
+    ::dup2(copy, file);
+    ::close(copy);
+  }
+}
+
+// A point takes less than a second. An operator that never comes to rest must not hold up the rest.
+constexpr unsigned kSecondsOfAPoint = 300;
+
 }  // namespace
 
 bool Branches::begin(const Spoil& spoil) {
-  if (is_branch() || (spoil.point - 1) % stride_ != 0) {
+  ++points_;
+  if (!sample_.has(story_, spoil)) {
     return false;
   }
   std::array<int, 2> pipe{};
@@ -43,30 +71,19 @@ bool Branches::begin(const Spoil& spoil) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     ::close(pipe[0]);
     report_ = pipe[1];
-    spoil_ = spoil;
+    ::alarm(kSecondsOfAPoint);
+    copy_nameless_files();
     return true;
   }
   ::close(pipe[1]);
-  std::string told = read_all(pipe[0]);
+  Visit& visit = visits_.emplace_back(spoil, 0, read_all(pipe[0]));
   ::close(pipe[0]);
-  wait_for(child, spoil, std::move(told));
+  ::waitpid(child, &visit.status, 0);
   return false;
 }
 
-void Branches::wait_for(int child, const Spoil& spoil, std::string told) {
-  int status = 0;
-  ::waitpid(child, &status, 0);
-  if (status != 0) {
-    told += fmt::format("{}: its process ended with status {:#x}", text_of(spoil), status);
-  }
-  ++points_;
-  if (!told.empty()) {
-    found_.push_back(std::move(told));
-  }
-}
-
-void Branches::end(const std::string& found) const {
-  std::string_view rest = found;
+void Branches::end(const std::string& report) const {
+  std::string_view rest = report;
   while (!rest.empty()) {
     const ssize_t count = ::write(report_, rest.data(), rest.size());
     if (count <= 0) {

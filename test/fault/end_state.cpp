@@ -108,6 +108,7 @@ void forget_noise(kube::json::value& value) {
       "lastSuccessTime",
       "lastScheduledAt",
       "operationID",  // new with each attempt, and an attempt may begin again
+      "operationId",
       "retiredAt",
       "rollbackStartTime",
       "deleteAfter",
@@ -186,7 +187,7 @@ std::string objects_of(World& world, const kube::Resource& resource, const Owner
 /// What was hashed stands in the objects.
 std::string with_numbers(const std::string& text) {
   static const std::regex by_chance(
-      "baokeeper-[0-9a-f]{8}\\b|\\b([0-9a-f]{64}|[0-9a-f]{16}|20[0-9]{12})\\b");
+      "baokeeper-[0-9a-f]{8}\\b|\\b([0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{16}|20[0-9]{12})\\b");
   std::map<std::string, std::size_t> known;
   std::set<std::string> lines;  // sorted, because names hold such hashes
   std::istringstream given(text);

@@ -1,7 +1,6 @@
-// Every story once more, spoiled at every point: the operator crashes after each of its writes to
-// the API server and to OpenBao, the answer to each is lost, each watch event is dropped, and after
-// each crash the lists are stale. Whatever happens, the end state is the same, nothing is violated
-// on the way, and the operator comes to rest. The number of points is a property of each test.
+// Every story once more, spoiled at each point of a sample (spoil.hpp has the kinds). Whatever
+// happens, the end state is the same, nothing is violated on the way, and the operator comes to
+// rest. The number of points is a property of each test.
 #include "fault/reference.hpp"
 #include "scenario/script.hpp"
 
@@ -11,6 +10,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
 #include <iostream>
 #include <sstream>
 
@@ -22,18 +22,17 @@ namespace fault_test {
 constexpr std::size_t kRequestsByMoment = 60;
 constexpr std::size_t kBaoCallsByMoment = 60;
 
-/// Of the points, every n-th: BAOKEEPER_FAULT_STRIDE, 1 where it is not set.
-std::size_t stride() {
-  const char* text = std::getenv("BAOKEEPER_FAULT_STRIDE");
-  return text == nullptr ? 1 : static_cast<std::size_t>(std::max(1, std::atoi(text)));
+std::uint64_t number_in(const char* variable, std::uint64_t otherwise) {
+  const char* text = std::getenv(variable);
+  return text == nullptr ? otherwise : std::strtoull(text, nullptr, 10);
 }
 
-/// Somebody who edits hundreds of times makes hundreds of points of one kind: of a selection a
-/// fourth is enough there.
-std::size_t stride_of(const std::vector<std::string>& commands) {
-  const bool busy = std::ranges::any_of(
-      commands, [](const std::string& command) { return command.starts_with("busy"); });
-  return busy && stride() > 1 ? 4 * stride() : stride();
+/// Every point where nothing else is asked for. dev/test --deep sets stride and seed.
+Sample sample() {
+  const char* kind = std::getenv("BAOKEEPER_FAULT_KIND");
+  return {std::max<std::size_t>(1, number_in("BAOKEEPER_FAULT_STRIDE", 1)),
+          number_in("BAOKEEPER_FAULT_SEED", 0),
+          kind == nullptr ? "" : kind};
 }
 
 /// BAOKEEPER_FAULT_POINT: only this one ("crash after write 12"), told command by command.
@@ -50,11 +49,6 @@ std::string replay(const Spoil& spoil) {
       text_of(spoil),
       test->test_suite_name(),
       test->name());
-}
-
-/// A restore keeps its snapshot in an open file, which two processes would share.
-bool keeps_a_file(const std::string& command) {
-  return command.starts_with("restore") || command.starts_with("drill");
 }
 
 /// The lines that differ, each from a little before its first difference.
@@ -107,17 +101,19 @@ std::string complaints(const Outcome& expected, const Outcome& outcome, const Sp
   for (const auto& violation : outcome.violations) {
     complain(violation);
   }
+  const bool may_stop = spoil.kind == Spoil::Kind::ClockFarAhead;
+  const bool rests_alike = !may_stop && !expected.rest.on_schedule;
   if (!outcome.rest.writes.empty()) {
     complain("it writes without end:\n" + outcome.rest.writes);
   }
   const auto& rest = expected.rest;
-  if (outcome.rest.requests > rest.requests + kRequestsByMoment) {
+  if (rests_alike && outcome.rest.requests > rest.requests + kRequestsByMoment) {
     complain(fmt::format("{} requests at rest, not {}", outcome.rest.requests, rest.requests));
   }
-  if (outcome.rest.bao_calls > rest.bao_calls + kBaoCallsByMoment) {
+  if (rests_alike && outcome.rest.bao_calls > rest.bao_calls + kBaoCallsByMoment) {
     complain(fmt::format("{} calls at rest, not {}", outcome.rest.bao_calls, rest.bao_calls));
   }
-  if (outcome.state != expected.state && !lost_a_token(expected, outcome) &&
+  if (outcome.state != expected.state && !may_stop && !lost_a_token(expected, outcome) &&
       !lost_a_key(expected, outcome)) {
     complain("another end state\n" + differences(expected.state, outcome.state));
   }
@@ -128,40 +124,45 @@ std::string complaints(const Outcome& expected, const Outcome& outcome, const Sp
 
 class Fault : public testing::TestWithParam<std::string> {};
 
+std::string story_of(const std::string& path) { return std::filesystem::path(path).stem(); }
+
 TEST_P(Fault, EndsAsWithoutIt) {
   const auto commands = commands_of(GetParam());
-  const Outcome expected = run_story(commands, {});
-  ASSERT_THAT(expected.violations, testing::IsEmpty());
-  ASSERT_EQ(expected.rest.writes, "");
   if (const Spoil single = single_point(); single.kind != Spoil::Kind::Nothing) {
+    const Outcome expected = run_story(commands, {});
     const Outcome outcome = run_story(commands, single);
     std::cout << outcome.told << std::flush;
     EXPECT_EQ(complaints(expected, outcome, single), "");
     return;
   }
-  if (std::ranges::any_of(commands, keeps_a_file)) {
-    for (const Spoil& spoil : points_of(expected.counts, stride_of(commands))) {
-      EXPECT_EQ(complaints(expected, run_story(commands, spoil), spoil), "");
-    }
-    return;
-  }
-  Branches branches(stride_of(commands));
-  const Outcome outcome = run_story(commands, branches);
+  Branches branches(story_of(GetParam()), sample());
+  const Outcome expected = run_story(commands, branches);
   if (branches.is_branch()) {
-    branches.end(complaints(expected, outcome, branches.spoil()));
+    branches.end(packed(expected));
   }
-  std::cout << fmt::format("{}: {} points\n", GetParam(), branches.points());
-  EXPECT_EQ(outcome.state, expected.state);
-  EXPECT_GT(branches.points(), 0U);
-  for (const auto& found : branches.found()) {
-    ADD_FAILURE() << found;
+  ASSERT_THAT(expected.violations, testing::IsEmpty());
+  ASSERT_EQ(expected.rest.writes, "");
+  ASSERT_GT(branches.points(), 0U);
+  RecordProperty("points", std::to_string(branches.visits().size()));
+  RecordProperty("all_points", std::to_string(branches.points()));
+  std::cout << fmt::format("{}: {} of {} points, seed {}\n",
+                           story_of(GetParam()),
+                           branches.visits().size(),
+                           branches.points(),
+                           sample().seed);
+  for (const auto& [spoil, status, report] : branches.visits()) {
+    if (status != 0) {
+      ADD_FAILURE() << fmt::format(
+          "{}: its process ended with status {:#x}\n{}", text_of(spoil), status, replay(spoil));
+    } else if (const auto found = complaints(expected, unpacked_outcome(report), spoil);
+               !found.empty()) {
+      ADD_FAILURE() << found;
+    }
   }
 }
 
 std::string name_of(const testing::TestParamInfo<std::string>& info) {
-  std::string name = info.param.substr(info.param.rfind('/') + 1);
-  name.resize(name.size() - 4);
-  return name;
+  return story_of(info.param);
 }
 
 INSTANTIATE_TEST_SUITE_P(Stories,

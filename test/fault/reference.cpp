@@ -4,6 +4,8 @@
 #include "scenario/script.hpp"
 #include "scenario/stage.hpp"
 
+#include <boost/json.hpp>
+
 #include <set>
 
 namespace baokeeper::fault {
@@ -39,6 +41,9 @@ Rest rest(scenario::Stage& stage) {
   for (const auto& entry : world.writes()) {
     rest.writes += entry.text() + "\n";
   }
+  if (rest.writes.find("create Job ns/backup-") != std::string::npos) {
+    return {.on_schedule = true};
+  }
   rest.requests = world.life().api.requests() - requests;
   rest.bao_calls = world.life().bao.journal().size();
   return rest;
@@ -52,16 +57,25 @@ int times_said(const std::string& trace, std::string_view words) {
   return times;
 }
 
+/// An election that begins after the operator has decided to restart a server is not its mistake.
+bool came_too_late(const Spoiler& spoiler, const std::string& violation) {
+  const std::chrono::duration<double> at(std::strtod(violation.c_str(), nullptr));
+  const auto after = at - spoiler.began_at().time_since_epoch();
+  return spoiler.spoil().kind == Spoil::Kind::Election &&
+         violation.find("was taken down, and 0 of") != std::string::npos &&
+         std::chrono::abs(after) < std::chrono::milliseconds{500};
+}
+
 Outcome play(const std::vector<std::string>& commands, Spoiler& spoiler) {
   scenario::Stage stage([&spoiler](scenario::OperatorLife& life) { spoiler.attach(life); });
   World& world = stage.world();
   bool key_at_risk = false;
   stage.between = [&] {
-    const bool crashed = spoiler.crashed(world);
+    const bool crashed = spoiler.act(world);
     if ((crashed || spoiler.blind()) && !key_at_risk) {
       key_at_risk = !seal_keys_kept(world);
     }
-    if (crashed && world.operator_runs()) {
+    if (crashed && (world.operator_runs() || spoiler.spoil().kind == Spoil::Kind::LeaseLost)) {
       stage.perform("restart-operator");
     }
   };
@@ -76,7 +90,9 @@ Outcome play(const std::vector<std::string>& commands, Spoiler& spoiler) {
     told += command + "\n" + answer + stage.perform("writes") + "\n";
   }
   spoiler.rehearse(false);
-  trace += stage.perform("run 6m5s");
+  trace += stage.perform("run 5s");
+  spoiler.rehearse(true);  // what is spoiled must have a safety pass left to be mended in
+  trace += stage.perform("run 6m");
   if (spoiler.spoil().kind == Spoil::Kind::EventDropped) {
     trace += stage.perform("run 5m55s");
   }
@@ -86,13 +102,18 @@ Outcome play(const std::vector<std::string>& commands, Spoiler& spoiler) {
   outcome.hit = spoiler.hit();
   outcome.alive = world.operator_runs();
   outcome.tokens_at_risk = spoiler.tokens_at_risk();
-  outcome.counts = spoiler.counts();
   outcome.tokens_told_lost = times_said(trace, "Warning RootTokenLost ");
   outcome.key_at_risk = key_at_risk;
   outcome.keys_told_lost = times_said(trace, "Warning UnsealKeyMissing ");
-  spoiler.rehearse(true);
   outcome.rest = rest(stage);
+  if (!outcome.rest.writes.empty()) {
+    outcome.rest = rest(stage);  // some things are only noticed by the second safety pass
+  }
   outcome.violations = world.fleet.monitor().violations();
+  std::erase_if(outcome.violations, [&](const auto& one) { return came_too_late(spoiler, one); });
+  for (const auto& write : spoiler.unfenced()) {
+    outcome.violations.push_back("without its lease it sent " + write);
+  }
   return outcome;
 }
 
@@ -108,6 +129,41 @@ std::vector<std::string> commands_of(const std::string& path) {
     }
   }
   return commands;
+}
+
+std::string packed(const Outcome& outcome) {
+  return kube::json::serialize(kube::json::array{outcome.state,
+                                                 outcome.hit,
+                                                 outcome.alive,
+                                                 outcome.tokens_at_risk,
+                                                 outcome.rest.writes,
+                                                 outcome.rest.requests,
+                                                 outcome.rest.bao_calls,
+                                                 kube::json::value_from(outcome.violations),
+                                                 outcome.tokens_told_lost,
+                                                 outcome.key_at_risk,
+                                                 outcome.keys_told_lost});
+}
+
+Outcome unpacked_outcome(const std::string& text) {
+  const auto values = kube::json::parse(text).as_array();
+  std::size_t next = 0;
+  const auto take = [&]<typename T>(T& field) {
+    field = kube::json::value_to<T>(values.at(next++));
+  };
+  Outcome outcome;
+  take(outcome.state);
+  take(outcome.hit);
+  take(outcome.alive);
+  take(outcome.tokens_at_risk);
+  take(outcome.rest.writes);
+  take(outcome.rest.requests);
+  take(outcome.rest.bao_calls);
+  take(outcome.violations);
+  take(outcome.tokens_told_lost);
+  take(outcome.key_at_risk);
+  take(outcome.keys_told_lost);
+  return outcome;
 }
 
 Outcome run_story(const std::vector<std::string>& commands, const Spoil& spoil) {

@@ -18,6 +18,7 @@ struct Rest {
   std::string writes;        // must be none
   std::size_t requests = 0;  // to the API server, watches included
   std::size_t bao_calls = 0;
+  bool on_schedule = false;  // a backup was due in that window: nothing is known
 };
 
 struct Outcome {
@@ -26,13 +27,16 @@ struct Outcome {
   std::string hit;         // what was spoiled
   bool alive = false;      // an operator ran when that state was taken
   int tokens_at_risk = 0;  // see Spoiler
-  Counts counts;           // up to the end of the story and the time to settle
   Rest rest;
   std::vector<std::string> violations;
   int tokens_told_lost = 0;  // Events that say so, to a person
   bool key_at_risk = false;  // see seal_keys_kept: an operator ended meanwhile, or saw old lists
   int keys_told_lost = 0;    // Events that say so, to a person
 };
+
+/// How the process of a point tells its outcome, without `told`.
+std::string packed(const Outcome& outcome);
+Outcome unpacked_outcome(const std::string& text);
 
 /// Runs the story, restarting a crashed operator at once; then lets a safety pass go by, and for a
 /// dropped event the next list as well.

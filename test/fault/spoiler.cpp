@@ -2,25 +2,25 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-#include <array>
-#include <cstdlib>
-#include <utility>
-
 namespace baokeeper::fault {
 namespace {
 
 using SpoilKind = Spoil::Kind;
 
-// Stale lists are this many changes old, and stay so for this long.
+// Stale lists are this many changes old.
 constexpr std::uint64_t kStaleChanges = 8;
-constexpr std::chrono::seconds kStaleTime{30};
+// So long are lists stale, a clock wrong, and an operator without a lease alive.
+constexpr std::chrono::seconds kLasts{30};
+// The new operator has done this much work when the write of the old one arrives.
+constexpr std::chrono::seconds kLate{5};
+constexpr std::chrono::minutes kClockJump{2};
 
 std::string text_of(const sim::Request& request) {
-  return fmt::format("{} {}{}",
+  return fmt::format("{} {}{}{}",
                      to_string(request.verb),
-                     request.ref.text(),
-                     request.subresource.empty() ? "" : "/" + request.subresource);
+                     request.verb == sim::Verb::GetPath ? request.path : request.ref.text(),
+                     request.subresource.empty() ? "" : "/",
+                     request.subresource);
 }
 
 std::string text_of(const kube::WatchEvent& event) {
@@ -35,127 +35,164 @@ bool keeps_token(const sim::Request& request) {
          request.ref.key.name.ends_with("-root-token") && !request.write.dry_run;
 }
 
-constexpr std::array<std::pair<SpoilKind, std::string_view>, 6> kKinds = {{
-    {SpoilKind::Crash, "crash after write"},
-    {SpoilKind::AnswerLost, "answer lost to write"},
-    {SpoilKind::EventDropped, "dropped event"},
-    {SpoilKind::StaleLists, "stale lists after a crash after write"},
-    {SpoilKind::BaoCrash, "crash after call"},
-    {SpoilKind::BaoAnswerLost, "answer lost to call"},
-}};
+/// In each cluster the next voter leads.
+void elect_again(sim::Fleet& fleet) {
+  for (const auto& cluster : fleet.clusters()) {
+    const auto* active = fleet.active(cluster);
+    if (active == nullptr) {
+      continue;
+    }
+    auto& group = *active->data().group;
+    for (const auto& member : group.configuration()) {
+      const auto* other = fleet.find(member.server_key);
+      if (member.voter && other != nullptr && other != active && group.follows(*other)) {
+        group.move_leadership(member.node_id);
+        break;
+      }
+    }
+  }
+}
 
 }  // namespace
-
-std::string text_of(const Spoil& spoil) {
-  const auto* const found =
-      std::ranges::find(kKinds, spoil.kind, [](auto kind) { return kind.first; });
-  return found == kKinds.end() ? "nothing" : fmt::format("{} {}", found->second, spoil.point);
-}
-
-Spoil spoil_of(std::string_view text) {
-  for (const auto& [kind, words] : kKinds) {
-    if (text.starts_with(words)) {
-      const std::string number(text.substr(words.size()));
-      return {kind, std::strtoul(number.c_str(), nullptr, 10)};
-    }
-  }
-  return {};
-}
-
-std::vector<Spoil> points_of(const Counts& counts, std::size_t stride) {
-  std::vector<Spoil> points;
-  for (const auto& [kind, words] : kKinds) {
-    const bool bao = kind == SpoilKind::BaoCrash || kind == SpoilKind::BaoAnswerLost;
-    const auto last = kind == SpoilKind::EventDropped ? counts.events
-                      : bao                           ? counts.bao_calls
-                                                      : counts.writes;
-    for (std::size_t point = 1; point <= last; point += stride) {
-      points.push_back({kind, point});
-    }
-  }
-  return points;
-}
 
 void Spoiler::attach(scenario::OperatorLife& life) {
   life.api.on_crash = [this] { crashed_ = true; };
   life.bao.on_crash = [&api = life.api] { api.crash(); };
-  life.api.faults = [this](const sim::Call& call) { return fault_of(call); };
-  life.api.drop_event = [this](const kube::WatchEvent& event, std::size_t) { return drops(event); };
-  life.bao.on_call([this](const sim::BaoCall& call) { return bao_fault_of(call); });
+  life.api.faults = [this, &life](const sim::Call& call) { return fault_of(life, call); };
+  life.api.drop_event = [this](const kube::WatchEvent& event, std::size_t) {
+    return pass(Place::Event, [&event] { return text_of(event); }) == SpoilKind::EventDropped;
+  };
+  life.bao.on_call([this, &life](const sim::BaoCall& call) { return fault_of(life, call); });
   tokens_on_their_way_ = 0;
-  if (stale_next_) {
-    stale_next_ = false;
+  if (std::exchange(stale_next_, false)) {
     const auto now = life.revision();
     life.api.freeze(now > kStaleChanges ? now - kStaleChanges : 1);
-    thaw_at_ = life.now() + kStaleTime;
+    blind_ = true;
   }
 }
 
-bool Spoiler::crashed(scenario::World& world) {
-  if (world.operator_runs() && world.clock.now() >= thaw_at_) {
-    world.life().api.thaw();
-    thaw_at_ = async::TimePoint::max();
+bool Spoiler::act(scenario::World& world) {
+  if (std::exchange(begins_, false)) {
+    began_at_ = world.clock.now();
+    ends_at_ = began_at_ + kLasts;
+    begin(world);
+  }
+  if (world.clock.now() >= ends_at_) {
+    ends_at_ = async::TimePoint::max();
+    end(world);
   }
   return std::exchange(crashed_, false);
 }
 
-std::optional<sim::Fault> Spoiler::fault_of(const sim::Call& call) {
-  if (call.write == 0 || rehearsing_) {
-    return std::nullopt;
+void Spoiler::begin(scenario::World& world) {
+  if (spoil_.kind == SpoilKind::ClockAhead || spoil_.kind == SpoilKind::ClockBack) {
+    world.operator_clock.error = spoil_.kind == SpoilKind::ClockAhead ? kClockJump : -kClockJump;
+  } else if (spoil_.kind == SpoilKind::ClockFarAhead) {
+    world.operator_clock.error = std::chrono::hours{1};
+  } else if (spoil_.kind == SpoilKind::Election) {
+    elect_again(world.fleet);
+  } else if (spoil_.kind == SpoilKind::LeaseLost && world.operator_runs()) {
+    world.depose_operator();
+    crashed_ = true;
   }
-  ++counts_.writes;
-  if (keeps_token(call.request)) {
-    --tokens_on_their_way_;
+}
+
+void Spoiler::end(scenario::World& world) {
+  world.operator_clock.error = {};
+  world.end_deposed_operator();
+  if (std::exchange(blind_, false) && world.operator_runs()) {
+    world.life().api.thaw();
   }
+}
+
+std::optional<sim::Fault> Spoiler::fault_of(const scenario::OperatorLife& life,
+                                            const sim::Call& call) {
   const auto what = [&call] { return text_of(call.request); };
-  if (reached(SpoilKind::Crash, counts_.writes, what)) {
-    return sim::Fault::crash();
+  const bool changes = call.write != 0 && call.request.verb != sim::Verb::Post;
+  if (changes && !life.leader && !call.request.write.unfenced && life.now() > began_at_ &&
+      spoil_.kind == SpoilKind::LeaseLost && !hit_.empty()) {
+    unfenced_.push_back(what());
   }
-  if (reached(SpoilKind::StaleLists, counts_.writes, what)) {
-    stale_next_ = true;
-    return sim::Fault::crash();
+  auto kind = call.write == 0 ? SpoilKind::Nothing : pass(Place::Write, what);
+  if (kind == SpoilKind::Nothing && (call.write != 0 || is_news(life, what()))) {
+    kind = pass(Place::Request, what);
   }
-  if (reached(SpoilKind::AnswerLost, counts_.writes, what)) {
-    return sim::Fault::lose_answer();
+  if (keeps_token(call.request) && !rehearsing_) {
+    --tokens_on_their_way_;
+    // The write takes effect before a crash.
+    tokens_at_risk_ -= kind == SpoilKind::Crash || kind == SpoilKind::StaleLists ? 1 : 0;
   }
-  return std::nullopt;
+  switch (kind) {
+    case SpoilKind::StaleLists:
+      stale_next_ = true;
+      return sim::Fault::crash();
+    case SpoilKind::Crash:
+      return sim::Fault::crash();
+    case SpoilKind::AnswerLost:
+      return sim::Fault::lose_answer();
+    case SpoilKind::Conflict:
+      return sim::Fault::refuse(409, "Conflict");
+    case SpoilKind::LeaseLost:
+      return sim::Fault::arrive_late(kLate);
+    case SpoilKind::Throttled:
+      return sim::Fault::throttle(1);
+    case SpoilKind::ServerError:
+      return sim::Fault::refuse(500);
+    default:
+      return std::nullopt;
+  }
 }
 
-bool Spoiler::drops(const kube::WatchEvent& event) {
-  if (rehearsing_) {
-    return false;
-  }
-  ++counts_.events;
-  return reached(SpoilKind::EventDropped, counts_.events, [&event] { return text_of(event); });
-}
-
-sim::BaoFault Spoiler::bao_fault_of(const sim::BaoCall& call) {
-  if (!call.mutating || rehearsing_) {
-    return sim::BaoFault::None;
-  }
-  ++counts_.bao_calls;
-  tokens_on_their_way_ += call.path == "sys/init" ? 1 : 0;
+sim::BaoFault Spoiler::fault_of(const scenario::OperatorLife& life, const sim::BaoCall& call) {
   const auto what = [&call] { return call.path + " at " + call.server; };
-  if (reached(SpoilKind::BaoCrash, counts_.bao_calls, what)) {
-    return sim::BaoFault::Crash;
+  tokens_on_their_way_ += call.mutating && call.path == "sys/init" && !rehearsing_ ? 1 : 0;
+  auto kind = call.mutating ? pass(Place::Call, what) : SpoilKind::Nothing;
+  if (kind == SpoilKind::Nothing && (call.mutating || is_news(life, what()))) {
+    kind = pass(Place::Question, what);
   }
-  return reached(SpoilKind::BaoAnswerLost, counts_.bao_calls, what) ? sim::BaoFault::LoseAnswer
-                                                                    : sim::BaoFault::None;
+  switch (kind) {
+    case SpoilKind::BaoCrash:
+      return sim::BaoFault::Crash;
+    case SpoilKind::BaoAnswerLost:
+      return sim::BaoFault::LoseAnswer;
+    case SpoilKind::BaoHangs:
+      return sim::BaoFault::Hang;
+    case SpoilKind::BaoSaysNothing:
+      return sim::BaoFault::SayNothing;
+    case SpoilKind::BaoRefuses:
+      return sim::BaoFault::FailBefore;
+    default:
+      return sim::BaoFault::None;
+  }
 }
 
-bool Spoiler::reached(SpoilKind kind, std::size_t count, const std::function<std::string()>& what) {
-  if (branch && spoil_.kind == SpoilKind::Nothing && branch({kind, count})) {
-    spoil_ = {kind, count};
+bool Spoiler::is_news(const scenario::OperatorLife& life, std::string read) {
+  return std::exchange(read_at_[std::move(read)], life.revision()) != life.revision();
+}
+
+SpoilKind Spoiler::pass(Place place, const What& what) {
+  if (rehearsing_ || !hit_.empty()) {
+    return SpoilKind::Nothing;
   }
-  if (kind != spoil_.kind || count != spoil_.point) {
-    return false;
+  const std::size_t point = ++counts_[place];
+  for (const auto& one : kinds()) {
+    if (one.place != place) {
+      continue;
+    }
+    if (branch && branch({one.kind, point})) {
+      spoil_ = {one.kind, point};
+    }
+    if (one.kind == spoil_.kind && point == spoil_.point) {
+      hit_ = what();
+      begins_ = true;
+      const bool ends = one.kind == SpoilKind::Crash || one.kind == SpoilKind::StaleLists ||
+                        one.kind == SpoilKind::BaoCrash || one.kind == SpoilKind::LeaseLost;
+      const bool loses = one.kind == SpoilKind::BaoAnswerLost && hit_.starts_with("sys/init ");
+      tokens_at_risk_ = ends || loses ? tokens_on_their_way_ : 0;
+      return one.kind;
+    }
   }
-  hit_ = what();
-  const bool ends =
-      kind == SpoilKind::Crash || kind == SpoilKind::StaleLists || kind == SpoilKind::BaoCrash;
-  const bool loses = kind == SpoilKind::BaoAnswerLost && hit_.starts_with("sys/init ");
-  tokens_at_risk_ = ends || loses ? tokens_on_their_way_ : 0;
-  return true;
+  return SpoilKind::Nothing;
 }
 
 }  // namespace baokeeper::fault

@@ -1,43 +1,17 @@
-// What goes wrong in one run of a story: one point, counted over every life of the operator.
-// Lifetime: outlives the
-// lives it was attached to. Reactor thread only.
+// Makes one thing go wrong in one run of a story. Points are counted over every life of the
+// operator. Lifetime: outlives the lives it was attached to. Reactor thread only.
 #pragma once
 
+#include "fault/spoil.hpp"
 #include "scenario/world.hpp"
 
 #include <functional>
+#include <map>
 #include <string>
-#include <string_view>
+#include <utility>
 #include <vector>
 
 namespace baokeeper::fault {
-
-struct Spoil {
-  enum class Kind {
-    Nothing,
-    Crash,         // after the n-th write
-    AnswerLost,    // of the n-th write
-    EventDropped,  // the n-th of all watches
-    StaleLists,    // a crash after the n-th write, then half a minute of lists from before it
-    BaoCrash,      // after the n-th call that changes something in OpenBao
-    BaoAnswerLost  // of the n-th call that changes something in OpenBao
-  };
-  Kind kind = Kind::Nothing;
-  std::size_t point = 0;  // from 1
-};
-
-/// "crash after write 12", and back; Nothing for what is none.
-std::string text_of(const Spoil& spoil);
-Spoil spoil_of(std::string_view text);
-
-struct Counts {
-  std::size_t writes = 0;
-  std::size_t events = 0;
-  std::size_t bao_calls = 0;  // that change something
-};
-
-/// Every `stride`-th point of each kind.
-std::vector<Spoil> points_of(const Counts& counts, std::size_t stride);
 
 class Spoiler {
  public:
@@ -51,36 +25,48 @@ class Spoiler {
 
   /// Before the first request of a life.
   void attach(scenario::OperatorLife& life);
-  /// Between two steps of time: true when the operator has crashed and is to be started again.
-  bool crashed(scenario::World& world);
+  /// Between two steps of time: does to the world what is due. True when the operator has crashed
+  /// or lost its lease, and another one is to be started.
+  bool act(scenario::World& world);
 
   /// The operator that runs came after a crash and still gets old lists.
-  bool blind() const { return thaw_at_ != async::TimePoint::max(); }
+  bool blind() const { return blind_; }
 
   const Spoil& spoil() const { return spoil_; }
-  const Counts& counts() const { return counts_; }
   /// What was spoiled; "" when the point was never reached.
   const std::string& hit() const { return hit_; }
+  async::TimePoint began_at() const { return began_at_; }
   /// How many answers to sys/init, which alone carry a root token, were on their way to their
   /// Secret when the point was reached.
   int tokens_at_risk() const { return tokens_at_risk_; }
+  /// Writes that an operator began after it had lost its lease.
+  const std::vector<std::string>& unfenced() const { return unfenced_; }
 
  private:
-  std::optional<sim::Fault> fault_of(const sim::Call& call);
-  bool drops(const kube::WatchEvent& event);
-  sim::BaoFault bao_fault_of(const sim::BaoCall& call);
-  /// Whether this point is the one to spoil; `what` tells what happens there.
-  bool reached(Spoil::Kind kind, std::size_t count, const std::function<std::string()>& what);
+  using What = std::function<std::string()>;
+
+  std::optional<sim::Fault> fault_of(const scenario::OperatorLife& life, const sim::Call& call);
+  sim::BaoFault fault_of(const scenario::OperatorLife& life, const sim::BaoCall& call);
+  void begin(scenario::World& world);
+  void end(scenario::World& world);
+  bool is_news(const scenario::OperatorLife& life, std::string read);
+  /// Counts a point, and gives what goes wrong there; `what` tells what the operator does there.
+  Spoil::Kind pass(Place place, const What& what);
 
   Spoil spoil_;
-  Counts counts_;
+  std::map<Place, std::size_t> counts_;
+  std::map<std::string, std::uint64_t> read_at_;  // the API server's revision
   std::string hit_;
+  std::vector<std::string> unfenced_;
   int tokens_on_their_way_ = 0;
   int tokens_at_risk_ = 0;
   bool rehearsing_ = false;
   bool crashed_ = false;
+  bool begins_ = false;      // act() has yet to do its part
   bool stale_next_ = false;  // the next life sees old lists
-  async::TimePoint thaw_at_ = async::TimePoint::max();
+  bool blind_ = false;
+  async::TimePoint began_at_{};
+  async::TimePoint ends_at_ = async::TimePoint::max();
 };
 
 }  // namespace baokeeper::fault

@@ -117,6 +117,7 @@ Stage::Stage(std::function<void(OperatorLife&)> prepare) : prepare_(std::move(pr
 
 Stage::~Stage() {
   world_.crash_operator();
+  world_.end_deposed_operator();
   world_.kubelet().executors().on_call({});
 }
 

@@ -58,6 +58,7 @@ World::World() {
 
 World::~World() {
   crash_operator();
+  end_deposed_operator();
   stop_nodes();
 }
 
@@ -75,7 +76,7 @@ void World::start_operator(const std::function<void(OperatorLife&)>& prepare) {
   OperatorLife& life = *life_;
   app::Dependencies dependencies{
       context,
-      clock,
+      operator_clock,
       life.api,
       life.bao,
       life.metrics,
@@ -115,9 +116,28 @@ void World::stop_operator() {
   end_life();
 }
 
+void World::depose_operator() {
+  end_deposed_operator();
+  life_->leader = false;
+  deposed_ = std::move(life_);
+}
+
+void World::end_deposed_operator() {
+  if (const auto life = std::move(deposed_)) {
+    life->program->stop();
+    life->group.cancel();
+    life->api.die();
+    wait_for_end(*life);
+  }
+}
+
+void World::wait_for_end(OperatorLife& life) {
+  async::run_until(context, clock, [&] { return life.group.size() == 0; }, std::chrono::minutes{1});
+}
+
 void World::end_life() {
   OperatorLife& life = *life_;
-  async::run_until(context, clock, [&] { return life.group.size() == 0; }, std::chrono::minutes{1});
+  wait_for_end(life);
   remember_calls();
   for (const auto& entry : life.api.journal().entries()) {
     past_.push_back(entry);

@@ -22,6 +22,20 @@
 
 namespace baokeeper::scenario {
 
+/// The world's clock as the operator's node reads it: its time of day may be wrong.
+class NodeClock final : public async::Clock {
+ public:
+  explicit NodeClock(async::Clock& right) : right_(right) {}
+  async::TimePoint now() const override { return right_.now(); }
+  async::WallTime wall_now() const override { return right_.wall_now() + error; }
+  async::Task<bool> reach(async::TimePoint when) override { return right_.reach(when); }
+
+  std::chrono::seconds error{};
+
+ private:
+  async::Clock& right_;
+};
+
 /// One life of the operator, from start to crash or stop.
 struct OperatorLife {
   OperatorLife(boost::asio::io_context& context, sim::ApiServer& server, sim::Fleet& fleet);
@@ -46,6 +60,7 @@ class World {
 
   boost::asio::io_context context{1};
   async::FakeClock clock{context};
+  NodeClock operator_clock{clock};
   sim::ApiServer server{context, clock};
   sim::ApiClient node_api{server, "system:node"};
   sim::Fleet fleet{context, clock};
@@ -61,6 +76,10 @@ class World {
   void crash_operator();
   /// Ends it as SIGTERM does: what must not be interrupted is finished first.
   void stop_operator();
+  /// It has lost its lease and goes on running, beside the next one that is started.
+  void depose_operator();
+  /// Ends that one, if there is one.
+  void end_deposed_operator();
   bool operator_runs() const { return life_ != nullptr; }
   OperatorLife& life() { return *life_; }
 
@@ -91,11 +110,13 @@ class World {
   void stop_nodes();
   void remember_calls();
   void end_life();
+  void wait_for_end(OperatorLife& life);
 
   std::unique_ptr<sim::Controllers> controllers_;
   std::unique_ptr<sim::Kubelet> kubelet_;
   async::TaskGroup nodes_{context};
   std::unique_ptr<OperatorLife> life_;
+  std::unique_ptr<OperatorLife> deposed_;
   std::vector<sim::JournalEntry> past_;
   std::set<std::string> past_calls_;
 };

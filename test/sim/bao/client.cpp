@@ -79,6 +79,8 @@ async::Task<Result<bao::Answer>> BaoClient::deliver(bao::Request request, std::s
   Result<bao::Answer> answer = unanswered(request);
   if (fault == BaoFault::FailBefore) {
     answer = unreachable(request, "connection refused");
+  } else if (fault == BaoFault::SayNothing) {
+    answer = bao::Answer{200, {}};
   } else if (fault == BaoFault::Hang) {
     co_await clock.sleep_for(request.timeout);
   } else {

@@ -27,6 +27,7 @@ enum class BaoFault {
           // deadline
   Crash,  // the effect happens, then the caller dies: on_crash is called, and the call never
           // returns
+  SayNothing,  // 200 without a body and without an effect, as a standby or a proxy can answer
 };
 
 /// One call, for the fault hook and the journal.

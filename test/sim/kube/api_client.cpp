@@ -178,6 +178,9 @@ async::Task<Result<Reply>> ApiClient::perform(Request request) {
         ? make_error(ErrorKind::Unreachable, "connection refused by the test")
         : make_error(ErrorKind::Unknown, "request lost by the test");
   }
+  if (fault && fault->kind == Kind::Late) {
+    co_await travel(fault->delay);
+  }
   Reply reply;
   if (fault && fault->kind == Kind::Refuse) {
     reply = failure(fault->status, fault->reason, "refused by the test");

@@ -20,11 +20,13 @@ struct Fault {
     Crash,   // the effect happens, then the client dies: on_crash is called, and no call of this
              // client ever returns again
     Refuse,  // the server answers `status` and does nothing
+    Late,    // the request reaches the server only after `delay`
   };
   Kind kind = Kind::FailBefore;
   int status = 0;      // Refuse: 409, 429, 500, ...
   std::string reason;  // Refuse: the StatusReason; "" = the usual one of the status
   int retry_after = 0;
+  std::chrono::nanoseconds delay{};
 
   static Fault fail_before() { return {Kind::FailBefore}; }
   static Fault lose_request() { return {Kind::LoseRequest}; }
@@ -32,6 +34,9 @@ struct Fault {
   static Fault crash() { return {Kind::Crash}; }
   static Fault refuse(int status, std::string reason = {}) {
     return {Kind::Refuse, status, std::move(reason)};
+  }
+  static Fault arrive_late(std::chrono::nanoseconds delay) {
+    return {.kind = Kind::Late, .delay = delay};
   }
   static Fault throttle(int retry_after) {
     return {Kind::Refuse, 429, "TooManyRequests", retry_after};

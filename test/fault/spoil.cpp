@@ -1,0 +1,59 @@
+#include "fault/spoil.hpp"
+
+#include "baokeeper/base/hash.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+
+namespace baokeeper::fault {
+
+std::span<const KindOfSpoil> kinds() {
+  using enum Spoil::Kind;
+  static constexpr auto all = std::to_array<KindOfSpoil>({
+      {Crash, Place::Write, "crash after write"},
+      {StaleLists, Place::Write, "stale lists after a crash after write"},
+      {AnswerLost, Place::Write, "answer lost to write"},
+      {Conflict, Place::Write, "409 to write"},
+      {LeaseLost, Place::Write, "lease lost before write"},
+      {ClockAhead, Place::Write, "clock jumps ahead at write"},
+      {ClockBack, Place::Write, "clock jumps back at write"},
+      {ClockFarAhead, Place::Write, "clock jumps an hour at write"},
+      {Election, Place::Write, "election at write"},
+      {Throttled, Place::Request, "429 to request"},
+      {ServerError, Place::Request, "500 to request"},
+      {EventDropped, Place::Event, "dropped event"},
+      {BaoCrash, Place::Call, "crash after call"},
+      {BaoAnswerLost, Place::Call, "answer lost to call"},
+      {BaoHangs, Place::Question, "server hangs at question"},
+      {BaoSaysNothing, Place::Question, "empty 200 to question"},
+      {BaoRefuses, Place::Question, "server refuses question"},
+  });
+  return all;
+}
+
+std::string text_of(const Spoil& spoil) {
+  const auto found = std::ranges::find(kinds(), spoil.kind, &KindOfSpoil::kind);
+  return found == kinds().end() ? "nothing" : fmt::format("{} {}", found->words, spoil.point);
+}
+
+Spoil spoil_of(std::string_view text) {
+  for (const auto& one : kinds()) {
+    if (text.starts_with(one.words)) {
+      const std::string number(text.substr(one.words.size()));
+      return {one.kind, std::strtoul(number.c_str(), nullptr, 10)};
+    }
+  }
+  return {};
+}
+
+bool Sample::has(std::string_view story, const Spoil& spoil) const {
+  // Each story and kind begins somewhere else, so that short stories get their share.
+  const std::string kind = text_of({spoil.kind, 0});
+  const std::uint64_t first = fnv1a(kind, fnv1a(story)) >> 16U;
+  return (first + seed + spoil.point) % stride == 0 && kind.find(words) != std::string::npos;
+}
+
+}  // namespace baokeeper::fault

@@ -1,0 +1,67 @@
+// What can go wrong in a story, at which points, and which of those points one run visits. Pure.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+
+namespace baokeeper::fault {
+
+/// What is counted to name a point. A read is only counted if an object has changed since the same
+/// read was last counted: an operator that waits asks the same question thousands of times.
+enum class Place {
+  Write,     // of the operator to the API server
+  Request,   // a write or a read
+  Event,     // of any watch
+  Call,      // that changes something in OpenBao
+  Question,  // such a call or a read
+};
+
+struct Spoil {
+  enum class Kind {
+    Nothing,
+    Crash,
+    StaleLists,  // a crash, then half a minute of lists from before it
+    AnswerLost,
+    Conflict,
+    LeaseLost,   // the write is on its way while another operator takes over, and arrives later
+    ClockAhead,  // of the operator's node, by two minutes for half a minute
+    ClockBack,
+    ClockFarAhead,  // by an hour: what has a time limit rightly stops or is taken back
+    Election,
+    Throttled,
+    ServerError,
+    EventDropped,
+    BaoCrash,
+    BaoAnswerLost,
+    BaoHangs,
+    BaoSaysNothing,
+    BaoRefuses,
+  };
+  Kind kind = Kind::Nothing;
+  std::size_t point = 0;  // from 1
+};
+
+struct KindOfSpoil {
+  Spoil::Kind kind;
+  Place place;
+  std::string_view words;
+};
+std::span<const KindOfSpoil> kinds();
+
+/// "crash after write 12", and back; Nothing for what is none.
+std::string text_of(const Spoil& spoil);
+Spoil spoil_of(std::string_view text);
+
+/// Every `stride`-th point of each kind. `stride` seeds in a row visit each point exactly once.
+struct Sample {
+  std::size_t stride = 1;
+  std::uint64_t seed = 0;
+  std::string words{};  // only kinds whose words contain these
+
+  bool has(std::string_view story, const Spoil& spoil) const;
+};
+
+}  // namespace baokeeper::fault
