@@ -35,10 +35,10 @@ def programs():
     """The operator that ships, and a quick API server."""
     log = sandbox.STATE / "build-scale.log"
     sandbox.STATE.mkdir(parents=True, exist_ok=True)
-    for preset, target in (("release", "baokeeper"), ("bench", "baokeeper-sandbox")):
+    for preset, target in (("release", "baokeeper"), ("deep", "baokeeper-sandbox")):
         if not phase.run(f"build {target}", ["dev/build", "--preset", preset, target], log):
             raise AssertionError("the programs could not be built")
-    return ROOT / "build" / "release", ROOT / "build" / "bench"
+    return ROOT / "build" / "release", ROOT / "build" / "deep"
 
 
 def measure(table):

@@ -13,6 +13,8 @@ ORDER = [
     "failover",
     "steady",
     "scale",
+    "load",
+    "churn",
     "hundred",
     "repair",
     "in-place",

@@ -59,7 +59,7 @@ spec:
           periodSeconds: 5
         resources:
           requests: {cpu: 10m, memory: 16Mi}
-          limits: {cpu: 500m, memory: 128Mi}
+          limits: {cpu: "1", memory: 320Mi}
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true

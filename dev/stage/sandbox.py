@@ -121,13 +121,13 @@ def api_server(directory, programs=PROGRAMS, more=()):
 
 
 def operator(
-    directory, kubeconfig, programs=PROGRAMS, under=(), api_address="127.0.0.1", elect=False
+    directory, kubeconfig, programs=PROGRAMS, under=(), api_address="127.0.0.1", elect=False, metrics=None
 ):
     """A context in which the operator runs, `under` another program if there is one.
 
-    SANDBOX_METRICS: where it shows its metrics, to everybody; nowhere by default. They say who leads.
+    `metrics`, or SANDBOX_METRICS: where it shows them, to everybody; nowhere by default. They say who leads.
     """
-    metrics = os.environ.get("SANDBOX_METRICS", "0")
+    metrics = metrics or os.environ.get("SANDBOX_METRICS", "0")
     command = [*under, programs / "baokeeper", "operator", "--kubeconfig", kubeconfig]
     command += ["--image", "docker.io/baokeeper/baokeeper:sandbox"]
     command += ["--leader-elect" if elect or metrics != "0" else "--no-leader-elect"]

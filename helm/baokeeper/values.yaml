@@ -157,10 +157,10 @@ extraArgs: []
 # More environment variables for the operator, as in a container: [{name: HTTPS_PROXY, value: ...}]
 extraEnv: []
 
-# The operator idles at a few MiB; the limit leaves room for thousands of clusters.
+# The operator idles at a few MiB; the limits leave room for 10,000 clusters.
 resources:
   requests: {cpu: 10m, memory: 16Mi}
-  limits: {cpu: 500m, memory: 128Mi}
+  limits: {cpu: "1", memory: 320Mi}
 
 # Seconds between SIGTERM and SIGKILL: enough to finish the write at hand, keep its result and
 # release the lease.

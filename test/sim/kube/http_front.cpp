@@ -162,6 +162,10 @@ net::HttpReply HttpFront::log_reply(const Route& route, const std::string& targe
 }
 
 std::optional<net::HttpReply> HttpFront::sandbox_reply(const net::HttpRequest& request) {
+  if (request.target == "/sandbox/latency") {
+    options_.latency = std::chrono::milliseconds{std::atoi(request.body.c_str())};
+    return http_reply({});
+  }
   if (request.target != "/sandbox/requests") {
     return std::nullopt;
   }

@@ -33,6 +33,7 @@ class HttpFront {
   async::Task<void> run() { return http_.run(); }
 
   /// Requests so far: "verb kind" for each user. Also GET /sandbox/requests; DELETE starts over.
+  /// PUT /sandbox/latency sets the milliseconds that are added to each request.
   using Counts = std::map<std::string, std::map<std::string, std::uint64_t>>;
   const Counts& counts() const { return counts_; }
 
