@@ -20,13 +20,14 @@ set(side_by_side access upgrade upgrade_disturbed restore refusal drill backup u
 # These hurt the operator or the node of all, or measure them.
 set(alone create cured sick_pods drain login_keys operator_loss operator_upgrade operator_rollback upgrade_operator_killed backup_operator_killed
     restore_operator_killed drill_operator_killed blue_green_operator_killed one_namespace uninstall
-    flux argocd release_files take_over move_in tenants openshift registry)
+    flux argocd release_files take_over move_in tenants openshift registry chaos)
 foreach(story ${side_by_side} ${alone})
   e2e_program(${story} 1200 ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
   set_tests_properties(e2e_${story} PROPERTIES FIXTURES_REQUIRED stage)
 endforeach()
 # The first time they build Flux, Argo CD or a release.
 set_tests_properties(e2e_flux e2e_argocd e2e_waiting_tools e2e_release_files PROPERTIES TIMEOUT 3600)
+set_tests_properties(e2e_chaos PROPERTIES TIMEOUT 1800)
 foreach(story ${alone})
   set_tests_properties(e2e_${story} PROPERTIES RUN_SERIAL ON)
 endforeach()
