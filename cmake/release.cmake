@@ -22,7 +22,7 @@ set(CMAKE_CXX_COMPILER clang++-19)
 set(CMAKE_CXX_COMPILER_TARGET ${CMAKE_SYSTEM_PROCESSOR}-linux-gnu)
 set(CMAKE_SYSROOT ${BAOKEEPER_SYSROOT})
 # The packages hold no shared libraries. linked.d tells dev/release what is in the program.
-set(CMAKE_EXE_LINKER_FLAGS_INIT "-static -fuse-ld=lld-19 -Wl,--dependency-file=linked.d")
+set(CMAKE_EXE_LINKER_FLAGS_INIT "-static-pie -fuse-ld=lld-19 -Wl,--dependency-file=linked.d")
 # __FILE__ of a header does not say where this machine keeps it.
 set(CMAKE_CXX_FLAGS_INIT "-ffile-prefix-map=${BAOKEEPER_SYSROOT}=")
 set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)

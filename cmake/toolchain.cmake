@@ -12,6 +12,7 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
 option(BAOKEEPER_TESTS "Build tests and benchmarks" ON)
 option(BAOKEEPER_SANITIZE "AddressSanitizer and UBSan" OFF)
+option(BAOKEEPER_FUZZ "Tell libFuzzer and llvm-cov which branches an input takes" OFF)
 option(BAOKEEPER_STATIC "Link one static binary" OFF)
 
 if(BAOKEEPER_STATIC)
@@ -42,11 +43,22 @@ if(BAOKEEPER_SANITIZE)
   # Frame recycling hides leaks and use-after-free of coroutine frames.
   target_compile_definitions(baokeeper_flags INTERFACE BOOST_ASIO_DISABLE_AWAITABLE_FRAME_RECYCLING)
 endif()
+if(BAOKEEPER_FUZZ)
+  target_compile_options(baokeeper_flags INTERFACE -fsanitize=fuzzer-no-link -fprofile-instr-generate -fcoverage-mapping)
+  target_link_options(baokeeper_flags INTERFACE -fprofile-instr-generate)
+  # An index past the end of a string_view is often still inside some allocation, where ASan sees nothing.
+  target_compile_definitions(baokeeper_flags INTERFACE _GLIBCXX_ASSERTIONS)
+endif()
 if(BAOKEEPER_STATIC)
   # Small: what is mapped of it is most of an idle operator's memory. Symbols would be a fifth of the image.
   # What works on clusters lies together, as dev/hot-functions found it: the kernel maps sixteen pages at a time.
   option(BAOKEEPER_SYMBOLS "keep the symbols of the static programs" OFF)
-  target_link_options(baokeeper_flags INTERFACE -static -Wl,--icf=all $<$<NOT:$<BOOL:${BAOKEEPER_SYMBOLS}>>:-Wl,-s>
+  target_link_options(baokeeper_flags INTERFACE -static-pie -Wl,--icf=all $<$<NOT:$<BOOL:${BAOKEEPER_SYMBOLS}>>:-Wl,-s>
                       -Wl,--symbol-ordering-file=${CMAKE_SOURCE_DIR}/cmake/hot_functions.txt -Wl,--no-warn-symbol-ordering)
+  # Hardening; test/hardening_test.py looks for each measure in the programs.
+  target_compile_options(baokeeper_flags INTERFACE -fPIE -fstack-protector-strong -fstack-clash-protection
+                         -ftrivial-auto-var-init=zero)
+  target_compile_definitions(baokeeper_flags INTERFACE _FORTIFY_SOURCE=3 _GLIBCXX_ASSERTIONS)
+  target_link_options(baokeeper_flags INTERFACE -Wl,-z,relro,-z,now,-z,noexecstack,-z,pack-relative-relocs)
 endif()
 target_link_libraries(baokeeper_flags INTERFACE OpenSSL::SSL OpenSSL::Crypto ZLIB::ZLIB Threads::Threads)

@@ -16,3 +16,6 @@ foreach(variant "O0;-O0" "O2;-O2" "asan;-O2;-fsanitize=address;-fno-omit-frame-p
     set_tests_properties(toolchain_${row}_${suffix} PROPERTIES LABELS toolchain TIMEOUT 30)
   endforeach()
 endforeach()
+
+add_test(NAME hardening_test COMMAND Python3::Interpreter -B ${CMAKE_SOURCE_DIR}/test/hardening_test.py)
+set_tests_properties(hardening_test PROPERTIES LABELS toolchain TIMEOUT 1800)
