@@ -89,11 +89,20 @@ if(BAOKEEPER_SANITIZE)
 endif()
 
 add_test(NAME manifests_test COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/manifests_test.py)
+add_test(NAME history_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/history_test.py)
+set_tests_properties(history_test PROPERTIES LABELS "unit;gate" TIMEOUT 60)
 add_test(NAME argocd_test COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/argocd_test.py)
 add_test(NAME completion_test COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/completion_test.py
          $<TARGET_FILE:kubectl-baokeeper>)
 set_tests_properties(manifests_test argocd_test completion_test PROPERTIES
   LABELS contract TIMEOUT 120 SKIP_RETURN_CODE 77)
+
+add_test(NAME seeded_patches_apply COMMAND ${CMAKE_SOURCE_DIR}/dev/seeded --check)
+set_tests_properties(seeded_patches_apply PROPERTIES LABELS "unit;gate" TIMEOUT 60)
+foreach(tier fuzz seeded)  # each has a build of its own
+  add_test(NAME ${tier}_command COMMAND ${CMAKE_SOURCE_DIR}/dev/${tier})
+  set_tests_properties(${tier}_command PROPERTIES LABELS ${tier} TIMEOUT 5400)
+endforeach()
 
 foreach(directory toolchain docs crd sim job scenario fault contract live alerts layers style e2e release)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${directory}/CMakeLists.txt)

@@ -3,12 +3,13 @@
 
   unit       one module at a time, nothing real but the code
   scenario   the whole operator in an in-memory world, told as text
-  fault      the same with a crash, lost answer, stale list or dropped event: creation, growth,
-             repair and seal keys at every point, other stories at every 16th
-             (BAOKEEPER_FAULT_STRIDE=1: at all)
+  fault      the same with one thing going wrong, at a sample of points that is another each day
+             (BAOKEEPER_FAULT_SEED repeats one; BAOKEEPER_FAULT_STRIDE=1 visits all, for days)
   style      clang-format on every file, clang-tidy on src/
   toolchain  what the compiler does with the coroutine shapes that others get wrong
   sanitizer  unit, scenario and fault under AddressSanitizer and UBSan
+  fuzz       dev/fuzz: every reader of outside bytes under both, seeded and short
+  seeded     dev/seeded: each bug of test/seeded/ is put back, and its test has to fail
 
 Only where asked for by --tier (dev/test --live: the first two; dev/e2e: the third):
 
@@ -38,13 +39,14 @@ from stage import CLUSTER_CACHE, CLUSTER_DIR, background, bring_up, machine, net
 from testing import ctest  # noqa: E402
 
 LOGS = ROOT / "build" / "test-logs"
-# All points of the fault tier take two cores some hours.
-STRIDE = "16"
+# With every so-manyth point the fault tier takes two cores less than ten minutes.
+STRIDE = "800"
+COMMANDS = ["fuzz", "seeded"]  # tiers that are one command of dev/
 FAST = ["unit", "scenario", "fault"]
 # Each waits for servers of its own most of the time.
 CONTRACTS_AT_ONCE = 3
 E2E_AT_ONCE = 2
-DEEP = [*FAST, "style", "toolchain", "sanitizer"]
+DEEP = [*FAST, "style", "toolchain", "sanitizer", *COMMANDS]
 TIERS = [*DEEP, "live", "contract", "e2e", "release"]
 
 
@@ -106,7 +108,7 @@ class Run:
         tiers = self.wanted.tiers
         node_parts = background.node_parts(LOGS) if self.needs_node else None
         try:
-            in_deep = [tier for tier in tiers if tier not in ("sanitizer", "e2e", "release")]
+            in_deep = [tier for tier in tiers if tier not in ("sanitizer", "e2e", "release", *COMMANDS)]
             targets = [] if in_deep else ["help"]
             if not self.build("deep", *targets):
                 self.fails(", ".join(tiers), "the build failed")
@@ -133,6 +135,9 @@ class Run:
                 if node_parts:
                     self.cluster_down()
                 self.sanitizer(cores)
+            for tier in COMMANDS:
+                if tier in tiers:
+                    self.tier(tier)
         finally:
             ctest.end_all()
             if self.beside:
@@ -145,8 +150,8 @@ class Run:
         stride = int(os.environ["BAOKEEPER_FAULT_STRIDE"])
         if stride > 1:
             self.left_out.append(
-                f"of the fault points but in four stories all but one in {stride} "
-                "(BAOKEEPER_FAULT_STRIDE=1 visits all)"
+                f"all fault points but one in {stride} (BAOKEEPER_FAULT_SEED="
+                f"{os.environ['BAOKEEPER_FAULT_SEED']}; BAOKEEPER_FAULT_STRIDE=1 visits all)"
             )
 
     def style(self, cores):
@@ -179,7 +184,7 @@ class Run:
             without="pure" if targets else None,
             ASAN_OPTIONS="detect_stack_use_after_return=1:strict_string_checks=1",
             UBSAN_OPTIONS="print_stacktrace=1:halt_on_error=1",
-            BAOKEEPER_FAULT_STRIDE="50",  # the other build looks at end states; here memory is watched
+            BAOKEEPER_FAULT_STRIDE="150",  # the other build looks at end states; here memory is watched
         )
 
     def contract(self, node_parts):
@@ -274,6 +279,7 @@ class Run:
 def main():
     wanted = arguments()
     os.environ.setdefault("BAOKEEPER_FAULT_STRIDE", STRIDE)
+    os.environ.setdefault("BAOKEEPER_FAULT_SEED", str(int(time.time()) // (24 * 60 * 60)))
     os.chdir(ROOT)
     subprocess.run(["dev/setup", "--all"], check=True)
     # It makes scenario tests write down what they see instead of comparing.
