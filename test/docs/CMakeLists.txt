@@ -9,3 +9,5 @@ add_test(NAME docs_manifests_test
          COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/manifests_test.py $<TARGET_FILE_DIR:baokeeper>)
 set_tests_properties(docs_manifests_test PROPERTIES LABELS scenario TIMEOUT 120)
 baokeeper_in_gate(baokeeper-sandbox docs_manifests_test)
+add_test(NAME docs_security_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/security_test.py)
+set_tests_properties(docs_security_test PROPERTIES LABELS "unit;gate" TIMEOUT 60)
