@@ -1,5 +1,6 @@
 #include "codec.hpp"
 
+#include "baokeeper/base/bounded_seconds.hpp"
 #include "baokeeper/base/duration.hpp"
 
 #include <fmt/format.h>
@@ -165,8 +166,7 @@ Result<Health> decode_health(const Answer& answer) {
   health.cluster_id = text(*body, "cluster_id");
   health.cluster_name = text(*body, "cluster_name");
   health.http_status = answer.status;
-  health.server_time =
-      std::chrono::sys_seconds(std::chrono::seconds(number(*body, "server_time_utc")));
+  health.server_time = std::chrono::sys_seconds(bounded_seconds(number(*body, "server_time_utc")));
   return health;
 }
 
@@ -256,7 +256,7 @@ Result<Login> decode_login(const Answer& answer) {
     const auto& auth = object(body, "auth");
     Login login;
     login.token = Token(text(auth, "client_token"));
-    login.lease = std::chrono::seconds(number(auth, "lease_duration"));
+    login.lease = bounded_seconds(number(auth, "lease_duration"));
     login.policies = texts(auth, "token_policies");
     login.type = text(auth, "token_type");
     login.uses = number(auth, "num_uses");

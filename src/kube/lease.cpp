@@ -1,5 +1,6 @@
 #include "baokeeper/kube/lease.hpp"
 
+#include "baokeeper/base/bounded_seconds.hpp"
 #include "baokeeper/base/duration.hpp"
 
 #include <fmt/format.h>
@@ -36,7 +37,7 @@ std::string format_micro_time(std::chrono::system_clock::time_point time) {
 LeaseRecord lease_record(const Object& lease) {
   LeaseRecord record;
   record.holder = text_at(lease, {"spec", "holderIdentity"});
-  record.duration = std::chrono::seconds{number_at(lease, {"spec", "leaseDurationSeconds"})};
+  record.duration = bounded_seconds(number_at(lease, {"spec", "leaseDurationSeconds"}));
   record.acquire_time = text_at(lease, {"spec", "acquireTime"});
   record.renew_time = text_at(lease, {"spec", "renewTime"});
   record.transitions = number_at(lease, {"spec", "leaseTransitions"});

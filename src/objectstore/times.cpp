@@ -1,5 +1,7 @@
 #include "times.hpp"
 
+#include "baokeeper/base/bounded_seconds.hpp"
+
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
@@ -32,8 +34,9 @@ std::optional<async::WallTime> time_of(
       second < 0 || second > 60 || !date.ok()) {
     return std::nullopt;
   }
-  return std::chrono::sys_days(date) + std::chrono::hours(hour) + std::chrono::minutes(minute) +
-         std::chrono::seconds(second);
+  const auto time = std::chrono::sys_days(date) + std::chrono::hours(hour) +
+                    std::chrono::minutes(minute) + std::chrono::seconds(second);
+  return async::WallTime(bounded_seconds(time.time_since_epoch().count()));
 }
 
 }  // namespace

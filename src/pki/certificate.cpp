@@ -2,6 +2,7 @@
 
 #include "openssl.hpp"
 
+#include "baokeeper/base/bounded_seconds.hpp"
 #include "baokeeper/pki/key.hpp"
 
 #include <fmt/format.h>
@@ -50,7 +51,7 @@ std::optional<Time> time_of(const ASN1_TIME* asn1) {
   if (asn1 == nullptr || ASN1_TIME_to_tm(asn1, &parts) != 1) {
     return std::nullopt;
   }
-  return std::chrono::system_clock::from_time_t(timegm(&parts));
+  return Time(bounded_seconds(timegm(&parts)));
 }
 
 std::string address_text(const unsigned char* bytes, int size) {

@@ -78,8 +78,9 @@ Seeds headers_of_objects() {
 }
 
 void store_times(std::string_view text) {
-  (void)store::parse_http_date(text);
-  (void)store::parse_iso_date(text);
+  for (const auto time : {store::parse_http_date(text), store::parse_iso_date(text)}) {
+    require(!time || *time >= async::WallTime{}, "a time has wrapped around");
+  }
   (void)store::unescape(text);
 }
 
@@ -203,7 +204,7 @@ Targets store_targets() {
        [] {
          return Seeds{snapshot::object_key({"", "ns", "c"}, {"pre-upgrade", {}, "0123abcd"})};
        }},
-      {"pem", "", pem, pems},
+      {"pem", "BEGIN CERTIFICATE", pem, pems},
       {"jwks",
        "",
        [](std::string_view text) { (void)pki::jwks_to_pems(object_in(text)); },

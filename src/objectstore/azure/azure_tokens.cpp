@@ -2,6 +2,8 @@
 #include "azure/azure_sign.hpp"
 #include "credential_service.hpp"
 
+#include "baokeeper/base/bounded_seconds.hpp"
+
 namespace baokeeper::objectstore {
 namespace {
 
@@ -15,7 +17,7 @@ Result<Lent<Token>> read_answer(const boost::json::object& answer,
   if (token.empty() || !seconds) {
     return CredentialService::error(Problem::AnswerMalformed, url);
   }
-  return Lent<Token>{Token(token), now + std::chrono::seconds(*seconds)};
+  return Lent<Token>{Token(token), now + bounded_seconds(*seconds)};
 }
 
 async::Task<Result<Lent<Token>>> ask(CredentialService& service,

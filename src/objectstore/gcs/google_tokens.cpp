@@ -1,5 +1,7 @@
 #include "google_tokens.hpp"
 
+#include "baokeeper/base/bounded_seconds.hpp"
+
 #include <boost/json/parse.hpp>
 #include <boost/json/value.hpp>
 
@@ -45,7 +47,7 @@ Result<Lent<Sensitive<std::string>>> read_google_token(const boost::json::object
     return CredentialService::error(Problem::AnswerMalformed, url);
   }
   return Lent<Sensitive<std::string>>{Sensitive<std::string>(token),
-                                      now + std::chrono::seconds(*seconds)};
+                                      now + bounded_seconds(*seconds)};
 }
 
 Result<std::unique_ptr<TokenFetcher>> google_file_tokens(boost::asio::io_context& context,

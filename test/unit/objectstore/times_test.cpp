@@ -40,5 +40,11 @@ TEST(Times, OfXmlAndJson) {
   }
 }
 
+TEST(Times, TheYear9999IsInTheFuture) {
+  EXPECT_GT(parse_iso_date("9999-12-31T23:59:59Z"), parse_iso_date("2100-01-01T00:00:00Z"));
+  EXPECT_GT(parse_http_date("Fri, 31 Dec 9999 23:59:59 GMT"),
+            parse_iso_date("2100-01-01T00:00:00Z"));
+}
+
 }  // namespace times_test
 }  // namespace baokeeper::objectstore

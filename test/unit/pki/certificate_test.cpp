@@ -109,5 +109,21 @@ TEST(ParseCertificate, SurvivesEveryDamagedByte) {
   }
 }
 
+TEST(Certificate, OneThatLastsUntilTheYear9997HasNotExpired) {
+  const auto read = parse_certificate(R"(-----BEGIN CERTIFICATE-----
+MIIBdzCCAR2gAwIBAgIUJqC2kiL8VtA3IXIXVFx3X0HI2Y4wCgYIKoZIzj0EAwIw
+EDEOMAwGA1UEAwwFbmV2ZXIwIBcNMjYxMjI2MTA1MjM5WhgPOTk5NzAxMTIxMDUy
+MzlaMBAxDjAMBgNVBAMMBW5ldmVyMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAE
+3hS90u0BEBGAOW1+H98mA+drPs8xx3OcCL83QbvZcGacElfnlsJcvMzYkQuMIyKx
+I5DwuUMXQibrI0tt+Z23O6NTMFEwHQYDVR0OBBYEFP8cKWVDfQxH6mLmeUQr75pg
+EdQaMB8GA1UdIwQYMBaAFP8cKWVDfQxH6mLmeUQr75pgEdQaMA8GA1UdEwEB/wQF
+MAMBAf8wCgYIKoZIzj0EAwIDSAAwRQIhAMz2pe9ScQi0WY0x637REm73YGp6MMjp
+YKBx74xzEKzJAiAeJ8Le+boD95B9M4AUiAX6JtcO11PsDdpmxgN51oOH/Q==
+-----END CERTIFICATE-----
+)");
+  ASSERT_TRUE(read.ok());
+  EXPECT_GT(read->not_after, Time(std::chrono::years{150}));
+}
+
 }  // namespace certificate_test
 }  // namespace baokeeper::pki
