@@ -31,6 +31,12 @@ runtime::ControllerOptions controller_options(const OperatorOptions& options, st
   return controller;
 }
 
+/// A run forgets a cluster when it begins and finds none. One during which the cluster went is
+/// followed by such a run.
+runtime::Requeue after_its_end(bool was_there) {
+  return was_there ? runtime::Requeue::after({}) : runtime::Requeue::gone();
+}
+
 /// Null where nothing needs a label.
 std::unique_ptr<kube::Api> labelling(kube::Api& api, const std::string& selector) {
   auto labels = LabelSelector::parse(selector).value().labels();
@@ -210,6 +216,8 @@ void Operator::changed(const ClusterKey& key, const kube::Resource& resource) {
   if (share_->concerns(key, resource)) {
     controller_.enqueue(key, cause);
     operations_controller_.enqueue(key, cause);
+  } else {
+    changes_.forget(key);  // what a deleted cluster owned goes after it
   }
   if (const auto source = operations_.source_of(key)) {
     operations_controller_.enqueue(*source, cause);
@@ -221,13 +229,14 @@ async::Task<Result<runtime::Requeue>> Operator::reconcile(ClusterKey key) {
     co_return runtime::Requeue::after(rest);
   }
   ClusterKey same = key;
+  const bool was_there = store_.find(kube::kOpenBaoClusters, key) != nullptr;
   const auto next = co_await reconciler_.reconcile(std::move(key));
   if (!next) {
     co_return next.error();
   }
   if (store_.find(kube::kOpenBaoClusters, same) == nullptr) {
     changes_.forget(same);
-    co_return runtime::Requeue::gone();
+    co_return after_its_end(was_there);
   }
   co_return runtime::Requeue::after(next->after);
 }
@@ -250,6 +259,11 @@ async::Task<Result<runtime::Requeue>> Operator::operate(ClusterKey key) {
     const auto forgotten = co_await operations_.reconcile(key);
     co_return forgotten ? Result<runtime::Requeue>(runtime::Requeue::gone()) : forgotten.error();
   }
+  const auto is_there = [&] {
+    return store_.find(kube::kOpenBaoClusters, key) != nullptr ||
+           !store_.of_cluster(key, kube::kOpenBaoRestores).empty();
+  };
+  const bool was_there = is_there();
   Result<async::Duration> after(kSchemaPause);
   if (schema_ && !schema_->refusal().empty()) {
     tell_of_schema(key);
@@ -259,9 +273,7 @@ async::Task<Result<runtime::Requeue>> Operator::operate(ClusterKey key) {
   if (!after) {
     co_return after.error();
   }
-  const bool gone = store_.find(kube::kOpenBaoClusters, key) == nullptr &&
-                    store_.of_cluster(key, kube::kOpenBaoRestores).empty();
-  co_return gone ? runtime::Requeue::gone() : runtime::Requeue::after(*after);
+  co_return is_there() ? runtime::Requeue::after(*after) : after_its_end(was_there);
 }
 
 std::vector<const kube::Cached*> Operator::restores_under_way(const ClusterKey& key) const {
