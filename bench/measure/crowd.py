@@ -67,10 +67,10 @@ class Crowd:
 
     def _cluster(self, _change, found, _at):
         self.changed.add(found["metadata"]["name"])
-        if api.at(found, "status", "observedGeneration"):
-            self._seen.add(found["metadata"]["name"])
 
     def _service(self, change, found, at):
+        if found["metadata"]["name"].endswith("-active"):  # the last object of a new cluster
+            self._seen.add(found["metadata"]["name"])
         self._services.put((change, found["metadata"]["name"], at))
 
     def grow(self, size):

@@ -56,7 +56,7 @@ def started_again(crowd, operator, idle):
         _went, back = crowd.wait_back(missing)
         spent, requests = node.cpu_seconds(operator.process.pid), scale.Counted.requests(None).total()
         looked_at = lambda: operator.scrape().count(b"\nbaokeeper_cluster_last_pass_timestamp_seconds{")
-        until("a pass of every cluster", lambda: looked_at() == crowd.size, 5, 1)
+        until("a pass of every cluster", lambda: looked_at() == crowd.size, 60, 1)
         time.sleep(12)  # connections close, and spare memory goes back
         yield {
             "clusters": crowd.size,

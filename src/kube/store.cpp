@@ -1,5 +1,7 @@
 #include "baokeeper/kube/store.hpp"
 
+#include "body_packer.hpp"
+
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/kube/strip.hpp"
 
@@ -46,8 +48,13 @@ bool before(const Cached* a, const Cached* b) {
 
 }  // namespace
 
-struct Store::Table {
-  Resource resource;
+/// It is its resource, so that an object finds its table without a further pointer.
+struct Store::Table : Resource {
+  static const Table& of(const Cached& cached) {
+    return static_cast<const Table&>(cached.resource());
+  }
+
+  BodyPacker bodies;
   std::set<std::unique_ptr<Cached>, ByName> objects;
   std::uint16_t relist = 0;
   bool relisting = false;
@@ -99,7 +106,7 @@ Store::Table& Store::table(const Resource& resource) {
   auto& slot = tables_[resource];
   if (!slot) {
     slot = std::make_unique<Table>();
-    slot->resource = resource;
+    static_cast<Resource&>(*slot) = resource;
   }
   return *slot;
 }
@@ -141,7 +148,7 @@ void Store::remove(Table& table, Cached& cached) {
   const ClusterKey left = cached.cluster();
   leave_cluster(cached);
   table.objects.erase(table.objects.find(Name{cached.namespace_name(), cached.name()}));
-  changed(left, table.resource);
+  changed(left, table);
 }
 
 bool Store::take(Table& table, const Object& object, bool from_our_write) {
@@ -165,7 +172,7 @@ bool Store::take(Table& table, const Object& object, bool from_our_write) {
       version_number(version) != 0) {
     return false;  // written, and deleted again: both came by the watch before the answer
   }
-  const auto cluster = cluster_of(table.resource, object);
+  const auto cluster = cluster_of(table, object);
   if (!cluster || name.empty()) {
     if (cached != nullptr) {
       remove(table, *cached);
@@ -175,7 +182,7 @@ bool Store::take(Table& table, const Object& object, bool from_our_write) {
   if (cached == nullptr) {
     std::unique_ptr<Cached> fresh(new Cached());
     cached = fresh.get();
-    cached->resource_ = &table.resource;
+    cached->resource_ = &table;
     cached->ahead_ = from_our_write;
     cached->seen_ = from_our_write ? 0 : table.relist;
     cached->pack({text_at(object, {"metadata", "namespace"}), name});
@@ -194,9 +201,8 @@ bool Store::rewrite(Cached& cached, const Object& object, const ClusterKey& clus
   digest = fnv1a(controller_uid, digest);
   digest = fnv1a(body, digest);
   const bool same = cached.digest_ == digest;
-  if (same) {
-    body = cached.body();  // which mark_matched may have shortened
-  }
+  // What is there may have been shortened by mark_matched.
+  body = same ? std::string(cached.body()) : table(resource).bodies.pack(std::move(body));
   const ObjectKey key = cached.key();
   cached.pack({key.namespace_,
                key.name,
@@ -276,7 +282,7 @@ void Store::finish_replace(const Resource& resource, std::string_view resource_v
     at = in.objects.erase(at);
   }
   for (const auto& cluster : touched) {
-    changed(cluster, in.resource);
+    changed(cluster, in);
   }
 }
 
@@ -299,17 +305,19 @@ void Store::mark_matched(const Cached& cached, std::uint64_t desired_hash) {
   if (!stored->has_body()) {
     return;
   }
-  const json::value body = parse_or_null(stored->body());
+  BodyPacker& bodies = table(cached.resource()).bodies;
+  const std::string whole = bodies.unpack(stored->body());
+  const json::value body = parse_or_null(whole);
   const Object kept = strip_matched(stored->resource(), body.get_object());
   const std::string text = kept.empty() ? std::string() : canonical_text(kept);
-  if (text.size() < stored->body().size()) {
+  if (text.size() < whole.size()) {
     stored->pack({stored->namespace_name(),
                   stored->name(),
                   stored->uid(),
                   stored->resource_version(),
                   stored->controller_uid(),
                   stored->rendered_hash(),
-                  text});
+                  bodies.pack(text)});
   }
 }
 
@@ -329,7 +337,7 @@ std::vector<const Cached*> Store::of_cluster(const ClusterKey& cluster,
   const auto entry = by_cluster_.find(cluster);
   if (in != nullptr && entry != by_cluster_.end()) {
     for (const Cached* cached : entry->second) {
-      if (cached->resource_ == &in->resource) {
+      if (cached->resource_ == &*in) {
         result.push_back(cached);
       }
     }
@@ -355,7 +363,7 @@ std::vector<ClusterKey> Store::clusters() const {
 Object Store::parse(const Cached& cached) {
   // Read and thrown away by every pass: one block instead of an allocation for each member. The
   // object and its copies keep the block alive.
-  const std::string_view text = cached.body();
+  const std::string text = Table::of(cached).bodies.unpack(cached.body());
   auto block = json::make_shared_resource<json::monotonic_resource>(4 * text.size() + 1024);
   json::value body = parse_or_null(text, std::move(block));
   Object object = body.is_object() ? std::move(body.get_object()) : Object();

@@ -39,8 +39,8 @@ class Cached {
   /// Hash of the desired rendering that this state was found equal to, 0 when it is not known to
   /// equal any.
   std::uint64_t matched() const { return matched_; }
-  /// Canonical JSON text of what is kept (see kube/strip.hpp), or "" once Store::mark_matched has
-  /// dropped it.
+  /// Canonical JSON text of what is kept (see kube/strip.hpp), perhaps packed: Store::parse reads
+  /// it. "" once Store::mark_matched has dropped it.
   std::string_view body() const { return part(Part::Body); }
   bool has_body() const { return !body().empty(); }
 

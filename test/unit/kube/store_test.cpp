@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include <malloc.h>
+#include <random>
 
 namespace baokeeper::kube {
 namespace store_test {
@@ -63,6 +64,24 @@ TEST_F(StoreTest, KeepsWhatAnObjectIs) {
   EXPECT_EQ(resource_version_of(parsed), "7");
   EXPECT_EQ(controller_uid_of(parsed), "owner");
   EXPECT_EQ(text_at(parsed, {"data", "config.hcl"}), "x");
+}
+
+TEST_F(StoreTest, ManyObjectsAreKeptSmallAndReadWhole) {
+  std::mt19937 random(1);
+  std::vector<std::string> values;
+  for (int i = 0; i < 1000; ++i) {
+    std::string value = std::string(2000, 'x') + std::to_string(i);
+    if (i % 100 == 50) {  // larger than zlib's window, and like no other
+      value.resize(40'000);
+      std::ranges::generate(value, [&] { return static_cast<char>('a' + random() % 26); });
+    }
+    store.upsert(kConfigMaps, config_map(std::to_string(i), i + 1, values.emplace_back(value)));
+  }
+  EXPECT_LT(find("999")->body().size(), 200U);
+  for (std::size_t i = 0; i < values.size(); ++i) {
+    const Object read = Store::parse(*find(std::to_string(i)));
+    ASSERT_EQ(text_at(read, {"data", "config.hcl"}), values[i]) << i;
+  }
 }
 
 TEST_F(StoreTest, SaysOnceThatSomethingChanged) {
