@@ -117,7 +117,7 @@ std::optional<sim::Fault> Spoiler::fault_of(const scenario::OperatorLife& life,
   if (kind == SpoilKind::Nothing && (call.write != 0 || is_news(life, what()))) {
     kind = pass(Place::Request, what);
   }
-  if (keeps_token(call.request) && !rehearsing_) {
+  if (keeps_token(call.request) && tokens_on_their_way_ > 0) {
     --tokens_on_their_way_;
     // The write takes effect before a crash.
     tokens_at_risk_ -= kind == SpoilKind::Crash || kind == SpoilKind::StaleLists ? 1 : 0;
@@ -145,7 +145,11 @@ std::optional<sim::Fault> Spoiler::fault_of(const scenario::OperatorLife& life,
 
 sim::BaoFault Spoiler::fault_of(const scenario::OperatorLife& life, const sim::BaoCall& call) {
   const auto what = [&call] { return call.path + " at " + call.server; };
-  tokens_on_their_way_ += call.mutating && call.path == "sys/init" && !rehearsing_ ? 1 : 0;
+  // Nothing can be on the volumes before the story's first one: there the operator starts over.
+  if (call.mutating && call.path == "sys/init" && std::exchange(initialized_, true) &&
+      !rehearsing_) {
+    ++tokens_on_their_way_;
+  }
   auto kind = call.mutating ? pass(Place::Call, what) : SpoilKind::Nothing;
   if (kind == SpoilKind::Nothing && (call.mutating || is_news(life, what()))) {
     kind = pass(Place::Question, what);

@@ -60,6 +60,7 @@ class Spoiler {
   std::vector<std::string> unfenced_;
   int tokens_on_their_way_ = 0;
   int tokens_at_risk_ = 0;
+  bool initialized_ = false;
   bool rehearsing_ = false;
   bool crashed_ = false;
   bool begins_ = false;      // act() has yet to do its part

@@ -26,7 +26,9 @@ TEST(Ordinal, AChangedImageRunsOnceTheServerHasRestarted) {
 TEST(Ordinal, OnlyExactNames) {
   EXPECT_EQ(ordinal_of("a-0", "a"), 0);
   EXPECT_EQ(ordinal_of("a-12", "a"), 12);
-  EXPECT_EQ(ordinal_of("a-b-0", "a"), std::nullopt);  // the pod of cluster a-b
+  EXPECT_EQ(ordinal_of("a-b-0", "a"), std::nullopt);     // the pod of cluster a-b
+  EXPECT_EQ(ordinal_of("a-1-0", "a"), std::nullopt);     // of a-1
+  EXPECT_EQ(ordinal_of("a-1b8e-0", "a"), std::nullopt);  // of a revision that begins with a digit
   EXPECT_EQ(ordinal_of("ab-0", "a"), std::nullopt);
   EXPECT_EQ(ordinal_of("a-", "a"), std::nullopt);
   EXPECT_EQ(ordinal_of("a-01", "a"), std::nullopt);
