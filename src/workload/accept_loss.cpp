@@ -28,9 +28,9 @@ std::string random_word() {
   return fmt::format("{:02x}{:02x}{:02x}{:02x}", bytes[0], bytes[1], bytes[2], bytes[3]);
 }
 
-/// 20261218193000, for a name.
-std::string digits_of_now(const Pass& pass) {
-  std::string text = format_rfc3339(pass.services.clock.wall_now()).substr(0, 19);
+/// When it was made, for a name: 20261218193000. So a second attempt makes no second copy.
+std::string digits_of_birth(const kube::Object& secret) {
+  std::string text(kube::text_at(secret, {"metadata", "creationTimestamp"}));
   std::erase_if(text, [](char c) { return c < '0' || c > '9'; });
   return text;
 }
@@ -46,8 +46,8 @@ async::Task<bool> put_token_aside(Pass& pass) {
   kube::Object copy{{"apiVersion", "v1"}, {"kind", "Secret"}, {"type", "Opaque"}};
   copy["immutable"] = true;
   copy["data"] = kube::at(read.object, {"data"});
-  kube::Ref aside =
-      pass.ref(kube::kSecrets, api::root_token_name(pass.cluster) + "-" + digits_of_now(pass));
+  kube::Ref aside = pass.ref(
+      kube::kSecrets, api::root_token_name(pass.cluster) + "-" + digits_of_birth(read.object));
   kube::Object& metadata = kube::make_at(copy, {"metadata"});
   metadata["name"] = aside.key.name;
   metadata["namespace"] = aside.key.namespace_;
