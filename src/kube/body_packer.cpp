@@ -9,7 +9,6 @@
 namespace baokeeper::kube {
 namespace {
 
-/// zlib's state takes as much memory as packing saves on about so many bodies.
 constexpr std::size_t kLearnedFrom = 400;
 /// zlib goes through the whole dictionary for each body.
 constexpr std::size_t kDictionarySize = 6000;
@@ -30,9 +29,8 @@ void aim(z_stream& stream, std::string_view from, std::string_view to) {
   stream.avail_out = static_cast<uInt>(to.size());
 }
 
-}  // namespace
-
-struct BodyPacker::Streams {
+/// One pair for all kinds and namespaces: it takes 120 KiB, and holds nothing between two bodies.
+struct Streams {
   Streams() {
     if (deflateInit2(&in, Z_BEST_SPEED, Z_DEFLATED, kWindowBits, kMemoryLevel, Z_FIXED) != Z_OK ||
         inflateInit2(&out, kWindowBits) != Z_OK) {
@@ -49,8 +47,12 @@ struct BodyPacker::Streams {
   z_stream out{};
 };
 
-BodyPacker::BodyPacker() = default;
-BodyPacker::~BodyPacker() = default;
+Streams& streams() {
+  static Streams all;
+  return all;
+}
+
+}  // namespace
 
 std::string BodyPacker::pack(std::string text) {
   if (text.size() <= kHead) {
@@ -65,10 +67,7 @@ std::string BodyPacker::pack(std::string text) {
     }
     return text;
   }
-  if (!streams_) {
-    streams_ = std::make_unique<Streams>();
-  }
-  z_stream& stream = streams_->in;
+  z_stream& stream = streams().in;
   deflateReset(&stream);
   deflateSetDictionary(&stream, bytes_of(dictionary_), static_cast<uInt>(dictionary_.size()));
   std::string packed(text.size(), kMark);
@@ -89,7 +88,7 @@ std::string BodyPacker::unpack(std::string_view packed) const {
   std::uint32_t size = 0;
   std::memcpy(&size, &packed[1], sizeof size);
   std::string text(size, '\0');
-  z_stream& stream = streams_->out;
+  z_stream& stream = streams().out;
   inflateReset(&stream);
   inflateSetDictionary(&stream, bytes_of(dictionary_), static_cast<uInt>(dictionary_.size()));
   aim(stream, packed.substr(kHead), text);

@@ -4,7 +4,6 @@
 #pragma once
 
 #include <cstddef>
-#include <memory>
 #include <string>
 #include <string_view>
 
@@ -12,19 +11,14 @@ namespace baokeeper::kube {
 
 class BodyPacker {
  public:
-  BodyPacker();
-  ~BodyPacker();
-
   /// Smaller than `text`, or `text` itself. The first bodies are only learned from: a few clusters
   /// are not worth the time. REQUIRES: `text` is JSON or empty.
   std::string pack(std::string text);
   std::string unpack(std::string_view packed) const;
 
  private:
-  struct Streams;
-  std::string dictionary_;  // does not change once there are streams
+  std::string dictionary_;  // does not change once something is packed
   std::size_t seen_ = 0;
-  std::unique_ptr<Streams> streams_;
 };
 
 }  // namespace baokeeper::kube
