@@ -109,7 +109,7 @@ class Run:
         node_parts = background.node_parts(LOGS) if self.needs_node else None
         try:
             in_deep = [tier for tier in tiers if tier not in ("sanitizer", "e2e", "release", *COMMANDS)]
-            targets = [] if in_deep else ["help"]
+            targets = {(): ["help"], ("fault",): ["fault_test"]}.get(tuple(in_deep), [])
             if not self.build("deep", *targets):
                 self.fails(", ".join(tiers), "the build failed")
                 return
