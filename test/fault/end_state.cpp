@@ -97,6 +97,7 @@ void forget_noise(kube::json::value& value) {
       "renewTime",
       "message",
       "activeLeader",
+      "leader",
       "lastProbeTime",
       "lastBackupTime",
       "lastBackupSize",
@@ -187,7 +188,8 @@ std::string objects_of(World& world, const kube::Resource& resource, const Owner
 /// What was hashed stands in the objects.
 std::string with_numbers(const std::string& text) {
   static const std::regex by_chance(
-      "baokeeper-[0-9a-f]{8}\\b|\\b([0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{16}|20[0-9]{12})\\b");
+      "[-0-9T]{19}Z-[0-9a-f]{8}\\.snap|"  // a backup by hand is named after its moment
+      "\\b([0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{16}|[0-9a-f]{8}|20[0-9]{12})\\b");
   std::map<std::string, std::size_t> known;
   std::set<std::string> lines;  // sorted, because names hold such hashes
   std::istringstream given(text);

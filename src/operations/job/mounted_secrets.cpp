@@ -60,8 +60,10 @@ async::Task<std::optional<SecretTrouble>> ask_secret(kube::Api& api,
         secret.field, "SecretMissing", start + "does not exist in the cluster's namespace."};
   }
   if (!found) {
-    co_return SecretTrouble{
-        secret.field, "SecretUnreadable", start + "could not be read: " + found.error().message};
+    co_return SecretTrouble{secret.field,
+                            "SecretUnreadable",
+                            start + "could not be read: " + found.error().message,
+                            is_transient(found.error().kind)};
   }
   for (const auto& row : secret.keys) {
     if (has_all(*found, row)) {

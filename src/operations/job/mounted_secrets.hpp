@@ -22,8 +22,9 @@ struct MountedSecret {
 
 struct SecretTrouble {
   std::string field;
-  std::string reason;   // CamelCase: SecretMissing, SecretUnreadable, SecretIncomplete
-  std::string message;  // a sentence that names Secret, field and keys
+  std::string reason;    // CamelCase: SecretMissing, SecretUnreadable, SecretIncomplete
+  std::string message;   // a sentence that names Secret, field and keys
+  bool passing = false;  // the API server gave no answer just now: nothing is known of the Secret
 
   bool operator==(const SecretTrouble&) const = default;
 };

@@ -13,10 +13,10 @@
 
 namespace baokeeper::operations::restore {
 
-async::Task<Observation> ask_before(kube::Api& api,
-                                    std::shared_ptr<const api::Restore> restore,
-                                    std::shared_ptr<const api::Cluster> cluster,
-                                    Observation seen) {
+async::Task<Result<Observation>> ask_before(kube::Api& api,
+                                            std::shared_ptr<const api::Restore> restore,
+                                            std::shared_ptr<const api::Cluster> cluster,
+                                            Observation seen) {
   const auto target = restore->source().target;
   MountedSecret credentials{target.credentials_secret,
                             "spec.source.target.credentialsSecretRef",
@@ -29,6 +29,9 @@ async::Task<Observation> ask_before(kube::Api& api,
         restore->key.namespace_,
         MountedSecret{
             api::restore_token_secret(*restore, *cluster), "spec.tokenSecretRef", {{"token"}}});
+  }
+  if (trouble && trouble->passing) {
+    co_return make_error(ErrorKind::Unreachable, std::move(trouble->message));
   }
   if (trouble) {
     seen.secret =

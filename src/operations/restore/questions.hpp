@@ -14,10 +14,10 @@
 namespace baokeeper::operations::restore {
 
 /// Before it begins. REQUIRES: seen.cluster
-async::Task<Observation> ask_before(kube::Api& api,
-                                    std::shared_ptr<const api::Restore> restore,
-                                    std::shared_ptr<const api::Cluster> cluster,
-                                    Observation seen);
+async::Task<Result<Observation>> ask_before(kube::Api& api,
+                                            std::shared_ptr<const api::Restore> restore,
+                                            std::shared_ptr<const api::Cluster> cluster,
+                                            Observation seen);
 
 /// The Job and its pods as the API server has them, which a watch that lags may not show yet, or
 /// has never shown: nothing is concluded from no answer, which is an error.

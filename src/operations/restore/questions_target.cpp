@@ -165,6 +165,9 @@ async::Task<Result<AskedCluster>> ask_before_target(kube::Api& api,
                             "spec.source.target.credentialsSecretRef",
                             credential_keys(source)};
   auto trouble = co_await ask_secret(api, restore->key.namespace_, std::move(credentials));
+  if (trouble && trouble->passing) {
+    co_return make_error(ErrorKind::Unreachable, std::move(trouble->message));
+  }
   if (trouble) {
     asked.seen.secret =
         api::FieldProblem{trouble->field, "Restore" + trouble->reason, std::move(trouble->message)};

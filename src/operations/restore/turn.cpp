@@ -132,7 +132,11 @@ async::Task<Result<Done>> RestoreTurn::look() {
     }
   }
   if (cluster_ && asks_before(step_)) {
-    seen_ = co_await ask_before(services_.api, restore_, cluster_, seen_);
+    auto asked = co_await ask_before(services_.api, restore_, cluster_, seen_);
+    if (!asked) {
+      co_return asked.error();
+    }
+    seen_ = std::move(asked).value();
     step_ = decide(*restore_, seen_);
   } else if (cluster_ && concludes(*restore_, step_)) {
     auto asked = co_await ask_job(services_.api, restore_, cluster_, memory_.made, seen_);

@@ -157,8 +157,10 @@ async::Task<SecretsView> ask_snapshot_secrets(const Sources& sources,
                                               Memory& memory) {
   if (!memory.snapshot_secrets || sources.clock.now() >= memory.snapshot_secrets_until) {
     auto trouble = co_await ask_secrets(sources.api, std::move(cluster));
+    const bool passing = trouble && trouble->passing;
     memory.snapshot_secrets = SecretsView{std::move(trouble)};
-    memory.snapshot_secrets_until = sources.clock.now() + kSecretsKnown;
+    memory.snapshot_secrets_until =
+        sources.clock.now() + (passing ? async::Duration{} : async::Duration{kSecretsKnown});
   }
   co_return *memory.snapshot_secrets;
 }
