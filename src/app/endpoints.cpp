@@ -29,7 +29,7 @@ async::Task<net::HttpReply> answer_health(net::HttpRequest request, HealthAnswer
 /// Piece by piece: clusters are repaired in between, and the whole is never in memory.
 class Exposition final : public net::BodySource {
  public:
-  static constexpr std::size_t kPiece = 128U << 10U;
+  static constexpr std::size_t kPiece = 1U << 20U;  // a busy operator sends ten pieces a second
 
   explicit Exposition(const telemetry::Metrics& metrics) : metrics_(metrics) {}
   std::string next() { return metrics_.text(cursor_, kPiece); }

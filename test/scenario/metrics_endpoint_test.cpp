@@ -45,14 +45,14 @@ CORO_TEST_F(MetricsEndpoint, AnswersOnlyWhomTheApiServerAllows) {
 }
 
 CORO_TEST_F(MetricsEndpoint, TellsManyClustersPieceByPiece) {
-  for (int number = 0; number < 10'000; ++number) {
+  for (int number = 0; number < 50'000; ++number) {
     metrics.set("baokeeper_cluster_paused", {"ns", std::to_string(number)}, 0);
   }
   const auto reply = co_await ask("Bearer of-prometheus");
   CO_ASSERT_TRUE(reply.source != nullptr);
   std::string all;
   for (std::string piece = reply.body; !piece.empty();) {
-    EXPECT_LT(piece.size(), 200'000U);
+    EXPECT_LT(piece.size(), 1'100'000U);
     all += piece;
     piece = co_await reply.source->next_chunk();
   }
