@@ -37,13 +37,6 @@ RestoreTrouble of_a_sealed_target(const Before& before, const Sight& sight) {
                                   "that key as their previous one and restart them",
                                   pod));
   }
-  if (sight.probe_alive == false) {
-    return unverified("TargetSealed",
-                      fmt::format("server {} took the snapshot and is sealed now, while server {} "
-                                  "leads with other data than before",
-                                  pod,
-                                  sight.leader->pod));
-  }
   return not_restored("TargetWasStandby",
                       fmt::format("server {} had lost leadership when the snapshot arrived, so it "
                                   "restored nothing and sealed itself. Create the restore again",
@@ -53,7 +46,10 @@ RestoreTrouble of_a_sealed_target(const Before& before, const Sight& sight) {
 }  // namespace
 
 RestoreOutcome doubt_of_effect(const Before& before, const Sight& sight) {
-  if (sight.target_sealed) {
+  // On a busy node the leader can lose its lease while the others install the snapshot. It then
+  // seals itself, and another one leads on the restored data. The operator restarts the sealed one.
+  const bool replaced = sight.leader && sight.probe_alive == false;
+  if (sight.target_sealed && !replaced) {
     return of_a_sealed_target(before, sight);
   }
   if (!sight.leader) {

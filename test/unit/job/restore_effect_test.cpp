@@ -55,9 +55,14 @@ TEST(RestoreEffect, ATargetThatIsSealedHasNotRestoredIt) {
             "NotRestored TargetWasStandby");
   EXPECT_EQ(doubt(before(), {.leader = leader("c-1"), .target_sealed = true}),
             "NotRestored TargetWasStandby");
-  EXPECT_EQ(doubt(before(), {.leader = leader("c-1"), .target_sealed = true, .probe_alive = false}),
-            "Unverified TargetSealed");
   EXPECT_EQ(doubt(before(), {.target_sealed = true}), "Unverified ServersSealed");
+}
+
+// As real servers do it: "leadership lost while committing log", after the others have the
+// snapshot.
+TEST(RestoreEffect, ALeaderThatSealedItselfAfterwardsHasRestoredIt) {
+  EXPECT_FALSE(doubt_of_effect(
+      before(), {.leader = leader("c-1"), .target_sealed = true, .probe_alive = false}));
 }
 
 }  // namespace restore_effect_test
