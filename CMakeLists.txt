@@ -6,16 +6,16 @@ include(cmake/toolchain.cmake)
 include(cmake/module.cmake)
 
 baokeeper_module(boost THIRD_PARTY)
-# JSON is half of what stories do: optimised in debug builds, too, it lets them take half the time.
-set_source_files_properties(src/boost/json.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Debug>:-O2>)
+# JSON is half of what the operator does, so every build optimises it for speed.
+set_source_files_properties(src/boost/json.cpp PROPERTIES COMPILE_OPTIONS -O2)
 baokeeper_module(base DEPENDS boost)
 baokeeper_module(telemetry DEPENDS base)
 baokeeper_module(async DEPENDS telemetry)
 baokeeper_module(net DEPENDS async)
 baokeeper_module(kube_types DEPENDS base)
-target_compile_options(baokeeper_kube_types PRIVATE $<$<CONFIG:Debug>:-O2>)
+target_compile_options(baokeeper_kube_types PRIVATE -O2)
 baokeeper_module(kube DEPENDS net kube_types)
-target_link_libraries(baokeeper_kube PRIVATE yaml-cpp)  # kubeconfig
+target_link_libraries(baokeeper_kube PRIVATE yaml-cpp ${LZ4_LIBRARY})  # kubeconfig; stored bodies
 baokeeper_module(bao DEPENDS net)
 baokeeper_module(objectstore DEPENDS net)
 baokeeper_module(job DEPENDS bao objectstore snapshot kube api)

@@ -24,6 +24,7 @@ find_package(OpenSSL REQUIRED)
 find_package(ZLIB REQUIRED)
 find_package(Boost 1.81 REQUIRED)
 find_library(DEFLATE_LIBRARY libdeflate.a REQUIRED)
+find_library(LZ4_LIBRARY liblz4.a REQUIRED)
 
 add_library(baokeeper_flags INTERFACE)
 target_include_directories(baokeeper_flags INTERFACE ${CMAKE_SOURCE_DIR}/include)

@@ -3,81 +3,56 @@
 #include <algorithm>
 #include <cstdint>
 #include <cstring>
+#include <lz4.h>
 #include <stdexcept>
-#include <zlib.h>
 
 namespace baokeeper::kube {
 namespace {
 
-constexpr std::size_t kLearnedFrom = 400;
-/// zlib goes through the whole dictionary for each body.
-constexpr std::size_t kDictionarySize = 6000;
-constexpr int kWindowBits = -14;  // negative: without zlib's header and checksum
-constexpr int kMemoryLevel = 4;
+constexpr std::size_t kWorthPacking = 400;
+/// A cluster has up to four objects of a kind.
+constexpr std::size_t kBodiesInDictionary = 8;
+constexpr std::size_t kDictionarySize = 24u << 10;
 /// A packed body begins with a byte that no JSON begins with, and its length.
 constexpr char kMark = '\0';
 constexpr std::size_t kHead = 1 + sizeof(std::uint32_t);
 
-Bytef* bytes_of(std::string_view text) {
-  return reinterpret_cast<Bytef*>(const_cast<char*>(text.data()));
-}
-
-void aim(z_stream& stream, std::string_view from, std::string_view to) {
-  stream.next_in = bytes_of(from);
-  stream.avail_in = static_cast<uInt>(from.size());
-  stream.next_out = bytes_of(to);
-  stream.avail_out = static_cast<uInt>(to.size());
-}
-
-/// One pair for all kinds and namespaces: it takes 120 KiB, and holds nothing between two bodies.
-struct Streams {
-  Streams() {
-    if (deflateInit2(&in, Z_BEST_SPEED, Z_DEFLATED, kWindowBits, kMemoryLevel, Z_FIXED) != Z_OK ||
-        inflateInit2(&out, kWindowBits) != Z_OK) {
-      throw std::bad_alloc();
-    }
-  }
-  Streams(const Streams&) = delete;
-  ~Streams() {
-    deflateEnd(&in);
-    inflateEnd(&out);
-  }
-
-  z_stream in{};
-  z_stream out{};
-};
-
-Streams& streams() {
-  static Streams all;
-  return all;
-}
+int length_of(std::string_view text) { return static_cast<int>(text.size()); }
 
 }  // namespace
 
-std::string BodyPacker::pack(std::string text) {
-  if (text.size() <= kHead) {
+BodyPacker::BodyPacker() = default;
+BodyPacker::~BodyPacker() = default;
+
+void BodyPacker::learn(std::string_view text) {
+  dictionary_ += text;
+  dictionary_.erase(0, dictionary_.size() - std::min(dictionary_.size(), kDictionarySize));
+  if (++learned_ == kBodiesInDictionary) {
+    dictionary_.shrink_to_fit();
+    prepared_ = std::make_unique<LZ4_stream_t>();
+    LZ4_initStream(prepared_.get(), sizeof(LZ4_stream_t));
+    LZ4_loadDict(prepared_.get(), dictionary_.data(), length_of(dictionary_));
+  }
+}
+
+std::string BodyPacker::pack(std::string text, std::size_t objects) {
+  if (text.size() <= kHead || objects < kWorthPacking) {
     return text;
   }
-  if (++seen_ <= kLearnedFrom) {
-    // The last ones: by then there are bodies of clusters that have settled.
-    if (seen_ > kLearnedFrom - 4) {
-      dictionary_ += text;
-      dictionary_.erase(0, dictionary_.size() - std::min(dictionary_.size(), kDictionarySize));
-      dictionary_.shrink_to_fit();
-    }
+  if (!prepared_) {
+    learn(text);
     return text;
   }
-  z_stream& stream = streams().in;
-  deflateReset(&stream);
-  deflateSetDictionary(&stream, bytes_of(dictionary_), static_cast<uInt>(dictionary_.size()));
+  LZ4_stream_t stream = *prepared_;
   std::string packed(text.size(), kMark);
   const auto size = static_cast<std::uint32_t>(text.size());
   std::memcpy(&packed[1], &size, sizeof size);
-  aim(stream, text, std::string_view(packed).substr(kHead));
-  if (deflate(&stream, Z_FINISH) != Z_STREAM_END) {
+  const int written = LZ4_compress_fast_continue(
+      &stream, text.data(), &packed[kHead], length_of(text), length_of(text) - int{kHead}, 1);
+  if (written == 0) {
     return text;  // it does not get smaller
   }
-  packed.resize(kHead + stream.total_out);
+  packed.resize(kHead + static_cast<std::size_t>(written));
   return packed;
 }
 
@@ -87,12 +62,15 @@ std::string BodyPacker::unpack(std::string_view packed) const {
   }
   std::uint32_t size = 0;
   std::memcpy(&size, &packed[1], sizeof size);
+  packed.remove_prefix(kHead);
   std::string text(size, '\0');
-  z_stream& stream = streams().out;
-  inflateReset(&stream);
-  inflateSetDictionary(&stream, bytes_of(dictionary_), static_cast<uInt>(dictionary_.size()));
-  aim(stream, packed.substr(kHead), text);
-  if (inflate(&stream, Z_FINISH) != Z_STREAM_END) {
+  const int read = LZ4_decompress_safe_usingDict(packed.data(),
+                                                 text.data(),
+                                                 length_of(packed),
+                                                 length_of(text),
+                                                 dictionary_.data(),
+                                                 length_of(dictionary_));
+  if (read != length_of(text)) {
     throw std::logic_error("a stored object cannot be unpacked");
   }
   return text;

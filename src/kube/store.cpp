@@ -9,6 +9,7 @@
 #include <cassert>
 #include <charconv>
 #include <cstring>
+#include <utility>
 
 namespace baokeeper::kube {
 namespace {
@@ -25,6 +26,14 @@ std::uint64_t version_number(std::string_view text) {
 bool is_older(std::string_view version, std::string_view than) {
   const auto number = version_number(version);
   return number != 0 && number < version_number(than);
+}
+
+/// Read and thrown away by every pass: one block instead of an allocation for each member. The
+/// object and its copies keep the block alive.
+Object parse_body(std::string_view text) {
+  auto block = json::make_shared_resource<json::monotonic_resource>(4 * text.size() + 1024);
+  json::value body = parse_or_null(text, std::move(block));
+  return body.is_object() ? std::move(body.get_object()) : Object();
 }
 
 using Name = std::pair<std::string_view, std::string_view>;
@@ -53,6 +62,8 @@ struct Store::Table : Resource {
   static const Table& of(const Cached& cached) {
     return static_cast<const Table&>(cached.resource());
   }
+
+  std::string pack(std::string body) { return bodies.pack(std::move(body), objects.size()); }
 
   BodyPacker bodies;
   std::set<std::unique_ptr<Cached>, ByName> objects;
@@ -202,7 +213,7 @@ bool Store::rewrite(Cached& cached, const Object& object, const ClusterKey& clus
   digest = fnv1a(body, digest);
   const bool same = cached.digest_ == digest;
   // What is there may have been shortened by mark_matched.
-  body = same ? std::string(cached.body()) : table(resource).bodies.pack(std::move(body));
+  body = same ? std::string(cached.body()) : table(resource).pack(std::move(body));
   const ObjectKey key = cached.key();
   cached.pack({key.namespace_,
                key.name,
@@ -301,14 +312,13 @@ bool Store::write_through(const Resource& resource,
 void Store::mark_matched(const Cached& cached, std::uint64_t desired_hash) {
   Cached* stored = find_mutable(table(cached.resource()), cached.namespace_name(), cached.name());
   assert(stored == &cached && desired_hash != 0);
-  stored->matched_ = desired_hash;
-  if (!stored->has_body()) {
+  const bool shortened = std::exchange(stored->matched_, desired_hash) != 0;
+  if (shortened || !stored->has_body()) {
     return;
   }
-  BodyPacker& bodies = table(cached.resource()).bodies;
-  const std::string whole = bodies.unpack(stored->body());
-  const json::value body = parse_or_null(whole);
-  const Object kept = strip_matched(stored->resource(), body.get_object());
+  Table& in = table(cached.resource());
+  const std::string whole = in.bodies.unpack(stored->body());
+  const Object kept = may_keep_matched(in, whole) ? strip_matched(in, parse_body(whole)) : Object();
   const std::string text = kept.empty() ? std::string() : canonical_text(kept);
   if (text.size() < whole.size()) {
     stored->pack({stored->namespace_name(),
@@ -317,7 +327,7 @@ void Store::mark_matched(const Cached& cached, std::uint64_t desired_hash) {
                   stored->resource_version(),
                   stored->controller_uid(),
                   stored->rendered_hash(),
-                  bodies.pack(text)});
+                  in.pack(text)});
   }
 }
 
@@ -361,12 +371,7 @@ std::vector<ClusterKey> Store::clusters() const {
 }
 
 Object Store::parse(const Cached& cached) {
-  // Read and thrown away by every pass: one block instead of an allocation for each member. The
-  // object and its copies keep the block alive.
-  const std::string text = Table::of(cached).bodies.unpack(cached.body());
-  auto block = json::make_shared_resource<json::monotonic_resource>(4 * text.size() + 1024);
-  json::value body = parse_or_null(text, std::move(block));
-  Object object = body.is_object() ? std::move(body.get_object()) : Object();
+  Object object = parse_body(Table::of(cached).bodies.unpack(cached.body()));
   object["apiVersion"] = cached.resource().api_version();
   object["kind"] = cached.resource().kind;
   Object& metadata = make_at(object, {"metadata"});
@@ -388,6 +393,11 @@ Object Store::parse(const Cached& cached) {
 bool Store::synced(const Resource& resource) const {
   const Table* in = find_table(resource);
   return in != nullptr && in->synced;
+}
+
+std::size_t Store::size(const Resource& resource) const {
+  const Table* in = find_table(resource);
+  return in == nullptr ? 0 : in->objects.size();
 }
 
 std::size_t Store::size() const {

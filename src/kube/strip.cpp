@@ -31,7 +31,7 @@ Kept tree_of(const std::vector<std::string_view>& paths) {
 json::value copy_kept(const json::value& live, const Kept& kept);
 
 json::object copy_members(const json::object& live, const Kept& kept) {
-  json::object result;
+  json::object result(kept.members.size(), live.storage());  // so that members move into it
   for (const auto& [name, below] : kept.members) {
     const auto* member = live.if_contains(name);
     if (member != nullptr && !member->is_null()) {
@@ -46,7 +46,7 @@ json::value copy_kept(const json::value& live, const Kept& kept) {
     return live;
   }
   if (const auto* array = live.if_array()) {
-    json::array result;
+    json::array result(live.storage());
     for (const auto& element : *array) {
       result.push_back(copy_kept(element, kept));
     }
@@ -205,7 +205,7 @@ json::object kept_annotations(const Object& object, Annotations which) {
   // A client's copy of the whole object: as large as the object, and read by nobody here.
   constexpr std::string_view kLastApplied = "kubectl.kubernetes.io/last-applied-configuration";
   constexpr std::size_t kBound = 1024;
-  json::object result;
+  json::object result(object.storage());
   for (const auto& [name, value] : object_at(object, {"metadata", "annotations"})) {
     const std::string_view key = name;
     const bool own = key.starts_with("openbao.org/");
@@ -254,7 +254,7 @@ void drop_container_ids(json::value& value) {
 }
 
 Object strip_other(const Object& object) {
-  Object result;
+  Object result(object.storage());
   for (const auto& member : object) {
     const std::string_view name = member.key();
     if (name != "metadata" && name != "status" && name != "apiVersion" && name != "kind") {
@@ -297,6 +297,16 @@ Object strip(const Resource& resource, const Object& object) {
     }
   }
   return result;
+}
+
+bool may_keep_matched(const Resource& resource, std::string_view stripped) {
+  const auto has = [stripped](std::string_view word) {
+    return stripped.find(word) != std::string_view::npos;
+  };
+  if (resource == kServices) {
+    return has("revision");
+  }
+  return resource == kConfigMaps ? has("\"members\":") : row_of(resource) != nullptr;
 }
 
 Object strip_matched(const Resource& resource, const Object& stripped) {

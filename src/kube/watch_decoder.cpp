@@ -5,7 +5,7 @@
 namespace baokeeper::kube {
 namespace {
 
-constexpr std::size_t kArena = 32u << 10;  // most objects; larger ones take more for their time
+constexpr std::size_t kFirstBlock = 8u << 10;  // a larger object gets more
 
 json::parse_options options() {
   json::parse_options options;
@@ -17,15 +17,16 @@ bool is_initial_events_end(const Object& object) {
   return annotation_of(object, "k8s.io/initial-events-end") == "true";
 }
 
-Result<WatchEvent> event_from(const json::value& document) {
-  const json::object* const root = document.if_object();
-  const json::value* const content = root ? root->if_contains("object") : nullptr;
+Result<WatchEvent> event_from(json::value document) {
+  json::object* const root = document.if_object();
+  json::value* const content = root ? root->if_contains("object") : nullptr;
   if (content == nullptr || !content->is_object()) {
     return make_error(ErrorKind::Malformed, "a watch event without an object");
   }
-  const Object& object = content->get_object();
+  // Constructed, not assigned: an assignment would copy the object out of its block.
+  WatchEvent event{.object = std::move(content->get_object())};
+  Object& object = event.object;
   const std::string_view type = text_at(*root, {"type"});
-  WatchEvent event;
   if (type == "ERROR") {
     return error_from_status(0, object);
   }
@@ -41,48 +42,19 @@ Result<WatchEvent> event_from(const json::value& document) {
   } else {
     return make_error(ErrorKind::Malformed, "a watch event of a type that does not exist");
   }
-  event.object = without_managed_fields(object);
+  if (auto* metadata = object.if_contains("metadata"); metadata && metadata->is_object()) {
+    metadata->get_object().erase("managedFields");
+  }
   return event;
 }
 
 }  // namespace
 
-Object without_managed_fields(const Object& live) {
-  Object copy(json::storage_ptr{});
-  copy.reserve(live.size());
-  for (const auto& [name, value] : live) {
-    if (name == "metadata" && value.is_object()) {
-      Object metadata(json::storage_ptr{});
-      metadata.reserve(value.get_object().size());
-      for (const auto& [member, about] : value.get_object()) {
-        if (member != "managedFields") {
-          metadata.emplace(member, json::value(about, json::storage_ptr{}));
-        }
-      }
-      copy.emplace(name, std::move(metadata));
-    } else {
-      copy.emplace(name, json::value(value, json::storage_ptr{}));
-    }
-  }
-  return copy;
-}
-
 WatchDecoder::WatchDecoder(std::size_t event_limit)
     : event_limit_(event_limit), parser_(json::storage_ptr{}, options()) {}
 
 void WatchDecoder::begin() {
-  if (!arena_) {
-    arena_.reset(new unsigned char[kArena]);
-  }
-  // Not release(): in Boost 1.81 the resource goes on doubling its next allocation after it.
-  memory_.emplace(arena_.get(), kArena);
-  parser_.reset(&*memory_);
-}
-
-void WatchDecoder::rest() {
-  parser_.reset();
-  memory_.reset();
-  arena_.reset();
+  parser_.reset(json::make_shared_resource<json::monotonic_resource>(kFirstBlock));
 }
 
 void WatchDecoder::feed(std::string_view bytes) {
@@ -111,14 +83,11 @@ void WatchDecoder::feed(std::string_view bytes) {
       return;  // in the middle of a document
     }
   }
-  rest();
+  parser_.reset();
 }
 
 void WatchDecoder::complete() {
-  Result<WatchEvent> event = [&] {
-    const json::value document = parser_.release();
-    return event_from(document);
-  }();
+  Result<WatchEvent> event = event_from(parser_.release());
   event_bytes_ = 0;
   if (event.ok()) {
     ready_.push_back(std::move(event));

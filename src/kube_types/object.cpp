@@ -11,18 +11,35 @@ const json::value kNull;
 const Object kEmptyObject;
 const json::array kEmptyArray;
 
-/// A serializer for each string costs more than the string; nearly none has anything to escape.
-void write_text(json::string_view text, std::string& out) {
-  const bool plain = std::all_of(text.begin(), text.end(), [](char c) {
-    return static_cast<unsigned char>(c) >= 0x20 && c != '"' && c != '\\';
-  });
-  if (plain) {
-    out += '"';
-    out.append(text.data(), text.size());
-    out += '"';
+void write_escaped(char c, std::string& out) {
+  constexpr std::string_view kNamed = "\"\\\b\f\n\r\t";
+  constexpr std::string_view kNames = "\"\\bfnrt";
+  constexpr std::string_view kDigits = "0123456789abcdef";
+  out += '\\';
+  if (const auto named = kNamed.find(c); named != std::string_view::npos) {
+    out += kNames[named];
   } else {
-    out += json::serialize(text);
+    out += c < 0x10 ? "u000" : "u001";
+    out += kDigits[static_cast<std::size_t>(c) % kDigits.size()];
   }
+}
+
+/// The same bytes as json::serialize gives, on which stored hashes depend. A serializer for each
+/// string would cost more than the string.
+void write_text(json::string_view text, std::string& out) {
+  const auto needs_escape = [](char c) {
+    return static_cast<unsigned char>(c) < 0x20 || c == '"' || c == '\\';
+  };
+  out += '"';
+  for (const char* at = text.begin(); at != text.end();) {
+    const char* const plain_end = std::find_if(at, text.end(), needs_escape);
+    out.append(at, static_cast<std::size_t>(plain_end - at));
+    at = plain_end;
+    if (at != text.end()) {
+      write_escaped(*at++, out);
+    }
+  }
+  out += '"';
 }
 
 void write_canonical(const json::value& value, std::string& out);
@@ -61,6 +78,10 @@ void write_canonical(const json::value& value, std::string& out) {
     out += ']';
   } else if (const auto* text = value.if_string()) {
     write_text(*text, out);
+  } else if (const auto* flag = value.if_bool()) {
+    out += *flag ? "true" : "false";
+  } else if (const auto* number = value.if_int64()) {
+    out += std::to_string(*number);
   } else {
     out += json::serialize(value);
   }
@@ -241,6 +262,13 @@ bool same(const json::value& a, const json::value& b) {
   return a == b;
 }
 
+bool contains(const Object& live, const Object& desired) {
+  return std::all_of(desired.begin(), desired.end(), [&live](const auto& member) {
+    const auto* counterpart = live.if_contains(member.key());
+    return contains(counterpart == nullptr ? kNull : *counterpart, member.value());
+  });
+}
+
 bool contains(const json::value& live, const json::value& desired) {
   if (const auto* wanted = desired.if_object()) {
     const auto* has = live.if_object();
@@ -248,13 +276,7 @@ bool contains(const json::value& live, const json::value& desired) {
       // Absent and empty mean the same in Kubernetes.
       return wanted->empty() && live.is_null();
     }
-    for (const auto& member : *wanted) {
-      const auto* counterpart = has->if_contains(member.key());
-      if (!contains(counterpart == nullptr ? kNull : *counterpart, member.value())) {
-        return false;
-      }
-    }
-    return true;
+    return contains(*has, *wanted);
   }
   if (const auto* wanted = desired.if_array()) {
     const auto* has = live.if_array();

@@ -16,6 +16,16 @@ std::shared_ptr<const api::Cluster> cluster_in(const kube::Store& store, const C
   return parsed ? std::make_shared<const api::Cluster>(std::move(parsed).value()) : nullptr;
 }
 
+std::shared_ptr<const api::Cluster> cluster_in(const Services& services, const ClusterKey& key) {
+  const auto* cached = services.store.find(kube::kOpenBaoClusters, key);
+  auto& last = services.last_read;
+  if (cached == nullptr || !last || last->key != key || last->uid != cached->uid() ||
+      last->resource_version != cached->resource_version()) {
+    last = cluster_in(services.store, key);
+  }
+  return last;
+}
+
 std::string spec_problem(const api::Cluster& cluster) {
   return api::summary(api::validate(cluster));
 }

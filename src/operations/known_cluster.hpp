@@ -6,6 +6,7 @@
 #include "baokeeper/async/task.hpp"
 #include "baokeeper/kube/api.hpp"
 #include "baokeeper/kube/store.hpp"
+#include "baokeeper/operations/operations.hpp"
 
 #include <memory>
 #include <string>
@@ -15,6 +16,7 @@ namespace baokeeper::operations {
 
 /// Null when it is gone or cannot be read.
 std::shared_ptr<const api::Cluster> cluster_in(const kube::Store& store, const ClusterKey& key);
+std::shared_ptr<const api::Cluster> cluster_in(const Services& services, const ClusterKey& key);
 
 /// Why the spec of `cluster` cannot work, which the workload pass then does not render; "" where it
 /// can.

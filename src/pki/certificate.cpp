@@ -3,6 +3,7 @@
 #include "openssl.hpp"
 
 #include "baokeeper/base/bounded_seconds.hpp"
+#include "baokeeper/base/hash.hpp"
 #include "baokeeper/pki/key.hpp"
 
 #include <fmt/format.h>
@@ -123,9 +124,26 @@ bool belongs(X509* certificate, const Sensitive<std::string>& key_pem) {
 
 }  // namespace
 
+/// OpenSSL 3.0 takes 0.2 ms for a certificate, and a pass asks several questions about a CA and a
+/// server's certificate in a row. So the last two are kept.
 OwnedCertificate read_certificate(std::string_view pem) {
-  const OwnedBio bio = reader(pem);
-  return OwnedCertificate(PEM_read_bio_X509(bio.get(), nullptr, nullptr, nullptr));
+  struct Read {
+    std::string digest;  // not the text: somebody may have put a key into it
+    OwnedCertificate certificate;
+  };
+  thread_local Read last;
+  thread_local Read before_last;
+  std::string digest = sha256_hex(pem);
+  if (last.digest != digest) {
+    std::swap(last, before_last);
+  }
+  if (last.digest != digest) {
+    const OwnedBio bio = reader(pem);
+    last.certificate.reset(PEM_read_bio_X509(bio.get(), nullptr, nullptr, nullptr));
+    last.digest = std::move(digest);
+  }
+  X509* const shared = last.certificate.get();
+  return OwnedCertificate(shared != nullptr && X509_up_ref(shared) == 1 ? shared : nullptr);
 }
 
 Result<Certificate> describe(X509* x509) {

@@ -58,7 +58,7 @@ inline std::string written(BIO* bio) {
   return {data, static_cast<std::size_t>(size)};
 }
 
-/// The first certificate of a PEM text, or null.
+/// The first certificate of a PEM text, or null. Others may hold it too: do not change it.
 OwnedCertificate read_certificate(std::string_view pem);
 
 /// What a certificate says. Malformed: its validity is not a time.

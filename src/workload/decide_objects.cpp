@@ -6,21 +6,6 @@
 #include <fmt/format.h>
 
 namespace baokeeper::workload {
-namespace {
-
-/// `desired` without what the store strips from every object, and without apply's own additions.
-kube::Object comparable(const kube::Object& desired) {
-  kube::Object object = desired;
-  object.erase("apiVersion");
-  object.erase("kind");
-  if (auto* metadata = object["metadata"].if_object()) {
-    metadata->erase("namespace");
-    metadata->erase("name");
-  }
-  return object;
-}
-
-}  // namespace
 
 ObjectVerdict compare(const resources::Desired& desired,
                       const kube::Cached* live,
@@ -42,8 +27,7 @@ ObjectVerdict compare(const resources::Desired& desired,
     return ObjectVerdict::Apply;
   }
   const kube::Object object = kube::Store::parse(*live);
-  return kube::contains(object, comparable(desired.body)) ? ObjectVerdict::Same
-                                                          : ObjectVerdict::Apply;
+  return kube::contains(object, desired.body) ? ObjectVerdict::Same : ObjectVerdict::Apply;
 }
 
 }  // namespace baokeeper::workload

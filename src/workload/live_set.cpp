@@ -7,14 +7,14 @@
 
 namespace baokeeper::workload {
 LiveSet live_set(const Pass& pass, const std::string& name) {
-  LiveSet live;
   const auto* cached =
       pass.services.store.find(kube::kStatefulSets, {pass.cluster.key.namespace_, name});
-  if (cached != nullptr) {
-    live.object = kube::Store::parse(*cached);
-    if (!cached->deleting()) {
-      live.view = servers::view_stateful_set(live.object);
-    }
+  if (cached == nullptr) {
+    return {};
+  }
+  LiveSet live{std::nullopt, kube::Store::parse(*cached)};  // an assignment would copy it
+  if (!cached->deleting()) {
+    live.view = servers::view_stateful_set(live.object);
   }
   return live;
 }

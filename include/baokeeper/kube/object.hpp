@@ -57,6 +57,7 @@ bool same(const Object& a, const Object& b);
 /// arrays of objects that carry "name" or "type"+"..." element by element in order; other arrays
 /// whole). This is "live already has what we would apply".
 bool contains(const json::value& live, const json::value& desired);
+bool contains(const Object& live, const Object& desired);
 
 /// Parses JSON up to depth 128; null otherwise. `storage`: where the value lives, and its copies.
 json::value parse_or_null(std::string_view text, json::storage_ptr storage = {});

@@ -83,7 +83,8 @@ class Store {
   static Object parse(const Cached& cached);
   /// True once a list of `resource` was complete. What is not synced must not be taken for absent.
   bool synced(const Resource& resource) const;
-  /// Number of objects of all kinds.
+  /// Number of objects of one kind, and of all kinds.
+  std::size_t size(const Resource& resource) const;
   std::size_t size() const;
 
  private:

@@ -16,5 +16,7 @@ Object strip(const Resource& resource, const Object& object);
 /// and images of containers, of a Service that picks some of the servers its selector, nothing of
 /// the rest.
 Object strip_matched(const Resource& resource, const Object& stripped);
+/// False where the text of a stripped object shows that strip_matched keeps nothing of it.
+bool may_keep_matched(const Resource& resource, std::string_view stripped);
 
 }  // namespace baokeeper::kube

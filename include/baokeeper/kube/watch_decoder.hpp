@@ -1,8 +1,7 @@
 // Bytes of a watch to events: JSON documents one after the other, cut anywhere. Pure. Each document
-// is parsed into memory that the next one uses again, and its object copied out without
-// metadata.managedFields, which nobody reads and which is often half of it; so an event owns
-// ordinary memory and pins nothing. A decoder that waits for the next document holds none: most
-// watches are silent most of the time.
+// is parsed into a block of its own, which its object and all copies of it keep alive. The object
+// has no metadata.managedFields, which nobody reads. A decoder that waits for the next document
+// holds no memory: most watches are silent most of the time.
 #pragma once
 
 #include "baokeeper/kube/api.hpp"
@@ -10,8 +9,6 @@
 #include <boost/json.hpp>
 
 #include <deque>
-#include <memory>
-#include <optional>
 #include <string_view>
 
 namespace baokeeper::kube {
@@ -31,20 +28,14 @@ class WatchDecoder {
 
  private:
   void begin();
-  void rest();
   void complete();
   void fail(Error error);
 
   std::size_t event_limit_;
   std::size_t event_bytes_ = 0;
-  std::unique_ptr<unsigned char[]> arena_;          // from the first byte of a document on
-  std::optional<json::monotonic_resource> memory_;  // over arena_, new for each event
   json::stream_parser parser_;
   std::deque<Result<WatchEvent>> ready_;
   bool failed_ = false;
 };
-
-/// `live` in ordinary memory, without metadata.managedFields.
-Object without_managed_fields(const Object& live);
 
 }  // namespace baokeeper::kube

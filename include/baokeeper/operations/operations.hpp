@@ -36,6 +36,8 @@ struct Services : servers::Sources {
   std::function<void(status::Notice)> notify;
   /// True while this process leads.
   std::function<bool()> may_write;
+  /// The kinds of operations look at a cluster one after the other, and share one reading of it.
+  mutable std::shared_ptr<const api::Cluster> last_read{};
 };
 
 class Operations {

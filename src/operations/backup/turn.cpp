@@ -217,7 +217,7 @@ Rest BackupTurn::rest() {
 std::unique_ptr<Turn> begin(const Services& services,
                             const ClusterKey& key,
                             Memories<Memory>& memories) {
-  auto cluster = cluster_in(services.store, key);
+  auto cluster = cluster_in(services, key);
   if (!cluster) {
     return nullptr;
   }

@@ -224,7 +224,7 @@ Drills::Drills(const Services& services)
           services,
           kube::kOpenBaoClusters,
           [this](const ClusterKey& key) -> std::unique_ptr<Turn> {
-            auto cluster = cluster_in(services_.store, key);
+            auto cluster = cluster_in(services_, key);
             if (!cluster) {
               return nullptr;
             }

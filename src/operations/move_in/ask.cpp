@@ -239,6 +239,9 @@ Observation glance(const Services& services, const api::Cluster& cluster, const 
   seen.secrets = memory.secrets_trouble;
   seen.keys = memory.keys;
   seen.keys_refused = !memory.refused_keys.empty() && memory.keys.version == memory.refused_keys;
+  if (!seen.from && !cluster.status.contains("moveIn")) {
+    return seen;  // as of nearly every cluster: no decision reads its servers
+  }
   seen.ours = servers::read_set(services.store, cluster, {});
   for (const auto& [ordinal, pod] : seen.ours.pods) {
     const auto taken = memory.keys_taken.find(pod.start());

@@ -23,7 +23,7 @@ std::shared_ptr<const api::Cluster> known_in(const Services& services,
   if (memory.cluster && memory.cluster->resource_version == cached->resource_version()) {
     return memory.cluster;
   }
-  auto parsed = cluster_in(services.store, key);
+  auto parsed = cluster_in(services, key);
   if (!parsed) {
     return nullptr;
   }

@@ -274,6 +274,26 @@ Object pod(const std::string& cluster, int ordinal) {
   return object;
 }
 
+TEST_F(StoreTest, PackedBodiesComeBackWhole) {
+  std::mt19937 chance(1);
+  std::vector<std::string> written;
+  for (int i = 0; i < 500; ++i) {
+    // Alike, unlike any other, and longer than the dictionary.
+    std::string data =
+        "listener " + std::to_string(i) + std::string(i % 50 == 0 ? 70'000 : 90, 'x');
+    for (int n = 0; i % 3 == 0 && n < i; ++n) {
+      data += static_cast<char>('0' + chance() % 70);
+    }
+    store.upsert(kConfigMaps, config_map("m" + std::to_string(i), 1, data));
+    written.push_back(std::move(data));
+  }
+  EXPECT_LT(find("m451")->body().size(), 90U);
+  for (std::size_t i = 0; i < written.size(); ++i) {
+    const Object parsed = Store::parse(*find("m" + std::to_string(i)));
+    ASSERT_EQ(text_at(parsed, {"data", "config.hcl"}), written[i]) << i;
+  }
+}
+
 TEST_F(StoreTest, AThousandClustersFitIntoFifteenMebibytes) {
 #if defined(__SANITIZE_ADDRESS__) || __has_feature(address_sanitizer)
   GTEST_SKIP() << "the sanitizer's allocator does not count";

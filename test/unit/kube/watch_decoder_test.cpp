@@ -71,17 +71,14 @@ TEST(WatchDecoder, GivesAnEventWithItsLastByte) {
 }
 
 TEST(WatchDecoder, EventOutlivesTheDecoder) {
-  WatchEvent kept;
-  {
+  const WatchEvent kept = [] {
     WatchDecoder decoder;
     decoder.feed(kAdded);
-    kept = *decoder.next();
-  }
+    return decoder.next().value();
+  }();
   Object copy = kept.object;
   copy["metadata"].as_object()["labels"] = {{"a", "b"}};
   EXPECT_EQ(label_of(copy, "a"), "b");
-  EXPECT_EQ(copy.storage(), json::storage_ptr{});
-  EXPECT_EQ(at(copy, {"metadata"}).get_object().storage(), json::storage_ptr{});
 }
 
 TEST(WatchDecoder, GarbageEndsTheWatch) {

@@ -24,6 +24,17 @@ TEST(Object, CanonicalTextSortsMembersAtEveryLevel) {
             "{\"a\":\"é\\n\",\"b\":{\"c\":[{\"y\":2,\"z\":1}],\"d\":1}}");
 }
 
+TEST(Object, CanonicalTextWritesValuesAsBoostDoes) {
+  json::array values{true, false, nullptr, 0, -7, INT64_MIN, UINT64_MAX, 1.5, ""};
+  for (int byte = 0; byte < 256; ++byte) {
+    const char c = static_cast<char>(byte);
+    values.emplace_back(std::string{c, 'a', c, c});
+  }
+  for (const auto& value : values) {
+    EXPECT_EQ(canonical_text(value), json::serialize(value));
+  }
+}
+
 TEST(Contains, LiveMayHaveMoreMembers) {
   EXPECT_TRUE(contains(parse(R"({"a":1,"b":2})"), parse(R"({"a":1})")));
   EXPECT_FALSE(contains(parse(R"({"b":2})"), parse(R"({"a":1})")));
