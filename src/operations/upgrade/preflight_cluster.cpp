@@ -179,7 +179,7 @@ Finding check_snapshot(const Checked& seen) {
     return {Refused, "spec.upgrade.preUpgradeSnapshot needs spec.backup, which is not set."};
   }
   if (!seen.snapshot_secrets) {
-    return {Unknown, "The Secrets of spec.backup were not asked for."};
+    return {Unknown, "The Secrets of spec.backup could not be read yet."};
   }
   const auto& trouble = seen.snapshot_secrets->trouble;
   return trouble ? Finding{Refused, "spec.upgrade.preUpgradeSnapshot: " + trouble->message}

@@ -152,15 +152,15 @@ async::Task<Result<std::vector<MountView>>> ask_mounts(const Sources& sources,
 
 }  // namespace
 
-async::Task<SecretsView> ask_snapshot_secrets(const Sources& sources,
-                                              std::shared_ptr<const api::Cluster> cluster,
-                                              Memory& memory) {
+async::Task<std::optional<SecretsView>> ask_snapshot_secrets(
+    const Sources& sources, std::shared_ptr<const api::Cluster> cluster, Memory& memory) {
   if (!memory.snapshot_secrets || sources.clock.now() >= memory.snapshot_secrets_until) {
     auto trouble = co_await ask_secrets(sources.api, std::move(cluster));
-    const bool passing = trouble && trouble->passing;
+    if (trouble && trouble->passing) {
+      co_return std::nullopt;
+    }
     memory.snapshot_secrets = SecretsView{std::move(trouble)};
-    memory.snapshot_secrets_until =
-        sources.clock.now() + (passing ? async::Duration{} : async::Duration{kSecretsKnown});
+    memory.snapshot_secrets_until = sources.clock.now() + kSecretsKnown;
   }
   co_return *memory.snapshot_secrets;
 }

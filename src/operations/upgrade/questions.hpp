@@ -43,10 +43,10 @@ Endpoints endpoints_of(const kube::Store& store,
                        const api::Cluster& cluster,
                        const servers::Access& access);
 /// The Secrets that a snapshot Job would mount, from memory where they were asked for a moment ago:
-/// no watch tells of them, and turns come faster than people make them.
-async::Task<SecretsView> ask_snapshot_secrets(const Sources& sources,
-                                              std::shared_ptr<const api::Cluster> cluster,
-                                              Memory& memory);
+/// no watch tells of them, and turns come faster than people make them. Nothing: the API server
+/// gave no answer just now.
+async::Task<std::optional<SecretsView>> ask_snapshot_secrets(
+    const Sources& sources, std::shared_ptr<const api::Cluster> cluster, Memory& memory);
 
 /// What only the checks before the start read: autopilot, seal and mounts.
 async::Task<void> ask_before_start(const Sources& sources,

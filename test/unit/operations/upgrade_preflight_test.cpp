@@ -40,7 +40,7 @@ const std::vector<Bent>& bent_clusters() {
        [](Record&, Observation& seen) { seen.wish.snapshot_first = true; }},
       {"SnapshotPossible",
        Unknown,
-       "were not asked for",
+       "could not be read yet",
        [](Record&, Observation& seen) {
          seen.wish.snapshot_first = true;
          seen.next_snapshot.emplace();
