@@ -173,7 +173,9 @@ void note_missing_prerequisites(Pass& pass) {
 
 void remember_error(Pass& pass) {
   if (pass.facts.problems.empty()) {
-    pass.workload.last_error.reset();
+    if (!pass.error) {
+      pass.workload.last_error.reset();
+    }
     return;
   }
   const auto& first = pass.facts.problems.front();
@@ -350,6 +352,19 @@ bool is_upgrade_at_work(Pass& pass, const kube::Object& after) {
   return away && !lasts;
 }
 
+/// A pass that broke off has not looked at everything, so it cannot know that all is well again.
+bool recovers_unseen(const Pass& pass, const kube::Object& before, const kube::Object& after) {
+  const auto is_true = [](const kube::Object& status, std::string_view type) {
+    const auto list = api::parse_conditions(kube::at(status, {"conditions"}));
+    const auto* found = api::find(list, type);
+    return found != nullptr && found->status == api::ConditionStatus::True;
+  };
+  using api::condition::kDegraded;
+  using api::condition::kReady;
+  return pass.error && ((is_true(before, kDegraded) && !is_true(after, kDegraded)) ||
+                        (!is_true(before, kReady) && is_true(after, kReady)));
+}
+
 /// Trouble that passes is told by whoever tries again. Other trouble a status that cannot be
 /// written may not be able to say: the log does, once.
 bool note_unwritten(Pass& pass, const Error& why) {
@@ -414,7 +429,10 @@ async::Task<void> step_status(Pass& pass) {
   if (!pass.may_write()) {
     co_return;
   }
-  measure(pass, seen, after);
+  const bool in_doubt = recovers_unseen(pass, before, after);
+  if (!in_doubt) {
+    measure(pass, seen, after);
+  }
   auto workload = co_await pass.services.status.write(
       pass.cluster, std::string(status::kWorkloadManager), status::to_json(pass.workload));
   const bool kept = workload.ok();
@@ -429,7 +447,7 @@ async::Task<void> step_status(Pass& pass) {
         status::summarize(pass.cluster, pass.facts, format_rfc3339(pass.services.clock.wall_now()));
     after = fields;
   }
-  if (more_are_coming(pass, before, after) || is_upgrade_at_work(pass, after)) {
+  if (in_doubt || more_are_coming(pass, before, after) || is_upgrade_at_work(pass, after)) {
     co_return;
   }
   auto written = co_await pass.services.status.write(
