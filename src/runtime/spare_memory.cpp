@@ -11,6 +11,8 @@ namespace {
 
 /// So little in a second is no burst: clusters that wait for something are looked at now and then.
 constexpr std::uint64_t kQuiet = 16;
+/// An operator that is never quiet would keep what its worst second took.
+constexpr unsigned kBusyRounds = 3;
 
 /// Of the program itself, which comes first. Segments that were never writable are as the file has
 /// them, so that the kernel can read them again.
@@ -40,7 +42,7 @@ void keep_large_blocks_apart() { ::mallopt(M_MMAP_THRESHOLD, 64 << 10); }
 async::Task<void> return_spare_memory(async::Clock& clock,
                                       std::function<std::uint64_t()> work_done) {
   std::optional<std::uint64_t> seen;  // the start itself was a burst
-  for (;;) {
+  for (unsigned round = 1;; ++round) {
     co_await clock.sleep_for(std::chrono::seconds{9});
     const std::uint64_t before = work_done();
     co_await clock.sleep_for(std::chrono::seconds{1});
@@ -48,6 +50,8 @@ async::Task<void> return_spare_memory(async::Clock& clock,
       seen = before;
       ::malloc_trim(0);
       forget_cold_code();
+    } else if (round % kBusyRounds == 0) {
+      ::malloc_trim(0);
     }
   }
 }

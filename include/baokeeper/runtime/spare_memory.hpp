@@ -18,8 +18,8 @@ void keep_large_blocks_apart();
 void forget_cold_code();
 
 /// For ever: every 10 s, when `work_done` (a counter) has grown since the last time and hardly
-/// did in the last second, returns free pages (some ms for 100 MiB) and forgets cold code. Spawn
-/// it in a TaskGroup.
+/// did in the last second, returns free pages (some ms for 100 MiB) and forgets cold code. A busy
+/// operator returns them every 30 s. Spawn it in a TaskGroup.
 async::Task<void> return_spare_memory(async::Clock& clock,
                                       std::function<std::uint64_t()> work_done);
 
