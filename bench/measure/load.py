@@ -54,6 +54,9 @@ def started_again(crowd, operator, idle):
     scale.Counted.mark()
     with operator:
         _went, back = crowd.wait_back(missing)
+        # Each first pass reads three Secrets. Asking the operator's metrics all the time would slow it down.
+        until("the first passes", lambda: scale.Counted.requests(None)["get secrets"] >= 3 * crowd.size, 600, 0.05)
+        passed = time.monotonic()
         spent, requests = node.cpu_seconds(operator.process.pid), scale.Counted.requests(None).total()
         looked_at = lambda: operator.scrape().count(b"\nbaokeeper_cluster_last_pass_timestamp_seconds{")
         until("a pass of every cluster", lambda: looked_at() == crowd.size, 60, 1)
@@ -61,6 +64,7 @@ def started_again(crowd, operator, idle):
         yield {
             "clusters": crowd.size,
             "seconds": back - operator.started,
+            "passed": passed - operator.started,
             "cpu": (spent - idle[1]) / crowd.size * 1000,
             "memory": (operator.mib("RssAnon") - idle[0]) / crowd.size * 1024,
             "requests": requests / crowd.size,
@@ -69,6 +73,7 @@ def started_again(crowd, operator, idle):
 
 def report(table, costs):
     table.add(f"{SIZES[-1]:,} clusters without pods: from the start until caught up", costs[-1]["seconds"], "s", 30)
+    table.add("... until each had its first full pass, with Secrets", costs[-1]["passed"], "s")
     panels = {"memory": "memory, KiB", "cpu": "CPU at the start, ms", "requests": "requests at the start"}
     for key, words in panels.items():
         most = max(cost[key] for cost in costs) / costs[0][key]

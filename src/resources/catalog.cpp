@@ -40,6 +40,10 @@ struct Row {
   bool only_with_data = false;
 };
 
+bool is_due(const Row& row, const Inputs& inputs) {
+  return row.wanted(inputs) && (!row.only_with_data || inputs.cluster.initialized());
+}
+
 bool always(const Inputs&) { return true; }
 
 /// Also while servers that are to leave still vote.
@@ -137,9 +141,20 @@ std::vector<Desired> render(const Inputs& inputs) {
         sealed(kube::kPersistentVolumeClaims, shared_claim(inputs.cluster, audit->claim, wanted)));
   }
   for (const auto& row : kRows) {
-    const bool early = row.only_with_data && !inputs.cluster.initialized();
-    if (row.wanted(inputs) && !early) {
+    if (is_due(row, inputs)) {
       desired.push_back(sealed(row.resource, row.build(rendering)));
+    }
+  }
+  return desired;
+}
+
+std::vector<Desired> render_surroundings(const Inputs& inputs) {
+  const Rendering without_pods{inputs, {}};
+  std::vector<Desired> desired;
+  for (const auto& row : kRows) {
+    const bool of_pods = row.resource == kube::kStatefulSets || row.resource == kube::kConfigMaps;
+    if (!of_pods && is_due(row, inputs)) {
+      desired.push_back(sealed(row.resource, row.build(without_pods)));
     }
   }
   return desired;

@@ -71,8 +71,7 @@ void Controller::enqueue(const ClusterKey& key, TimePoint at, Cause cause) {
   if (scheduler_.add(key, at, cause)) {
     metrics_.add("workqueue_adds_total", {options_.name, options_.name});
   }
-  changed_ = true;
-  wake_.notify_all();
+  wake();  // the first lists end soon after their last object, and nobody tells of that
 }
 
 void Controller::wake() {

@@ -1,6 +1,7 @@
 // One pass: the steps in their order, again while a step changed what an earlier one depends on,
 // and when to look next.
 #include "calm.hpp"
+#include "first_look.hpp"
 #include "measure.hpp"
 #include "pass.hpp"
 #include "secrets.hpp"
@@ -135,6 +136,11 @@ async::Task<Result<NextPass>> Reconciler::reconcile(ClusterKey key) {
     }
     slot = std::make_unique<Memory>();
     slot->uid = cluster->uid;
+    if (services_.store.size(kube::kOpenBaoClusters) >= services_.settings.many_clusters) {
+      if (const auto can_wait = first_look(services_, *cluster)) {
+        co_return NextPass{*can_wait};
+      }
+    }
   }
   Memory& memory = *slot;
   const async::TimePoint now = services_.clock.now();

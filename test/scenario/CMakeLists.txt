@@ -19,7 +19,7 @@ endfunction()
 baokeeper_stories(stories_of_clusters create self_init status_of_others drift grow leader_lost certificates delete_volumes
                   join_interrupted wiped_server key_brought shrink external_certificates hardened edge drill_once version_with_v
                   ordinary_values volume_full volume_full_unseen certificate_names_missing several_refused paused_without_pods
-                  metrics_alerts)
+                  metrics_alerts pass_breaks_off)
 baokeeper_stories(stories_of_kubernetes api_server_moves template_after_crash storage_mistyped members_edited shared_volumes watched_namespaces
                   watched_labels images_block images_warn read_replicas_restore)
 baokeeper_stories(stories_of_other_operators taken_over taken_over_paused taken_over_blue_green taken_over_transit
@@ -55,7 +55,7 @@ baokeeper_test(invariants_test SOURCES invariants_test.cpp LIBS scenario TIER sc
 baokeeper_test(executor_test SOURCES executor_test.cpp LIBS scenario baokeeper_operations TIER scenario TIMEOUT 300)
 baokeeper_test(metrics_endpoint_test SOURCES metrics_endpoint_test.cpp LIBS sim_kube baokeeper_app TIER scenario TIMEOUT 60)
 baokeeper_test(room_test SOURCES room_test.cpp LIBS sim_kube baokeeper_operations TIER scenario TIMEOUT 60)
-baokeeper_test(many_upgrades_test SOURCES many_upgrades_test.cpp LIBS scenario TIER scenario TIMEOUT 600)
+baokeeper_test(many_clusters_test SOURCES many_upgrades_test.cpp crowded_start_test.cpp LIBS scenario TIER scenario TIMEOUT 600)
 baokeeper_test(upgrade_test SOURCES upgrade_test.cpp LIBS scenario TIER scenario TIMEOUT 300)
 baokeeper_test(move_in_test SOURCES move_in_test.cpp LIBS scenario TIER scenario TIMEOUT 300)
 baokeeper_test(blue_green_test SOURCES blue_green_test.cpp LIBS scenario TIER scenario TIMEOUT 300)

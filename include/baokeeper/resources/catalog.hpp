@@ -20,6 +20,8 @@ struct Desired {
 /// The objects in apply order: the StatefulSet after what its pods need, the disruption budget and
 /// the leader's Service last. Deterministic.
 std::vector<Desired> render(const Inputs& inputs);
+/// The same without the StatefulSet, ConfigMaps and volumes: what surrounds the pods.
+std::vector<Desired> render_surroundings(const Inputs& inputs);
 
 /// What one revision has of its own beside the serving servers: its ConfigMaps and its
 /// StatefulSet, in apply order.

@@ -35,6 +35,8 @@ struct Settings {
   resources::Platform platform = resources::Platform::Kubernetes;
   resources::ApiServer api_server;
   async::Duration safety_pass = std::chrono::minutes{5};  // ± 20 %
+  /// From so many clusters on, a start first finds out which of them cannot wait for their pass.
+  std::size_t many_clusters = 500;
 };
 
 using status::Notice;
