@@ -39,6 +39,9 @@ class ConnectionStream final : public HttpStream {
       chunk = parser_.take_body();
       if (read.bytes == buffer_.size() && buffer_.size() < kLongestRead) {
         buffer_.resize(buffer_.size() * 2);
+      } else if (read.bytes < buffer_.size() / 4 && buffer_.size() > kFirstRead) {
+        buffer_.resize(buffer_.size() / 2);  // the burst is over
+        buffer_.shrink_to_fit();
       }
     }
     co_return chunk;
