@@ -40,6 +40,6 @@ def mistakes(writes, keys, counter, undone=()):
 
 
 def longest_gap(writes):
-    """Seconds in which no write was acknowledged."""
+    """Seconds in which no write was acknowledged, and when they began."""
     times = sorted(write.ended for write in writes if write.acknowledged)
-    return max((after - before for before, after in zip(times, times[1:])), default=0.0)
+    return max(((after - before, before) for before, after in zip(times, times[1:])), default=(0.0, 0.0))
