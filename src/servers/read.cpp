@@ -253,6 +253,14 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
   const std::string this_start = view.start() + " ";
   view.started_with = noted.starts_with(this_start) ? noted.substr(this_start.size()) : view.image;
   view.runs_spec_image = view.running && view.started_with == view.image;
+  // The kubelet has not started the changed image yet: the one that keeps ending is the one before.
+  const bool same_container =
+      noted.starts_with(view.uid + "/" + std::to_string(view.restarts) + "/");
+  if (view.waiting_reason == "CrashLoopBackOff" && same_container &&
+      !noted.ends_with(" " + view.image)) {
+    view.waiting_reason.clear();
+    view.waiting_message.clear();
+  }
   return view;
 }
 

@@ -23,6 +23,23 @@ TEST(Ordinal, AChangedImageRunsOnceTheServerHasRestarted) {
   EXPECT_TRUE(runs_it("u/1/T new:1")) << "it was taken back before the kubelet acted";
 }
 
+TEST(PodView, CrashesOfTheImageBeforeDoNotCountAgainstAChangedOne) {
+  auto pod = parse(R"({
+    "metadata": {"name": "c-0", "uid": "u"},
+    "spec": {"containers": [{"name": "openbao", "image": "new:1"}]},
+    "status": {"containerStatuses": [{"name": "openbao", "restartCount": 3,
+                                      "state": {"waiting": {"reason": "CrashLoopBackOff"}}}]}})");
+  const auto waits_for = [&pod](const char* noted) {
+    kube::make_at(pod, {"metadata", "annotations"})[kStartedWithAnnotation] = noted;
+    return view_pod(pod, "c").value_or(PodView{}).waiting_reason;
+  };
+  EXPECT_EQ(waits_for("u/3/ old:1"), "") << "it had ended when its image was changed";
+  EXPECT_EQ(waits_for("u/3/T old:1"), "") << "it ended a moment later";
+  EXPECT_EQ(waits_for("u/2/T old:1"), "CrashLoopBackOff") << "the new image has ended";
+  EXPECT_EQ(waits_for("u/3/T new:1"), "CrashLoopBackOff");
+  EXPECT_EQ(waits_for(""), "CrashLoopBackOff");
+}
+
 TEST(Ordinal, OnlyExactNames) {
   EXPECT_EQ(ordinal_of("a-0", "a"), 0);
   EXPECT_EQ(ordinal_of("a-12", "a"), 12);
