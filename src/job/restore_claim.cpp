@@ -110,7 +110,7 @@ Result<api::SubmissionClaim> claim_on(const kube::Object& pod) {
 async::Task<RestoreOutcome> RestoreClaim::make(Receiver target, Staged staged) {
   const kube::Ref pod{kube::kPods, {inputs_.ns, target.pod}};
   const auto ask = [this, pod] { return kube_.get(pod); };
-  auto asking = patiently(clock_, ask);
+  auto asking = patiently(clock_, ask, kTriesAtApiServer);
   const auto found = co_await std::move(asking);
   if (!found.ok()) {
     co_return trouble_of(
@@ -144,7 +144,7 @@ async::Task<Result<api::Restore>> RestoreClaim::read_request() {
   const auto until = clock_.now() + kNoted;
   for (;;) {
     const auto ask = [this, ref] { return kube_.get(ref); };
-    auto asking = patiently(clock_, ask);
+    auto asking = patiently(clock_, ask, kTriesAtApiServer);
     auto found = co_await std::move(asking);
     if (!found.ok()) {
       co_return found.error();

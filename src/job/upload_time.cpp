@@ -85,7 +85,7 @@ RestoreOutcome doubt_of_time(const RestoreInputs& inputs,
 async::Task<RestoreOutcome> UploadTime::check(Leader leader, bao::Token token, std::uint64_t size) {
   const kube::Ref target{kube::kPods, {inputs_.ns, leader.pod}};
   const auto ask = [this, target] { return kube_.get(target); };
-  auto asking = patiently(clock_, ask);
+  auto asking = patiently(clock_, ask, kTriesAtApiServer);
   const auto found = co_await std::move(asking);
   if (!found.ok()) {
     co_return trouble_of(

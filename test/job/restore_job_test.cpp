@@ -366,6 +366,14 @@ CORO_TEST_F(RestoreJob, WhoseClaimIsNotCertainSendsNothing) {
   co_await end();
 }
 
+CORO_TEST_F(RestoreJob, WaitsForAnApiServerThatRestarts) {
+  co_await begin();
+  kube_faults = sim::when([](const sim::Call&) { return true; }, Fault::fail_before(), 10);
+  const auto report = co_await restore(inputs());
+  EXPECT_EQ(sent, 1) << report.message;
+  co_await end();
+}
+
 CORO_TEST_F(RestoreJob, ThatCannotLeaveAReportSendsNothing) {
   co_await begin();
   can_tell = false;
