@@ -13,7 +13,7 @@ import time
 
 from . import CLUSTER_DIR, ROOT, api, installation, node
 from .cluster import is_ready
-from .waiting import TimedOut
+from .waiting import TimedOut, until
 
 # What a helper raises while the API server is away, or a pod or Secret is not there just now.
 OUTAGES = (OSError, http.client.HTTPException, api.Refused, TimedOut, LookupError, TypeError, StopIteration)
@@ -108,7 +108,8 @@ class Faults:
         owner = os.stat(f"/proc/{process}")  # in a container root may not change the limits of others
         for limit, pause in (("0", SECONDS), ("unlimited", 0)):
             command = ["prlimit", "--pid", str(process), f"--fsize={limit}:"]
-            subprocess.run(command, user=owner.st_uid, group=owner.st_gid, check=bool(pause))
+            errors = None if pause else subprocess.DEVNULL  # the server has often ended by then
+            subprocess.run(command, user=owner.st_uid, group=owner.st_gid, check=bool(pause), stderr=errors)
             time.sleep(pause)
 
     def volume_lost(self, cluster):
@@ -117,8 +118,21 @@ class Faults:
         if len(peers) < 3 or not all(peers.values()) or sum(map(is_ready, cluster.pods())) != len(peers):
             raise LookupError("not every server is well")
         pod = self._server(cluster)
-        api.delete("PersistentVolumeClaim", cluster.namespace, f"data-{pod['metadata']['name']}")
-        cluster.kill_pod(pod)
+        name = pod["metadata"]["name"]
+        api.delete("PersistentVolumeClaim", cluster.namespace, f"data-{name}")
+
+        def is_gone():
+            """A pod that was made in the same moment keeps the claim, and has to go too."""
+            claim = api.get("PersistentVolumeClaim", cluster.namespace, f"data-{name}")
+            if not claim or "deletionTimestamp" not in claim["metadata"]:
+                return True
+            holder = api.get("Pod", cluster.namespace, name)
+            if holder and holder["spec"].get("nodeName") and is_ready(holder):
+                with contextlib.suppress(AssertionError):  # its server has just ended
+                    cluster.kill_pod(holder)
+            return False
+
+        until(f"the volume of {name} to go", lambda: patiently(is_gone), 120, 1)
 
     def kubelet_killed(self, _cluster):
         cluster_command("restart", "kubelet", str(SECONDS))
