@@ -85,6 +85,7 @@ def report(table, costs):
 
 def disturb(table, crowd, operator):
     time.sleep(max(0.0, operator.started + SAFETY_PASSES_BEGIN - time.monotonic()))
+    scale.Counted.requests(None)  # a read is sent again if the idle connection was closed meanwhile
     crowd.changed.clear()
 
     def p99():
