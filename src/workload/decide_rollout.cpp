@@ -128,6 +128,14 @@ const PodView* stuck_below(const Observation& seen, int next) {
   return nullptr;
 }
 
+/// Kubernetes keeps a deleted claim only until its pod ends.
+bool all_volumes_go(const Observation& seen) {
+  return !seen.pods.empty() && std::ranges::all_of(seen.pods, [&seen](const auto& pod) {
+    const auto claim = seen.claims.find(pod.first);
+    return claim != seen.claims.end() && claim->second.deleting;
+  });
+}
+
 /// Every pod has the newest template; some may have been started with another configuration.
 RolloutDecision decide_settled(const Observation& seen) {
   const StatefulSetView& set = *seen.stateful_set;
@@ -206,6 +214,12 @@ RolloutDecision decide_rollout(const Observation& seen) {
   const StatefulSetView& set = *seen.stateful_set;
   if (!set.status_is_current || set.update_revision.empty()) {
     return wait("RevisionUnknown", "The StatefulSet controller has not seen the newest template.");
+  }
+  if (seen.cluster.initialized() && all_volumes_go(seen)) {
+    return wait("VolumesDeleted",
+                "Somebody deleted the PersistentVolumeClaim of every server, and a restart would "
+                "lose the data on it. Take a backup now; then delete the pods yourself, one at a "
+                "time.");
   }
   std::string why;
   if (const PodView* broken = broken_for_good(seen, why)) {

@@ -97,6 +97,15 @@ TEST(Rollout, WaitsForExactlyOneActiveServer) {
   EXPECT_EQ(decide_rollout(two).reason, "LeaderUnknown");
 }
 
+TEST(Rollout, NoRestartTakesTheLastVolumesAlong) {
+  Observation seen = held();
+  seen.claims[0].deleting = seen.claims[2].deleting = true;
+  seen.claims[1].deleting = false;
+  EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::Lower) << "c-1 keeps the data";
+  seen.claims[1].deleting = true;
+  EXPECT_EQ(decide_rollout(seen).reason, "VolumesDeleted");
+}
+
 TEST(Rollout, AnUnseenTemplateIsNotActedOn) {
   Observation seen = held();
   seen.stateful_set->status_is_current = false;
