@@ -135,6 +135,7 @@ struct Memory {
   std::uint64_t standing = 0;         // of the last pass, see calm.hpp
   async::TimePoint standing_since{};
   LoginTrouble login_trouble;
+  std::set<std::string> failed_jobs;         // UIDs, as the last pass saw them
   std::optional<std::string> old_authority;  // CA of the servers that spec.moveFrom names
   bool others_sign_in = false;    // the cluster has logins that spec.selfInit did not ask for
   std::string unwritten;          // why status could not be written last, once that is told

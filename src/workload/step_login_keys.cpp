@@ -130,8 +130,21 @@ async::Task<void> send(Pass& pass, PodView active, OidcIssuer issuer) {
   }
 }
 
-async::Task<void> follow(Pass& pass) {
-  if (pass.asked) {
+/// Whether a Job has failed since the last pass. A new signing key may be why.
+bool job_has_failed(Pass& pass) {
+  std::set<std::string> failed;
+  for (const auto* job : pass.services.store.of_cluster(pass.cluster.key, kube::kJobs)) {
+    if (kube::number_at(kube::Store::parse(*job), {"status", "failed"}) > 0) {
+      failed.emplace(job->uid());
+    }
+  }
+  const bool news = !std::ranges::includes(pass.memory.failed_jobs, failed);
+  pass.memory.failed_jobs = std::move(failed);
+  return news;
+}
+
+async::Task<void> follow(Pass& pass, bool keys_in_doubt) {
+  if (keys_in_doubt) {
     pass.services.oidc.look_again();
   }
   auto issuer = co_await pass.services.oidc.facts();
@@ -173,8 +186,9 @@ async::Task<void> step_login_keys(Pass& pass) {
   const LoginTrouble& before = pass.memory.login_trouble;
   const bool retry = !before.reason.empty() && pass.services.clock.now() >= before.next_try;
   const bool unknown = before.reason.empty() && pass.workload.login_keys.empty();
-  if (pass.full || retry || unknown) {
-    co_await follow(pass);
+  const bool keys_in_doubt = job_has_failed(pass) || pass.asked;
+  if (pass.full || retry || unknown || keys_in_doubt) {
+    co_await follow(pass, keys_in_doubt);
   }
   const LoginTrouble& now = pass.memory.login_trouble;
   if (!now.reason.empty()) {
