@@ -11,8 +11,9 @@ namespace {
 
 using async::TimePoint;
 
-/// A look that waits this long is no longer part of what had happened.
-constexpr std::chrono::minutes kRoutineFrom{1};
+/// A look that waits this long is no longer part of what had happened. Pods that do not start are
+/// looked at every 20 s: hundreds of such looks must not take the slots of news.
+constexpr std::chrono::seconds kRoutineFrom{10};
 
 double seconds(async::Duration duration) { return std::chrono::duration<double>(duration).count(); }
 
