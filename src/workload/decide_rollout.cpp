@@ -218,8 +218,8 @@ RolloutDecision decide_rollout(const Observation& seen) {
   if (seen.cluster.initialized() && all_volumes_go(seen)) {
     return wait("VolumesDeleted",
                 "Somebody deleted the PersistentVolumeClaim of every server, and a restart would "
-                "lose the data on it. Take a backup now; then delete the pods yourself, one at a "
-                "time.");
+                "lose the data on it. Take a backup now, before any pod ends. A server that loses "
+                "its volume gets the data back only from other servers or from a restore.");
   }
   std::string why;
   if (const PodView* broken = broken_for_good(seen, why)) {

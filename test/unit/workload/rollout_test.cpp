@@ -104,6 +104,7 @@ TEST(Rollout, NoRestartTakesTheLastVolumesAlong) {
   EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::Lower) << "c-1 keeps the data";
   seen.claims[1].deleting = true;
   EXPECT_EQ(decide_rollout(seen).reason, "VolumesDeleted");
+  EXPECT_NE(decide_rollout(seen).message.find("Take a backup now"), std::string::npos);
 }
 
 TEST(Rollout, AnUnseenTemplateIsNotActedOn) {
