@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 
 namespace baokeeper::servers {
 namespace {
@@ -180,12 +181,27 @@ int servers_back(const LedSet& set, int replicas, int except) {
   return back;
 }
 
+bool node_is_to_blame(std::string_view reason, std::string_view message) {
+  if (reason == "Unknown" || reason == "ContainerStatusUnknown") {
+    return true;  // the runtime or the kubelet lost track of it
+  }
+  // A missing program has these reasons too. Only the words of containerd and CRI-O tell it apart.
+  constexpr std::array<std::string_view, 4> kBrokenOff{
+      "context canceled", "deadline exceeded", " is reserved", "error reading from server"};
+  return (reason == "StartError" || reason == "RunContainerError" ||
+          reason == "CreateContainerError") &&
+         std::ranges::any_of(kBrokenOff, [message](std::string_view words) {
+           return message.find(words) != std::string_view::npos;
+         });
+}
+
 bool is_broken(const ServerSet& set, int ordinal) {
   const auto found = set.pods.find(ordinal);
   // One that its node ended is replaced by itself; one without a node has not tried yet.
   return found != set.pods.end() && !found->second.deleting && !found->second.ready &&
          !found->second.running && !found->second.failed && !found->second.waiting_reason.empty() &&
-         found->second.waiting_reason != "Unschedulable";
+         found->second.waiting_reason != "Unschedulable" &&
+         !node_is_to_blame(found->second.waiting_reason, found->second.waiting_message);
 }
 
 std::string words_of(const PodView& pod) {

@@ -77,7 +77,13 @@ int voters_of(const LedSet& set, int replicas);
 /// Servers besides `except` that are back, of ordinals below `replicas`.
 int servers_back(const LedSet& set, int replicas, int except);
 
-/// The container cannot start, and says so. Not for a pod that is merely being made.
+/// The node failed to start or follow a container for reasons of its own: the kubelet or the
+/// runtime restarted, or was too slow. That says nothing of the image. `reason` and `message` are
+/// those of a container that waits or has ended.
+bool node_is_to_blame(std::string_view reason, std::string_view message);
+
+/// The container cannot start, and says so. Not for a pod that is merely being made, or one whose
+/// node is to blame: the kubelet tries again.
 bool is_broken(const ServerSet& set, int ordinal);
 /// Why a pod does not run and its last words, as the end of a sentence about it.
 std::string words_of(const PodView& pod);

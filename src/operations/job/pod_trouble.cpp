@@ -1,5 +1,7 @@
 #include "pod_trouble.hpp"
 
+#include "baokeeper/servers/judge.hpp"
+
 #include <algorithm>
 #include <array>
 
@@ -67,7 +69,8 @@ std::optional<PodTrouble> waiting(const kube::Object& pod) {
                        PodTroubleKind::CannotStart,
                        with_words("its container cannot be started (" + std::string(reason) + ")",
                                   "",
-                                  message)};
+                                  message),
+                       servers::node_is_to_blame(reason, message)};
     }
   }
   return std::nullopt;

@@ -13,6 +13,7 @@ struct PodTrouble {
   enum class Kind { NeverScheduled, CannotPull, CannotStart, Evicted };
   Kind kind = Kind::NeverScheduled;
   std::string sentence;  // "no node takes its pod: 0/3 nodes are available"
+  bool of_node = false;  // CannotStart: the node broke the start off, and tries again
 };
 
 /// Nothing for a pod that is on its way, runs or has ended by itself.

@@ -4,6 +4,7 @@
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/version.hpp"
+#include "baokeeper/servers/judge.hpp"
 
 namespace baokeeper::operations {
 namespace {
@@ -24,6 +25,12 @@ std::string without_v(std::string_view version) {
 PullReading read_end(const ExpectedPull& expected, const kube::Object& ended, std::string where) {
   const auto words = text_at(ended, {"message"});
   const auto version = printed_version(words);
+  if (const auto reason = text_at(ended, {"reason"}); servers::node_is_to_blame(reason, words)) {
+    return {PullReadingKind::NoRoom,
+            where + "its node broke it off: " +
+                std::string(words.empty() ? reason : words.substr(0, 200)),
+            {}};
+  }
   if (kube::number_at(ended, {"exitCode"}, -1) != 0 || version.empty()) {
     return {PullReadingKind::CannotRun,
             where + "image " + expected.image + " does not print a version of OpenBao (exit code " +
@@ -66,10 +73,16 @@ PullReading read_pull(const ExpectedPull& expected, const kube::Object* pod) {
             {}};
   }
   const auto& ended = termination_of(*pod);
-  if (!ended.empty()) {
+  const auto trouble = trouble_of(*pod);
+  const bool put_out = trouble && trouble->kind == PodTrouble::Kind::Evicted &&
+                       kube::number_at(ended, {"exitCode"}, -1) != 0;
+  if (!ended.empty() && !put_out) {
     return read_end(expected, ended, std::move(where));
   }
-  if (const auto trouble = trouble_of(*pod)) {
+  if (trouble && trouble->of_node) {
+    return {PullReadingKind::Running, where + trouble->sentence, {}};
+  }
+  if (trouble) {
     const auto kind = trouble->kind == PodTrouble::Kind::CannotPull    ? PullReadingKind::CannotPull
                       : trouble->kind == PodTrouble::Kind::CannotStart ? PullReadingKind::CannotRun
                                                                        : PullReadingKind::NoRoom;

@@ -23,7 +23,7 @@ struct PullReading {
     Running,       // under way
     Present,       // the node has the image, and it is the version
     WrongVersion,  // the node has the image, and it is another version
-    NoRoom,        // the node takes or keeps no such pod
+    NoRoom,        // the node did not take or keep the pod, or broke its start off
     CannotPull,    // the image cannot be pulled, so far
     CannotRun,     // the image is there and does not run, or says nothing of a version
     Deleted,

@@ -86,6 +86,27 @@ TEST(PullReading, ANodeThatKeepsNoSuchPod) {
   EXPECT_EQ(kind_of(object), PullReadingKind::NoRoom);
 }
 
+TEST(PullReading, TroubleOfTheNodeIsNotBlamedOnTheImage) {
+  const auto with = [](std::string_view state, std::string_view reason, std::string_view words) {
+    return pod(state == "waiting" ? "Pending" : "Failed",
+               {{state, json::object{{"exitCode", 128}, {"reason", reason}, {"message", words}}}});
+  };
+  // What containerd said when the kubelet was killed during the start.
+  const auto* cut_off =
+      "failed to create containerd task: failed to create shim task: context canceled: unknown";
+  EXPECT_EQ(kind_of(with("terminated", "StartError", cut_off)), PullReadingKind::NoRoom);
+  EXPECT_EQ(kind_of(with("terminated", "ContainerStatusUnknown", "")), PullReadingKind::NoRoom);
+  EXPECT_EQ(kind_of(with("waiting", "CreateContainerError", "context deadline exceeded")),
+            PullReadingKind::Running);
+  auto evicted = with("terminated", "Error", "");
+  kube::make_at(evicted, {"status"})["reason"] = "Evicted";
+  EXPECT_EQ(kind_of(evicted), PullReadingKind::NoRoom);
+  EXPECT_EQ(kind_of(with("terminated", "StartError", "exec: bao: executable file not found")),
+            PullReadingKind::CannotRun);
+  EXPECT_EQ(kind_of(with("terminated", "Error", "context canceled")), PullReadingKind::CannotRun)
+      << "the program itself said that";
+}
+
 TEST(PullReading, ThatIsNotThere) {
   auto expected = kExpected;
   EXPECT_EQ(read_pull(expected, nullptr).kind, PullReadingKind::Deleted);

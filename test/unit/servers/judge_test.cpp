@@ -90,6 +90,11 @@ TEST(Server, IsBrokenOnlyWhereItSaysSo) {
   EXPECT_FALSE(is_broken(set, 0)) << "a node may come";
   pod.waiting_reason = "CrashLoopBackOff";
   EXPECT_TRUE(is_broken(set, 0));
+  set.pods[0].waiting_reason = "CreateContainerError";
+  set.pods[0].waiting_message = "error reserving ctr name k8s_openbao_c-0: name is reserved";
+  EXPECT_FALSE(is_broken(set, 0)) << "its node is slow, and the kubelet tries again";
+  set.pods[0].waiting_message = "executable file `bao` not found in $PATH";
+  EXPECT_TRUE(is_broken(set, 0));
   pod.failed = true;
   EXPECT_FALSE(is_broken(set, 0)) << "its node ended it, and another pod takes its place";
 }
