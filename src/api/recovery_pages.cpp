@@ -52,6 +52,7 @@ constexpr std::array kPages{
     RecoveryPage{"LeaderUnknown", kVotes},
     RecoveryPage{"QuorumLost", kVotes},
     RecoveryPage{"VotersNotSettled", kVotes},
+    RecoveryPage{"ExecutorLoginRefused", kVotes},
     RecoveryPage{"ExecutorRightsMissing", kVotes},
     RecoveryPage{"PromotionFailed", kVotes},
     RecoveryPage{"DemotionFailed", kVotes},

@@ -13,6 +13,14 @@ Error told(Error why, const LoginInputs& login) {
     return why;
   }
   why.reason = "LoginRefused";
+  if (why.message.find("no known key") != std::string::npos) {
+    why.message =
+        "OpenBao does not know the key that signed the Job's token. With spec.selfInit.oidc the "
+        "operator passes new keys on now, so try again; otherwise write the API server's signing "
+        "keys to auth/" +
+        login.mount + "/config. " + why.message;
+    return why;
+  }
   why.message = "OpenBao does not accept the login. Check that mount " + login.mount +
                 " has role " + login.role + " (jwtAuthRole) for the Job's ServiceAccount. " +
                 why.message;

@@ -86,6 +86,7 @@ std::optional<std::string> ColourCommands::perform(const std::string& name,
       {"peers", &ColourCommands::peers},
       {"vote", &ColourCommands::vote},
       {"rights", &ColourCommands::rights},
+      {"executor-role", &ColourCommands::executor_role},
       {"bring-certificate", &ColourCommands::bring_certificate},
       {"define", &ColourCommands::define},
       {"publish", &ColourCommands::publish},
@@ -356,6 +357,24 @@ std::string ColourCommands::rights(Arguments& arguments) {
   active->data().group->append([&](sim::Storage& storage, sim::Index index) {
     storage.put(
         "sys/policies/acl/openbao-operator-upgrade", json::object{{"policy", policy}}, index);
+  });
+  return {};
+}
+
+/// executor-role NAME gone|back: a person renames the role of its executors, or undoes that.
+std::string ColourCommands::executor_role(Arguments& arguments) {
+  std::string name, which;
+  arguments >> name >> which;
+  auto* active = world().fleet.active(std::string(World::kNamespace) + "/" + name);
+  if (active == nullptr) {
+    return "nobody leads\n";
+  }
+  active->data().group->append([&](sim::Storage& storage, sim::Index index) {
+    const std::string role = "auth/jwt-operator/role/openbao-operator-upgrade";
+    const std::string from = which == "gone" ? role : role + "-renamed";
+    const std::string to = which == "gone" ? role + "-renamed" : role;
+    storage.put(to, storage.get(from, index).value_or(nullptr), index);
+    storage.put(from, nullptr, index);
   });
   return {};
 }

@@ -39,6 +39,7 @@ class ColourCommands {
   std::string peers(Arguments& arguments);
   std::string vote(Arguments& arguments);
   std::string rights(Arguments& arguments);
+  std::string executor_role(Arguments& arguments);
   std::string bring_certificate(Arguments& arguments);
   std::string define(Arguments& arguments);
   std::string publish(Arguments& arguments);

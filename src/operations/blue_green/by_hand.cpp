@@ -3,6 +3,7 @@
 #include "mesh.hpp"
 #include "phases.hpp"
 
+#include "baokeeper/api/names.hpp"
 #include "baokeeper/api/policies.hpp"
 
 #include <fmt/format.h>
@@ -27,6 +28,16 @@ class Steps {
 
 }  // namespace
 
+std::string mend_login(const Observation& seen) {
+  return fmt::format(
+      "Check that role {0} of auth/{1} exists and is bound to the Job's ServiceAccount in "
+      "namespace {2}, and that auth/{1}/config has the signing keys that the API server uses "
+      "today.",
+      seen.wish.executor_role,
+      api::kLoginMount,
+      seen.namespace_);
+}
+
 std::string grant_rights(std::string_view role, std::string_view bao) {
   std::string policy = api::upgrade_policy();
   std::replace(policy.begin(), policy.end(), '\n', ' ');
@@ -49,6 +60,10 @@ std::vector<std::string> human_steps(const Record& record, const Observation& se
   Steps steps;
   if (!status.last_job_failure.empty()) {
     steps.add(fmt::format("Read why: {} logs job/{}", kubectl, status.last_job_failure));
+  }
+  if (status.waiting_reason == kLoginRefused) {
+    steps.add(
+        fmt::format("OpenBao refused its login. {} Then go to the last step.", mend_login(seen)));
   }
   if (status.waiting_reason == kRightsMissing) {
     steps.add(

@@ -15,7 +15,12 @@ inline constexpr std::string_view kNonceMark = "<nonce>";
 /// Numbered steps out of break glass.
 std::vector<std::string> human_steps(const Record& record, const Observation& seen);
 
-/// Why a Job failed whose role may not log in, or not do what the Job is for.
+/// Why a Job failed that OpenBao did not let in.
+inline constexpr std::string_view kLoginRefused = "ExecutorLoginRefused";
+/// What a person checks then, as a sentence.
+std::string mend_login(const Observation& seen);
+
+/// Why a Job failed whose role may not do what the Job is for.
 inline constexpr std::string_view kRightsMissing = "ExecutorRightsMissing";
 /// Gives executor Jobs that log in with `role` the rights of a blue-green upgrade. `bao`: how the
 /// command line is called.

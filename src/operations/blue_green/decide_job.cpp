@@ -36,6 +36,14 @@ Step stand_without_rights(const BlueGreenStatus& status, const Observation& seen
                           grant_rights(seen.wish.executor_role)));
 }
 
+Step stand_without_login(const BlueGreenStatus& status, const Observation& seen) {
+  return fail(std::string(kLoginRefused),
+              fmt::format("{} A rollback needs the same login, so nothing is rolled back. {} Then "
+                          "set spec.upgrade.requests.retry to a new value.",
+                          as_sentence(status.waiting_for),
+                          mend_login(seen)));
+}
+
 /// Both colours as promotion needs them: what is demoted next is sound, and what is promoted too.
 std::optional<Trouble> promote_trouble(const Mesh& mesh,
                                        const BlueGreenStatus& status,
@@ -158,6 +166,9 @@ Step begin_job(const Record& record, const Observation& seen) {
     if (status.waiting_reason == kRightsMissing && row.on_failure == OnFailure::TakeBack) {
       return stand_without_rights(status, seen);
     }
+    if (status.waiting_reason == kLoginRefused && row.on_failure == OnFailure::TakeBack) {
+      return stand_without_login(status, seen);
+    }
     return unwind_if(seen.wish.back_on_job_failure || row.on_failure == OnFailure::BreakGlass,
                      record,
                      seen,
@@ -201,7 +212,9 @@ Step decide_job(const Record& record, const Observation& seen) {
   }
   if (seen.job->state == JobView::State::Failed) {
     Step step = job_failed(seen.job->message, seen.job->permanent);
-    step.reason = seen.job->lacks_rights ? kRightsMissing : "";
+    step.reason = seen.job->login_refused  ? kLoginRefused
+                  : seen.job->lacks_rights ? kRightsMissing
+                                           : "";
     return step;
   }
   if (seen.job->state == JobView::State::Succeeded && is_job_done(status, seen)) {

@@ -47,9 +47,8 @@ bool is_permanent(const JobReading& reading) {
              kPermanent.end();
 }
 
-bool lacks_rights(const JobReading& reading) {
-  return reading.result && (reading.result->reason == job::Reason::Forbidden ||
-                            reading.result->reason == job::Reason::LoginRefused);
+bool ended_with(const JobReading& reading, job::Reason reason) {
+  return reading.result && reading.result->reason == reason;
 }
 
 }  // namespace
@@ -81,8 +80,11 @@ std::optional<JobView> read_executor(const kube::Store& store,
   view.state = reading.kind == JobReadingKind::Succeeded ? JobView::State::Succeeded
                : reading.over()                          ? JobView::State::Failed
                                                          : JobView::State::Running;
-  view.permanent = view.state == JobView::State::Failed && is_permanent(reading);
-  view.lacks_rights = view.state == JobView::State::Failed && lacks_rights(reading);
+  if (view.state == JobView::State::Failed) {
+    view.permanent = is_permanent(reading);
+    view.login_refused = ended_with(reading, job::Reason::LoginRefused);
+    view.lacks_rights = ended_with(reading, job::Reason::Forbidden);
+  }
   return view;
 }
 

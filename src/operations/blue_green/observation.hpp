@@ -59,8 +59,9 @@ struct JobView {
   State state = State::Running;
   bool permanent = false;  // Failed: more attempts end the same way
   std::string name;
-  std::string message;        // a sentence: why it failed, or why it does not start
-  bool lacks_rights = false;  // Failed: its role does not let it in, or not do it
+  std::string message;         // a sentence: why it failed, or why it does not start
+  bool login_refused = false;  // Failed: OpenBao did not let it in
+  bool lacks_rights = false;   // Failed: its role may not do what it is for
 };
 
 struct HookView {

@@ -133,7 +133,9 @@ TEST_F(BlueGreenJobs, TellThatTheirRoleLacksRights) {
     return observed().job->lacks_rights;
   };
   EXPECT_TRUE(lacks_rights(job::Reason::Forbidden));
-  EXPECT_TRUE(lacks_rights(job::Reason::LoginRefused));
+  EXPECT_FALSE(observed().job->login_refused);
+  EXPECT_FALSE(lacks_rights(job::Reason::LoginRefused));
+  EXPECT_TRUE(observed().job->login_refused);
   EXPECT_FALSE(lacks_rights(job::Reason::ServerError));
 }
 
