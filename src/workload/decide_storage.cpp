@@ -62,6 +62,15 @@ StorageDecision decide_storage(const api::Cluster& cluster,
   const std::string storage_class = wanted_class(cluster);
   const auto wanted = parse_quantity(size);
   const auto requested = parse_quantity(claim.request);
+  if (claim.deleting && pod != nullptr && pod->ready && !pod->deleting) {
+    return report("VolumeBeingDeleted",
+                  fmt::format("Somebody deleted PersistentVolumeClaim {0}. Its server loses the "
+                              "volume when pod {1} ends. Take a backup now. Then delete pod {1}, "
+                              "but only if most servers are Ready and keep their volumes: it gets "
+                              "the data back from them.",
+                              claim.name,
+                              pod->name));
+  }
   if (claim.deleting || !wanted || !requested) {
     return {};
   }

@@ -150,7 +150,7 @@ async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, s
   const bool of_voters = set.name != api::read_set_name(pass.cluster);
   for (const auto& [ordinal, claim] : set.claims) {
     const auto pod = set.pods.find(ordinal);
-    if (!of_voters && pod == set.pods.end()) {
+    if (!of_voters && (pod == set.pods.end() || claim.deleting)) {
       continue;  // it is about to be deleted
     }
     StorageDecision decision =
