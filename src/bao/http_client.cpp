@@ -58,6 +58,9 @@ net::HttpClientLimits http_limits() {
   net::HttpClientLimits limits;
   limits.connections = 512;
   limits.connections_per_group = 8;
+  // Each open connection holds some 20 KiB. Work on a cluster asks again within seconds; a cluster
+  // at rest is asked after minutes.
+  limits.idle_timeout = std::chrono::seconds{10};
   limits.body = std::size_t{4} << 20;
   limits.dial_timeout = std::chrono::seconds{5};
   return limits;
