@@ -132,5 +132,19 @@ TEST(StripMatched, OfAServiceKeepsWhichServersItSelectsWhereTheyAreSome) {
   EXPECT_EQ(matched(R"({"a":"b"})"), "{}");
 }
 
+// The store asks may_keep_matched() first, to spare parsing: it must not say no to what is kept.
+TEST(StripMatched, TheQuickLookMissesNothingThatIsKept) {
+  for (const char* text : {R"({"spec":{"selector":{"openbao.org/revision":"r"}}})",
+                           R"({"spec":{"selector":{"controller-revision-hash":"c-1"}}})",
+                           R"({"spec":{"replicas":3},"data":{"members":"c-0"}})"}) {
+    for (const auto& resource : all_resources()) {
+      const Object kept = strip(resource, object_of(text));
+      EXPECT_TRUE(strip_matched(resource, kept).empty() ||
+                  may_keep_matched(resource, canonical_text(kept)))
+          << resource.kind << " " << text;
+    }
+  }
+}
+
 }  // namespace strip_test
 }  // namespace baokeeper::kube

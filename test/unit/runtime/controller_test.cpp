@@ -384,5 +384,18 @@ CORO_TEST_F(ControllerTest, ALookAfterMinutesIsRoutine) {
   EXPECT_EQ(trace, (std::vector<std::string>{"a@0", "b@0", "a@312", "b@324"}));
 }
 
+CORO_TEST_F(ControllerTest, NewsDoesNotWaitBehindLooksAtPodsThatDoNotStart) {
+  takes = 12s;
+  answer = [](const ClusterKey& key) { return key == kA ? Requeue::done() : Requeue::after(20s); };
+  start(4);
+  for (int i = 0; i < 100; ++i) {
+    controller->enqueue({"ns", "waiting-" + std::to_string(i)});
+  }
+  co_await clock.sleep_for(10min);
+  controller->enqueue(kA);
+  co_await clock.sleep_for(1s);
+  EXPECT_THAT(trace, testing::Contains("a@600"));
+}
+
 }  // namespace controller_test
 }  // namespace baokeeper::runtime
