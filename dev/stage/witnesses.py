@@ -1,5 +1,6 @@
 """Two clients of one cluster, behind two Services, that write all the time and keep a history."""
 
+import collections
 import contextlib
 import itertools
 import threading
@@ -19,6 +20,7 @@ class Witnesses:
 
     def __init__(self, cluster):
         self.cluster, self.writes, self.undone = cluster, [], []
+        self._answers = []
         cluster.enable_store()
         mount = {"type": "kv", "options": {"version": "2"}}
         cluster.leader_endpoint().call("POST", "sys/mounts/counted", mount, cluster.token())
@@ -42,6 +44,7 @@ class Witnesses:
             if self._over.wait(PERIOD_SECONDS):
                 return
             status = self._add(endpoint, token, f"{suffix[1:]}-{turn}") if turn % 2 else self._count(endpoint, token)
+            self._answers.append((time.monotonic(), status))
             # As a client does: it logs in again, and takes a new CA from the Secret.
             with contextlib.suppress(*OUTAGES):
                 if status == 403:
@@ -67,6 +70,10 @@ class Witnesses:
         version = api.at(answer, "data", "version", default=0)
         self.writes.append(history.Write(began, time.monotonic(), version > 0, version=version))
         return status
+
+    def answers(self, began, seconds):
+        """How often each HTTP status came in that time; 0 is no answer."""
+        return dict(collections.Counter(status for at, status in self._answers if began < at < began + seconds))
 
     def mistakes(self):
         """Every server has to have everything. REQUIRES: they have stopped, and the cluster is well."""

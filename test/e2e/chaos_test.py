@@ -187,7 +187,8 @@ class Chaos(StoreStory):
         for cluster, witnesses in self.witnesses.items():
             acknowledged = sum(write.acknowledged for write in witnesses.writes)
             gap, began = history.longest_gap(witnesses.writes)
-            print(f"  {cluster.name} took no write for {gap:.0f} s from {began - self.began:.0f} s on", flush=True)
+            when, answers = began - self.began, witnesses.answers(began, gap)
+            print(f"  {cluster.name} took no write for {gap:.0f} s from {when:.0f} s on; answers: {answers}", flush=True)
             self.record(**{f"{cluster.name}_acknowledged_writes": acknowledged, f"{cluster.name}_longest_gap": gap})
             self.assertEqual(witnesses.mistakes()[:10], [])
             self.assertGreater(acknowledged, len(witnesses.writes) // 4)
