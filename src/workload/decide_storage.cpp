@@ -62,7 +62,8 @@ StorageDecision decide_storage(const api::Cluster& cluster,
   const std::string storage_class = wanted_class(cluster);
   const auto wanted = parse_quantity(size);
   const auto requested = parse_quantity(claim.request);
-  if (claim.deleting && pod != nullptr && pod->ready && !pod->deleting) {
+  // The operator itself deletes the claim of a server that leaves.
+  if (claim.deleting && pod != nullptr && pod->ready && !pod->deleting && !pod->labelled_leaving) {
     return report("VolumeBeingDeleted",
                   fmt::format("Somebody deleted PersistentVolumeClaim {0}. Its server loses the "
                               "volume when pod {1} ends. Take a backup now. Then delete pod {1}, "
