@@ -201,7 +201,8 @@ bool is_broken(const ServerSet& set, int ordinal) {
   return found != set.pods.end() && !found->second.deleting && !found->second.ready &&
          !found->second.running && !found->second.failed && !found->second.waiting_reason.empty() &&
          found->second.waiting_reason != "Unschedulable" &&
-         !node_is_to_blame(found->second.waiting_reason, found->second.waiting_message);
+         !node_is_to_blame(found->second.waiting_reason, found->second.waiting_message) &&
+         !(found->second.waiting_reason == "CrashLoopBackOff" && found->second.ended_by_node);
 }
 
 std::string words_of(const PodView& pod) {

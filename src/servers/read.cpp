@@ -6,6 +6,7 @@
 #include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/render_report.hpp"
+#include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/last_words.hpp"
 
 #include <algorithm>
@@ -96,6 +97,7 @@ void read_end(const kube::Object& pod, const kube::Object* server, PodView& view
     if (reason != "Error" && reason != "Completed") {
       view.end_reason = reason;
     }
+    view.ended_by_node = node_is_to_blame(reason, kube::text_at(ended, {"message"}));
   };
   if (server != nullptr && !last_end(*server).empty()) {
     const kube::Object& ended = last_end(*server);

@@ -17,8 +17,10 @@ namespace {
 constexpr std::chrono::seconds kTimeToProve{15};
 /// The same for one that begins to lead: it loads every mount and policy within a second.
 constexpr std::chrono::seconds kTimeToLead{5};
-/// After a crash the template gets another chance: a node may have restarted.
+/// After a crash the template gets another chance.
 constexpr std::chrono::minutes kTimeToForget{30};
+/// The same after what may have been an accident.
+constexpr std::chrono::minutes kTimeToForgive{2};
 
 RolloutDecision wait(std::string reason, std::string message) {
   return {RolloutDecision::Kind::Wait, 0, 0, std::move(reason), std::move(message)};
@@ -37,10 +39,17 @@ bool is_proven(const Observation& seen, const PodView& pod) {
           server != seen.servers.end() && server->second.answered);
 }
 
+/// A disk failed for a moment, or somebody killed the process. If the template was the cause, the
+/// server crashes a second time.
+bool may_be_accident(const PodView& pod) {
+  return pod.restarts <= 1 && pod.end_reason != "OOMKilled";
+}
+
 /// Its server is back, and has ended with an error since its pod was made.
 bool crashed_lately(const Observation& seen, const PodView& pod) {
   const auto started = parse_rfc3339(pod.started_at);
-  return pod.last_exit && *pod.last_exit != 0 && started && seen.now - *started < kTimeToForget;
+  return pod.last_exit && *pod.last_exit != 0 && !pod.ended_by_node && started &&
+         seen.now - *started < (may_be_accident(pod) ? kTimeToForgive : kTimeToForget);
 }
 
 /// Memory limit of the servers that have the newest template.
@@ -62,7 +71,8 @@ std::string cause_of(const PodView& pod) {
 }  // namespace
 
 bool has_crashed(const PodView& pod) {
-  return !pod.ready && ((pod.last_exit && *pod.last_exit != 0) || !pod.end_reason.empty());
+  return !pod.ready && !pod.ended_by_node &&
+         ((pod.last_exit && *pod.last_exit != 0) || !pod.end_reason.empty());
 }
 
 std::optional<RolloutDecision> doubt_of_template(const Observation& seen, int next) {
@@ -96,8 +106,12 @@ std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int nex
       !last->second.ready || !leader) {
     return std::nullopt;
   }
+  std::optional<RolloutDecision> short_wait;
   for (const auto& [ordinal, pod] : seen.pods) {
-    if (ordinal != next && crashed_lately(seen, pod)) {
+    if (ordinal == next || !crashed_lately(seen, pod)) {
+      continue;
+    }
+    if (!may_be_accident(pod)) {
       return wait(kTemplateFails,
                   fmt::format("{} has crashed since it got the changed template, so {} keeps the "
                               "old one for half an hour. {}",
@@ -105,6 +119,14 @@ std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int nex
                               last->second.name,
                               cause_of(pod)));
     }
+    short_wait = wait("CrashedOnce",
+                      fmt::format("{} has crashed once since it got the changed template. {} gets "
+                                  "it after two minutes without another crash.",
+                                  pod.name,
+                                  last->second.name));
+  }
+  if (short_wait) {
+    return short_wait;
   }
   // Another key or seal asks no more of a leader. It hands over by itself when it ends, which takes
   // half as long, and is back ten seconds earlier.

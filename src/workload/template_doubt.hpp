@@ -12,7 +12,8 @@ namespace baokeeper::workload {
 /// The reason of a wait that only a corrected spec ends.
 inline constexpr const char* kTemplateFails = "TemplateFails";
 
-/// The container has ended with an error since its pod was made, and its server is not back.
+/// The container has ended with an error since its pod was made, and its server is not back. An end
+/// that its node caused does not count.
 bool has_crashed(const PodView& pod);
 
 /// A server has the newest template already and crashes, or may yet: no other one gets that

@@ -75,6 +75,7 @@ struct PodView {
   std::optional<int> last_exit;  // exit code of the container's last end
   std::string last_words;        // its termination message
   std::string end_reason;        // Kubernetes' word for that end, where it says why: "OOMKilled"
+  bool ended_by_node = false;    // that end says nothing of its image or settings
   std::string memory_limit;      // of the server's container; "" = none
   WallTime created_at{};
   std::string waiting_reason;  // "ImagePullBackOff", "CrashLoopBackOff", "Unschedulable", ...

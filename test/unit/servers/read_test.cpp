@@ -40,6 +40,18 @@ TEST(PodView, CrashesOfTheImageBeforeDoNotCountAgainstAChangedOne) {
   EXPECT_EQ(waits_for(""), "CrashLoopBackOff");
 }
 
+TEST(PodView, AStartThatTheNodeBrokeOffIsNoCrash) {
+  const auto is_of_node = [](const std::string& words) {
+    const auto pod = parse(R"({"metadata": {"name": "c-0"}, "status": {"containerStatuses": [
+      {"name": "openbao", "restartCount": 1, "lastState": {"terminated":
+        {"exitCode": 128, "reason": "StartError", "message": ")" +
+                           words + R"("}}}]}})");
+    return view_pod(pod, "c").value_or(PodView{}).ended_by_node;
+  };
+  EXPECT_TRUE(is_of_node("failed to create shim task: context canceled: unknown"));
+  EXPECT_FALSE(is_of_node("container init was OOM-killed (memory limit too low?)"));
+}
+
 TEST(Ordinal, OnlyExactNames) {
   EXPECT_EQ(ordinal_of("a-0", "a"), 0);
   EXPECT_EQ(ordinal_of("a-12", "a"), 12);

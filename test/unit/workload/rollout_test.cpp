@@ -297,6 +297,21 @@ TEST(Rollout, ATemplateThatCrashedTheLeaderDoesNotReachTheLastServer) {
   EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::HandOver) << "its node had restarted";
 }
 
+TEST(Rollout, OneCrashThatMayBeAnAccidentHoldsTheLastServerForTwoMinutes) {
+  Observation seen = all_but_the_last();
+  PodView& killed = seen.pods.at(2);
+  killed.last_exit = 137;
+  killed.restarts = 1;
+  killed.started_at = "2027-01-15T07:59:00Z";
+  EXPECT_EQ(decide_rollout(seen).reason, "CrashedOnce");
+  seen.now += std::chrono::minutes{1};
+  EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::HandOver);
+  killed.restarts = 2;
+  EXPECT_NE(decide_rollout(seen).message.find("half an hour"), std::string::npos);
+  killed.ended_by_node = true;
+  EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::HandOver) << "the kubelet restarted";
+}
+
 /// Server `ordinal` was started with a configuration that nobody wanted.
 Observation with_other_configuration(int ordinal) {
   Observation seen = healthy();
