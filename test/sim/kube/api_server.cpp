@@ -61,7 +61,8 @@ void ApiServer::note(const Change& change) {
     schemas_.add(*change.object);
     resources_.add(*change.object);
   }
-  if (history > 0 && store_.revision() - store_.oldest() > 2 * history) {
+  // In small steps: freeing tens of thousands of objects at once stops the server for seconds.
+  if (history > 0 && store_.revision() - store_.oldest() > history + history / 100) {
     boost::asio::post(context_, [this] { compact(store_.revision() - history); });
   }
   changed_.notify_all();
