@@ -7,6 +7,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace baokeeper::operations::restore {
 namespace {
 
@@ -23,6 +25,22 @@ Step refuse_all(const std::vector<api::FieldProblem>& problems) {
     messages.push_back(problem.message);
   }
   return change(Change::Fail, problems.front().reason, sentences(messages));
+}
+
+/// A leader that loses its lease while the others install the snapshot seals itself. The rest can
+/// elect another one only if they are a majority without it.
+std::optional<Step> await_servers(const api::Restore& restore, const Observation& seen) {
+  constexpr std::chrono::minutes kPatience{2};
+  const WallTime end = restore.status.start_time.value_or(WallTime{}) + kPatience;
+  if (seen.away.empty() || restore.force() || seen.now >= end) {
+    return std::nullopt;
+  }
+  Step waiting = blocked("WaitingForPod",
+                         fmt::format("The restore waits up to two minutes for {} to become Ready, "
+                                     "because it is safer with every server there.",
+                                     seen.away));
+  waiting.until = std::min<WallTime>(end, seen.now + std::chrono::seconds{2});
+  return waiting;
 }
 
 std::string waits_for(const api::OperationLock& lock) {
@@ -87,7 +105,7 @@ Step decide_checks(const api::Restore& restore, const Observation& seen) {
         format_rfc3339(lock->acquired_at),
         lock->message.empty() ? "." : ": " + lock->message);
   }
-  return taking;
+  return ours ? taking : await_servers(restore, seen).value_or(taking);
 }
 
 }  // namespace baokeeper::operations::restore

@@ -61,6 +61,7 @@ struct Observation {
   // Asked only while the restore is being checked.
   std::optional<api::FieldProblem> secret;  // or a ServiceAccount that the Job lacks
   lock::Existence lock_holder = lock::Existence::Unknown;
+  std::string away;  // a server that is not Ready while most are; empty: none
   // Of the cluster that it makes, with clusterTemplate.
   std::optional<api::FieldProblem> in_the_way;  // asked only before it is reserved
   std::optional<servers::ClaimView> claim;      // of its first volume

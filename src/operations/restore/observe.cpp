@@ -84,6 +84,22 @@ void note_sealed(const Server& server, Memory& memory, async::TimePoint now) {
   }
 }
 
+std::string server_away(const kube::Store& store, const api::Cluster& cluster) {
+  const auto pods = servers::pods_of(store, cluster.key, api::stateful_set_name(cluster));
+  const int replicas = static_cast<int>(cluster.replicas());
+  std::string away;
+  int ready = 0;
+  for (int ordinal = 0; ordinal < replicas; ++ordinal) {
+    const auto pod = pods.find(ordinal);
+    if (pod != pods.end() && pod->second.ready && !pod->second.deleting) {
+      ++ready;
+    } else {
+      away = api::pod_name(cluster, ordinal);
+    }
+  }
+  return ready > replicas / 2 ? away : std::string();
+}
+
 Login login_of(const upgrade::Answers& answers) {
   if (!answers.login) {
     return Login::Unasked;
@@ -187,6 +203,8 @@ Observation observe(const kube::Store& store,
     }
     read_restore_job(
         restore, *cluster, memory.made, cached == nullptr ? nullptr : &job, pods, seen);
+  } else {
+    seen.away = server_away(store, *cluster);
   }
   return seen;
 }

@@ -50,6 +50,14 @@ TEST_F(RestoreChecks, WhatCannotWorkFailsForGoodAndTouchesNothing) {
   refused("ClusterNotFound");
 }
 
+TEST_F(RestoreChecks, AServerThatIsAwayIsWaitedForButNotForEver) {
+  go();
+  seen.away = "c-1";
+  EXPECT_EQ(decided().reason, "WaitingForPod");
+  seen.now += std::chrono::minutes{2};
+  EXPECT_EQ(decided().act, Act::TakeLock) << "the restore may be what brings it back";
+}
+
 TEST_F(RestoreChecks, WhatPassesIsWaitedFor) {
   go();
   seen.cluster->paused = true;
