@@ -20,12 +20,14 @@ class Witnesses:
 
     def __init__(self, cluster):
         self.cluster, self.writes, self.undone = cluster, [], []
-        self._answers = []
+        self._answers, self._died = [], False
         cluster.enable_store()
         mount = {"type": "kv", "options": {"version": "2"}}
         cluster.leader_endpoint().call("POST", "sys/mounts/counted", mount, cluster.token())
         self._over = threading.Event()
-        self._threads = [threading.Thread(target=self._run, args=(one,), daemon=True) for one in ("-active", "-public")]
+        # Read here: the first fault may take the CA or the API server away before a thread has begun.
+        clients = [(one, cluster.service(one), cluster.token(), {cluster.ca()}) for one in ("-active", "-public")]
+        self._threads = [threading.Thread(target=self._run, args=client, daemon=True) for client in clients]
 
     def __enter__(self):
         for thread in self._threads:
@@ -33,13 +35,12 @@ class Witnesses:
         return self
 
     def __exit__(self, *_error):
+        self._died = not all(thread.is_alive() for thread in self._threads)
         self._over.set()
         for thread in self._threads:
             thread.join()
 
-    def _run(self, suffix):
-        endpoint, token = self.cluster.service(suffix), self.cluster.token()
-        authorities = {self.cluster.ca()}
+    def _run(self, suffix, endpoint, token, authorities):
         for turn in itertools.count():
             if self._over.wait(PERIOD_SECONDS):
                 return
@@ -79,7 +80,7 @@ class Witnesses:
         """Every server has to have everything. REQUIRES: they have stopped, and the cluster is well."""
         self.cluster.forget_login()
         patiently(self.cluster.wait_following)
-        found, token = [], self.cluster.token()
+        found, token = ["a client ended too early"] if self._died else [], self.cluster.token()
         for name, server in self.cluster.servers().items():
             keys = server.call("GET", "kv/added?list=true", token=token, timeout=30)[1]["data"]["keys"]
             counter = server.call("GET", COUNTER, token=token)[1]["data"]["metadata"]["version"]
