@@ -166,6 +166,7 @@ const std::vector<ConditionRow>& condition_table() {
        "SealCredentialsInvalid",
        "No server could start with the Secret that spec.unseal names."},
       {kDegraded, True, "SealChanged", "The move to another seal waits."},
+      {kDegraded, True, "SealHalfMoved", "A server stopped in the middle of a seal change."},
       {kDegraded, True, "SealKeysAwaited", "A server waits for recovery keys that people have."},
       {kDegraded, True, "UnsealKeyMissing", "The unseal key's Secret is gone: restore it."},
       {kDegraded,

@@ -85,6 +85,21 @@ bool data_has_new_seal(const Observation& seen) {
          leader->revision == seen.stateful_set->update_revision;
 }
 
+std::string half_moved(const Observation& seen, const PodView& pod, std::string_view refusal) {
+  const auto others = std::ranges::count_if(seen.pods, [&pod](const auto& entry) {
+    return entry.first != pod.ordinal && entry.second.ready;
+  });
+  if (refusal.find("failed to decrypt encrypted stored keys") == std::string_view::npos ||
+      !data_has_new_seal(seen) || others <= seen.stateful_set->replicas / 2) {
+    return {};
+  }
+  return fmt::format(
+      "{0} stopped while the data moved to the new seal, and no key opens its volume now. The "
+      "other servers have all data. Delete PersistentVolumeClaim data-{0} and pod {0}: the server "
+      "comes back empty and joins again.",
+      pod.name);
+}
+
 bool all_serve_with_newest(const Observation& seen) {
   if (!seen.stateful_set || !seen.stateful_set->status_is_current || rollout_pending(seen) ||
       static_cast<int>(seen.pods.size()) != seen.stateful_set->replicas || !active_pod(seen)) {

@@ -34,6 +34,11 @@ std::string why_no_restarts(const Observation& seen);
 /// StatefulSet's template has both.
 bool data_has_new_seal(const Observation& seen);
 
+/// What to do with a server that stopped after it had got half of the leader's move to the new
+/// seal: neither seal opens its volume. "" where `refusal`, its answer to the recovery key, means
+/// something else, or where the other servers could not give it the data again.
+std::string half_moved(const Observation& seen, const PodView& pod, std::string_view refusal);
+
 /// Every server runs with the newest template and serves.
 bool all_serve_with_newest(const Observation& seen);
 

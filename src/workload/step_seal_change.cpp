@@ -148,6 +148,11 @@ async::Task<void> open_server(Pass& pass, PodView pod) {
       pass.wake_after(std::chrono::milliseconds{200});
       co_return;
     }
+    std::string way_out = opened ? "" : half_moved(pass.observe(), pod, opened.error().message);
+    if (!way_out.empty()) {
+      pass.problem("SealHalfMoved", std::move(way_out), true);
+      co_return;
+    }
   }
   ask_people(pass, pod, *seal);
 }
