@@ -6,6 +6,7 @@
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/seal.hpp"
+#include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
 
@@ -90,7 +91,8 @@ std::string half_moved(const Observation& seen, const PodView& pod, std::string_
     return entry.first != pod.ordinal && entry.second.ready;
   });
   if (refusal.find("failed to decrypt encrypted stored keys") == std::string_view::npos ||
-      !data_has_new_seal(seen) || others <= seen.stateful_set->replicas / 2) {
+      !data_has_new_seal(seen) ||
+      !servers::is_majority(static_cast<int>(others), seen.stateful_set->replicas)) {
     return {};
   }
   return fmt::format(

@@ -97,7 +97,7 @@ std::string server_away(const kube::Store& store, const api::Cluster& cluster) {
       away = api::pod_name(cluster, ordinal);
     }
   }
-  return ready > replicas / 2 ? away : std::string();
+  return servers::is_majority(ready, replicas) ? away : std::string();
 }
 
 Login login_of(const upgrade::Answers& answers) {
