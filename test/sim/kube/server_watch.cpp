@@ -1,6 +1,8 @@
 #include "sim/kube/server_watch.hpp"
 
 #include <algorithm>
+#include <iterator>
+#include <utility>
 
 namespace baokeeper::sim {
 
@@ -18,28 +20,26 @@ ServerWatch::ServerWatch(const Store& store,
       ns_(std::move(ns)),
       selector_(std::move(selector)),
       start_(start),
-      position_(start) {
-  for (const auto& object : initial) {
-    if (selector_.matches(*object)) {
-      initial_.push_back({WatchEvent::Type::Added, *object, false});
-    }
-  }
-  if (announce_end) {
-    auto end = bookmark();
-    kube::make_at(end.object, {"metadata", "annotations"})["k8s.io/initial-events-end"] = "true";
-    end.initial_events_end = true;
-    initial_.push_back(std::move(end));
-  }
-}
+      position_(start),
+      initial_(std::make_move_iterator(initial.begin()), std::make_move_iterator(initial.end())),
+      announce_end_(announce_end) {}
 
 Result<std::optional<WatchEvent>> ServerWatch::poll(std::uint64_t horizon) {
   if (refusal_) {
     return *refusal_;
   }
-  if (!initial_.empty()) {
-    auto event = std::move(initial_.front());
+  while (!initial_.empty()) {
+    const StoredObject object = std::move(initial_.front());
     initial_.pop_front();
-    return std::optional(std::move(event));
+    if (selector_.matches(*object)) {
+      return std::optional(WatchEvent{WatchEvent::Type::Added, *object, false});
+    }
+  }
+  if (std::exchange(announce_end_, false)) {
+    auto last = bookmark();
+    kube::make_at(last.object, {"metadata", "annotations"})["k8s.io/initial-events-end"] = "true";
+    last.initial_events_end = true;
+    return std::optional(std::move(last));
   }
   const auto end = std::min(horizon, store_.revision());
   while (position_ < end) {

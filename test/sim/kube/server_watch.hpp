@@ -52,7 +52,9 @@ class ServerWatch {
   Selector selector_;
   std::uint64_t start_;
   std::uint64_t position_;
-  std::deque<kube::WatchEvent> initial_;
+  /// Shared with the store and copied one by one: 10,000 clusters' objects are gigabytes.
+  std::deque<StoredObject> initial_;
+  bool announce_end_;
   std::optional<Error> refusal_;
 };
 
