@@ -19,7 +19,7 @@ constexpr std::chrono::seconds kTimeToProve{15};
 constexpr std::chrono::seconds kTimeToLead{5};
 /// After a crash the template gets another chance.
 constexpr std::chrono::minutes kTimeToForget{30};
-/// The same after what may have been an accident.
+/// The same for each crash that may have been an accident.
 constexpr std::chrono::minutes kTimeToForgive{2};
 
 RolloutDecision wait(std::string reason, std::string message) {
@@ -40,16 +40,21 @@ bool is_proven(const Observation& seen, const PodView& pod) {
 }
 
 /// A disk failed for a moment, or somebody killed the process. If the template was the cause, the
-/// server crashes a second time.
+/// server goes on crashing.
 bool may_be_accident(const PodView& pod) {
-  return pod.restarts <= 1 && pod.end_reason != "OOMKilled";
+  return pod.restarts <= 2 && pod.end_reason != "OOMKilled";
+}
+
+std::chrono::minutes time_of_doubt(const PodView& pod) {
+  return may_be_accident(pod) ? kTimeToForgive * std::max<std::int64_t>(pod.restarts, 1)
+                              : kTimeToForget;
 }
 
 /// Its server is back, and has ended with an error since its pod was made.
 bool crashed_lately(const Observation& seen, const PodView& pod) {
   const auto started = parse_rfc3339(pod.started_at);
   return pod.last_exit && *pod.last_exit != 0 && !pod.ended_by_node && started &&
-         seen.now - *started < (may_be_accident(pod) ? kTimeToForgive : kTimeToForget);
+         seen.now - *started < time_of_doubt(pod);
 }
 
 /// Memory limit of the servers that have the newest template.
@@ -119,11 +124,12 @@ std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int nex
                               last->second.name,
                               cause_of(pod)));
     }
-    short_wait = wait("CrashedOnce",
-                      fmt::format("{} has crashed once since it got the changed template. {} gets "
-                                  "it after two minutes without another crash.",
+    short_wait = wait("CrashedLately",
+                      fmt::format("{} has crashed since it got the changed template. {} gets it "
+                                  "after {} minutes without another crash.",
                                   pod.name,
-                                  last->second.name));
+                                  last->second.name,
+                                  time_of_doubt(pod).count()));
   }
   if (short_wait) {
     return short_wait;

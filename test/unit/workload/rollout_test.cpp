@@ -297,16 +297,18 @@ TEST(Rollout, ATemplateThatCrashedTheLeaderDoesNotReachTheLastServer) {
   EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::HandOver) << "its node had restarted";
 }
 
-TEST(Rollout, OneCrashThatMayBeAnAccidentHoldsTheLastServerForTwoMinutes) {
+TEST(Rollout, EachCrashThatMayBeAnAccidentHoldsTheLastServerForTwoMinutes) {
   Observation seen = all_but_the_last();
   PodView& killed = seen.pods.at(2);
   killed.last_exit = 137;
   killed.restarts = 1;
   killed.started_at = "2027-01-15T07:59:00Z";
-  EXPECT_EQ(decide_rollout(seen).reason, "CrashedOnce");
+  EXPECT_EQ(decide_rollout(seen).reason, "CrashedLately");
   seen.now += std::chrono::minutes{1};
   EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::HandOver);
   killed.restarts = 2;
+  EXPECT_NE(decide_rollout(seen).message.find("after 4 minutes"), std::string::npos);
+  killed.restarts = 3;
   EXPECT_NE(decide_rollout(seen).message.find("half an hour"), std::string::npos);
   killed.ended_by_node = true;
   EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::HandOver) << "the kubelet restarted";
