@@ -147,13 +147,15 @@ class Faults:
         cluster_command("signing-key", "sign")
 
     def tokens_revoked(self, cluster):
-        """Of the operator, of its Jobs and of the clients."""
-        if cluster.secret("-root-token"):
-            raise LookupError("everybody uses the root token there")
-        path = "sys/leases/revoke-prefix/auth/jwt-operator"
-        status, _answer = cluster.service("-active").call("PUT", path, {}, cluster.token())
-        if status not in (200, 202, 204):
-            raise LookupError(f"the tokens were not revoked: {status}")
+        """Of the operator, of its Jobs and of the clients. REQUIRES: they log in, and use no root token."""
+
+        def revoke():
+            path = "sys/leases/revoke-prefix/auth/jwt-operator"
+            status, _answer = cluster.service("-active").call("PUT", path, {}, cluster.token())
+            if status not in (200, 202, 204):
+                raise LookupError(f"the tokens were not revoked: {status}")
+
+        patiently(revoke, 2 * SECONDS)
 
     def authority_lost(self, cluster):
         api.delete("Secret", cluster.namespace, f"{cluster.name}-tls-ca")

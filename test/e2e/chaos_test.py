@@ -153,7 +153,8 @@ class Chaos(StoreStory):
             for fault in chance.sample(faults.all, len(faults.all)):
                 if time.monotonic() > end or any(one.done() for one in operations):
                     return
-                cluster = chance.choice([self.sealed, self.colours, self.restored])
+                with_root_token = [] if fault == faults.tokens_revoked else [self.sealed]
+                cluster = chance.choice([*with_root_token, self.colours, self.restored])
                 with contextlib.ExitStack() as held:
                     if cluster is self.restored and self.submitting.acquire(blocking=False):
                         held.callback(self.submitting.release)
