@@ -1,6 +1,6 @@
 // Servers that cannot come in by themselves: one killed in the first moment of its join, and a
-// first server whose self-initialisation failed. Pure. The only decisions that ever replace a
-// volume; each needs proof that nothing is on it.
+// first server whose self-initialisation failed. Pure. Each decision that replaces a volume
+// needs proof that nothing is on it.
 //
 // Proof for a server that cannot join: the leader lists it, and the server itself has said all the
 // time, for kJoinPatience, that it is not initialised. Where the leader lists it as a voter, that

@@ -4,8 +4,10 @@
 #include "decide_rollout.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/seal.hpp"
+#include "baokeeper/base/duration.hpp"
 #include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
@@ -16,6 +18,8 @@ namespace baokeeper::workload {
 namespace {
 
 constexpr const char* kStatic = "static";
+/// A KMS that is away for a moment gives the same refusal as a volume that is half moved.
+constexpr std::chrono::seconds kOldSealPatience{30};
 
 std::string seal_named_by(const api::Cluster& cluster, const kube::Object& unseal) {
   return api::seal_name(api::with_seal(cluster, unseal));
@@ -86,20 +90,37 @@ bool data_has_new_seal(const Observation& seen) {
          leader->revision == seen.stateful_set->update_revision;
 }
 
-std::string half_moved(const Observation& seen, const PodView& pod, std::string_view refusal) {
-  const auto others = std::ranges::count_if(seen.pods, [&pod](const auto& entry) {
-    return entry.first != pod.ordinal && entry.second.ready;
-  });
-  if (refusal.find("failed to decrypt encrypted stored keys") == std::string_view::npos ||
-      !data_has_new_seal(seen) ||
-      !servers::is_majority(static_cast<int>(others), seen.stateful_set->replicas)) {
-    return {};
+bool is_half_moved(const Observation& seen, std::string_view refusal) {
+  return refusal.find("failed to decrypt encrypted stored keys") != std::string_view::npos &&
+         data_has_new_seal(seen);
+}
+
+MembershipDecision decide_half_moved(const Observation& seen, const PodView& pod) {
+  using Kind = MembershipDecision::Kind;
+  const auto started = parse_rfc3339(pod.started_at);
+  if (pod.deleting || !started || seen.now - *started < kOldSealPatience) {
+    return {Kind::Wait, pod.ordinal, {}, {}, std::chrono::seconds{5}};
   }
-  return fmt::format(
-      "{0} stopped while the data moved to the new seal, and no key opens its volume now. The "
-      "other servers have all data. Delete PersistentVolumeClaim data-{0} and pod {0}: the server "
-      "comes back empty and joins again.",
+  const std::string cause = fmt::format(
+      "The data has moved to the new seal, but {} missed a part of the move, and no key opens its "
+      "volume.",
       pod.name);
+  if (servers::names_leader(seen.peers) &&
+      servers::others_hold_quorum(seen, seen.peers, pod.name)) {
+    return {Kind::ReplaceVolume,
+            pod.ordinal,
+            "SealHalfMoved",
+            cause + " The other servers have all data.",
+            {}};
+  }
+  return {Kind::Report,
+          pod.ordinal,
+          "SealHalfMoved",
+          fmt::format("{} The operator replaces PersistentVolumeClaim {} once it sees that the "
+                      "other servers have a quorum without it.",
+                      cause,
+                      api::volume_claim_name(seen.cluster, pod.ordinal)),
+          std::chrono::seconds{5}};
 }
 
 bool all_serve_with_newest(const Observation& seen) {

@@ -2,6 +2,8 @@
 // api/seal_change.hpp for the way, and decide_rollout.hpp for how its servers restart.
 #pragma once
 
+#include "decide_membership.hpp"
+
 #include "baokeeper/status/workload_status.hpp"
 #include "baokeeper/workload/observation.hpp"
 
@@ -34,10 +36,13 @@ std::string why_no_restarts(const Observation& seen);
 /// StatefulSet's template has both.
 bool data_has_new_seal(const Observation& seen);
 
-/// What to do with a server that stopped after it had got half of the leader's move to the new
-/// seal: neither seal opens its volume. "" where `refusal`, its answer to the recovery key, means
-/// something else, or where the other servers could not give it the data again.
-std::string half_moved(const Observation& seen, const PodView& pod, std::string_view refusal);
+/// Whether the old seal no longer opens a server that still needs it, although the data has moved.
+/// That happens when a server stops after it has got only half of the leader's writes for the move.
+/// `refusal`: its answer to the recovery key.
+bool is_half_moved(const Observation& seen, std::string_view refusal);
+
+/// Such a server gets an empty volume, but only if `seen.peers` shows a quorum without it.
+MembershipDecision decide_half_moved(const Observation& seen, const PodView& pod);
 
 /// Every server runs with the newest template and serves.
 bool all_serve_with_newest(const Observation& seen);

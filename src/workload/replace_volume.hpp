@@ -9,7 +9,7 @@ namespace baokeeper::workload {
 
 /// Deletes claim and pod of `decision.ordinal` after reading both again. The StatefulSet makes them
 /// anew. REQUIRES: the caller has confirmed with the servers, in this step, that the volume holds
-/// nothing.
+/// nothing, or only what a quorum of other servers has too.
 async::Task<void> replace_volume(Pass& pass, MembershipDecision decision);
 
 /// Deletes the claim of a server that has left Raft; one that is still mounted goes with its pod.

@@ -7,6 +7,8 @@
 #include "decide_seal_change.hpp"
 #include "decide_trouble.hpp"
 #include "pass.hpp"
+#include "read_peers.hpp"
+#include "replace_volume.hpp"
 #include "seal_credentials.hpp"
 #include "secrets.hpp"
 
@@ -132,6 +134,22 @@ void ask_people(Pass& pass, const PodView& pod, const bao::SealStatus& seal) {
                true);
 }
 
+async::Task<void> help_half_moved(Pass& pass, PodView pod) {
+  using Kind = MembershipDecision::Kind;
+  const std::string unknown = co_await read_peers(pass);
+  MembershipDecision decision = decide_half_moved(pass.observe(), pod);
+  pass.memory.peers.clear();
+  if (decision.kind == Kind::ReplaceVolume) {
+    co_await replace_volume(pass, std::move(decision));
+    co_return;
+  }
+  if (decision.kind == Kind::Report) {
+    const std::string why = unknown.empty() ? "" : " It cannot see that now: " + unknown + ".";
+    pass.problem(decision.reason, decision.message + why);
+  }
+  pass.look_after(decision.again);
+}
+
 async::Task<void> open_server(Pass& pass, PodView pod) {
   auto seal = co_await pass.services.bao.seal_status(pass.endpoint(pod));
   if (!seal || !seal->sealed) {
@@ -148,11 +166,15 @@ async::Task<void> open_server(Pass& pass, PodView pod) {
       pass.wake_after(std::chrono::milliseconds{200});
       co_return;
     }
-    std::string way_out = opened ? "" : half_moved(pass.observe(), pod, opened.error().message);
-    if (!way_out.empty()) {
-      pass.problem("SealHalfMoved", std::move(way_out), true);
+    if (!opened && seal->migration && is_half_moved(pass.observe(), opened.error().message)) {
+      co_await help_half_moved(pass, std::move(pod));
       co_return;
     }
+  }
+  // A server that is joining does not know of any recovery key yet.
+  if (seal->threshold == 0) {
+    pass.look_after(kLookAgain);
+    co_return;
   }
   ask_people(pass, pod, *seal);
 }

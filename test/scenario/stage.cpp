@@ -166,6 +166,7 @@ std::string Stage::perform(const std::string& line) {
       {"until-stopped", &Stage::until_stopped},
       {"own", &Stage::own},
       {"kill-server", &Stage::kill_server},
+      {"tear-seal-move", &Stage::tear_seal_move},
       {"busy", &Stage::busy},
       {"annotate", &Stage::annotate},
       {"status-by-others", &Stage::status_by_others},

@@ -71,6 +71,7 @@ class Stage {
   std::string until_stopped(Arguments& arguments);
   std::string own(Arguments& arguments);
   std::string kill_server(Arguments& arguments);
+  std::string tear_seal_move(Arguments& arguments);
   std::string busy(Arguments& arguments);
   std::string annotate(Arguments& arguments);
   std::string status_by_others(Arguments& arguments);

@@ -22,6 +22,14 @@ std::string Stage::kill_server(Arguments& arguments) {
   return {};
 }
 
+/// tear-seal-move POD: of the next move to another seal, its volume gets only the first write.
+std::string Stage::tear_seal_move(Arguments& arguments) {
+  std::string pod;
+  arguments >> pod;
+  world_.fleet.find(fmt::format("{}/{}", World::kNamespace, pod))->data().tears_in_move = true;
+  return {};
+}
+
 /// busy NAME TIMES KIND OBJECT: a tenant changes its cluster's configuration every 10 ms; in the
 /// middle somebody deletes an object of a neighbour: how long that is away.
 std::string Stage::busy(Arguments& arguments) {

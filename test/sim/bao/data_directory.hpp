@@ -28,6 +28,8 @@ struct DataDirectory {
   std::string seal_type;            // that its keys are wrapped with
   std::string seal_key;             // identity of the key that its keys are wrapped with
   bool needs_people = false;        // who have unseal keys: no server of these data opens by itself
+  bool tears_in_move = false;       // of the next move to another seal it gets only a part
+  bool half_moved = false;          // that has happened: neither seal opens it
   Index last_index = 0;             // durable log
   Index applied_index = 0;          // what reads see
   std::vector<Peer> configuration;  // the copy it last received

@@ -265,6 +265,8 @@ void Fleet::try_join(Server& server) {
   }
   auto& data = server.data();
   auto& group = *target->data().group;
+  // On an empty volume a server sees no move to another seal, and opens by itself.
+  server.opened_with_keys = server.opened_with_keys || !server.config.disabled_seal.empty();
   data.needs_people = needs_people;
   data.group = target->data().group;
   data.seal_key = group.leader()->data().seal_key;
@@ -410,7 +412,12 @@ void Fleet::rewrap(Server& active) {
     const auto current = identity(active.config.current_key_id, active.spec.seal_key);
     for (const auto& directory : directories_) {
       const auto data = directory.lock();
-      if (data && data->group == group) {
+      if (!data || data->group != group) {
+        continue;
+      }
+      if (data->tears_in_move && data->seal_type != active.config.seal_type) {
+        data->half_moved = true;
+      } else {
         data->seal_key = current;
         data->seal_type = active.config.seal_type;
         data->needs_people = false;

@@ -224,6 +224,11 @@ bao::Answer ServerApi::unseal(Server& server, const Call& call) {
   if ((word != nullptr && word->is_bool() && word->get_bool()) != migrates(server)) {
     return error(500, "invalid key: failed to verify recovery key");
   }
+  if (server.data().half_moved) {
+    return error(400,
+                 "invalid key: failed to verify recovery key: failed to decrypt encrypted stored "
+                 "keys: unknown key id for data: `v1`");
+  }
   if (member_text(call.body, "key") != "c2ltdWxhdGVk") {
     return error(400, "recovery key does not match submitted values");
   }

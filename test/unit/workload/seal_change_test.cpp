@@ -1,6 +1,8 @@
 #include "../../../src/workload/decide_seal_change.hpp"
 #include "observations.hpp"
 
+#include "baokeeper/base/duration.hpp"
+
 #include <gtest/gtest.h>
 
 namespace baokeeper::workload {
@@ -11,14 +13,22 @@ TEST(SealChange, AHalfMovedVolumeIsGivenUpOnlyWhileTheOthersHaveTheData) {
   constexpr std::string_view kRefusal =
       "invalid key: failed to verify recovery key: failed to decrypt encrypted stored keys: "
       "unknown key id for data: `v1`";
+  using Kind = MembershipDecision::Kind;
   Observation seen = healthy();
-  seen.pods.at(2).ready = false;
-  const PodView stopped = seen.pods.at(2);
-  EXPECT_NE(half_moved(seen, stopped, kRefusal).find("Delete PersistentVolumeClaim data-c-2"),
-            std::string::npos);
-  EXPECT_EQ(half_moved(seen, stopped, "invalid key: recovery key does not match"), "");
-  seen.pods.at(1).ready = false;
-  EXPECT_EQ(half_moved(seen, stopped, kRefusal), "") << "no majority would be left";
+  EXPECT_TRUE(is_half_moved(seen, kRefusal));
+  EXPECT_FALSE(is_half_moved(seen, "invalid key: recovery key does not match"));
+
+  PodView stopped = seen.pods.at(2);
+  seen.servers.at(2).sealed = true;
+  seen.peers = {{"c-0", true, true}, {"c-1", true, false}, {"c-2", true, false}};
+  stopped.started_at = format_rfc3339(seen.now - std::chrono::seconds{5});
+  EXPECT_EQ(decide_half_moved(seen, stopped).kind, Kind::Wait) << "the old KMS may come back";
+  stopped.started_at = format_rfc3339(seen.now - std::chrono::minutes{1});
+  EXPECT_EQ(decide_half_moved(seen, stopped).kind, Kind::ReplaceVolume);
+  seen.peers.at(1).voter = false;
+  EXPECT_EQ(decide_half_moved(seen, stopped).kind, Kind::Report) << "no quorum would be left";
+  seen.peers.clear();
+  EXPECT_EQ(decide_half_moved(seen, stopped).kind, Kind::Report) << "nobody knows who votes";
 }
 
 }  // namespace seal_change_test
