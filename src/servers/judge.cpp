@@ -185,14 +185,27 @@ bool node_is_to_blame(std::string_view reason, std::string_view message) {
   if (reason == "Unknown" || reason == "ContainerStatusUnknown") {
     return true;  // the runtime or the kubelet lost track of it
   }
-  // A missing program has these reasons too. Only the words of containerd and CRI-O tell it apart.
-  constexpr std::array<std::string_view, 4> kBrokenOff{
-      "context canceled", "deadline exceeded", " is reserved", "error reading from server"};
-  return (reason == "StartError" || reason == "RunContainerError" ||
-          reason == "CreateContainerError") &&
+  // A missing program or Secret has these reasons too. Only the words of containerd, CRI-O and the
+  // kubelet tell it apart.
+  constexpr std::array<std::string_view, 5> kReasons{"StartError",
+                                                     "RunContainerError",
+                                                     "CreateContainerError",
+                                                     "CreateContainerConfigError",
+                                                     "ImageInspectError"};
+  constexpr std::array<std::string_view, 5> kBrokenOff{"context canceled",
+                                                       "deadline exceeded",
+                                                       " is reserved",
+                                                       "error reading from server",
+                                                       " cache: timed out waiting"};
+  return std::ranges::find(kReasons, reason) != kReasons.end() &&
          std::ranges::any_of(kBrokenOff, [message](std::string_view words) {
            return message.find(words) != std::string_view::npos;
          });
+}
+
+bool waits_for_node(const PodView& pod) {
+  return pod.waiting_reason == "Unschedulable" || pod.waiting_reason == "SchedulerError" ||
+         pod.waiting_reason == "SchedulingGated";
 }
 
 bool is_broken(const ServerSet& set, int ordinal) {
@@ -200,7 +213,7 @@ bool is_broken(const ServerSet& set, int ordinal) {
   // One that its node ended is replaced by itself; one without a node has not tried yet.
   return found != set.pods.end() && !found->second.deleting && !found->second.ready &&
          !found->second.running && !found->second.failed && !found->second.waiting_reason.empty() &&
-         found->second.waiting_reason != "Unschedulable" &&
+         !waits_for_node(found->second) &&
          !node_is_to_blame(found->second.waiting_reason, found->second.waiting_message) &&
          !(found->second.waiting_reason == "CrashLoopBackOff" && found->second.ended_by_node);
 }

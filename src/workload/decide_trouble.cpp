@@ -9,6 +9,7 @@
 #include "baokeeper/api/seal_change.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/sentences.hpp"
+#include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
 
@@ -263,7 +264,7 @@ std::string pod_trouble(const PodView& pod, WallTime now) {
            : cannot_unseal(pod)    ? kSealUnavailable
                                    : "CrashLoopBackOff";
   }
-  if (pod.waiting_reason == "Unschedulable" && now - pod.created_at < kSchedulingPatience) {
+  if (servers::waits_for_node(pod) && now - pod.created_at < kSchedulingPatience) {
     return {};
   }
   return pod.waiting_reason;

@@ -4,6 +4,7 @@
 
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
 
@@ -83,7 +84,7 @@ bool has_crashed(const PodView& pod) {
 std::optional<RolloutDecision> doubt_of_template(const Observation& seen, int next) {
   for (const auto& [ordinal, pod] : seen.pods) {
     // What waits for a node or for its name says nothing about the template.
-    const bool waits = pod.waits_for_name || pod.waiting_reason == "Unschedulable";
+    const bool waits = pod.waits_for_name || servers::waits_for_node(pod);
     if (ordinal == next || waits || !has_newest(seen, pod) || is_proven(seen, pod)) {
       continue;
     }

@@ -82,6 +82,10 @@ int servers_back(const LedSet& set, int replicas, int except);
 /// those of a container that waits or has ended.
 bool node_is_to_blame(std::string_view reason, std::string_view message);
 
+/// No node has it yet: none fits, the scheduler failed and tries again, or a scheduling gate holds
+/// it back.
+bool waits_for_node(const PodView& pod);
+
 /// The container cannot start, and says so. Not for a pod that is merely being made, or one whose
 /// node is to blame: the kubelet tries again.
 bool is_broken(const ServerSet& set, int ordinal);

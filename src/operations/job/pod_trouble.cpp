@@ -58,7 +58,8 @@ std::optional<PodTrouble> waiting(const kube::Object& pod) {
         continue;
       }
       const auto message = text_at(*container, {"state", "waiting", "message"});
-      return one_of(reason, kPullReasons)
+      const bool by_node = servers::node_is_to_blame(reason, message);
+      return one_of(reason, kPullReasons) && !by_node
                  ? PodTrouble{PodTroubleKind::CannotPull,
                               with_words("its image " +
                                              std::string(text_at(*container, {"image"})) +
@@ -70,7 +71,7 @@ std::optional<PodTrouble> waiting(const kube::Object& pod) {
                        with_words("its container cannot be started (" + std::string(reason) + ")",
                                   "",
                                   message),
-                       servers::node_is_to_blame(reason, message)};
+                       by_node};
     }
   }
   return std::nullopt;

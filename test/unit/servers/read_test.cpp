@@ -1,5 +1,7 @@
 #include "baokeeper/servers/read.hpp"
 
+#include "baokeeper/servers/judge.hpp"
+
 #include <gtest/gtest.h>
 
 namespace baokeeper::servers {
@@ -50,6 +52,36 @@ TEST(PodView, AStartThatTheNodeBrokeOffIsNoCrash) {
   };
   EXPECT_TRUE(is_of_node("failed to create shim task: context canceled: unknown"));
   EXPECT_FALSE(is_of_node("container init was OOM-killed (memory limit too low?)"));
+}
+
+bool is_broken_with(const std::string& status) {
+  const auto pod = parse(R"({"metadata": {"name": "c-0"}, "status": {)" + status + "}}");
+  ServerSet set;
+  set.pods[0] = view_pod(pod, "c").value_or(PodView{});
+  EXPECT_NE(set.pods[0].waiting_reason, "");
+  return is_broken(set, 0);
+}
+
+TEST(PodView, APodWithoutANodeIsNotBroken) {
+  // All that core/v1 has for PodScheduled=False.
+  for (const std::string reason : {"Unschedulable", "SchedulerError", "SchedulingGated"}) {
+    EXPECT_FALSE(
+        is_broken_with(R"("conditions": [{"type": "PodScheduled", "status": "False", "reason": ")" +
+                       reason + R"("}])"))
+        << reason;
+  }
+}
+
+TEST(PodView, ASlowKubeletBreaksNoPod) {
+  const auto waits = [](const std::string& words) {
+    return R"("containerStatuses": [{"name": "openbao", "state": {"waiting":
+      {"reason": "CreateContainerConfigError", "message": ")" +
+           words + R"("}}}])";
+  };
+  // The kubelet gives the watch of a Secret one second: watch_based_manager.go.
+  EXPECT_FALSE(
+      is_broken_with(waits("failed to sync secret cache: timed out waiting for the condition")));
+  EXPECT_TRUE(is_broken_with(waits("secret aws not found")));
 }
 
 TEST(Ordinal, OnlyExactNames) {
