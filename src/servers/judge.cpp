@@ -208,14 +208,31 @@ bool waits_for_node(const PodView& pod) {
          pod.waiting_reason == "SchedulingGated";
 }
 
+/// The kubelet doubles its pause with each crash, from 10 s or, by choice, from 1 s. A restart for
+/// another image counts as a crash there, so one accident after it is enough for a pause.
+static bool has_ended_once(const PodView& pod) {
+  constexpr std::array<std::string_view, 2> kFirstPauses{"back-off 10s ", "back-off 1s "};
+  return std::ranges::any_of(kFirstPauses, [&pod](std::string_view words) {
+    return pod.waiting_message.starts_with(words);
+  });
+}
+
 bool is_broken(const ServerSet& set, int ordinal) {
   const auto found = set.pods.find(ordinal);
+  if (found == set.pods.end()) {
+    return false;
+  }
+  const PodView& pod = found->second;
+  if (pod.deleting || pod.ready || pod.running || pod.waiting_reason.empty()) {
+    return false;
+  }
   // One that its node ended is replaced by itself; one without a node has not tried yet.
-  return found != set.pods.end() && !found->second.deleting && !found->second.ready &&
-         !found->second.running && !found->second.failed && !found->second.waiting_reason.empty() &&
-         !waits_for_node(found->second) &&
-         !node_is_to_blame(found->second.waiting_reason, found->second.waiting_message) &&
-         !(found->second.waiting_reason == "CrashLoopBackOff" && found->second.ended_by_node);
+  if (pod.failed || waits_for_node(pod)) {
+    return false;
+  }
+  return pod.waiting_reason == "CrashLoopBackOff"
+             ? !pod.ended_by_node && !has_ended_once(pod)
+             : !node_is_to_blame(pod.waiting_reason, pod.waiting_message);
 }
 
 std::string words_of(const PodView& pod) {

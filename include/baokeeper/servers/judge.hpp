@@ -86,8 +86,8 @@ bool node_is_to_blame(std::string_view reason, std::string_view message);
 /// it back.
 bool waits_for_node(const PodView& pod);
 
-/// The container cannot start, and says so. Not for a pod that is merely being made, or one whose
-/// node is to blame: the kubelet tries again.
+/// The container cannot start, and says so. Not for a pod that is merely being made, one whose
+/// node is to blame, or one that has only crashed once: the kubelet tries again.
 bool is_broken(const ServerSet& set, int ordinal);
 /// Why a pod does not run and its last words, as the end of a sentence about it.
 std::string words_of(const PodView& pod);

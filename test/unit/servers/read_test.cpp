@@ -72,6 +72,17 @@ TEST(PodView, APodWithoutANodeIsNotBroken) {
   }
 }
 
+TEST(PodView, OneCrashAfterARestartBreaksNoPod) {
+  const auto pauses = [](const std::string& time) {
+    return R"("containerStatuses": [{"name": "openbao", "restartCount": 1, "state": {"waiting":
+      {"reason": "CrashLoopBackOff", "message": "back-off )" +
+           time + R"( restarting failed container=openbao pod=c-0"}}}])";
+  };
+  EXPECT_FALSE(is_broken_with(pauses("10s")));
+  EXPECT_TRUE(is_broken_with(pauses("20s")));
+  EXPECT_TRUE(is_broken_with(pauses("1m20s")));
+}
+
 TEST(PodView, ASlowKubeletBreaksNoPod) {
   const auto waits = [](const std::string& words) {
     return R"("containerStatuses": [{"name": "openbao", "state": {"waiting":
