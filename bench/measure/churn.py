@@ -25,6 +25,7 @@ def measure(table):
     operator_at, server_at = scale.programs()
     directory = Path(tempfile.mkdtemp(prefix="baokeeper-churn-"))
     by_minute, living, chance = collections.defaultdict(list), collections.deque(), random.Random(SEED)
+    resident = collections.defaultdict(list)
     turns, ran = MINUTES * 60 // TURN_SECONDS, 0
     with (
         sandbox.api_server(directory, server_at) as kubeconfig,
@@ -42,12 +43,16 @@ def measure(table):
                 operator.scrape()
             minute = turn * TURN_SECONDS // 60 + 1
             by_minute[minute].append(operator.mib("RssAnon"))
+            resident[minute].append(operator.mib("VmRSS"))
             if (turn + 1) * TURN_SECONDS % 300 == 0:
                 print(f"  minute {minute}: {statistics.median(by_minute[minute]):.2f} MiB", flush=True)
     medians = {minute: statistics.median(values) for minute, values in by_minute.items()}
     table.add(f"churn: clusters that came, ran and went in {MINUTES} minutes", ran, "", note=f"of {turns - CLUSTERS}")
     table.add("... the operator's own memory in minute five", medians[5], "MiB")
     table.add("... in the last minute, times that", medians[MINUTES] / medians[5], "", 1.1)
+    first, last = (statistics.median(resident[minute]) for minute in (5, MINUTES))
+    table.add("... all its resident memory, with the program's code, in minute five", first, "MiB")
+    table.add("... that in the last minute, times minute five", last / first, "", 1.1)
     table.detail(mib_by_minute=medians)
     shutil.rmtree(directory)
 

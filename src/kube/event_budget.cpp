@@ -15,16 +15,19 @@ double refilled(double tokens, async::Duration passed) {
 }  // namespace
 
 bool EventBudget::take(const std::string& object, async::TimePoint now) {
-  std::erase_if(buckets_, [now](const auto& entry) {
-    return refilled(entry.second.tokens, now - entry.second.at) >= kBurst;
+  std::erase_if(buckets_, [now](const Bucket& bucket) {
+    return refilled(bucket.tokens, now - bucket.at) >= kBurst;
   });
-  const auto bucket = buckets_.try_emplace(object, Bucket{kBurst, now}).first;
-  bucket->second.tokens = refilled(bucket->second.tokens, now - bucket->second.at);
-  bucket->second.at = now;
-  if (bucket->second.tokens < 1) {
+  const std::size_t hash = std::hash<std::string>{}(object);
+  const auto known = std::ranges::find(buckets_, hash, &Bucket::object);
+  Bucket& bucket =
+      known != buckets_.end() ? *known : buckets_.emplace_back(Bucket{hash, kBurst, now});
+  bucket.tokens = refilled(bucket.tokens, now - bucket.at);
+  bucket.at = now;
+  if (bucket.tokens < 1) {
     return false;
   }
-  bucket->second.tokens -= 1;
+  bucket.tokens -= 1;
   return true;
 }
 

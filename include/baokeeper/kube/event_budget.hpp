@@ -5,8 +5,8 @@
 
 #include "baokeeper/async/clock.hpp"
 
-#include <map>
 #include <string>
+#include <vector>
 
 namespace baokeeper::kube {
 
@@ -19,10 +19,13 @@ class EventBudget {
 
  private:
   struct Bucket {
+    std::size_t object;  // a hash of its name
     double tokens;
     async::TimePoint at;
   };
-  std::map<std::string, Bucket> buckets_;
+  /// One block. A bucket outlives its object by up to two hours, and small blocks that live so long
+  /// keep the heap's pages from going back to the system.
+  std::vector<Bucket> buckets_;
 };
 
 }  // namespace baokeeper::kube
