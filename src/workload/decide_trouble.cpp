@@ -190,10 +190,6 @@ constexpr const char* kSealUnavailable = "SealUnavailable";
 
 constexpr std::string_view kSealError = "Error configuring seal";
 
-bool cannot_unseal(const PodView& pod) {
-  return pod.last_words.find(kSealError) != std::string::npos;
-}
-
 /// The server's own reason, in one line.
 std::string seal_error(const PodView& pod) {
   std::string words = pod.last_words.substr(pod.last_words.rfind(kSealError));
@@ -248,6 +244,10 @@ std::vector<Trouble> find_trouble(const Observation& seen) {
   add_lost_quorum(seen, found);
   add_missing_pods(seen, found);
   return found;
+}
+
+bool cannot_unseal(const PodView& pod) {
+  return pod.last_words.find(kSealError) != std::string::npos;
 }
 
 std::string pod_trouble(const PodView& pod, WallTime now) {

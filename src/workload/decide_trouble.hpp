@@ -60,4 +60,7 @@ std::string failed_pod_start(const PodView& pod);
 /// A pod that was just made is allowed to wait for its volume and its node.
 inline constexpr std::chrono::seconds kSchedulingPatience{15};
 
+/// Its server ended last because it could not use its seal.
+bool cannot_unseal(const PodView& pod);
+
 }  // namespace baokeeper::workload

@@ -1,6 +1,7 @@
 #include "template_doubt.hpp"
 
 #include "active_server.hpp"
+#include "decide_trouble.hpp"
 
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/base/duration.hpp"
@@ -18,9 +19,9 @@ namespace {
 constexpr std::chrono::seconds kTimeToProve{15};
 /// The same for one that begins to lead: it loads every mount and policy within a second.
 constexpr std::chrono::seconds kTimeToLead{5};
-/// After a crash the template gets another chance.
+/// After a server ran out of memory, the template gets another chance.
 constexpr std::chrono::minutes kTimeToForget{30};
-/// The same for each crash that may have been an accident.
+/// The same for each other crash, up to that time.
 constexpr std::chrono::minutes kTimeToForgive{2};
 
 RolloutDecision wait(std::string reason, std::string message) {
@@ -40,15 +41,15 @@ bool is_proven(const Observation& seen, const PodView& pod) {
           server != seen.servers.end() && server->second.answered);
 }
 
-/// A disk failed for a moment, or somebody killed the process. If the template was the cause, the
-/// server goes on crashing.
+/// A disk failed for a moment, somebody killed the process, or the KMS was away. If the template
+/// was the cause, the server goes on crashing.
 bool may_be_accident(const PodView& pod) {
-  return pod.restarts <= 2 && pod.end_reason != "OOMKilled";
+  return (pod.restarts <= 2 || cannot_unseal(pod)) && pod.end_reason != "OOMKilled";
 }
 
 std::chrono::minutes time_of_doubt(const PodView& pod) {
-  return may_be_accident(pod) ? kTimeToForgive * std::max<std::int64_t>(pod.restarts, 1)
-                              : kTimeToForget;
+  const std::chrono::minutes for_crashes = kTimeToForgive * std::max<std::int64_t>(pod.restarts, 1);
+  return pod.end_reason == "OOMKilled" ? kTimeToForget : std::min(for_crashes, kTimeToForget);
 }
 
 /// Its server is back, and has ended with an error since its pod was made.
@@ -120,9 +121,10 @@ std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int nex
     if (!may_be_accident(pod)) {
       return wait(kTemplateFails,
                   fmt::format("{} has crashed since it got the changed template, so {} keeps the "
-                              "old one for half an hour. {}",
+                              "old one for {} minutes. {}",
                               pod.name,
                               last->second.name,
+                              time_of_doubt(pod).count(),
                               cause_of(pod)));
     }
     short_wait = wait("CrashedLately",

@@ -3,6 +3,7 @@
 #include "sim/bao/probe_schedule.hpp"
 #include "sim/kube/job_controller.hpp"
 
+#include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/quantity.hpp"
 
@@ -250,6 +251,8 @@ async::Task<void> PodWorker::serve() {
     const bool crashed = !stopping() && wanted_image() == image;
     if (crashed) {
       co_await back_off();
+    } else {
+      quick_restarts_ = 1;  // the kubelet counts the restart for another image as the first
     }
   }
 }
@@ -416,6 +419,7 @@ void PodWorker::record_exit(const Server& server) {
   }
   container.ready = container.started = false;
   container.waiting = "ContainerCreating";
+  container.waiting_message.clear();
   ++container.restart_count;
   out_of_memory_ = false;
   labels_.clear();
@@ -430,11 +434,13 @@ async::Task<void> PodWorker::back_off() {
   if (quick_restarts_ == 1) {
     co_return;
   }
-  state_.container.waiting = "CrashLoopBackOff";
-  co_await publish();
-  const auto image = wanted_image();
   const auto delay = std::min<async::Duration>(
       kBackOffLimit, kFirstBackOff * (1 << std::min(quick_restarts_ - 2, 6)));
+  state_.container.waiting = "CrashLoopBackOff";
+  state_.container.waiting_message =
+      fmt::format("back-off {} restarting failed container=openbao", format_duration(delay));
+  co_await publish();
+  const auto image = wanted_image();
   const auto until = kubelet_.clock_.now() + delay;
   while (kubelet_.clock_.now() < until && !stopping() && wanted_image() == image) {
     woken_ = false;

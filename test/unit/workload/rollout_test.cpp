@@ -309,7 +309,11 @@ TEST(Rollout, EachCrashThatMayBeAnAccidentHoldsTheLastServerForTwoMinutes) {
   killed.restarts = 2;
   EXPECT_NE(decide_rollout(seen).message.find("after 4 minutes"), std::string::npos);
   killed.restarts = 3;
-  EXPECT_NE(decide_rollout(seen).message.find("half an hour"), std::string::npos);
+  EXPECT_EQ(decide_rollout(seen).reason, "TemplateFails");
+  EXPECT_NE(decide_rollout(seen).message.find("for 6 minutes"), std::string::npos);
+  killed.last_exit = 1;
+  killed.last_words = R"(Error configuring seal "transit": dial tcp: connection refused)";
+  EXPECT_EQ(decide_rollout(seen).reason, "CrashedLately") << "the KMS was away, and is back";
   killed.ended_by_node = true;
   EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::HandOver) << "the kubelet restarted";
 }
