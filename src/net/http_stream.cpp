@@ -40,7 +40,7 @@ class ConnectionStream final : public HttpStream {
       if (read.bytes == buffer_.size() && buffer_.size() < kLongestRead) {
         buffer_.resize(buffer_.size() * 2);
       } else if (read.bytes < buffer_.size() / 4 && buffer_.size() > kFirstRead) {
-        buffer_.resize(buffer_.size() / 2);  // the burst is over
+        buffer_.resize(kFirstRead);  // the burst is over, and the next read may take a minute
         buffer_.shrink_to_fit();
       }
     }
