@@ -7,7 +7,6 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/seal.hpp"
-#include "baokeeper/base/duration.hpp"
 #include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
@@ -18,8 +17,6 @@ namespace baokeeper::workload {
 namespace {
 
 constexpr const char* kStatic = "static";
-/// A KMS that is away for a moment gives the same refusal as a volume that is half moved.
-constexpr std::chrono::seconds kOldSealPatience{30};
 
 std::string seal_named_by(const api::Cluster& cluster, const kube::Object& unseal) {
   return api::seal_name(api::with_seal(cluster, unseal));
@@ -97,10 +94,6 @@ bool is_half_moved(const Observation& seen, std::string_view refusal) {
 
 MembershipDecision decide_half_moved(const Observation& seen, const PodView& pod) {
   using Kind = MembershipDecision::Kind;
-  const auto started = parse_rfc3339(pod.started_at);
-  if (pod.deleting || !started || seen.now - *started < kOldSealPatience) {
-    return {Kind::Wait, pod.ordinal, {}, {}, std::chrono::seconds{5}};
-  }
   const std::string cause = fmt::format(
       "The data has moved to the new seal, but {} missed a part of the move, and no key opens its "
       "volume.",
@@ -117,9 +110,11 @@ MembershipDecision decide_half_moved(const Observation& seen, const PodView& pod
           pod.ordinal,
           "SealHalfMoved",
           fmt::format("{} The operator replaces PersistentVolumeClaim {} once it sees that the "
-                      "other servers have a quorum without it.",
+                      "other servers have a quorum without it. To do it yourself, check that they "
+                      "are Ready, then delete that claim and pod {}.",
                       cause,
-                      api::volume_claim_name(seen.cluster, pod.ordinal)),
+                      api::volume_claim_name(seen.cluster, pod.ordinal),
+                      pod.name),
           std::chrono::seconds{5}};
 }
 

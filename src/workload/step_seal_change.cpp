@@ -24,6 +24,8 @@ namespace baokeeper::workload {
 namespace {
 
 constexpr std::chrono::seconds kLookAgain{1};
+/// A KMS that is away for a moment gives the same refusal as a volume that is half moved.
+constexpr std::chrono::seconds kOldSealPatience{30};
 constexpr const char* kSealChanged = "SealChanged";
 
 /// spec.unseal as it was when the servers' configuration was made last.
@@ -134,6 +136,12 @@ void ask_people(Pass& pass, const PodView& pod, const bao::SealStatus& seal) {
                true);
 }
 
+/// Whether this start of the server has refused the key for long enough. Any other answer in
+/// between starts the wait again.
+bool keeps_refusing(Pass& pass, const PodView& pod, bool refuses) {
+  return pass.lasts("SealHalfMoved " + pod.name, refuses ? pod.start() : "", kOldSealPatience);
+}
+
 async::Task<void> help_half_moved(Pass& pass, PodView pod) {
   using Kind = MembershipDecision::Kind;
   const std::string unknown = co_await read_peers(pass);
@@ -143,10 +151,8 @@ async::Task<void> help_half_moved(Pass& pass, PodView pod) {
     co_await replace_volume(pass, std::move(decision));
     co_return;
   }
-  if (decision.kind == Kind::Report) {
-    const std::string why = unknown.empty() ? "" : " It cannot see that now: " + unknown + ".";
-    pass.problem(decision.reason, decision.message + why);
-  }
+  const std::string why = unknown.empty() ? "" : " The operator cannot see them: " + unknown + ".";
+  pass.problem(decision.reason, decision.message + why);
   pass.look_after(decision.again);
 }
 
@@ -162,12 +168,19 @@ async::Task<void> open_server(Pass& pass, PodView pod) {
   if (key && seal->progress == 0) {
     const auto opened =
         co_await pass.services.bao.unseal(pass.endpoint(pod), std::move(*key), seal->migration);
+    const bool refuses =
+        !opened && seal->migration && is_half_moved(pass.observe(), opened.error().message);
+    const bool for_long = keeps_refusing(pass, pod, refuses);
     if (opened && !opened->sealed) {
       pass.wake_after(std::chrono::milliseconds{200});
       co_return;
     }
-    if (!opened && seal->migration && is_half_moved(pass.observe(), opened.error().message)) {
+    if (for_long && !pod.deleting) {
       co_await help_half_moved(pass, std::move(pod));
+      co_return;
+    }
+    if (refuses) {
+      pass.look_after(std::chrono::seconds{5});
       co_return;
     }
   }

@@ -1,8 +1,6 @@
 #include "../../../src/workload/decide_seal_change.hpp"
 #include "observations.hpp"
 
-#include "baokeeper/base/duration.hpp"
-
 #include <gtest/gtest.h>
 
 namespace baokeeper::workload {
@@ -18,12 +16,9 @@ TEST(SealChange, AHalfMovedVolumeIsGivenUpOnlyWhileTheOthersHaveTheData) {
   EXPECT_TRUE(is_half_moved(seen, kRefusal));
   EXPECT_FALSE(is_half_moved(seen, "invalid key: recovery key does not match"));
 
-  PodView stopped = seen.pods.at(2);
+  const PodView stopped = seen.pods.at(2);
   seen.servers.at(2).sealed = true;
   seen.peers = {{"c-0", true, true}, {"c-1", true, false}, {"c-2", true, false}};
-  stopped.started_at = format_rfc3339(seen.now - std::chrono::seconds{5});
-  EXPECT_EQ(decide_half_moved(seen, stopped).kind, Kind::Wait) << "the old KMS may come back";
-  stopped.started_at = format_rfc3339(seen.now - std::chrono::minutes{1});
   EXPECT_EQ(decide_half_moved(seen, stopped).kind, Kind::ReplaceVolume);
   seen.peers.at(1).voter = false;
   EXPECT_EQ(decide_half_moved(seen, stopped).kind, Kind::Report) << "no quorum would be left";
