@@ -236,6 +236,7 @@ async::Task<Result<runtime::Requeue>> Operator::reconcile(ClusterKey key) {
   }
   if (store_.find(kube::kOpenBaoClusters, same) == nullptr) {
     changes_.forget(same);
+    dependencies_.deleted({kube::kOpenBaoClusters, same});
     co_return after_its_end(was_there);
   }
   co_return runtime::Requeue::after(next->after);

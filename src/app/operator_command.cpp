@@ -95,7 +95,8 @@ class Process {
                      metrics_,
                      [this](workload::Notice notice) { record(std::move(notice)); },
                      [this] { return leads(); },
-                     registries_.get()},
+                     registries_.get(),
+                     [this](const kube::Ref& cluster) { events_->forget(cluster); }},
         options_);
     return open_endpoints();
   }

@@ -107,6 +107,12 @@ void EventRecorder::record(EventNote note) {
   wake_.notify_all();
 }
 
+void EventRecorder::forget(const Ref& regarding) {
+  std::erase_if(series_, [&regarding](const auto& entry) {
+    return entry.second.written == entry.second.count && entry.first.regarding == regarding;
+  });
+}
+
 void EventRecorder::drop(std::string_view why, const EventNote& note, const Error* error) {
   ++dropped_;
   std::vector<telemetry::Field> fields{

@@ -66,6 +66,7 @@ struct Dependencies {
   std::function<void(workload::Notice)> notify;
   std::function<bool()> is_leader;
   registry::Checker* images = nullptr;  // null: no image can be verified
+  std::function<void(const kube::Ref&)> deleted = [](const kube::Ref&) {};  // a cluster is gone
 };
 
 class Operator {

@@ -45,6 +45,8 @@ class EventRecorder {
   /// its series, which `kubectl get events` shows as seen just now; once its object has used up its
   /// budget that is written every 5 minutes.
   void record(EventNote note);
+  /// The object was deleted, so its Events will not repeat. Those that still wait are written.
+  void forget(const Ref& regarding);
   /// Writes what was recorded, for ever; spawn it in a TaskGroup.
   async::Task<void> run();
   /// Takes nothing more and completes when everything is written, or after one second. Call it

@@ -116,6 +116,19 @@ TEST_F(EventRecorderTest, EqualEventsBeforeTheFirstWriteComeWithIt) {
   EXPECT_EQ(number_at(api.bodies[0], {"series", "count"}), 2);
 }
 
+TEST_F(EventRecorderTest, ADeletedObjectsEventsAreWrittenAndThenForgotten) {
+  answer(2);
+  recorder.record(note());
+  recorder.forget(note().regarding);
+  settle();
+  ASSERT_EQ(api.asked.size(), 1u);
+  recorder.forget(note().regarding);
+  recorder.record(note());
+  settle();
+  ASSERT_EQ(api.asked.size(), 2u);
+  EXPECT_TRUE(api.asked[1].starts_with("create ")) << "no series is left to count it in";
+}
+
 TEST_F(EventRecorderTest, ASeriesEndsAfterAQuarterOfAnHour) {
   answer(2);
   recorder.record(note());
