@@ -13,6 +13,12 @@ def now():
     return datetime.datetime.now(datetime.timezone.utc).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
+def back_off(seconds, container):
+    """A kubelet's words. The operator reads the pause in them to tell one crash from many."""
+    pause = f"{seconds // 60}m{seconds % 60}s" if seconds >= 60 else f"{seconds}s"
+    return f"back-off {pause} restarting failed container={container}"
+
+
 class Server:
     """`start(spec)` gives a running Container, or raises; `spec` is the container's, as it is now."""
 
@@ -87,8 +93,9 @@ class Server:
             if self._killed or self._restarts < 1
             else BACK_OFF_SECONDS * 2 ** (self._restarts - 1)
         )
-        self._again = time.monotonic() + min(waits, MOST_SECONDS)
-        self._waiting, self._why = ("CrashLoopBackOff", "back-off") if waits else ("", "")
+        waits = min(waits, MOST_SECONDS)
+        self._again = time.monotonic() + waits
+        self._waiting, self._why = ("CrashLoopBackOff", back_off(waits, self.name)) if waits else ("", "")
 
     def stop(self, grace):
         """Its preStop command, TERM, and KILL when `grace` seconds are over. Asked again until it has

@@ -57,8 +57,7 @@ class SickPods(Story):
         self.crash(0)
         # By these words an upgrade tells one accident from a server that keeps crashing.
         pause = api.at(self.vault.pod(0), "status", "containerStatuses", 0, "state", "waiting", "message")
-        if "SANDBOX_API" not in os.environ:  # the sandbox has no kubelet
-            self.assertRegex(pause, "^back-off 10s ")
+        self.assertRegex(pause, "^back-off 10s ")
         stays("server 2 alone to have that template", lambda: self.changed() == [2], 60)
         until("server 0 to be back as it was", lambda: len(self.vault.servers()) >= 2, 60)
         self.vault.wait_running_pods(2)
