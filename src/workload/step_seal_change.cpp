@@ -171,6 +171,10 @@ async::Task<void> open_server(Pass& pass, PodView pod) {
     const bool refuses =
         !opened && seal->migration && is_half_moved(pass.observe(), opened.error().message);
     const bool for_long = keeps_refusing(pass, pod, refuses);
+    // The answer to the right key can be lost, or be a 500. So one failure calls nobody.
+    const bool unclear = !opened && !opened.is(ErrorKind::Invalid);
+    const bool stays_unclear =
+        pass.lasts("SealKeysAwaited " + pod.name, unclear ? pod.start() : "", kOldSealPatience);
     if (opened && !opened->sealed) {
       pass.wake_after(std::chrono::milliseconds{200});
       co_return;
@@ -181,6 +185,10 @@ async::Task<void> open_server(Pass& pass, PodView pod) {
     }
     if (refuses) {
       pass.look_after(std::chrono::seconds{5});
+      co_return;
+    }
+    if (unclear && !stays_unclear) {
+      pass.look_after(kLookAgain);
       co_return;
     }
   }

@@ -140,8 +140,10 @@ void Stage::start_operator() {
       const bool initializes = call.path == "sys/init" && call.mutating;
       term_sent_ = term_sent_ || (term_at_init_ && initializes);
       term_at_init_ = term_at_init_ && !initializes;
-      const bool lost = lose_init_answer_ && initializes;
-      lose_init_answer_ = lose_init_answer_ && !lost;
+      const bool lost = call.mutating && call.path == lose_answer_of_;
+      if (lost) {
+        lose_answer_of_.clear();
+      }
       const auto met = fault == sim::BaoFault::None ? upgrades_.fault_of(call) : fault;
       return lost && met == sim::BaoFault::None ? sim::BaoFault::LoseAnswer : met;
     });

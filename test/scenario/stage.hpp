@@ -117,7 +117,7 @@ class Stage {
   MoveCommands moves_{*this};
   TakenOverCommands taken_over_{*this};
   std::function<void(OperatorLife&)> prepare_;
-  bool lose_init_answer_ = false;
+  std::string lose_answer_of_;                 // a path of OpenBao
   std::size_t requests_told_ = 0;              // by `cost`
   std::map<std::string, std::size_t> hashes_;  // that were shown
   std::string taken_;  // a Secret of this name cannot be made, and is not there

@@ -210,7 +210,7 @@ async::Task<bao::Answer> ServerApi::unseal_by_people(Call call) {
     co_await fleet_.timeline().clock().sleep_for(std::chrono::milliseconds{100});
   }
   server->challenged = false;
-  co_return seal_answer(*server);
+  co_return seal_status(*server);
 }
 
 bao::Answer ServerApi::unseal(Server& server, const Call& call) {
