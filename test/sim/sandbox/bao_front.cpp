@@ -4,6 +4,8 @@
 
 #include "baokeeper/telemetry/log.hpp"
 
+#include <utility>
+
 namespace baokeeper::sim {
 
 namespace {
@@ -45,7 +47,7 @@ BaoFront::BaoFront(boost::asio::io_context& context,
       changed_(context),
       group_(context) {
   const auto note = [this](Server& server) {
-    keys_.insert(server.spec.key);
+    changed_keys_.insert(server.spec.key);
     changed_.notify_all();
   };
   fleet_.on_change(note);
@@ -55,10 +57,9 @@ BaoFront::BaoFront(boost::asio::io_context& context,
 async::Task<void> BaoFront::run() { return group_.close_after(follow()); }
 
 async::Task<void> BaoFront::follow() {
-  std::set<std::string> followed;
   while (true) {
-    for (const auto& key : keys_) {
-      if (followed.insert(key).second) {
+    for (const auto& key : std::exchange(changed_keys_, {})) {
+      if (followed_.insert(key).second) {
         group_.spawn("listener of " + key, follow_one(key));
       }
     }
@@ -77,8 +78,10 @@ async::Task<void> BaoFront::follow_one(std::string key) {
     const auto server = fleet_.find(key);
     const auto incarnation = server ? server->incarnation : 0;
     if (!serves(key, incarnation)) {
-      co_await changed_.wait();
-      continue;
+      // Every change wakes all who wait. If those of ended servers stayed, each change would cost
+      // more than the one before.
+      followed_.erase(key);
+      co_return;
     }
     auto serving = serve(key, incarnation);
     const auto served = co_await std::move(serving);

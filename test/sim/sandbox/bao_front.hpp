@@ -38,7 +38,8 @@ class BaoFront {
   Fleet& fleet_;
   ServerApi answers_;
   async::Notify changed_;
-  std::set<std::string> keys_;  // of every server ever started
+  std::set<std::string> changed_keys_;  // of servers that follow() has to look at
+  std::set<std::string> followed_;      // of servers that follow_one() runs for
   async::TaskGroup group_;
 };
 
