@@ -144,6 +144,14 @@ async::Task<void> make_anew(Pass& pass, ClaimView claim) {
   }
 }
 
+/// Whether the API server knows that the pod was deleted. The watch of claims may be ahead of the
+/// watch of pods.
+async::Task<bool> was_deleted(Pass& pass, PodView pod) {
+  const auto live = co_await pass.services.api.get(pass.ref(kube::kPods, pod.name));
+  co_return live ? kube::uid_of(*live) != pod.uid || kube::is_deleting(*live)
+                 : live.is(ErrorKind::NotFound);
+}
+
 /// `asking`: the cluster whose spec.storage these servers have; `field`: what people call that.
 async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, std::string field) {
   const WallTime now = pass.services.clock.wall_now();
@@ -164,7 +172,13 @@ async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, s
     } else if (decision.kind == StorageDecisionKind::Remount) {
       co_await restart_pod(pass, pod->second, std::move(decision.message));
     } else if (decision.kind == StorageDecisionKind::Report) {
-      pass.problem(std::move(decision.reason), std::move(decision.message));
+      bool outdated = false;
+      if (claim.deleting) {
+        outdated = co_await was_deleted(pass, pod->second);
+      }
+      if (!outdated) {
+        pass.problem(std::move(decision.reason), std::move(decision.message));
+      }
     }
   }
 }

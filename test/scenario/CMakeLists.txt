@@ -56,7 +56,7 @@ baokeeper_test(executor_test SOURCES executor_test.cpp LIBS scenario baokeeper_o
 baokeeper_test(metrics_endpoint_test SOURCES metrics_endpoint_test.cpp LIBS sim_kube baokeeper_app TIER scenario TIMEOUT 60)
 baokeeper_test(room_test SOURCES room_test.cpp LIBS sim_kube baokeeper_operations TIER scenario TIMEOUT 60)
 baokeeper_test(many_clusters_test SOURCES many_upgrades_test.cpp crowded_start_test.cpp LIBS scenario TIER scenario TIMEOUT 600)
-baokeeper_test(upgrade_test SOURCES upgrade_test.cpp LIBS scenario TIER scenario TIMEOUT 300)
+baokeeper_test(upgrade_test SOURCES upgrade_test.cpp late_watch_test.cpp LIBS scenario TIER scenario TIMEOUT 300)
 baokeeper_test(move_in_test SOURCES move_in_test.cpp LIBS scenario TIER scenario TIMEOUT 300)
 baokeeper_test(blue_green_test SOURCES blue_green_test.cpp LIBS scenario TIER scenario TIMEOUT 300)
 baokeeper_test(blue_green_questions_test SOURCES blue_green_questions_test.cpp LIBS scenario baokeeper_operations TIER scenario TIMEOUT 300)
