@@ -7,7 +7,8 @@
 namespace baokeeper::operations {
 namespace {
 
-// A new leader of the operator gets this long to bring a step on, however long nobody looked.
+// A new leader of the operator gets this long to bring a step on, however long nobody looked. So
+// does one whose clock has jumped.
 constexpr std::chrono::seconds kFreshLook{60};
 constexpr std::chrono::seconds kReadRecently{30};
 

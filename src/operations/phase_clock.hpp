@@ -16,7 +16,7 @@ struct PhaseClock {
   std::chrono::seconds counted{};  // what has passed of it, without pauses
   std::chrono::seconds limit{};
   api::WallTime now{};
-  api::WallTime watching_since{};  // when this leader of the operator first saw the cluster
+  api::WallTime watching_since{};  // when this leader first saw the cluster, or its clock jumped
   std::optional<api::WallTime> looked_again;  // when its objects were last read past the watches
 
   /// An act comes first, unless it has been failing since.

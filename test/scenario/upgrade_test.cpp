@@ -47,6 +47,18 @@ TEST(Upgrade, ReadsVolumesAgainBeforeItGivesUpOnOne) {
   EXPECT_THAT(stage.perform("until c upgrade over"), testing::HasSubstr("UpgradeComplete"));
 }
 
+TEST(Upgrade, KeepsWaitingWhenTheClockOfItsNodeIsSetAhead) {
+  Stage stage;
+  ASSERT_EQ(stage.perform("cluster c"), "");
+  stage.perform("cut-off c-1");
+  stage.perform("version c 2.7.2");
+  stage.perform("run 70s");
+  stage.world().operator_clock.error = 1h;
+  EXPECT_THAT(stage.perform("run 50s"), testing::Not(testing::HasSubstr("UpgradeFailed")));
+  // The clock stays ahead and the server stays cut off, so the time limit still ends the wait.
+  EXPECT_THAT(stage.perform("run 1m"), testing::HasSubstr("UpgradeFailed"));
+}
+
 /// The event types of the audit lines among `lines`, in order.
 std::vector<std::string> audited(const std::vector<std::string>& lines) {
   std::vector<std::string> types;

@@ -229,7 +229,6 @@ Observation glance(const Services& services, const api::Cluster& cluster, const 
   seen.namespace_ = cluster.key.namespace_;
   seen.cluster_uid = cluster.uid;
   seen.now = services.clock.wall_now();
-  seen.watching_since = memory.watching_since;
   seen.deleting = cluster.deleting;
   seen.paused = cluster.paused() || cluster.profile() == api::Profile::Unset;
   seen.initialized = cluster.initialized();

@@ -56,7 +56,6 @@ struct Observation {
   std::string namespace_;
   std::string cluster_uid;
   WallTime now{};
-  WallTime watching_since{};
   bool deleting = false;
   bool paused = false;
   bool initialized = false;

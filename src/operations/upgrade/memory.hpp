@@ -21,7 +21,9 @@ namespace baokeeper::operations::upgrade {
 
 struct Memory : servers::Access {
   std::string uid;  // of the OpenBaoCluster; another UID is another cluster
+  /// Since when this process has watched the cluster with a clock that nobody set.
   WallTime watching_since{};
+  async::Duration clock_offset{};  // the time of day less the monotonic time, at the last turn
   std::optional<WallTime> looked_again;  // when its objects were last read past the watches
   /// As the store has it, parsed and judged once a version; null before the first look.
   std::shared_ptr<const api::Cluster> cluster;

@@ -23,6 +23,8 @@ namespace baokeeper::operations::upgrade {
 inline constexpr std::chrono::seconds kRarely{30};
 /// A wait is written down once it lasts: most are over before anybody has read them.
 inline constexpr std::chrono::seconds kWaitThatLasts{3};
+/// More than NTP corrects gradually between two turns.
+inline constexpr std::chrono::seconds kClockJump{10};
 
 /// Answers of servers come by asking: soon after a change, later less often. `waits`: turns in a
 /// row that waited.
@@ -64,9 +66,14 @@ template <class Memory>
 Memory& memory_of(const Services& services, const ClusterKey& key, Memories<Memory>& memories) {
   const auto* cached = services.store.find(kube::kOpenBaoClusters, key);
   Memory& memory = memories.of(key, std::string(cached->uid()));
-  if (memory.watching_since == WallTime{}) {
-    memory.watching_since = services.clock.wall_now();
+  const WallTime now = services.clock.wall_now();
+  const async::Duration offset = now.time_since_epoch() - services.clock.now().time_since_epoch();
+  // Nobody watched the time that a clock skips, so the jump alone must not end a phase.
+  if (memory.watching_since == WallTime{} ||
+      std::chrono::abs(offset - memory.clock_offset) > kClockJump) {
+    memory.watching_since = now;
   }
+  memory.clock_offset = offset;
   return memory;
 }
 
