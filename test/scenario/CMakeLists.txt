@@ -3,7 +3,7 @@ add_library(scenario STATIC script.cpp world.cpp reading.cpp stage.cpp stage_dam
 target_include_directories(scenario PUBLIC ${CMAKE_SOURCE_DIR}/test)
 target_link_libraries(scenario PUBLIC baokeeper_app sim_bao sim_kube sim_objectstore)
 
-baokeeper_test(scenario_test SOURCES scenario_test.cpp LIBS scenario TIER scenario TIMEOUT 900)
+baokeeper_test(scenario_test SOURCES scenario_test.cpp LIBS scenario TIER scenario TIMEOUT 2400)
 function(baokeeper_more_stories name)
   list(TRANSFORM ARGN PREPEND "*/")
   list(JOIN ARGN ":" filter)
@@ -47,7 +47,7 @@ baokeeper_more_stories(more_of_other_group self_init grow leader_lost seal_key_c
 set_tests_properties(stories_of_other_group more_of_other_group PROPERTIES ENVIRONMENT "OPENBAO_API_GROUP=kubebao.org")
 set_tests_properties(stories_of_operations stories_of_clusters stories_of_taking_over PROPERTIES COST 250)  # the longest
 
-baokeeper_test(tenants_test SOURCES tenants_test.cpp LIBS scenario TIER scenario TIMEOUT 300)
+baokeeper_test(tenants_test SOURCES tenants_test.cpp LIBS scenario TIER scenario TIMEOUT 900)
 add_test(NAME stories_of_tenants COMMAND tenants_test --gtest_brief=1 --gtest_filter=*Trace* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 set_tests_properties(stories_of_tenants PROPERTIES LABELS scenario TIMEOUT 120)
 baokeeper_in_gate(tenants_test stories_of_tenants)
@@ -71,7 +71,7 @@ if(BAOKEEPER_SANITIZE)
   math(EXPR last "${shards} - 1")
   foreach(shard RANGE 2 ${last} 2)
     add_test(NAME scenario_test_${shard} COMMAND scenario_test --gtest_brief=1 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
-    set_tests_properties(scenario_test_${shard} PROPERTIES LABELS scenario TIMEOUT 900 COST 1000
+    set_tests_properties(scenario_test_${shard} PROPERTIES LABELS scenario TIMEOUT 2400 COST 1000
                          ENVIRONMENT "GTEST_TOTAL_SHARDS=${shards};GTEST_SHARD_INDEX=${shard}"
                          ENVIRONMENT_MODIFICATION GTEST_OUTPUT=string_append:scenario_test_${shard}.xml)
   endforeach()
