@@ -19,6 +19,14 @@ MINUTES = int(os.environ.get("CHURN_MINUTES", "60"))
 CLUSTERS = 40
 TURN_SECONDS = 3  # so a cluster lives for two minutes
 SEED = 1
+# Taken in turn, so that every minute has the same work. With a random choice, the two minutes that are compared differ in their load.
+CHANGES = (
+    {"version": NEWER_VERSION},
+    {"configuration": {"logLevel": "warn"}},
+    {"replicas": 5},
+    {"service": {"type": "ClusterIP"}},
+    {"paused": True},
+)
 
 
 def measure(table):
@@ -36,7 +44,8 @@ def measure(table):
             api.create(manifest(sandbox.NAMESPACE, living[-1], deletionPolicy="DeleteAll"))
             if len(living) > CLUSTERS:
                 ran += remove(living.popleft())
-                change(living[CLUSTERS * 3 // 4], chance)
+                change = {"spec": CHANGES[turn % len(CHANGES)]}
+                api.merge("OpenBaoCluster", sandbox.NAMESPACE, living[CLUSTERS * 3 // 4], change)
                 api.delete("Service", sandbox.NAMESPACE, f"{chance.choice(living)}-active", missing_ok=True)
             time.sleep(max(0.0, operator.started + (turn + 1) * TURN_SECONDS - time.monotonic()))
             if turn % 10 == 0:
@@ -55,17 +64,6 @@ def measure(table):
     table.add("... that in the last minute, times minute five", last / first, "", 1.1)
     table.detail(mib_by_minute=medians)
     shutil.rmtree(directory)
-
-
-def change(name, chance):
-    changes = (
-        {"version": NEWER_VERSION},
-        {"configuration": {"logLevel": "warn"}},
-        {"replicas": 5},
-        {"service": {"type": "ClusterIP"}},
-        {"paused": True},
-    )
-    api.merge("OpenBaoCluster", sandbox.NAMESPACE, name, {"spec": chance.choice(changes)})
 
 
 def remove(name):
