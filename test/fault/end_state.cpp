@@ -96,6 +96,7 @@ void forget_noise(kube::json::value& value) {
       "renewedAt",
       "renewTime",
       "message",
+      "verdict",  // of the checks at the moment when one refused; its reason is compared
       "activeLeader",
       "leader",
       "lastProbeTime",
