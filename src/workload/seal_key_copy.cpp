@@ -10,7 +10,8 @@
 namespace baokeeper::workload {
 namespace {
 
-constexpr std::chrono::hours kCopyLook{1};
+constexpr std::chrono::minutes kCopyLook{60};
+constexpr std::chrono::minutes kLateWrites{1};
 constexpr std::chrono::seconds kNextTry{30};
 
 std::string text_in(const kube::Object& secret, std::string_view key) {
@@ -121,7 +122,8 @@ async::Task<void> copy_seal_key(Pass& pass) {
   const auto made =
       co_await create_copy(pass, resources::unseal_key_copy, aside.value_or(kube::Object{}));
   memory.key_copied = made.state == SecretRead::State::Ours;
-  memory.next_copy_look = now + kCopyLook;
+  // A leader that has just lost its lease may still create the third Secret after we delete it.
+  memory.next_copy_look = now + (aside ? kLateWrites : kCopyLook);
   if (memory.key_copied && aside) {
     co_await drop_secret(pass, std::move(*aside));
   }
