@@ -91,6 +91,12 @@ void forget_noise(kube::json::value& value) {
       "restartCount",
       "lastState",
       "attempts",
+      "attempt",  // of step-down Jobs: who has to step down depends on the elections
+      "elections",
+      "stepDowns",
+      "lastStepDownTime",
+      "commitFor",
+      "commitTarget",
       "acquireTime",
       "acquiredAt",
       "renewedAt",
@@ -156,8 +162,11 @@ void forget_values(kube::Object& secret) {
 }
 
 /// Jobs and their pods go some time after they have ended; how often something was tried is not
-/// part of the end.
+/// part of the end. Neither is the account of step-down Jobs, which is made for the first of them.
 bool is_history(const kube::Object& object) {
+  if (kube::text_at(object, {"metadata", "name"}).ends_with("-upgrade-serviceaccount")) {
+    return true;
+  }
   const auto phase = kube::text_at(object, {"status", "phase"});
   return !kube::annotation_of(object, "openbao.org/upgrade-action").empty() &&
          (phase == "Succeeded" || phase == "Failed");
