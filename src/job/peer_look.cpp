@@ -23,10 +23,12 @@ async::Task<void> ask(async::Clock& clock, bao::Client& client, bao::Endpoint at
       co_await async::with_deadline(clock, clock.now() + kPeerLook, std::move(asking));
   auto& view = answer.view;
   const auto between =
-      co_await bao::index_between_seals(clock, clock.now() + kPeerLook, client, at, health);
+      co_await bao::ask_between_seals(clock, clock.now() + kPeerLook, client, at, health);
   if (between) {
     view.answers = view.initialized = view.unsealed = view.changes_seal = true;
-    view.applied_index = between;
+    view.applied_index = between->applied_index;
+    answer.leads = between->is_self;
+    answer.leader_address = between->leader_address;
     co_return;
   }
   if (!health.ok()) {

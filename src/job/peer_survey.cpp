@@ -41,7 +41,8 @@ std::optional<std::uint64_t> PeerSurvey::lag(const std::string& pod) const {
   }
   const auto& view = found->second;
   const bool known = view.answers && view.unsealed && view.applied_index &&
-                     (view.changes_seal || view.cluster_id == leading->second.cluster_id);
+                     (view.changes_seal || leading->second.changes_seal ||
+                      view.cluster_id == leading->second.cluster_id);
   if (!known) {
     return std::nullopt;
   }

@@ -89,11 +89,12 @@ async::Task<ServerView> ask_server(async::Clock& clock, bao::Client& bao, bao::E
   const async::TimePoint deadline = clock.now() + kPatience;
   ServerView view;
   const auto health = co_await async::with_deadline<bao::Health>(clock, deadline, bao.health(at));
-  const auto between = co_await bao::index_between_seals(clock, deadline, bao, at, health);
+  const auto between = co_await bao::ask_between_seals(clock, deadline, bao, at, health);
   if (between) {
     view.answered = view.initialized = view.changes_seal = true;
     view.sealed = false;
-    view.applied_index = *between;
+    view.applied_index = between->applied_index;
+    view.leads_between_seals = between->is_self;
     co_return view;
   }
   if (!health) {

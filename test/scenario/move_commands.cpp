@@ -59,6 +59,7 @@ std::optional<std::string> MoveCommands::perform(const std::string& name,
       {"old-server", &MoveCommands::old_server},
       {"old-keys", &MoveCommands::old_keys},
       {"old-data", &MoveCommands::old_data},
+      {"old-leads", &MoveCommands::old_leads},
       {"moving", &MoveCommands::moving},
       {"raft", &MoveCommands::raft},
       {"at-each-move-phase", &MoveCommands::at_each_phase},
@@ -166,6 +167,17 @@ std::string MoveCommands::old_data(Arguments& arguments) {
     }
   }
   return "no old server leads\n";
+}
+
+/// old-leads NUMBER: that old server wins an election.
+std::string MoveCommands::old_leads(Arguments& arguments) {
+  int number = 0;
+  arguments >> number;
+  const auto* server = world().fleet.find(old_key(number));
+  server->data().group->move_leadership(server->node_id());
+  const bool won =
+      stage_.wait([server] { return sim::Fleet::is_active(*server); }, std::chrono::seconds{30});
+  return won ? "" : "it did not come to lead\n";
 }
 
 /// "over", "back", "none", what a person is waited for, or the phase.

@@ -29,6 +29,7 @@ class MoveCommands {
   std::string old_server(Arguments& arguments);
   std::string old_keys(Arguments& arguments);
   std::string old_data(Arguments& arguments);
+  std::string old_leads(Arguments& arguments);
   std::string moving(Arguments& arguments);
   std::string raft(Arguments& arguments);
   std::string at_each_phase(Arguments& arguments);

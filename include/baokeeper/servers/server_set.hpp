@@ -137,6 +137,7 @@ struct ServerView {
   /// seconds after a pod was replaced. Any commit will do, so that one login serves every server.
   std::optional<std::uint64_t> commit_after_start;
   bool changes_seal = false;  // opened with both seals, and none has led with the new one yet
+  bool leads_between_seals = false;  // only sys/leader says so, because health fails
 };
 
 /// A server as the leader's Raft configuration lists it.

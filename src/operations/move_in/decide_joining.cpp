@@ -63,7 +63,9 @@ Step wait_for_leader(const Observation& seen) {
 
 bool data_has_our_seal(const MoveInStatus& status, const Observation& seen) {
   const auto leader = leader_in(seen);
-  return status.seal == api::kShamir && leader && leader->ours;
+  // An old server leads between two seals if a new one has led before it.
+  return status.seal == api::kShamir && leader &&
+         (leader->ours || seen.old.at(static_cast<std::size_t>(leader->at)).server.changes_seal);
 }
 
 bool needs_other_keys(const Step& step) {

@@ -47,7 +47,8 @@ std::optional<Leader> leader_in(const Observation& seen) {
     }
   }
   for (std::size_t index = 0; index < seen.old.size(); ++index) {
-    if (seen.old[index].server.answered && seen.old[index].server.active) {
+    const ServerView& server = seen.old[index].server;
+    if (server.answered && (server.active || server.leads_between_seals)) {
       leaders.push_back({false, static_cast<int>(index)});
     }
   }

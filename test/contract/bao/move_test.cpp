@@ -139,6 +139,28 @@ CONTRACT_STORY(BaoMove, ServersOfPeopleGetAnotherSealFromWhoeverLeadsWithIt) {
   const auto new_seal = co_await client().seal_status(at(1));
   CO_ASSERT_OK(new_seal);
   EXPECT_FALSE(new_seal->migration);
+
+  // While it votes it can lead again. Then only sys/leader says so, and it can hand over again.
+  co_await wait(seconds{11});  // it sits out its step-down
+  const auto given_back = co_await client().step_down(at(1), root);
+  EXPECT_TRUE(given_back.ok());
+  const bool leads_again = co_await configured(0, "c-0* c-1 ", seconds{20});
+  CO_ASSERT_TRUE(leads_again);
+  auto itself = co_await client().leader(at(0));
+  for (int retry = 0; itself.ok() && !itself->is_self && retry < 100; ++retry) {
+    co_await wait(std::chrono::milliseconds{100});  // Raft names it before it is active
+    itself = co_await client().leader(at(0));
+  }
+  CO_ASSERT_OK(itself);
+  EXPECT_TRUE(itself->is_self);
+  const auto unwell = co_await client().health(at(0));
+  EXPECT_TRUE(!unwell && unwell.error().http_status == 500);
+  co_await wait(seconds{11});
+  const auto left_again = co_await client().step_down(at(0), root);
+  EXPECT_TRUE(left_again.ok());
+  const bool handed_over_again = co_await answers(1, 200, seconds{20});
+  CO_ASSERT_TRUE(handed_over_again);
+
   StartOptions again;
   again.by_people = true;
   world->kill(0);
