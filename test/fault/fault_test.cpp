@@ -101,7 +101,7 @@ std::string complaints(const Outcome& expected, const Outcome& outcome, const Sp
   for (const auto& violation : outcome.violations) {
     complain(violation);
   }
-  const bool may_stop = spoil.kind == Spoil::Kind::ClockFarAhead;
+  const bool may_stop = spoil.kind == Spoil::Kind::ClockFarAhead || outcome.elected_later_version;
   const bool rests_alike = !may_stop && !expected.rest.on_schedule;
   if (!outcome.rest.writes.empty()) {
     complain("it writes without end:\n" + outcome.rest.writes);

@@ -104,6 +104,7 @@ Outcome play(const std::vector<std::string>& commands, Spoiler& spoiler) {
   outcome.tokens_at_risk = spoiler.tokens_at_risk();
   outcome.tokens_told_lost = times_said(trace, "Warning RootTokenLost ");
   outcome.key_at_risk = key_at_risk;
+  outcome.elected_later_version = spoiler.elected_later_version();
   outcome.keys_told_lost = times_said(trace, "Warning UnsealKeyMissing ");
   outcome.rest = rest(stage);
   if (!outcome.rest.writes.empty()) {
@@ -142,6 +143,7 @@ std::string packed(const Outcome& outcome) {
                                                  kube::json::value_from(outcome.violations),
                                                  outcome.tokens_told_lost,
                                                  outcome.key_at_risk,
+                                                 outcome.elected_later_version,
                                                  outcome.keys_told_lost});
 }
 
@@ -162,6 +164,7 @@ Outcome unpacked_outcome(const std::string& text) {
   take(outcome.violations);
   take(outcome.tokens_told_lost);
   take(outcome.key_at_risk);
+  take(outcome.elected_later_version);
   take(outcome.keys_told_lost);
   return outcome;
 }

@@ -31,7 +31,8 @@ struct Outcome {
   std::vector<std::string> violations;
   int tokens_told_lost = 0;  // Events that say so, to a person
   bool key_at_risk = false;  // see seal_keys_kept: an operator ended meanwhile, or saw old lists
-  int keys_told_lost = 0;    // Events that say so, to a person
+  bool elected_later_version = false;  // by the fault: no upgrade can be taken back after that
+  int keys_told_lost = 0;              // Events that say so, to a person
 };
 
 /// How the process of a point tells its outcome, without `told`.

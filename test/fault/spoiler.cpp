@@ -1,5 +1,7 @@
 #include "fault/spoiler.hpp"
 
+#include "baokeeper/base/version.hpp"
+
 #include <fmt/format.h>
 
 namespace baokeeper::fault {
@@ -35,8 +37,9 @@ bool keeps_token(const sim::Request& request) {
          request.ref.key.name.ends_with("-root-token") && !request.write.dry_run;
 }
 
-/// In each cluster the next voter leads.
-void elect_again(sim::Fleet& fleet) {
+/// In each cluster the next voter leads. True if one of them has a later version than the leader.
+bool elect_again(sim::Fleet& fleet) {
+  bool later_version = false;
   for (const auto& cluster : fleet.clusters()) {
     const auto* active = fleet.active(cluster);
     if (active == nullptr) {
@@ -46,11 +49,14 @@ void elect_again(sim::Fleet& fleet) {
     for (const auto& member : group.configuration()) {
       const auto* other = fleet.find(member.server_key);
       if (member.voter && other != nullptr && other != active && group.follows(*other)) {
+        later_version |= parse_version(other->spec.version).value() >
+                         parse_version(active->spec.version).value();
         group.move_leadership(member.node_id);
         break;
       }
     }
   }
+  return later_version;
 }
 
 }  // namespace
@@ -90,7 +96,7 @@ void Spoiler::begin(scenario::World& world) {
   } else if (spoil_.kind == SpoilKind::ClockFarAhead) {
     world.operator_clock.error = std::chrono::hours{1};
   } else if (spoil_.kind == SpoilKind::Election) {
-    elect_again(world.fleet);
+    elected_later_version_ = elect_again(world.fleet);
   } else if (spoil_.kind == SpoilKind::LeaseLost && world.operator_runs()) {
     world.depose_operator();
     crashed_ = true;

@@ -31,6 +31,7 @@ class Spoiler {
 
   /// The operator that runs came after a crash and still gets old lists.
   bool blind() const { return blind_; }
+  bool elected_later_version() const { return elected_later_version_; }
 
   const Spoil& spoil() const { return spoil_; }
   /// What was spoiled; "" when the point was never reached.
@@ -66,6 +67,7 @@ class Spoiler {
   bool begins_ = false;      // act() has yet to do its part
   bool stale_next_ = false;  // the next life sees old lists
   bool blind_ = false;
+  bool elected_later_version_ = false;
   async::TimePoint began_at_{};
   async::TimePoint ends_at_ = async::TimePoint::max();
 };
