@@ -3,6 +3,24 @@
 #include <algorithm>
 
 namespace baokeeper::job {
+namespace {
+
+/// A server that is between two seals does not name its cluster. If that server is the leader, all
+/// servers that do name one must agree.
+bool is_of_this_cluster(const PeerSurvey& survey, const PeerView& view) {
+  if (view.changes_seal) {
+    return true;
+  }
+  const auto& leader = survey.servers.at(survey.leader);
+  if (!leader.changes_seal) {
+    return view.cluster_id == leader.cluster_id;
+  }
+  return std::ranges::all_of(survey.servers, [&](const auto& other) {
+    return other.second.cluster_id.empty() || other.second.cluster_id == view.cluster_id;
+  });
+}
+
+}  // namespace
 
 const bao::RaftServer* PeerSurvey::peer(const std::string& id) const {
   const auto found = std::ranges::find(peers, id, &bao::RaftServer::node_id);
@@ -40,9 +58,8 @@ std::optional<std::uint64_t> PeerSurvey::lag(const std::string& pod) const {
     return std::nullopt;
   }
   const auto& view = found->second;
-  const bool known = view.answers && view.unsealed && view.applied_index &&
-                     (view.changes_seal || leading->second.changes_seal ||
-                      view.cluster_id == leading->second.cluster_id);
+  const bool known =
+      view.answers && view.unsealed && view.applied_index && is_of_this_cluster(*this, view);
   if (!known) {
     return std::nullopt;
   }

@@ -173,6 +173,15 @@ TEST_F(PeerSync, NeverSucceedsWithoutAnIndex) {
   EXPECT_EQ(text_of(fsm.next(survey)), "Wait NoIndex");
 }
 
+TEST_F(PeerSync, ComparesTheOthersWhenTheLeaderDoesNotNameItsCluster) {
+  auto survey = board("c-0* c-1 c-2 g-0- g-1- g-2-");
+  survey.servers["c-0"].changes_seal = true;
+  survey.servers["c-0"].cluster_id.clear();
+  EXPECT_EQ(survey.lag("g-2"), 0);
+  survey.servers["g-2"].cluster_id = "another";
+  EXPECT_EQ(text_of(fsm.next(survey)), "Wait NoIndex");
+}
+
 TEST_F(PeerSync, WaitsForWhoIsMissingSilentOrSealed) {
   EXPECT_EQ(talk.see("c-0* c-1 c-2 g-0- g-1- | g-2"), "Wait NotJoined");
   EXPECT_EQ(talk.see("c-0* c-1 c-2 g-0- g-1- g-2-!"), "Wait NotSynced");
