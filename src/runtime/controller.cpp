@@ -234,8 +234,8 @@ void Controller::count(const std::string& result) {
 
 /// As differences, because the controllers of several namespaces share a series.
 void Controller::show_queue() {
-  // Counting walks through all that are due: of 10,000 it is done at every 100th turn.
-  constexpr double kWalkOfATurn = 100;
+  // Counting walks through all that are due: of 10,000 it is done at every 1000th turn.
+  constexpr double kWalkOfATurn = 10;
   double depth = shown_depth_;
   const bool idle =
       scheduler_.running() == 0 && scheduler_.next().value_or(TimePoint::max()) > clock_.now();
