@@ -89,8 +89,7 @@ MembershipDecision decide_join(const Observation& seen,
       {}};
 }
 
-std::vector<int> find_standing_still(const Observation& seen,
-                                     const std::map<int, std::uint64_t>& before) {
+std::vector<int> find_behind(const Observation& seen) {
   std::uint64_t leader_index = 0;
   for (const auto& [ordinal, server] : seen.servers) {
     if (server.answered && server.active) {
@@ -99,12 +98,21 @@ std::vector<int> find_standing_still(const Observation& seen,
   }
   std::vector<int> found;
   for (const auto& [ordinal, server] : seen.servers) {
-    const auto noted = before.find(ordinal);
-    if (server.answered && !server.active && !server.sealed && noted != before.end() &&
-        server.applied_index == noted->second && server.applied_index < leader_index) {
+    if (server.answered && !server.active && !server.sealed &&
+        server.applied_index < leader_index) {
       found.push_back(ordinal);
     }
   }
+  return found;
+}
+
+std::vector<int> find_standing_still(const Observation& seen,
+                                     const std::map<int, std::uint64_t>& before) {
+  std::vector<int> found = find_behind(seen);
+  std::erase_if(found, [&](int ordinal) {
+    const auto noted = before.find(ordinal);
+    return noted == before.end() || noted->second != seen.servers.at(ordinal).applied_index;
+  });
   return found;
 }
 

@@ -48,6 +48,9 @@ MembershipDecision decide_join(const Observation& seen,
                                int ordinal,
                                std::chrono::seconds uninitialized_for);
 
+/// Ordinals of unsealed servers whose applied index is behind the leader's.
+std::vector<int> find_behind(const Observation& seen);
+
 /// Ordinals of servers whose applied index is where it was in `before` and behind the leader's. A
 /// server that was removed from Raft is one of them, and so may be one that has trouble to follow.
 std::vector<int> find_standing_still(const Observation& seen,

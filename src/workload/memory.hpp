@@ -25,7 +25,7 @@ struct ServerMemory {
   std::optional<async::TimePoint> ready_since;  // as far as a restart under way has seen
   std::uint64_t index_before = 0;  // its applied index at a slow pass; 0 = not noted yet
   async::TimePoint index_at{};
-  bool outsider = false;  // not in the leader's Raft configuration
+  std::optional<bool> outsider;  // not in the leader's Raft configuration; nothing = not judged yet
 };
 
 struct CertificateMemory {
@@ -44,7 +44,8 @@ struct CertificateMemory {
 struct Lasting {
   std::string what;  // another one starts anew
   async::TimePoint since;
-  bool acted = false;  // what helps was tried
+  async::TimePoint inherited_until = async::TimePoint::min();  // another `what` does not start anew
+  bool acted = false;                                          // what helps was tried
 };
 
 /// The leader restarts last, and hands over before: how that went for one changed template.
@@ -117,6 +118,8 @@ struct Memory {
   unsigned hand_overs = 0;  // in a row, each from a leader without room
   HandOverMemory restart_hand_over;
   async::TimePoint next_room_look{};
+  std::optional<async::TimePoint> next_index_look;  // at a server that was behind the leader
+  bool asked_servers = false;                       // this process has, at least once
   async::TimePoint next_full_pass{};
   std::uint64_t seen_annotations = 0;                 // their hash: a change asks for a full pass
   std::int64_t seen_generation = 0;                   // of the last pass that did its work

@@ -32,8 +32,13 @@ bool Pass::lasts(const std::string& reason, std::string what, async::Duration pa
   const async::TimePoint now = services.clock.now();
   const auto known = memory.lasting.find(reason);
   if (known == memory.lasting.end()) {
-    const bool told = workload.last_error && workload.last_error->reason == reason;
-    memory.lasting[reason] = {std::move(what), told ? now - patience : now};
+    // A new operator may name the same trouble in other words until it has asked everybody.
+    constexpr std::chrono::minutes kTimeToLearn{1};
+    memory.lasting[reason] = has_told(reason)
+                                 ? Lasting{std::move(what), now - patience, now + kTimeToLearn}
+                                 : Lasting{std::move(what), now};
+  } else if (now < known->second.inherited_until) {
+    known->second.what = std::move(what);
   } else if (known->second.what != what) {
     known->second = {std::move(what), now};
   }

@@ -26,11 +26,12 @@ struct Pass {
   api::Cluster cluster;
   status::WorkloadStatus workload;  // what this pass will have written at its end
   status::Facts facts;
-  bool as_accepted = false;  // today's spec is refused: `cluster` has the one before it
-  bool held = false;         // by a restore: it is only looked at
-  bool first_life = false;   // nothing of this cluster was ever made: reads can be skipped
-  bool full = false;         // slow pass: Secrets are read again, servers asked
-  bool asked = false;        // ... because an annotation changed, or this process is new to it
+  bool as_accepted = false;       // today's spec is refused: `cluster` has the one before it
+  bool held = false;              // by a restore: it is only looked at
+  bool first_life = false;        // nothing of this cluster was ever made: reads can be skipped
+  bool full = false;              // slow pass: Secrets are read again, servers asked
+  bool asked = false;             // ... because an annotation changed, or this process is new to it
+  bool compares_indexes = false;  // a server was behind the leader a minute ago: is it still there?
   bool reads_secrets =
       false;               // Secrets that pods mount are read again: a slow pass, or a pod waits
   bool tls_ready = false;  // what the StatefulSet's pods mount is there
@@ -46,6 +47,7 @@ struct Pass {
   std::optional<int> partition;    // the rollout's decision, for the next rendering
   std::optional<int> scale_to;     // the same of a server that has left
   bool on_delete = false;          // the same: pods that are deleted get the newest template
+  bool knows_too_little = false;   // to say that a trouble is over; another pass follows
   bool forbidden = false;          // the API server refused the operator a right
   bool again = false;              // a step changed what an earlier step depends on
   std::optional<Error> error;      // the API server let us down: retry with backoff
@@ -72,6 +74,10 @@ struct Pass {
   }
   /// Notes what is wrong with the cluster.
   void problem(std::string reason, std::string message, bool needs_person = false);
+  /// Whether status tells of a problem with this reason.
+  bool has_told(std::string_view reason) const {
+    return workload.last_error && workload.last_error->reason == reason;
+  }
   /// Whether `what` has been so for `patience`; "" = it is not so. Wakes when it will have been.
   /// One that status already tells of under `reason` has lasted: an operator that comes new to it
   /// does not take it back first.

@@ -150,6 +150,10 @@ async::Task<Result<NextPass>> Reconciler::reconcile(ClusterKey key) {
   Pass pass{services_, memory, std::move(cluster).value(), {}, {}};
   pass.workload = status::parse_workload_status(pass.cluster.status);
   pass.full = full;
+  pass.compares_indexes = memory.next_index_look && now >= *memory.next_index_look;
+  if (pass.compares_indexes) {
+    memory.next_index_look.reset();
+  }
   pass.asked = memory.seen_annotations != annotations;
   const bool labels_refused = std::exchange(memory.labels_refused, false);
   pass.reads_secrets = pods_await_files(pass) || full || labels_refused;

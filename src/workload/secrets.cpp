@@ -1,6 +1,7 @@
 #include "secrets.hpp"
 
 #include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/names.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/resources/unowned.hpp"
 #include "baokeeper/telemetry/log.hpp"

@@ -128,6 +128,7 @@ async::Task<bool> step_images(Pass& pass) {
     held = held || policy.blocks;
     if (answer == nullptr) {
       pass.facts.images.asking = true;
+      pass.knows_too_little = pass.knows_too_little || pass.has_told(kFailed);
       continue;
     }
     const Error& error = answer->digest.error();

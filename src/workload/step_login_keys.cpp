@@ -125,6 +125,7 @@ async::Task<void> send(Pass& pass, PodView active, OidcIssuer issuer) {
   }
   if (sent) {
     pass.workload.login_keys = hash;
+    pass.memory.login_trouble = {};
   } else {
     note_refusal(pass, sent.error());
   }
@@ -171,8 +172,17 @@ async::Task<void> follow(Pass& pass, bool keys_in_doubt) {
     pass.look_after(std::chrono::seconds{1});
     co_return;
   }
-  pass.memory.login_trouble = {};
   co_await send(pass, *active, std::move(issuer).value());
+}
+
+/// What the operator before this one found holds until a try of this one says otherwise.
+void inherit_trouble(Pass& pass) {
+  const bool told = pass.has_told("LoginKeysNotFollowed") || pass.has_told("OperatorLoginRefused");
+  const auto& error = pass.workload.last_error;
+  if (told && error && pass.memory.seen_generation == 0 &&
+      pass.memory.login_trouble.reason.empty()) {
+    pass.memory.login_trouble = {error->reason, error->message, {}};
+  }
 }
 
 }  // namespace
@@ -183,6 +193,7 @@ async::Task<void> step_login_keys(Pass& pass) {
   if (!has_login) {
     co_return;
   }
+  inherit_trouble(pass);
   const LoginTrouble& before = pass.memory.login_trouble;
   const bool retry = !before.reason.empty() && pass.services.clock.now() >= before.next_try;
   const bool unknown = before.reason.empty() && pass.workload.login_keys.empty();

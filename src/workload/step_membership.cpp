@@ -2,6 +2,7 @@
 // the proof each needs.
 #include "active_server.hpp"
 #include "decide_membership.hpp"
+#include "outsiders.hpp"
 #include "pass.hpp"
 #include "read_peers.hpp"
 #include "replace_volume.hpp"
@@ -68,60 +69,6 @@ async::Task<void> look_at_joins(Pass& pass) {
         co_await replace_volume(pass, std::move(decision));
       }
       co_return;  // one at a time
-    }
-  }
-}
-
-/// Between two looks at the servers' applied indexes.
-constexpr async::Duration kIndexPatience = std::chrono::minutes{1};
-
-/// Notes where each server is, and gives where those were that were noted long enough ago.
-std::map<int, std::uint64_t> note_indexes(Pass& pass) {
-  const async::TimePoint now = pass.services.clock.now();
-  std::map<int, std::uint64_t> before;
-  for (auto& [ordinal, server] : pass.memory.servers) {
-    if (server.index_before != 0 && now - server.index_at < kIndexPatience) {
-      continue;
-    }
-    if (server.index_before != 0) {
-      before[ordinal] = server.index_before;
-    }
-    server.index_before = server.view.applied_index;
-    server.index_at = now;
-  }
-  return before;
-}
-
-/// A server that was removed from Raft looks healthy and answers reads with the data of that moment
-/// for ever. It is told by its applied index, which every slow pass knows anyway; only one that
-/// stands still is worth a login and a look at the configuration.
-async::Task<void> look_for_outsiders(Pass& pass) {
-  if (pass.full) {
-    const std::map<int, std::uint64_t> before = note_indexes(pass);
-    const std::vector<int> still = find_standing_still(pass.observe(), before);
-    std::string unknown;
-    if (!still.empty()) {
-      unknown = co_await read_peers(pass);
-    }
-    if (unknown.empty()) {
-      const std::vector<int> outsiders =
-          still.empty() ? std::vector<int>() : find_outsiders(pass.observe());
-      for (const auto& [ordinal, index] : before) {
-        pass.memory.servers[ordinal].outsider =
-            std::find(outsiders.begin(), outsiders.end(), ordinal) != outsiders.end();
-      }
-    }
-    pass.memory.peers.clear();
-  }
-  const Observation seen = pass.observe();
-  for (const auto& [ordinal, server] : pass.memory.servers) {
-    const auto pod = seen.pods.find(ordinal);
-    if (server.outsider && pod != seen.pods.end()) {
-      pass.problem("ServerNotInCluster",
-                   fmt::format("{0} runs, but it was removed from Raft, so it answers reads with "
-                               "old data. Delete PersistentVolumeClaim data-{0} and pod {0}: the "
-                               "server comes back empty and joins again.",
-                               pod->second.name));
     }
   }
 }

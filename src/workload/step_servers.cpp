@@ -28,7 +28,8 @@ int labelled_active(const std::map<int, PodView>& pods) {
 /// Something about the servers is unknown or on its way.
 bool unsettled(const Pass& pass, const Observation& seen) {
   const int replicas = api::serving_colour(pass.cluster).replicas;
-  if (pass.full || !pass.workload.initialized || static_cast<int>(seen.pods.size()) != replicas) {
+  if (pass.full || pass.compares_indexes || !pass.workload.initialized ||
+      static_cast<int>(seen.pods.size()) != replicas) {
     return true;
   }
   int labelled = labelled_active(seen.green.pods);
@@ -189,6 +190,11 @@ async::Task<void> step_servers(Pass& pass) {
         co_await ask(pass, pod, pass.memory.green_servers);
       }
     }
+  }
+  if (!std::exchange(pass.memory.asked_servers, true) && pass.workload.last_error) {
+    // The steps before this one knew nothing of the servers, so they may have missed the trouble.
+    pass.knows_too_little = true;
+    pass.wake_after(std::chrono::milliseconds{100});
   }
   pass.facts.servers_known = true;
   const Observation now = pass.observe();

@@ -173,7 +173,7 @@ void note_missing_prerequisites(Pass& pass) {
 
 void remember_error(Pass& pass) {
   if (pass.facts.problems.empty()) {
-    if (!pass.error) {
+    if (!pass.error && !pass.knows_too_little) {
       pass.workload.last_error.reset();
     }
     return;
@@ -353,6 +353,7 @@ bool is_upgrade_at_work(Pass& pass, const kube::Object& after) {
 }
 
 /// A pass that broke off has not looked at everything, so it cannot know that all is well again.
+/// The same holds for a pass that waits for an answer.
 bool recovers_unseen(const Pass& pass, const kube::Object& before, const kube::Object& after) {
   const auto is_true = [](const kube::Object& status, std::string_view type) {
     const auto list = api::parse_conditions(kube::at(status, {"conditions"}));
@@ -361,8 +362,9 @@ bool recovers_unseen(const Pass& pass, const kube::Object& before, const kube::O
   };
   using api::condition::kDegraded;
   using api::condition::kReady;
-  return pass.error && ((is_true(before, kDegraded) && !is_true(after, kDegraded)) ||
-                        (!is_true(before, kReady) && is_true(after, kReady)));
+  return (pass.error || pass.knows_too_little) &&
+         ((is_true(before, kDegraded) && !is_true(after, kDegraded)) ||
+          (!is_true(before, kReady) && is_true(after, kReady)));
 }
 
 /// Trouble that passes is told by whoever tries again. Other trouble a status that cannot be

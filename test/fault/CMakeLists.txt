@@ -1,5 +1,5 @@
 # The fault tier: every story spoiled at the points of a sample; one ctest entry a story, so that they run side by side.
-add_executable(fault_test fault_test.cpp branches.cpp spoil.cpp reference.cpp end_state.cpp spoiler.cpp)
+add_executable(fault_test fault_test.cpp successor_test.cpp branches.cpp spoil.cpp reference.cpp end_state.cpp spoiler.cpp)
 target_link_libraries(fault_test PRIVATE scenario gtest gmock gtest_main)
 
 file(GLOB stories CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/test/scenario/stories/*.txt)
@@ -15,10 +15,19 @@ foreach(story ${stories})
   if(name MATCHES "^(bad|blue_green|seal)_")
     set(cost 100)
   endif()
-  add_test(NAME fault_${name} COMMAND fault_test --gtest_brief=1 --gtest_filter=*/${name} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+  add_test(NAME fault_${name} COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/Fault.*/${name} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   # No time limit: all points of a story can take a day, and each point has a limit of its own.
   # A third of the time goes to malloc and free; a larger cache there saves a tenth.
   # One report a story: GTEST_OUTPUT names a directory, and stories that run side by side would write the same file there.
   set_tests_properties(fault_${name} PROPERTIES LABELS fault COST ${cost} ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.tcache_count=65535
                        ENVIRONMENT_MODIFICATION GTEST_OUTPUT=string_append:fault_${name}.xml)
 endforeach()
+
+# It plays every story whole and has no sample, so it runs with the stories; in halves, side by side.
+if(NOT BAOKEEPER_SANITIZE)
+  foreach(half 0 1)
+    add_test(NAME successor_${half} COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/Successor.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+    set_tests_properties(successor_${half} PROPERTIES LABELS scenario TIMEOUT 1800 ENVIRONMENT "GTEST_TOTAL_SHARDS=2;GTEST_SHARD_INDEX=${half}"
+                         ENVIRONMENT_MODIFICATION GTEST_OUTPUT=string_append:successor_${half}.xml)
+  endforeach()
+endif()
