@@ -24,16 +24,23 @@ ServerWatch::ServerWatch(const Store& store,
       initial_(std::make_move_iterator(initial.begin()), std::make_move_iterator(initial.end())),
       announce_end_(announce_end) {}
 
+StoredObject ServerWatch::next_initial() {
+  while (!refusal_ && !initial_.empty()) {
+    StoredObject object = std::move(initial_.front());
+    initial_.pop_front();
+    if (selector_.matches(*object)) {
+      return object;
+    }
+  }
+  return {};
+}
+
 Result<std::optional<WatchEvent>> ServerWatch::poll(std::uint64_t horizon) {
   if (refusal_) {
     return *refusal_;
   }
-  while (!initial_.empty()) {
-    const StoredObject object = std::move(initial_.front());
-    initial_.pop_front();
-    if (selector_.matches(*object)) {
-      return std::optional(WatchEvent{WatchEvent::Type::Added, *object, false});
-    }
+  if (const StoredObject object = next_initial()) {
+    return std::optional(WatchEvent{WatchEvent::Type::Added, *object, false});
   }
   if (std::exchange(announce_end_, false)) {
     auto last = bookmark();

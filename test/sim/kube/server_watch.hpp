@@ -32,6 +32,8 @@ class ServerWatch {
   /// The next event among the changes up to `horizon`; nullopt when there is none yet; Gone when it
   /// was compacted away.
   Result<std::optional<kube::WatchEvent>> poll(std::uint64_t horizon = kLive);
+  /// What poll() would give next as one of the first objects, without a copy; null after the last.
+  StoredObject next_initial();
   /// The next poll() gives this error, as a server does that accepts a watch and then cannot serve
   /// it.
   void refuse(Error error) { refusal_ = std::move(error); }

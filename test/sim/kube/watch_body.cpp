@@ -8,8 +8,8 @@ namespace {
 constexpr std::chrono::seconds kBookmarkPeriod{60};
 constexpr std::size_t kChunk = 64u << 10;
 
-std::string_view type_of(const kube::WatchEvent& event) {
-  switch (event.type) {
+std::string_view name_of(kube::WatchEvent::Type type) {
+  switch (type) {
     case kube::WatchEvent::Type::Added:
       return "ADDED";
     case kube::WatchEvent::Type::Modified:
@@ -43,7 +43,9 @@ async::Task<std::string> WatchBody::next_chunk() {
     }
     if (bookmarks_ && (now >= bookmark_at_ || ended_)) {
       bookmark_at_ = now + kBookmarkPeriod;
-      text += watch_->has_moved() ? line(watch_->bookmark()) : "";
+      text += watch_->has_moved()
+                  ? line(kube::WatchEvent::Type::Bookmark, watch_->bookmark().object)
+                  : "";
     }
     if (!text.empty()) {
       co_return text;
@@ -56,12 +58,12 @@ async::Task<std::string> WatchBody::next_chunk() {
   co_return std::string{};
 }
 
-std::string WatchBody::line(const kube::WatchEvent& event) const {
-  const bool is_formed = form_ && event.type != kube::WatchEvent::Type::Bookmark;
+std::string WatchBody::line(kube::WatchEvent::Type type, const kube::Object& object) const {
+  const bool is_formed = form_ && type != kube::WatchEvent::Type::Bookmark;
   std::string text = "{\"type\":\"";
-  text += type_of(event);
+  text += name_of(type);
   text += "\",\"object\":";
-  text += json::serialize(is_formed ? form_(event.object) : event.object);
+  text += is_formed ? json::serialize(form_(object)) : json::serialize(object);
   text += "}\n";
   return text;
 }
@@ -69,6 +71,10 @@ std::string WatchBody::line(const kube::WatchEvent& event) const {
 std::string WatchBody::gather() {
   std::string text;
   while (text.size() < kChunk) {
+    if (const StoredObject object = watch_->next_initial()) {
+      text += line(kube::WatchEvent::Type::Added, *object);
+      continue;
+    }
     const auto event = watch_->poll();
     if (!event.ok()) {
       ended_ = true;
@@ -82,7 +88,7 @@ std::string WatchBody::gather() {
     if (!*event) {
       break;
     }
-    text += line(**event);
+    text += line((*event)->type, (*event)->object);
   }
   return text;
 }

@@ -23,7 +23,7 @@ class WatchBody final : public net::BodySource {
  private:
   /// Everything that can be told now.
   std::string gather();
-  std::string line(const kube::WatchEvent& event) const;
+  std::string line(kube::WatchEvent::Type type, const kube::Object& object) const;
 
   ApiServer& server_;
   std::unique_ptr<ServerWatch> watch_;
