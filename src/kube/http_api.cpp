@@ -262,7 +262,8 @@ async::Task<Result<std::unique_ptr<WatchStream>>> HttpApi::watch(Resource resour
       co_return stream.error();
     }
     if ((*stream)->status() == 200) {
-      co_return make_watch_stream(clock_, std::move(*stream), silent_after);
+      co_return make_watch_stream(
+          clock_, std::move(*stream), silent_after, options.borrows_objects);
     }
     auto reading = read_refusal(**stream);
     const Result<net::HttpResponse> refusal =

@@ -89,6 +89,7 @@ async::Task<WatcherStep> Reflector::open_stream(WatcherAction action) {
   options.resource_version = action.resource_version;
   options.send_initial_events = action.send_initial_events;
   options.timeout = std::chrono::seconds{seconds(random_)};
+  options.borrows_objects = true;  // the store keeps text
   stream_.reset();
   auto call = api_.watch(resource_, options_.ns, options);
   auto opened = co_await std::move(call);

@@ -207,10 +207,10 @@ bool Store::rewrite(Cached& cached, const Object& object, const ClusterKey& clus
   const auto controller_uid = controller_uid_of(object);
   const bool deleting = is_deleting(object);
   std::string body = canonical_text(strip(resource, object));
-  std::uint64_t digest = fnv1a(uid_of(object));
+  // The digest is never stored, and std::hash reads a long text much faster than fnv1a.
+  std::uint64_t digest = fnv1a(uid_of(object), std::hash<std::string>{}(body));
   digest = fnv1a(deleting ? "-" : "+", digest);
   digest = fnv1a(controller_uid, digest);
-  digest = fnv1a(body, digest);
   const bool same = cached.digest_ == digest;
   // What is there may have been shortened by mark_matched.
   body = same ? std::string(cached.body()) : table(resource).pack(std::move(body));

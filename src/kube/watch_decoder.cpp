@@ -54,7 +54,11 @@ WatchDecoder::WatchDecoder(std::size_t event_limit)
     : event_limit_(event_limit), parser_(json::storage_ptr{}, options()) {}
 
 void WatchDecoder::begin() {
-  parser_.reset(json::make_shared_resource<json::monotonic_resource>(kFirstBlock));
+  if (lends_) {
+    parser_.reset(&blocks_.emplace_back(kFirstBlock));
+  } else {
+    parser_.reset(json::make_shared_resource<json::monotonic_resource>(kFirstBlock));
+  }
 }
 
 void WatchDecoder::feed(std::string_view bytes) {
@@ -104,7 +108,14 @@ void WatchDecoder::fail(Error error) {
 Result<WatchEvent> WatchDecoder::next() {
   Result<WatchEvent> event = std::move(ready_.front());
   ready_.pop_front();
+  lent_ += lends_ && event.ok() ? 1 : 0;
   return event;
+}
+
+void WatchDecoder::take_back() {
+  for (; lent_ > 0; --lent_) {
+    blocks_.pop_front();
+  }
 }
 
 }  // namespace baokeeper::kube

@@ -15,10 +15,15 @@ class HttpWatchStream final : public WatchStream {
  public:
   HttpWatchStream(async::Clock& clock,
                   std::unique_ptr<net::HttpStream> stream,
-                  async::TimePoint silent_after)
-      : clock_(clock), stream_(std::move(stream)), silent_after_(silent_after) {}
+                  async::TimePoint silent_after,
+                  bool lends)
+      : clock_(clock),
+        stream_(std::move(stream)),
+        silent_after_(silent_after),
+        decoder_(lends ? WatchDecoder::lending() : WatchDecoder()) {}
 
   async::Task<Result<WatchEvent>> next() override {
+    decoder_.take_back();
     while (decoder_.empty()) {
       if (!stream_) {
         co_return make_error(ErrorKind::Unreachable, "the watch has ended", "WatchEnded");
@@ -54,8 +59,9 @@ class HttpWatchStream final : public WatchStream {
 
 std::unique_ptr<WatchStream> make_watch_stream(async::Clock& clock,
                                                std::unique_ptr<net::HttpStream> stream,
-                                               async::TimePoint silent_after) {
-  return std::make_unique<HttpWatchStream>(clock, std::move(stream), silent_after);
+                                               async::TimePoint silent_after,
+                                               bool lends) {
+  return std::make_unique<HttpWatchStream>(clock, std::move(stream), silent_after, lends);
 }
 
 }  // namespace baokeeper::kube

@@ -41,14 +41,18 @@ Seeds responses() {
 }
 
 void watch(std::string_view bytes) {
-  kube::WatchDecoder decoder(4096);
-  bool failed = false;
-  in_pieces(bytes, [&](std::string_view piece) {
-    decoder.feed(piece);
-    while (!failed && !decoder.empty()) {
-      failed = !decoder.next().ok();
-    }
-  });
+  const auto read = [bytes](kube::WatchDecoder decoder) {
+    bool failed = false;
+    in_pieces(bytes, [&](std::string_view piece) {
+      decoder.feed(piece);
+      while (!failed && !decoder.empty()) {
+        failed = !decoder.next().ok();
+        decoder.take_back();
+      }
+    });
+  };
+  read(kube::WatchDecoder(4096));
+  read(kube::WatchDecoder::lending());
 }
 
 void kube_answer(std::string_view bytes) {

@@ -39,6 +39,9 @@ struct WatchOptions {
   bool send_initial_events = false;  // WatchList: the list arrives as Added events, then a Bookmark
                                      // with initial_events_end
   std::chrono::seconds timeout{270};
+  /// Faster, for a caller that keeps no event's object, and no copy of a part of it, beyond its
+  /// next call of next() or the end of the stream.
+  bool borrows_objects = false;
 };
 
 struct WatchEvent {

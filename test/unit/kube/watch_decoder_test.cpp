@@ -51,6 +51,21 @@ TEST(WatchDecoder, ReadsManyEventsInOneChunk) {
   expect_story(decoder);
 }
 
+// Under AddressSanitizer this fails if a block goes before its object.
+TEST(WatchDecoder, TakesBackOnlyWhatItHasLent) {
+  const std::string all = kAdded + kDeleted + kBookmark + kGone;
+  for (std::size_t cut = kAdded.size(); cut < kAdded.size() + all.size(); ++cut) {
+    const std::string bytes = kAdded + all;
+    auto decoder = WatchDecoder::lending();
+    decoder.feed(bytes.substr(0, cut));
+    EXPECT_EQ(text_at(decoder.next()->object, {"metadata", "name"}), "a");
+    decoder.take_back();
+    decoder.feed(bytes.substr(cut));
+    expect_story(decoder);
+    decoder.take_back();
+  }
+}
+
 TEST(WatchDecoder, ReadsAnyCutOfTheBytes) {
   const std::string all = kAdded + kDeleted + kBookmark + kGone;
   for (std::size_t size = 1; size < all.size(); size += size < 8 ? 1 : 37) {
