@@ -1,6 +1,8 @@
 # The schemas of config/crd: without a server always, on an API server when KUBECONFIG names one.
 add_test(NAME crd_fields_test COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/fields_test.py)
 set_tests_properties(crd_fields_test PROPERTIES LABELS "unit;gate" TIMEOUT 60)
+add_test(NAME crd_rules_test COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/rules_test.py)
+set_tests_properties(crd_rules_test PROPERTIES LABELS "unit;gate" TIMEOUT 60)
 add_test(NAME crd_packed_test COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/packed_test.py $<TARGET_FILE:baokeeper>)
 set_tests_properties(crd_packed_test PROPERTIES LABELS unit TIMEOUT 60)
 baokeeper_in_gate(baokeeper crd_packed_test)

@@ -127,7 +127,7 @@ def shape(schema):
     if isinstance(schema, dict):
         return {key: shape(value) for key, value in schema.items() if key != 'description' or isinstance(value, dict)}
     if isinstance(schema, list):
-        return [shape(value) for value in schema if not (isinstance(value, dict) and 'oldSelf' in value.get('rule', ''))]
+        return [shape(value) for value in schema if not (isinstance(value, dict) and value.get('rule', '').endswith('== oldSelf'))]
     return schema
 
 

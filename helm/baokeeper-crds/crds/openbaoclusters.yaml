@@ -1,10 +1,9 @@
+# OpenBaoCluster. This file is the source: descriptions are what `kubectl explain` shows, rules are what a person reads when
+# the API server refuses a manifest. test/crd/paths.txt lists every field; README.md says what to do when one is added.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   name: openbaoclusters.openbao.org
-  annotations:
-    openbao.org/schema-version: "0.1.0"
-    argocd.argoproj.io/sync-options: Prune=false,Delete=false
 spec:
   group: openbao.org
   scope: Namespaced
@@ -80,6 +79,7 @@ spec:
             !(has(self.spec.upgrade) && has(self.spec.upgrade.strategy) && self.spec.upgrade.strategy == 'BlueGreen')
             || self.metadata.name.size() <= 35 || (oldSelf.hasValue() && has(oldSelf.value().spec.upgrade) &&
             has(oldSelf.value().spec.upgrade.strategy) && oldSelf.value().spec.upgrade.strategy == 'BlueGreen')
+            || (oldSelf.hasValue() && self.spec == oldSelf.value().spec)
           message: >-
             strategy BlueGreen allows cluster names of at most 35 characters, because the revision adds 17 to names
             that must fit in 63; use RollingUpdate or a shorter name
@@ -90,6 +90,7 @@ spec:
             (has(self.spec.storage.storageClassName) == has(oldSelf.spec.storage.storageClassName) &&
             (!has(self.spec.storage.storageClassName) ||
             self.spec.storage.storageClassName == oldSelf.spec.storage.storageClassName))
+            || self.spec == oldSelf.spec
           message: >-
             cannot be set, changed or removed once the cluster is initialized, because volumes keep their class; for
             another class, create a new cluster and restore a backup into it
@@ -116,21 +117,28 @@ spec:
                 !(has(self.maintenance) && has(self.maintenance.restartAt) && has(self.runtime) &&
                 has(self.runtime.restartAt)) || self.maintenance.restartAt == self.runtime.restartAt ||
                 self.maintenance.restartAt == '' || self.runtime.restartAt == ''
+                || (oldSelf.hasValue() && self == oldSelf.value())
+              optionalOldSelf: true
               message: maintenance.restartAt is the older form of runtime.restartAt; set only one of them
               fieldPath: .maintenance.restartAt
             - rule: >-
                 !has(self.recoveryKeys) || !has(self.recoveryKeys.initial) || (has(self.selfInit) &&
                 self.selfInit.enabled)
+                || (oldSelf.hasValue() && self == oldSelf.value())
+              optionalOldSelf: true
               message: 'initial needs selfInit.enabled: true'
               fieldPath: .recoveryKeys
             - rule: >-
                 !has(self.controllerJWTMode) || self.controllerJWTMode != 'Target' || (has(self.selfInit) &&
                 self.selfInit.enabled && has(self.selfInit.oidc) && self.selfInit.oidc.enabled)
+                || (oldSelf.hasValue() && self == oldSelf.value())
+              optionalOldSelf: true
               message: 'Target needs selfInit.enabled: true and selfInit.oidc.enabled: true'
               fieldPath: .controllerJWTMode
             - rule: >-
                 !has(oldSelf.controllerJWTMode) || oldSelf.controllerJWTMode != 'Target' ||
                 (has(self.controllerJWTMode) && self.controllerJWTMode == 'Target')
+                || self == oldSelf
               message: cannot go back from Target; keep Target
               fieldPath: .controllerJWTMode
             - rule: >-
@@ -140,6 +148,7 @@ spec:
                 (oldSelf.hasValue() && self.version == oldSelf.value().version &&
                 has(oldSelf.value().configuration) && has(oldSelf.value().configuration.listener) &&
                 has(oldSelf.value().configuration.listener.tlsKeyExchangePreferences))
+                || (oldSelf.hasValue() && self == oldSelf.value())
               message: listener.tlsKeyExchangePreferences needs version 2.7.0 or newer; upgrade first, then set it
               fieldPath: .configuration
               optionalOldSelf: true
@@ -153,6 +162,7 @@ spec:
                 (has(oldSelf.value().configuration.plugin.autoDownload) ||
                 has(oldSelf.value().configuration.plugin.autoRegister) ||
                 has(oldSelf.value().configuration.plugin.downloadBehavior)))
+                || (oldSelf.hasValue() && self == oldSelf.value())
               message: plugin.autoDownload, autoRegister and downloadBehavior need version 2.5.0 or newer
               fieldPath: .configuration
               optionalOldSelf: true
@@ -162,6 +172,7 @@ spec:
                 self.plugins.all(p, has(p.version) && has(p.binaryName) && has(p.sha256sum)) ||
                 (oldSelf.hasValue() && self.version == oldSelf.value().version && has(oldSelf.value().plugins) &&
                 !oldSelf.value().plugins.all(p, has(p.version) && has(p.binaryName) && has(p.sha256sum)))
+                || (oldSelf.hasValue() && self == oldSelf.value())
               message: before version 2.7.0 every plugin needs version, binaryName and sha256sum
               fieldPath: .plugins
               optionalOldSelf: true
@@ -177,7 +188,10 @@ spec:
                 minLength: 1
                 maxLength: 64
                 x-kubernetes-validations:
-                - rule: self.matches('^v?[0-9]+\\.[0-9]+\\.[0-9]+([-+].+)?$')
+                - rule: >-
+                    self.matches('^v?[0-9]+\\.[0-9]+\\.[0-9]+([-+].+)?$')
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: >-
                     must be a full version of three numbers, for example 2.7.2 or v2.7.2-rc1; tags such as latest or
                     2.7 say nothing about what runs and are refused
@@ -212,7 +226,10 @@ spec:
                     minLength: 1
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
+                    - rule: >-
+                        isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: must be a Kubernetes quantity greater than zero, for example 10Gi
                   storageClassName:
                     description: >-
@@ -225,10 +242,16 @@ spec:
                 type: object
                 required: [enabled]
                 x-kubernetes-validations:
-                - rule: "!self.enabled || self.mode != 'ACME' || has(self.acme)"
+                - rule: >-
+                    !self.enabled || self.mode != 'ACME' || has(self.acme)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: mode ACME needs acme with at least directoryURL
                   fieldPath: .acme
-                - rule: self.mode == 'ACME' || !has(self.acme) || !has(self.acme.sharedCache)
+                - rule: >-
+                    self.mode == 'ACME' || !has(self.acme) || !has(self.acme.sharedCache)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: acme.sharedCache needs mode ACME; remove it or change mode
                   fieldPath: .acme
                 properties:
@@ -253,11 +276,16 @@ spec:
                     pattern: ^(([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h))+)?$
                     maxLength: 64
                     x-kubernetes-validations:
-                    - rule: self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                    - rule: >-
+                        self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: must be a duration of numbers with the units h, m or s, for example 720h
                     - rule: >-
                         !self.matches('^([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+$') || (duration(self) > duration('0s')
                         && duration(self) < duration('8760h'))
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: must be longer than 0 and shorter than 8760h, the lifetime of a server certificate
                   extraSANs:
                     description: >-
@@ -275,7 +303,10 @@ spec:
                     type: object
                     required: [directoryURL]
                     x-kubernetes-validations:
-                    - rule: '!(has(self.domain) && has(self.domains) && self.domains.size() > 0)'
+                    - rule: >-
+                        !(has(self.domain) && has(self.domains) && self.domains.size() > 0)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: set domain or domains, not both; domains is the newer form
                       fieldPath: .domain
                     properties:
@@ -324,21 +355,35 @@ spec:
                         type: object
                         required: [mode]
                         x-kubernetes-validations:
-                        - rule: self.mode != 'ManagedPVC' || has(self.size)
+                        - rule: >-
+                            self.mode != 'ManagedPVC' || has(self.size)
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: mode ManagedPVC needs size, for example 1Gi
                           fieldPath: .size
-                        - rule: self.mode != 'ManagedPVC' || !has(self.existingClaimName)
+                        - rule: >-
+                            self.mode != 'ManagedPVC' || !has(self.existingClaimName)
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: only mode ExistingPVC takes existingClaimName; remove it or change mode
                           fieldPath: .existingClaimName
-                        - rule: self.mode != 'ExistingPVC' || has(self.existingClaimName)
+                        - rule: >-
+                            self.mode != 'ExistingPVC' || has(self.existingClaimName)
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: mode ExistingPVC needs existingClaimName, the name of a claim in this namespace
                           fieldPath: .existingClaimName
-                        - rule: self.mode != 'ExistingPVC' || !has(self.size)
+                        - rule: >-
+                            self.mode != 'ExistingPVC' || !has(self.size)
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: only mode ManagedPVC takes size; an existing claim keeps its own
                           fieldPath: .size
                         - rule: >-
                             self.mode != 'ExistingPVC' || !has(self.storageClassName) || self.storageClassName.size()
                             == 0
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: only mode ManagedPVC takes storageClassName; an existing claim keeps its own
                           fieldPath: .storageClassName
                         properties:
@@ -366,11 +411,15 @@ spec:
                             minLength: 1
                             maxLength: 32
                             x-kubernetes-validations:
-                            - rule: isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
+                            - rule: >-
+                                isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: must be a Kubernetes quantity greater than zero, for example 10Gi
                             - rule: >-
                                 !isQuantity(string(self)) || !isQuantity(string(oldSelf)) ||
                                 quantity(string(self)).compareTo(quantity(string(oldSelf))) >= 0
+                                || self == oldSelf
                               message: 'volumes cannot shrink: keep the present size or ask for more'
                           storageClassName:
                             description: >-
@@ -616,7 +665,10 @@ spec:
                   image.
                 type: object
                 x-kubernetes-validations:
-                - rule: '!has(self.enabled) || self.enabled'
+                - rule: >-
+                    !has(self.enabled) || self.enabled
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: 'cannot be false: pods without the init container have no configuration; remove the field'
                   fieldPath: .enabled
                 properties:
@@ -675,7 +727,10 @@ spec:
                         pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                         maxLength: 64
                         x-kubernetes-validations:
-                        - rule: self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                        - rule: >-
+                            self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                       rotateMaxFiles:
                         description: Rotated log files that are kept; absent means all.
@@ -689,11 +744,15 @@ spec:
                     - rule: >-
                         !(has(self.tlsMinVersion) && has(self.tlsMaxVersion) && self.tlsMinVersion == 'tls13' &&
                         self.tlsMaxVersion == 'tls12')
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: must not be older than tlsMinVersion
                       fieldPath: .tlsMaxVersion
                     - rule: >-
                         !has(self.tlsDisable) || !self.tlsDisable || !(has(self.tlsMinVersion) ||
                         has(self.tlsMaxVersion) || has(self.tlsKeyExchangePreferences))
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: >-
                         true leaves no TLS to configure; remove tlsMinVersion, tlsMaxVersion and
                         tlsKeyExchangePreferences
@@ -702,6 +761,8 @@ spec:
                         !has(self.tlsKeyExchangePreferences) || self.tlsKeyExchangePreferences.exists(g, g in
                         ['X25519', 'CurveP256', 'CurveP384', 'CurveP521']) || (has(self.tlsMinVersion) &&
                         self.tlsMinVersion == 'tls13')
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: >-
                         a list of post-quantum groups only needs tlsMinVersion tls13, because TLS 1.2 has none of them
                       fieldPath: .tlsKeyExchangePreferences
@@ -783,7 +844,10 @@ spec:
                             pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                             maxLength: 64
                             x-kubernetes-validations:
-                            - rule: self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                            - rule: >-
+                                self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                           lastContactThreshold:
                             description: Silence after which a server counts as unhealthy; absent means 10s.
@@ -791,7 +855,10 @@ spec:
                             pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                             maxLength: 64
                             x-kubernetes-validations:
-                            - rule: self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                            - rule: >-
+                                self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                           maxTrailingLogs:
                             description: >-
@@ -812,7 +879,10 @@ spec:
                             pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                             maxLength: 64
                             x-kubernetes-validations:
-                            - rule: self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                            - rule: >-
+                                self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                   plugin:
                     description: How the server loads plugins; the plugins themselves are in spec.plugins.
@@ -845,7 +915,10 @@ spec:
                     pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                     maxLength: 64
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                    - rule: >-
+                        self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                   maxLeaseTTL:
                     description: Longest lifetime of tokens and leases, for example 768h (the default of OpenBao).
@@ -853,7 +926,10 @@ spec:
                     pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                     maxLength: 64
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                    - rule: >-
+                        self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                   cacheSize:
                     description: Entries of the read cache, for example 131072; absent leaves the default of OpenBao.
@@ -898,55 +974,106 @@ spec:
                   How the servers unseal themselves; absent means type static with a key that the operator makes.
                 type: object
                 x-kubernetes-validations:
-                - rule: self.type != 'awskms' || has(self.awskms)
+                - rule: >-
+                    self.type != 'awskms' || has(self.awskms)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: type awskms needs the block awskms
                   fieldPath: .awskms
-                - rule: self.type != 'gcpckms' || has(self.gcpCloudKMS)
+                - rule: >-
+                    self.type != 'gcpckms' || has(self.gcpCloudKMS)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: type gcpckms needs the block gcpCloudKMS
                   fieldPath: .gcpCloudKMS
-                - rule: self.type != 'azurekeyvault' || has(self.azureKeyVault)
+                - rule: >-
+                    self.type != 'azurekeyvault' || has(self.azureKeyVault)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: type azurekeyvault needs the block azureKeyVault
                   fieldPath: .azureKeyVault
-                - rule: self.type != 'transit' || has(self.transit)
+                - rule: >-
+                    self.type != 'transit' || has(self.transit)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: type transit needs the block transit
                   fieldPath: .transit
-                - rule: self.type != 'kmip' || has(self.kmip)
+                - rule: >-
+                    self.type != 'kmip' || has(self.kmip)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: type kmip needs the block kmip
                   fieldPath: .kmip
-                - rule: self.type != 'ocikms' || has(self.ocikms)
+                - rule: >-
+                    self.type != 'ocikms' || has(self.ocikms)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: type ocikms needs the block ocikms
                   fieldPath: .ocikms
-                - rule: self.type != 'pkcs11' || has(self.pkcs11)
+                - rule: >-
+                    self.type != 'pkcs11' || has(self.pkcs11)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: type pkcs11 needs the block pkcs11
                   fieldPath: .pkcs11
-                - rule: self.type != 'kms' || has(self.kms)
+                - rule: >-
+                    self.type != 'kms' || has(self.kms)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: type kms needs the block kms
                   fieldPath: .kms
-                - rule: self.type == 'static' || !has(self.static)
+                - rule: >-
+                    self.type == 'static' || !has(self.static)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: the block static belongs to type static; remove it or change type
                   fieldPath: .static
-                - rule: self.type == 'awskms' || !has(self.awskms)
+                - rule: >-
+                    self.type == 'awskms' || !has(self.awskms)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: the block awskms belongs to type awskms; remove it or change type
                   fieldPath: .awskms
-                - rule: self.type == 'gcpckms' || !has(self.gcpCloudKMS)
+                - rule: >-
+                    self.type == 'gcpckms' || !has(self.gcpCloudKMS)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: the block gcpCloudKMS belongs to type gcpckms; remove it or change type
                   fieldPath: .gcpCloudKMS
-                - rule: self.type == 'azurekeyvault' || !has(self.azureKeyVault)
+                - rule: >-
+                    self.type == 'azurekeyvault' || !has(self.azureKeyVault)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: the block azureKeyVault belongs to type azurekeyvault; remove it or change type
                   fieldPath: .azureKeyVault
-                - rule: self.type == 'transit' || !has(self.transit)
+                - rule: >-
+                    self.type == 'transit' || !has(self.transit)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: the block transit belongs to type transit; remove it or change type
                   fieldPath: .transit
-                - rule: self.type == 'kmip' || !has(self.kmip)
+                - rule: >-
+                    self.type == 'kmip' || !has(self.kmip)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: the block kmip belongs to type kmip; remove it or change type
                   fieldPath: .kmip
-                - rule: self.type == 'ocikms' || !has(self.ocikms)
+                - rule: >-
+                    self.type == 'ocikms' || !has(self.ocikms)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: the block ocikms belongs to type ocikms; remove it or change type
                   fieldPath: .ocikms
-                - rule: self.type == 'pkcs11' || !has(self.pkcs11)
+                - rule: >-
+                    self.type == 'pkcs11' || !has(self.pkcs11)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: the block pkcs11 belongs to type pkcs11; remove it or change type
                   fieldPath: .pkcs11
-                - rule: self.type == 'kms' || !has(self.kms)
+                - rule: >-
+                    self.type == 'kms' || !has(self.kms)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: the block kms belongs to type kms; remove it or change type
                   fieldPath: .kms
                 properties:
@@ -1129,16 +1256,23 @@ spec:
                       Settings of type kmip: endpoint with its members, or the older address with its own.
                     type: object
                     x-kubernetes-validations:
-                    - rule: has(self.endpoint) != has(self.address)
+                    - rule: >-
+                        has(self.endpoint) != has(self.address)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: set endpoint or its older form address, and only one of them
                       fieldPath: .endpoint
                     - rule: >-
                         !has(self.endpoint) || (has(self.kmsKeyID) && has(self.clientCert) && has(self.clientKey))
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: endpoint needs kmsKeyID, clientCert and clientKey beside it
                       fieldPath: .endpoint
                     - rule: >-
                         !has(self.endpoint) || !(has(self.certificate) || has(self.key) || has(self.tlsServerName) ||
                         has(self.tlsSkipVerify))
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: >-
                         certificate, key, tlsServerName and tlsSkipVerify belong to the older address; with endpoint
                         use clientCert, clientKey and serverName
@@ -1146,6 +1280,8 @@ spec:
                     - rule: >-
                         !has(self.address) || !(has(self.kmsKeyID) || has(self.clientCert) || has(self.clientKey) ||
                         has(self.serverName) || has(self.timeout) || has(self.encryptAlg) || has(self.tls12Ciphers))
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: >-
                         kmsKeyID, clientCert, clientKey, serverName, timeout, encryptAlg and tls12Ciphers need
                         endpoint instead of address
@@ -1209,7 +1345,10 @@ spec:
                     type: object
                     required: [cryptoEndpoint, keyID, managementEndpoint]
                     x-kubernetes-validations:
-                    - rule: '!(has(self.authType) && has(self.authTypeAPIKey))'
+                    - rule: >-
+                        !(has(self.authType) && has(self.authTypeAPIKey))
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: set authTypeAPIKey or its older form authType, not both
                       fieldPath: .authType
                     properties:
@@ -1248,10 +1387,16 @@ spec:
                     type: object
                     required: [lib]
                     x-kubernetes-validations:
-                    - rule: (has(self.slot) && self.slot != '') || (has(self.tokenLabel) && self.tokenLabel != '')
+                    - rule: >-
+                        (has(self.slot) && self.slot != '') || (has(self.tokenLabel) && self.tokenLabel != '')
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: set slot or tokenLabel to name the token
                       fieldPath: .slot
-                    - rule: has(self.keyLabel) || (has(self.keyID) && self.keyID != '')
+                    - rule: >-
+                        has(self.keyLabel) || (has(self.keyID) && self.keyID != '')
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: needs keyLabel or keyID to name the key
                       fieldPath: .keyLabel
                     properties:
@@ -1409,21 +1554,35 @@ spec:
                       type: object
                       required: [name, operation, path]
                       x-kubernetes-validations:
-                      - rule: self.path.startsWith('sys/audit/') == has(self.auditDevice)
+                      - rule: >-
+                          self.path.startsWith('sys/audit/') == has(self.auditDevice)
+                          || (oldSelf.hasValue() && self == oldSelf.value())
+                        optionalOldSelf: true
                         message: paths under sys/audit/ need auditDevice, and only they take it
                         fieldPath: .auditDevice
-                      - rule: self.path.startsWith('sys/auth/') == has(self.authMethod)
+                      - rule: >-
+                          self.path.startsWith('sys/auth/') == has(self.authMethod)
+                          || (oldSelf.hasValue() && self == oldSelf.value())
+                        optionalOldSelf: true
                         message: paths under sys/auth/ need authMethod, and only they take it
                         fieldPath: .authMethod
-                      - rule: self.path.startsWith('sys/mounts/') == has(self.secretEngine)
+                      - rule: >-
+                          self.path.startsWith('sys/mounts/') == has(self.secretEngine)
+                          || (oldSelf.hasValue() && self == oldSelf.value())
+                        optionalOldSelf: true
                         message: paths under sys/mounts/ need secretEngine, and only they take it
                         fieldPath: .secretEngine
-                      - rule: self.path.startsWith('sys/policies/') == has(self.policy)
+                      - rule: >-
+                          self.path.startsWith('sys/policies/') == has(self.policy)
+                          || (oldSelf.hasValue() && self == oldSelf.value())
+                        optionalOldSelf: true
                         message: paths under sys/policies/ need policy, and only they take it
                         fieldPath: .policy
                       - rule: >-
                           !has(self.data) || !(has(self.auditDevice) || has(self.authMethod) || has(self.secretEngine)
                           || has(self.policy))
+                          || (oldSelf.hasValue() && self == oldSelf.value())
+                        optionalOldSelf: true
                         message: >-
                           data is not sent together with auditDevice, authMethod, secretEngine or policy; remove it
                         fieldPath: .data
@@ -1489,22 +1648,40 @@ spec:
                           type: object
                           required: [type]
                           x-kubernetes-validations:
-                          - rule: self.type == 'file' || !has(self.fileOptions)
+                          - rule: >-
+                              self.type == 'file' || !has(self.fileOptions)
+                              || (oldSelf.hasValue() && self == oldSelf.value())
+                            optionalOldSelf: true
                             message: only a device of type file takes fileOptions; change type or remove the block
                             fieldPath: .fileOptions
-                          - rule: self.type == 'http' || !has(self.httpOptions)
+                          - rule: >-
+                              self.type == 'http' || !has(self.httpOptions)
+                              || (oldSelf.hasValue() && self == oldSelf.value())
+                            optionalOldSelf: true
                             message: only a device of type http takes httpOptions; change type or remove the block
                             fieldPath: .httpOptions
-                          - rule: self.type == 'syslog' || !has(self.syslogOptions)
+                          - rule: >-
+                              self.type == 'syslog' || !has(self.syslogOptions)
+                              || (oldSelf.hasValue() && self == oldSelf.value())
+                            optionalOldSelf: true
                             message: only a device of type syslog takes syslogOptions; change type or remove the block
                             fieldPath: .syslogOptions
-                          - rule: self.type == 'socket' || !has(self.socketOptions)
+                          - rule: >-
+                              self.type == 'socket' || !has(self.socketOptions)
+                              || (oldSelf.hasValue() && self == oldSelf.value())
+                            optionalOldSelf: true
                             message: only a device of type socket takes socketOptions; change type or remove the block
                             fieldPath: .socketOptions
-                          - rule: self.type != 'file' || has(self.fileOptions)
+                          - rule: >-
+                              self.type != 'file' || has(self.fileOptions)
+                              || (oldSelf.hasValue() && self == oldSelf.value())
+                            optionalOldSelf: true
                             message: type file needs fileOptions.filePath
                             fieldPath: .fileOptions
-                          - rule: self.type != 'http' || has(self.httpOptions)
+                          - rule: >-
+                              self.type != 'http' || has(self.httpOptions)
+                              || (oldSelf.hasValue() && self == oldSelf.value())
+                            optionalOldSelf: true
                             message: type http needs httpOptions.uri
                             fieldPath: .httpOptions
                           properties:
@@ -1566,7 +1743,10 @@ spec:
                                   pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                                   maxLength: 64
                                   x-kubernetes-validations:
-                                  - rule: self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                                  - rule: >-
+                                      self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                                      || (oldSelf.hasValue() && self == oldSelf.value())
+                                    optionalOldSelf: true
                                     message: >-
                                       must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                             syslogOptions:
@@ -1730,10 +1910,16 @@ spec:
                     type: object
                     required: [recipients, shares, threshold]
                     x-kubernetes-validations:
-                    - rule: self.threshold <= self.shares
+                    - rule: >-
+                        self.threshold <= self.shares
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: must not be greater than shares
                       fieldPath: .threshold
-                    - rule: self.recipients.size() == self.shares
+                    - rule: >-
+                        self.recipients.size() == self.shares
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: must hold exactly as many entries as shares says
                       fieldPath: .recipients
                     properties:
@@ -1929,7 +2115,10 @@ spec:
                             pattern: ^(([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h))+)?$
                             maxLength: 64
                             x-kubernetes-validations:
-                            - rule: self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                            - rule: >-
+                                self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: >-
                                 must be a duration of numbers with the units h, m or s, for example 30s, 5m or 720h
                           prePromotionHook:
@@ -1969,7 +2158,10 @@ spec:
                         pattern: ^(([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h))+)?$
                         maxLength: 64
                         x-kubernetes-validations:
-                        - rule: self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                        - rule: >-
+                            self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: >-
                             must be a duration of numbers with the units h, m or s, for example 30s, 5m or 720h
               backup:
@@ -1987,7 +2179,10 @@ spec:
                     minLength: 1
                     maxLength: 128
                     x-kubernetes-validations:
-                    - rule: self.matches('^((CRON_TZ|TZ)=\\S+\\s+)?(@[a-z]+|\\S+(\\s+\\S+){4})$')
+                    - rule: >-
+                        self.matches('^((CRON_TZ|TZ)=\\S+\\s+)?(@[a-z]+|\\S+(\\s+\\S+){4})$')
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: >-
                         must be five cron fields (minute hour day-of-month month day-of-week), for example 0 3 * * *, or
                         a word such as @daily; seconds are not known
@@ -2003,19 +2198,34 @@ spec:
                     type: object
                     required: [bucket]
                     x-kubernetes-validations:
-                    - rule: self.provider != 's3' || (has(self.endpoint) && self.endpoint != '')
+                    - rule: >-
+                        self.provider != 's3' || (has(self.endpoint) && self.endpoint != '')
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: provider s3 needs endpoint, for example https://s3.eu-central-1.amazonaws.com
                       fieldPath: .endpoint
-                    - rule: self.provider == 'gcs' || !has(self.gcs)
+                    - rule: >-
+                        self.provider == 'gcs' || !has(self.gcs)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: the block gcs belongs to provider gcs; remove it or change provider
                       fieldPath: .gcs
-                    - rule: self.provider == 'azure' || !has(self.azure)
+                    - rule: >-
+                        self.provider == 'azure' || !has(self.azure)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: the block azure belongs to provider azure; remove it or change provider
                       fieldPath: .azure
-                    - rule: self.provider == 's3' || !has(self.objectLock)
+                    - rule: >-
+                        self.provider == 's3' || !has(self.objectLock)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: only provider s3 takes objectLock; set a retention policy on the bucket instead
                       fieldPath: .objectLock
-                    - rule: self.provider == 's3' || !has(self.roleArn) || self.roleArn == ''
+                    - rule: >-
+                        self.provider == 's3' || !has(self.roleArn) || self.roleArn == ''
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: only provider s3 takes roleArn; use workloadIdentity
                       fieldPath: .roleArn
                     properties:
@@ -2137,7 +2347,10 @@ spec:
                             minLength: 1
                             maxLength: 64
                             x-kubernetes-validations:
-                            - rule: self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                            - rule: >-
+                                self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: must be a duration of numbers with the units h, m or s, for example 30s, 5m or 720h
                       httpsProxy:
                         description: >-
@@ -2222,7 +2435,10 @@ spec:
                         pattern: ^(([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h))+)?$
                         maxLength: 64
                         x-kubernetes-validations:
-                        - rule: self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                        - rule: >-
+                            self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: must be a duration of numbers with the units h, m or s, for example 30s, 5m or 720h
                   jwtAuthRole:
                     description: >-
@@ -2255,10 +2471,16 @@ spec:
                     type: object
                     required: [clusterTemplate, namespace]
                     x-kubernetes-validations:
-                    - rule: has(self.schedule) != has(self.everySuccessfulBackups)
+                    - rule: >-
+                        has(self.schedule) != has(self.everySuccessfulBackups)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: set schedule or everySuccessfulBackups, and only one of them
                       fieldPath: .schedule
-                    - rule: self.clusterTemplate.tls.mode == 'OperatorManaged'
+                    - rule: >-
+                        self.clusterTemplate.tls.mode == 'OperatorManaged'
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: >-
                         clusterTemplate.tls.mode must be OperatorManaged, because the name of the new cluster is
                         generated
@@ -2296,7 +2518,10 @@ spec:
                         type: object
                         required: [storage, tls, unseal]
                         x-kubernetes-validations:
-                        - rule: self.tls.enabled && self.tls.mode != 'ACME'
+                        - rule: >-
+                            self.tls.enabled && self.tls.mode != 'ACME'
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: a restore target needs TLS of mode OperatorManaged or External
                           fieldPath: .tls
                         properties:
@@ -2309,7 +2534,10 @@ spec:
                             minLength: 1
                             maxLength: 64
                             x-kubernetes-validations:
-                            - rule: self.matches('^v?[0-9]+\\.[0-9]+\\.[0-9]+([-+].+)?$')
+                            - rule: >-
+                                self.matches('^v?[0-9]+\\.[0-9]+\\.[0-9]+([-+].+)?$')
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: >-
                                 must be a full version of three numbers, for example 2.7.2 or v2.7.2-rc1; tags such as
                                 latest or 2.7 say nothing about what runs and are refused
@@ -2334,7 +2562,10 @@ spec:
                                 minLength: 1
                                 maxLength: 32
                                 x-kubernetes-validations:
-                                - rule: isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
+                                - rule: >-
+                                    isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
+                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                  optionalOldSelf: true
                                   message: must be a Kubernetes quantity greater than zero, for example 10Gi
                               storageClassName:
                                 description: >-
@@ -2347,10 +2578,16 @@ spec:
                             type: object
                             required: [enabled]
                             x-kubernetes-validations:
-                            - rule: "!self.enabled || self.mode != 'ACME' || has(self.acme)"
+                            - rule: >-
+                                !self.enabled || self.mode != 'ACME' || has(self.acme)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: mode ACME needs acme with at least directoryURL
                               fieldPath: .acme
-                            - rule: self.mode == 'ACME' || !has(self.acme) || !has(self.acme.sharedCache)
+                            - rule: >-
+                                self.mode == 'ACME' || !has(self.acme) || !has(self.acme.sharedCache)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: acme.sharedCache needs mode ACME; remove it or change mode
                               fieldPath: .acme
                             properties:
@@ -2377,11 +2614,16 @@ spec:
                                 pattern: ^(([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h))+)?$
                                 maxLength: 64
                                 x-kubernetes-validations:
-                                - rule: self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                                - rule: >-
+                                    self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                  optionalOldSelf: true
                                   message: must be a duration of numbers with the units h, m or s, for example 720h
                                 - rule: >-
                                     !self.matches('^([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+$') || (duration(self) >
                                     duration('0s') && duration(self) < duration('8760h'))
+                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                  optionalOldSelf: true
                                   message: >-
                                     must be longer than 0 and shorter than 8760h, the lifetime of a server certificate
                               extraSANs:
@@ -2400,7 +2642,10 @@ spec:
                                 type: object
                                 required: [directoryURL]
                                 x-kubernetes-validations:
-                                - rule: '!(has(self.domain) && has(self.domains) && self.domains.size() > 0)'
+                                - rule: >-
+                                    !(has(self.domain) && has(self.domains) && self.domains.size() > 0)
+                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                  optionalOldSelf: true
                                   message: set domain or domains, not both; domains is the newer form
                                   fieldPath: .domain
                                 properties:
@@ -2452,23 +2697,37 @@ spec:
                                     type: object
                                     required: [mode]
                                     x-kubernetes-validations:
-                                    - rule: self.mode != 'ManagedPVC' || has(self.size)
+                                    - rule: >-
+                                        self.mode != 'ManagedPVC' || has(self.size)
+                                        || (oldSelf.hasValue() && self == oldSelf.value())
+                                      optionalOldSelf: true
                                       message: mode ManagedPVC needs size, for example 1Gi
                                       fieldPath: .size
-                                    - rule: self.mode != 'ManagedPVC' || !has(self.existingClaimName)
+                                    - rule: >-
+                                        self.mode != 'ManagedPVC' || !has(self.existingClaimName)
+                                        || (oldSelf.hasValue() && self == oldSelf.value())
+                                      optionalOldSelf: true
                                       message: only mode ExistingPVC takes existingClaimName; remove it or change mode
                                       fieldPath: .existingClaimName
-                                    - rule: self.mode != 'ExistingPVC' || has(self.existingClaimName)
+                                    - rule: >-
+                                        self.mode != 'ExistingPVC' || has(self.existingClaimName)
+                                        || (oldSelf.hasValue() && self == oldSelf.value())
+                                      optionalOldSelf: true
                                       message: >-
                                         mode ExistingPVC needs existingClaimName, the name of a claim in this
                                         namespace
                                       fieldPath: .existingClaimName
-                                    - rule: self.mode != 'ExistingPVC' || !has(self.size)
+                                    - rule: >-
+                                        self.mode != 'ExistingPVC' || !has(self.size)
+                                        || (oldSelf.hasValue() && self == oldSelf.value())
+                                      optionalOldSelf: true
                                       message: only mode ManagedPVC takes size; an existing claim keeps its own
                                       fieldPath: .size
                                     - rule: >-
                                         self.mode != 'ExistingPVC' || !has(self.storageClassName) ||
                                         self.storageClassName.size() == 0
+                                        || (oldSelf.hasValue() && self == oldSelf.value())
+                                      optionalOldSelf: true
                                       message: >-
                                         only mode ManagedPVC takes storageClassName; an existing claim keeps its own
                                       fieldPath: .storageClassName
@@ -2501,10 +2760,13 @@ spec:
                                         - rule: >-
                                             isQuantity(string(self)) &&
                                             quantity(string(self)).isGreaterThan(quantity('0'))
+                                            || (oldSelf.hasValue() && self == oldSelf.value())
+                                          optionalOldSelf: true
                                           message: must be a Kubernetes quantity greater than zero, for example 10Gi
                                         - rule: >-
                                             !isQuantity(string(self)) || !isQuantity(string(oldSelf)) ||
                                             quantity(string(self)).compareTo(quantity(string(oldSelf))) >= 0
+                                            || self == oldSelf
                                           message: 'volumes cannot shrink: keep the present size or ask for more'
                                       storageClassName:
                                         description: >-
@@ -2516,55 +2778,106 @@ spec:
                             description: Seal of the new cluster; it must be able to decrypt the snapshot.
                             type: object
                             x-kubernetes-validations:
-                            - rule: self.type != 'awskms' || has(self.awskms)
+                            - rule: >-
+                                self.type != 'awskms' || has(self.awskms)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: type awskms needs the block awskms
                               fieldPath: .awskms
-                            - rule: self.type != 'gcpckms' || has(self.gcpCloudKMS)
+                            - rule: >-
+                                self.type != 'gcpckms' || has(self.gcpCloudKMS)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: type gcpckms needs the block gcpCloudKMS
                               fieldPath: .gcpCloudKMS
-                            - rule: self.type != 'azurekeyvault' || has(self.azureKeyVault)
+                            - rule: >-
+                                self.type != 'azurekeyvault' || has(self.azureKeyVault)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: type azurekeyvault needs the block azureKeyVault
                               fieldPath: .azureKeyVault
-                            - rule: self.type != 'transit' || has(self.transit)
+                            - rule: >-
+                                self.type != 'transit' || has(self.transit)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: type transit needs the block transit
                               fieldPath: .transit
-                            - rule: self.type != 'kmip' || has(self.kmip)
+                            - rule: >-
+                                self.type != 'kmip' || has(self.kmip)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: type kmip needs the block kmip
                               fieldPath: .kmip
-                            - rule: self.type != 'ocikms' || has(self.ocikms)
+                            - rule: >-
+                                self.type != 'ocikms' || has(self.ocikms)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: type ocikms needs the block ocikms
                               fieldPath: .ocikms
-                            - rule: self.type != 'pkcs11' || has(self.pkcs11)
+                            - rule: >-
+                                self.type != 'pkcs11' || has(self.pkcs11)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: type pkcs11 needs the block pkcs11
                               fieldPath: .pkcs11
-                            - rule: self.type != 'kms' || has(self.kms)
+                            - rule: >-
+                                self.type != 'kms' || has(self.kms)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: type kms needs the block kms
                               fieldPath: .kms
-                            - rule: self.type == 'static' || !has(self.static)
+                            - rule: >-
+                                self.type == 'static' || !has(self.static)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: the block static belongs to type static; remove it or change type
                               fieldPath: .static
-                            - rule: self.type == 'awskms' || !has(self.awskms)
+                            - rule: >-
+                                self.type == 'awskms' || !has(self.awskms)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: the block awskms belongs to type awskms; remove it or change type
                               fieldPath: .awskms
-                            - rule: self.type == 'gcpckms' || !has(self.gcpCloudKMS)
+                            - rule: >-
+                                self.type == 'gcpckms' || !has(self.gcpCloudKMS)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: the block gcpCloudKMS belongs to type gcpckms; remove it or change type
                               fieldPath: .gcpCloudKMS
-                            - rule: self.type == 'azurekeyvault' || !has(self.azureKeyVault)
+                            - rule: >-
+                                self.type == 'azurekeyvault' || !has(self.azureKeyVault)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: the block azureKeyVault belongs to type azurekeyvault; remove it or change type
                               fieldPath: .azureKeyVault
-                            - rule: self.type == 'transit' || !has(self.transit)
+                            - rule: >-
+                                self.type == 'transit' || !has(self.transit)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: the block transit belongs to type transit; remove it or change type
                               fieldPath: .transit
-                            - rule: self.type == 'kmip' || !has(self.kmip)
+                            - rule: >-
+                                self.type == 'kmip' || !has(self.kmip)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: the block kmip belongs to type kmip; remove it or change type
                               fieldPath: .kmip
-                            - rule: self.type == 'ocikms' || !has(self.ocikms)
+                            - rule: >-
+                                self.type == 'ocikms' || !has(self.ocikms)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: the block ocikms belongs to type ocikms; remove it or change type
                               fieldPath: .ocikms
-                            - rule: self.type == 'pkcs11' || !has(self.pkcs11)
+                            - rule: >-
+                                self.type == 'pkcs11' || !has(self.pkcs11)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: the block pkcs11 belongs to type pkcs11; remove it or change type
                               fieldPath: .pkcs11
-                            - rule: self.type == 'kms' || !has(self.kms)
+                            - rule: >-
+                                self.type == 'kms' || !has(self.kms)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: the block kms belongs to type kms; remove it or change type
                               fieldPath: .kms
                             properties:
@@ -2756,17 +3069,24 @@ spec:
                                   Settings of type kmip: endpoint with its members, or the older address with its own.
                                 type: object
                                 x-kubernetes-validations:
-                                - rule: has(self.endpoint) != has(self.address)
+                                - rule: >-
+                                    has(self.endpoint) != has(self.address)
+                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                  optionalOldSelf: true
                                   message: set endpoint or its older form address, and only one of them
                                   fieldPath: .endpoint
                                 - rule: >-
                                     !has(self.endpoint) || (has(self.kmsKeyID) && has(self.clientCert) &&
                                     has(self.clientKey))
+                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                  optionalOldSelf: true
                                   message: endpoint needs kmsKeyID, clientCert and clientKey beside it
                                   fieldPath: .endpoint
                                 - rule: >-
                                     !has(self.endpoint) || !(has(self.certificate) || has(self.key) ||
                                     has(self.tlsServerName) || has(self.tlsSkipVerify))
+                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                  optionalOldSelf: true
                                   message: >-
                                     certificate, key, tlsServerName and tlsSkipVerify belong to the older address;
                                     with endpoint use clientCert, clientKey and serverName
@@ -2775,6 +3095,8 @@ spec:
                                     !has(self.address) || !(has(self.kmsKeyID) || has(self.clientCert) ||
                                     has(self.clientKey) || has(self.serverName) || has(self.timeout) ||
                                     has(self.encryptAlg) || has(self.tls12Ciphers))
+                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                  optionalOldSelf: true
                                   message: >-
                                     kmsKeyID, clientCert, clientKey, serverName, timeout, encryptAlg and tls12Ciphers
                                     need endpoint instead of address
@@ -2843,7 +3165,10 @@ spec:
                                 type: object
                                 required: [cryptoEndpoint, keyID, managementEndpoint]
                                 x-kubernetes-validations:
-                                - rule: '!(has(self.authType) && has(self.authTypeAPIKey))'
+                                - rule: >-
+                                    !(has(self.authType) && has(self.authTypeAPIKey))
+                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                  optionalOldSelf: true
                                   message: set authTypeAPIKey or its older form authType, not both
                                   fieldPath: .authType
                                 properties:
@@ -2886,9 +3211,14 @@ spec:
                                 - rule: >-
                                     (has(self.slot) && self.slot != '') || (has(self.tokenLabel) && self.tokenLabel !=
                                     '')
+                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                  optionalOldSelf: true
                                   message: set slot or tokenLabel to name the token
                                   fieldPath: .slot
-                                - rule: has(self.keyLabel) || (has(self.keyID) && self.keyID != '')
+                                - rule: >-
+                                    has(self.keyLabel) || (has(self.keyID) && self.keyID != '')
+                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                  optionalOldSelf: true
                                   message: needs keyLabel or keyID to name the key
                                   fieldPath: .keyLabel
                                 properties:
@@ -3128,15 +3458,16 @@ spec:
                             description: Plugins that the seal needs.
                             type: array
                             maxItems: 16
+                            x-kubernetes-validations:
+                            - rule: >-
+                                self.all(p, (has(p.image) && p.image != '') || (has(p.command) && p.command != ''))
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
+                              message: each plugin needs image or command to say where its binary is
                             items:
                               description: One plugin.
                               type: object
                               required: [name, type]
-                              x-kubernetes-validations:
-                              - rule: >-
-                                  (has(self.image) && self.image != '') || (has(self.command) && self.command != '')
-                                message: needs image or command to say where the binary is
-                                fieldPath: .image
                               properties:
                                 type:
                                   description: 'Kind of plugin: secret, auth, database or kms.'
@@ -3265,7 +3596,10 @@ spec:
                             description: Init container of the pods.
                             type: object
                             x-kubernetes-validations:
-                            - rule: '!has(self.enabled) || self.enabled'
+                            - rule: >-
+                                !has(self.enabled) || self.enabled
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: >-
                                 cannot be false: pods without the init container have no configuration; remove the
                                 field
@@ -3497,7 +3831,10 @@ spec:
                 description: Ingress in front of the Service.
                 type: object
                 x-kubernetes-validations:
-                - rule: '!(has(self.enabled) && self.enabled) || (has(self.host) && self.host.size() > 0)'
+                - rule: >-
+                    !(has(self.enabled) && self.enabled) || (has(self.host) && self.host.size() > 0)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: 'host is needed while the Ingress is enabled, for example bao.example.com'
                   fieldPath: .host
                 properties:
@@ -3546,12 +3883,17 @@ spec:
                 type: object
                 required: [enabled]
                 x-kubernetes-validations:
-                - rule: '!self.enabled || (has(self.hostname) && self.hostname.size() > 0)'
+                - rule: >-
+                    !self.enabled || (has(self.hostname) && self.hostname.size() > 0)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: 'hostname is needed while the route is enabled, for example bao.example.com'
                   fieldPath: .hostname
                 - rule: >-
                     !self.enabled || (has(self.gatewayRef) && has(self.gatewayRef.name) && self.gatewayRef.name.size() >
                     0)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: 'gatewayRef.name is needed while the route is enabled: the Gateway that carries it'
                   fieldPath: .gatewayRef
                 properties:
@@ -4004,6 +4346,8 @@ spec:
                         !self.enabled || !has(self.scrapeProfile) || self.scrapeProfile != 'AllNodes' ||
                         !has(self.metricsOnlyListener) || !has(self.metricsOnlyListener.enabled) ||
                         self.metricsOnlyListener.enabled
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: 'scrapeProfile AllNodes needs the listener; remove enabled: false'
                       fieldPath: .metricsOnlyListener.enabled
                     properties:
@@ -4051,7 +4395,10 @@ spec:
                             pattern: ^(([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h))+)?$
                             maxLength: 64
                             x-kubernetes-validations:
-                            - rule: self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                            - rule: >-
+                                self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: >-
                                 must be a duration of numbers with the units h, m or s, for example 30s, 5m or 720h
                           scrapeTimeout:
@@ -4061,7 +4408,10 @@ spec:
                             pattern: ^(([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h))+)?$
                             maxLength: 64
                             x-kubernetes-validations:
-                            - rule: self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                            - rule: >-
+                                self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: >-
                                 must be a duration of numbers with the units h, m or s, for example 30s, 5m or 720h
                           labels:
@@ -4108,6 +4458,8 @@ spec:
                             - rule: >-
                                 !(has(self.caConfigMap) && self.caConfigMap.name != '' && has(self.caSecret) &&
                                 self.caSecret.name != '')
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: set caConfigMap or caSecret, not both
                               fieldPath: .caSecret
                             properties:
@@ -4153,7 +4505,10 @@ spec:
                     pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                     maxLength: 64
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                    - rule: >-
+                        self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                   maximumGaugeCardinality:
                     description: Most label values of one gauge, for example 500; absent leaves the default of OpenBao.
@@ -4175,7 +4530,10 @@ spec:
                     pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                     maxLength: 64
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                    - rule: >-
+                        self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                   prometheusRetentionTime:
                     description: >-
@@ -4185,7 +4543,10 @@ spec:
                     pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                     maxLength: 64
                     x-kubernetes-validations:
-                    - rule: self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                    - rule: >-
+                        self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                   statsiteAddress:
                     description: Address host:port of a statsite server, for example statsite.example.com:8125.
@@ -4261,16 +4622,28 @@ spec:
                   type: object
                   required: [path, type]
                   x-kubernetes-validations:
-                  - rule: self.type == 'file' || !has(self.fileOptions)
+                  - rule: >-
+                      self.type == 'file' || !has(self.fileOptions)
+                      || (oldSelf.hasValue() && self == oldSelf.value())
+                    optionalOldSelf: true
                     message: only a device of type file takes fileOptions; change type or remove the block
                     fieldPath: .fileOptions
-                  - rule: self.type == 'http' || !has(self.httpOptions)
+                  - rule: >-
+                      self.type == 'http' || !has(self.httpOptions)
+                      || (oldSelf.hasValue() && self == oldSelf.value())
+                    optionalOldSelf: true
                     message: only a device of type http takes httpOptions; change type or remove the block
                     fieldPath: .httpOptions
-                  - rule: self.type == 'syslog' || !has(self.syslogOptions)
+                  - rule: >-
+                      self.type == 'syslog' || !has(self.syslogOptions)
+                      || (oldSelf.hasValue() && self == oldSelf.value())
+                    optionalOldSelf: true
                     message: only a device of type syslog takes syslogOptions; change type or remove the block
                     fieldPath: .syslogOptions
-                  - rule: self.type == 'socket' || !has(self.socketOptions)
+                  - rule: >-
+                      self.type == 'socket' || !has(self.socketOptions)
+                      || (oldSelf.hasValue() && self == oldSelf.value())
+                    optionalOldSelf: true
                     message: only a device of type socket takes socketOptions; change type or remove the block
                     fieldPath: .socketOptions
                   properties:
@@ -4335,7 +4708,10 @@ spec:
                           pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                           maxLength: 64
                           x-kubernetes-validations:
-                          - rule: self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                          - rule: >-
+                              self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                              || (oldSelf.hasValue() && self == oldSelf.value())
+                            optionalOldSelf: true
                             message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                     syslogOptions:
                       description: Settings of a device of type syslog.
@@ -4357,19 +4733,34 @@ spec:
                 type: object
                 required: [mode]
                 x-kubernetes-validations:
-                - rule: self.mode != 'ManagedPVC' || has(self.size)
+                - rule: >-
+                    self.mode != 'ManagedPVC' || has(self.size)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: mode ManagedPVC needs size, for example 1Gi
                   fieldPath: .size
-                - rule: self.mode != 'ManagedPVC' || !has(self.existingClaimName)
+                - rule: >-
+                    self.mode != 'ManagedPVC' || !has(self.existingClaimName)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: only mode ExistingPVC takes existingClaimName; remove it or change mode
                   fieldPath: .existingClaimName
-                - rule: self.mode != 'ExistingPVC' || has(self.existingClaimName)
+                - rule: >-
+                    self.mode != 'ExistingPVC' || has(self.existingClaimName)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: mode ExistingPVC needs existingClaimName, the name of a claim in this namespace
                   fieldPath: .existingClaimName
-                - rule: self.mode != 'ExistingPVC' || !has(self.size)
+                - rule: >-
+                    self.mode != 'ExistingPVC' || !has(self.size)
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: only mode ManagedPVC takes size; an existing claim keeps its own
                   fieldPath: .size
-                - rule: self.mode != 'ExistingPVC' || !has(self.storageClassName) || self.storageClassName.size() == 0
+                - rule: >-
+                    self.mode != 'ExistingPVC' || !has(self.storageClassName) || self.storageClassName.size() == 0
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: only mode ManagedPVC takes storageClassName; an existing claim keeps its own
                   fieldPath: .storageClassName
                 properties:
@@ -4396,11 +4787,15 @@ spec:
                     minLength: 1
                     maxLength: 32
                     x-kubernetes-validations:
-                    - rule: isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
+                    - rule: >-
+                        isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: must be a Kubernetes quantity greater than zero, for example 10Gi
                     - rule: >-
                         !isQuantity(string(self)) || !isQuantity(string(oldSelf)) ||
                         quantity(string(self)).compareTo(quantity(string(oldSelf))) >= 0
+                        || self == oldSelf
                       message: 'volumes cannot shrink: keep the present size or ask for more'
                   storageClassName:
                     description: >-
@@ -4415,20 +4810,25 @@ spec:
                     minLength: 1
                     maxLength: 1024
                     x-kubernetes-validations:
-                    - rule: self.startsWith('/') && self != '/'
+                    - rule: >-
+                        self.startsWith('/') && self != '/'
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: must be an absolute path below /, for example /openbao/audit
               plugins:
                 description: Plugins that the servers declare, at most 64.
                 type: array
                 maxItems: 64
+                x-kubernetes-validations:
+                - rule: >-
+                    self.all(p, (has(p.image) && p.image != '') || (has(p.command) && p.command != ''))
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
+                  message: each plugin needs image or command to say where its binary is
                 items:
                   description: One plugin.
                   type: object
                   required: [name, type]
-                  x-kubernetes-validations:
-                  - rule: (has(self.image) && self.image != '') || (has(self.command) && self.command != '')
-                    message: needs image or command to say where the binary is
-                    fieldPath: .image
                   properties:
                     type:
                       description: 'Kind of plugin: secret, auth, database or kms.'
@@ -4494,12 +4894,16 @@ spec:
                     !self.enabled || (has(self.publicKey) && self.publicKey != '') || (has(self.issuer) && self.issuer
                     != '' && has(self.subject) && self.subject != '') || (has(self.issuerRegExp) && self.issuerRegExp
                     != '' && has(self.subjectRegExp) && self.subjectRegExp != '')
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: >-
                     needs publicKey, or issuer and subject, or issuerRegExp and subjectRegExp to know whose signature
                     to trust
                 - rule: >-
                     !self.enabled || (has(self.issuerRegExp) && self.issuerRegExp != '') ==
                     (has(self.subjectRegExp) && self.subjectRegExp != '')
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: issuerRegExp and subjectRegExp only work together; set both or none
                   fieldPath: .issuerRegExp
                 properties:
@@ -4574,12 +4978,16 @@ spec:
                     !self.enabled || (has(self.publicKey) && self.publicKey != '') || (has(self.issuer) && self.issuer
                     != '' && has(self.subject) && self.subject != '') || (has(self.issuerRegExp) && self.issuerRegExp
                     != '' && has(self.subjectRegExp) && self.subjectRegExp != '')
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: >-
                     needs publicKey, or issuer and subject, or issuerRegExp and subjectRegExp to know whose signature
                     to trust
                 - rule: >-
                     !self.enabled || (has(self.issuerRegExp) && self.issuerRegExp != '') ==
                     (has(self.subjectRegExp) && self.subjectRegExp != '')
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: issuerRegExp and subjectRegExp only work together; set both or none
                   fieldPath: .issuerRegExp
                 properties:
@@ -4700,11 +5108,15 @@ spec:
                         minLength: 1
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
+                        - rule: >-
+                            isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: must be a Kubernetes quantity greater than zero, for example 10Gi
                         - rule: >-
                             !isQuantity(string(self)) || !isQuantity(string(oldSelf)) ||
                             quantity(string(self)).compareTo(quantity(string(oldSelf))) >= 0
+                            || self == oldSelf
                           message: 'volumes cannot shrink: keep the present size or ask for more'
                       storageClassName:
                         description: StorageClass of the volumes. Without it they have the class of the voters.

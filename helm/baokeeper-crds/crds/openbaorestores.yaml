@@ -1,10 +1,9 @@
+# OpenBaoRestore. This file is the source; see README.md. Blocks that OpenBaoCluster has too (object store, cluster template) are
+# equal there and here, which test/crd/fields_test.py checks.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   name: openbaorestores.openbao.org
-  annotations:
-    openbao.org/schema-version: "0.1.0"
-    argocd.argoproj.io/sync-options: Prune=false,Delete=false
 spec:
   group: openbao.org
   scope: Namespaced
@@ -61,36 +60,59 @@ spec:
               message: a restore runs once and cannot be changed; delete it and create another one
             - rule: >-
                 !has(self.overrideOperationLock) || !self.overrideOperationLock || (has(self.force) && self.force)
+                || (oldSelf.hasValue() && self == oldSelf.value())
+              optionalOldSelf: true
               message: 'needs force: true'
               fieldPath: .overrideOperationLock
-            - rule: '!has(self.clusterTemplate) || has(self.targetLifecycle)'
+            - rule: >-
+                !has(self.clusterTemplate) || has(self.targetLifecycle)
+                || (oldSelf.hasValue() && self == oldSelf.value())
+              optionalOldSelf: true
               message: 'is needed with clusterTemplate: Retain or Disposable'
               fieldPath: .targetLifecycle
-            - rule: '!has(self.clusterTemplate) || (has(self.force) && self.force)'
+            - rule: >-
+                !has(self.clusterTemplate) || (has(self.force) && self.force)
+                || (oldSelf.hasValue() && self == oldSelf.value())
+              optionalOldSelf: true
               message: must be true with clusterTemplate
               fieldPath: .force
-            - rule: '!has(self.clusterTemplate) || !(has(self.tokenSecretRef) || has(self.jwtAuthRole))'
+            - rule: >-
+                !has(self.clusterTemplate) || !(has(self.tokenSecretRef) || has(self.jwtAuthRole))
+                || (oldSelf.hasValue() && self == oldSelf.value())
+              optionalOldSelf: true
               message: >-
                 excludes jwtAuthRole and tokenSecretRef, because the new cluster makes its own sign-in; remove them
               fieldPath: .clusterTemplate
-            - rule: '!has(self.clusterTemplate) || !has(self.overrideOperationLock) || !self.overrideOperationLock'
+            - rule: >-
+                !has(self.clusterTemplate) || !has(self.overrideOperationLock) || !self.overrideOperationLock
+                || (oldSelf.hasValue() && self == oldSelf.value())
+              optionalOldSelf: true
               message: has no use with clusterTemplate; remove it
               fieldPath: .overrideOperationLock
             - rule: >-
                 !has(self.clusterTemplate) || (has(self.source.expectedClusterID) && self.source.expectedClusterID !=
                 '')
+                || (oldSelf.hasValue() && self == oldSelf.value())
+              optionalOldSelf: true
               message: expectedClusterID is needed with clusterTemplate
               fieldPath: .source
             - rule: >-
                 !has(self.clusterTemplate) || (has(self.source.expectedVersion) && has(self.clusterTemplate.version) &&
                 self.source.expectedVersion == self.clusterTemplate.version)
+                || (oldSelf.hasValue() && self == oldSelf.value())
+              optionalOldSelf: true
               message: expectedVersion must be set and equal to clusterTemplate.version
               fieldPath: .source
-            - rule: has(self.clusterTemplate) || !has(self.targetLifecycle)
+            - rule: >-
+                has(self.clusterTemplate) || !has(self.targetLifecycle)
+                || (oldSelf.hasValue() && self == oldSelf.value())
+              optionalOldSelf: true
               message: needs clusterTemplate; remove it for a restore into an existing cluster
               fieldPath: .targetLifecycle
             - rule: >-
                 !has(self.cleanupAfterSeconds) || (has(self.targetLifecycle) && self.targetLifecycle == 'Disposable')
+                || (oldSelf.hasValue() && self == oldSelf.value())
+              optionalOldSelf: true
               message: 'needs clusterTemplate and targetLifecycle: Disposable'
               fieldPath: .cleanupAfterSeconds
             properties:
@@ -111,19 +133,34 @@ spec:
                     type: object
                     required: [bucket]
                     x-kubernetes-validations:
-                    - rule: self.provider != 's3' || (has(self.endpoint) && self.endpoint != '')
+                    - rule: >-
+                        self.provider != 's3' || (has(self.endpoint) && self.endpoint != '')
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: provider s3 needs endpoint, for example https://s3.eu-central-1.amazonaws.com
                       fieldPath: .endpoint
-                    - rule: self.provider == 'gcs' || !has(self.gcs)
+                    - rule: >-
+                        self.provider == 'gcs' || !has(self.gcs)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: the block gcs belongs to provider gcs; remove it or change provider
                       fieldPath: .gcs
-                    - rule: self.provider == 'azure' || !has(self.azure)
+                    - rule: >-
+                        self.provider == 'azure' || !has(self.azure)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: the block azure belongs to provider azure; remove it or change provider
                       fieldPath: .azure
-                    - rule: self.provider == 's3' || !has(self.objectLock)
+                    - rule: >-
+                        self.provider == 's3' || !has(self.objectLock)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: only provider s3 takes objectLock; set a retention policy on the bucket instead
                       fieldPath: .objectLock
-                    - rule: self.provider == 's3' || !has(self.roleArn) || self.roleArn == ''
+                    - rule: >-
+                        self.provider == 's3' || !has(self.roleArn) || self.roleArn == ''
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: only provider s3 takes roleArn; use workloadIdentity
                       fieldPath: .roleArn
                     properties:
@@ -245,7 +282,10 @@ spec:
                             minLength: 1
                             maxLength: 64
                             x-kubernetes-validations:
-                            - rule: self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                            - rule: >-
+                                self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: must be a duration of numbers with the units h, m or s, for example 30s, 5m or 720h
                       httpsProxy:
                         description: >-
@@ -399,7 +439,10 @@ spec:
                 type: object
                 required: [storage, tls, unseal]
                 x-kubernetes-validations:
-                - rule: self.tls.enabled && self.tls.mode != 'ACME'
+                - rule: >-
+                    self.tls.enabled && self.tls.mode != 'ACME'
+                    || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
                   message: a restore target needs TLS of mode OperatorManaged or External
                   fieldPath: .tls
                 properties:
@@ -412,7 +455,10 @@ spec:
                     minLength: 1
                     maxLength: 64
                     x-kubernetes-validations:
-                    - rule: self.matches('^v?[0-9]+\\.[0-9]+\\.[0-9]+([-+].+)?$')
+                    - rule: >-
+                        self.matches('^v?[0-9]+\\.[0-9]+\\.[0-9]+([-+].+)?$')
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: >-
                         must be a full version of three numbers, for example 2.7.2 or v2.7.2-rc1; tags such as latest
                         or 2.7 say nothing about what runs and are refused
@@ -437,7 +483,10 @@ spec:
                         minLength: 1
                         maxLength: 32
                         x-kubernetes-validations:
-                        - rule: isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
+                        - rule: >-
+                            isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: must be a Kubernetes quantity greater than zero, for example 10Gi
                       storageClassName:
                         description: >-
@@ -450,10 +499,16 @@ spec:
                     type: object
                     required: [enabled]
                     x-kubernetes-validations:
-                    - rule: "!self.enabled || self.mode != 'ACME' || has(self.acme)"
+                    - rule: >-
+                        !self.enabled || self.mode != 'ACME' || has(self.acme)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: mode ACME needs acme with at least directoryURL
                       fieldPath: .acme
-                    - rule: self.mode == 'ACME' || !has(self.acme) || !has(self.acme.sharedCache)
+                    - rule: >-
+                        self.mode == 'ACME' || !has(self.acme) || !has(self.acme.sharedCache)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: acme.sharedCache needs mode ACME; remove it or change mode
                       fieldPath: .acme
                     properties:
@@ -479,11 +534,16 @@ spec:
                         pattern: ^(([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h))+)?$
                         maxLength: 64
                         x-kubernetes-validations:
-                        - rule: self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                        - rule: >-
+                            self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: must be a duration of numbers with the units h, m or s, for example 720h
                         - rule: >-
                             !self.matches('^([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+$') || (duration(self) >
                             duration('0s') && duration(self) < duration('8760h'))
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: must be longer than 0 and shorter than 8760h, the lifetime of a server certificate
                       extraSANs:
                         description: >-
@@ -501,7 +561,10 @@ spec:
                         type: object
                         required: [directoryURL]
                         x-kubernetes-validations:
-                        - rule: '!(has(self.domain) && has(self.domains) && self.domains.size() > 0)'
+                        - rule: >-
+                            !(has(self.domain) && has(self.domains) && self.domains.size() > 0)
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: set domain or domains, not both; domains is the newer form
                           fieldPath: .domain
                         properties:
@@ -552,21 +615,35 @@ spec:
                             type: object
                             required: [mode]
                             x-kubernetes-validations:
-                            - rule: self.mode != 'ManagedPVC' || has(self.size)
+                            - rule: >-
+                                self.mode != 'ManagedPVC' || has(self.size)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: mode ManagedPVC needs size, for example 1Gi
                               fieldPath: .size
-                            - rule: self.mode != 'ManagedPVC' || !has(self.existingClaimName)
+                            - rule: >-
+                                self.mode != 'ManagedPVC' || !has(self.existingClaimName)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: only mode ExistingPVC takes existingClaimName; remove it or change mode
                               fieldPath: .existingClaimName
-                            - rule: self.mode != 'ExistingPVC' || has(self.existingClaimName)
+                            - rule: >-
+                                self.mode != 'ExistingPVC' || has(self.existingClaimName)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: mode ExistingPVC needs existingClaimName, the name of a claim in this namespace
                               fieldPath: .existingClaimName
-                            - rule: self.mode != 'ExistingPVC' || !has(self.size)
+                            - rule: >-
+                                self.mode != 'ExistingPVC' || !has(self.size)
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: only mode ManagedPVC takes size; an existing claim keeps its own
                               fieldPath: .size
                             - rule: >-
                                 self.mode != 'ExistingPVC' || !has(self.storageClassName) ||
                                 self.storageClassName.size() == 0
+                                || (oldSelf.hasValue() && self == oldSelf.value())
+                              optionalOldSelf: true
                               message: only mode ManagedPVC takes storageClassName; an existing claim keeps its own
                               fieldPath: .storageClassName
                             properties:
@@ -594,11 +671,15 @@ spec:
                                 minLength: 1
                                 maxLength: 32
                                 x-kubernetes-validations:
-                                - rule: isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
+                                - rule: >-
+                                    isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
+                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                  optionalOldSelf: true
                                   message: must be a Kubernetes quantity greater than zero, for example 10Gi
                                 - rule: >-
                                     !isQuantity(string(self)) || !isQuantity(string(oldSelf)) ||
                                     quantity(string(self)).compareTo(quantity(string(oldSelf))) >= 0
+                                    || self == oldSelf
                                   message: 'volumes cannot shrink: keep the present size or ask for more'
                               storageClassName:
                                 description: >-
@@ -610,55 +691,106 @@ spec:
                     description: Seal of the new cluster; it must be able to decrypt the snapshot.
                     type: object
                     x-kubernetes-validations:
-                    - rule: self.type != 'awskms' || has(self.awskms)
+                    - rule: >-
+                        self.type != 'awskms' || has(self.awskms)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: type awskms needs the block awskms
                       fieldPath: .awskms
-                    - rule: self.type != 'gcpckms' || has(self.gcpCloudKMS)
+                    - rule: >-
+                        self.type != 'gcpckms' || has(self.gcpCloudKMS)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: type gcpckms needs the block gcpCloudKMS
                       fieldPath: .gcpCloudKMS
-                    - rule: self.type != 'azurekeyvault' || has(self.azureKeyVault)
+                    - rule: >-
+                        self.type != 'azurekeyvault' || has(self.azureKeyVault)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: type azurekeyvault needs the block azureKeyVault
                       fieldPath: .azureKeyVault
-                    - rule: self.type != 'transit' || has(self.transit)
+                    - rule: >-
+                        self.type != 'transit' || has(self.transit)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: type transit needs the block transit
                       fieldPath: .transit
-                    - rule: self.type != 'kmip' || has(self.kmip)
+                    - rule: >-
+                        self.type != 'kmip' || has(self.kmip)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: type kmip needs the block kmip
                       fieldPath: .kmip
-                    - rule: self.type != 'ocikms' || has(self.ocikms)
+                    - rule: >-
+                        self.type != 'ocikms' || has(self.ocikms)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: type ocikms needs the block ocikms
                       fieldPath: .ocikms
-                    - rule: self.type != 'pkcs11' || has(self.pkcs11)
+                    - rule: >-
+                        self.type != 'pkcs11' || has(self.pkcs11)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: type pkcs11 needs the block pkcs11
                       fieldPath: .pkcs11
-                    - rule: self.type != 'kms' || has(self.kms)
+                    - rule: >-
+                        self.type != 'kms' || has(self.kms)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: type kms needs the block kms
                       fieldPath: .kms
-                    - rule: self.type == 'static' || !has(self.static)
+                    - rule: >-
+                        self.type == 'static' || !has(self.static)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: the block static belongs to type static; remove it or change type
                       fieldPath: .static
-                    - rule: self.type == 'awskms' || !has(self.awskms)
+                    - rule: >-
+                        self.type == 'awskms' || !has(self.awskms)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: the block awskms belongs to type awskms; remove it or change type
                       fieldPath: .awskms
-                    - rule: self.type == 'gcpckms' || !has(self.gcpCloudKMS)
+                    - rule: >-
+                        self.type == 'gcpckms' || !has(self.gcpCloudKMS)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: the block gcpCloudKMS belongs to type gcpckms; remove it or change type
                       fieldPath: .gcpCloudKMS
-                    - rule: self.type == 'azurekeyvault' || !has(self.azureKeyVault)
+                    - rule: >-
+                        self.type == 'azurekeyvault' || !has(self.azureKeyVault)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: the block azureKeyVault belongs to type azurekeyvault; remove it or change type
                       fieldPath: .azureKeyVault
-                    - rule: self.type == 'transit' || !has(self.transit)
+                    - rule: >-
+                        self.type == 'transit' || !has(self.transit)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: the block transit belongs to type transit; remove it or change type
                       fieldPath: .transit
-                    - rule: self.type == 'kmip' || !has(self.kmip)
+                    - rule: >-
+                        self.type == 'kmip' || !has(self.kmip)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: the block kmip belongs to type kmip; remove it or change type
                       fieldPath: .kmip
-                    - rule: self.type == 'ocikms' || !has(self.ocikms)
+                    - rule: >-
+                        self.type == 'ocikms' || !has(self.ocikms)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: the block ocikms belongs to type ocikms; remove it or change type
                       fieldPath: .ocikms
-                    - rule: self.type == 'pkcs11' || !has(self.pkcs11)
+                    - rule: >-
+                        self.type == 'pkcs11' || !has(self.pkcs11)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: the block pkcs11 belongs to type pkcs11; remove it or change type
                       fieldPath: .pkcs11
-                    - rule: self.type == 'kms' || !has(self.kms)
+                    - rule: >-
+                        self.type == 'kms' || !has(self.kms)
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: the block kms belongs to type kms; remove it or change type
                       fieldPath: .kms
                     properties:
@@ -845,16 +977,23 @@ spec:
                           Settings of type kmip: endpoint with its members, or the older address with its own.
                         type: object
                         x-kubernetes-validations:
-                        - rule: has(self.endpoint) != has(self.address)
+                        - rule: >-
+                            has(self.endpoint) != has(self.address)
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: set endpoint or its older form address, and only one of them
                           fieldPath: .endpoint
                         - rule: >-
                             !has(self.endpoint) || (has(self.kmsKeyID) && has(self.clientCert) && has(self.clientKey))
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: endpoint needs kmsKeyID, clientCert and clientKey beside it
                           fieldPath: .endpoint
                         - rule: >-
                             !has(self.endpoint) || !(has(self.certificate) || has(self.key) || has(self.tlsServerName)
                             || has(self.tlsSkipVerify))
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: >-
                             certificate, key, tlsServerName and tlsSkipVerify belong to the older address; with
                             endpoint use clientCert, clientKey and serverName
@@ -863,6 +1002,8 @@ spec:
                             !has(self.address) || !(has(self.kmsKeyID) || has(self.clientCert) || has(self.clientKey)
                             || has(self.serverName) || has(self.timeout) || has(self.encryptAlg) ||
                             has(self.tls12Ciphers))
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: >-
                             kmsKeyID, clientCert, clientKey, serverName, timeout, encryptAlg and tls12Ciphers need
                             endpoint instead of address
@@ -928,7 +1069,10 @@ spec:
                         type: object
                         required: [cryptoEndpoint, keyID, managementEndpoint]
                         x-kubernetes-validations:
-                        - rule: '!(has(self.authType) && has(self.authTypeAPIKey))'
+                        - rule: >-
+                            !(has(self.authType) && has(self.authTypeAPIKey))
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: set authTypeAPIKey or its older form authType, not both
                           fieldPath: .authType
                         properties:
@@ -967,10 +1111,16 @@ spec:
                         type: object
                         required: [lib]
                         x-kubernetes-validations:
-                        - rule: (has(self.slot) && self.slot != '') || (has(self.tokenLabel) && self.tokenLabel != '')
+                        - rule: >-
+                            (has(self.slot) && self.slot != '') || (has(self.tokenLabel) && self.tokenLabel != '')
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: set slot or tokenLabel to name the token
                           fieldPath: .slot
-                        - rule: has(self.keyLabel) || (has(self.keyID) && self.keyID != '')
+                        - rule: >-
+                            has(self.keyLabel) || (has(self.keyID) && self.keyID != '')
+                            || (oldSelf.hasValue() && self == oldSelf.value())
+                          optionalOldSelf: true
                           message: needs keyLabel or keyID to name the key
                           fieldPath: .keyLabel
                         properties:
@@ -1205,14 +1355,16 @@ spec:
                     description: Plugins that the seal needs.
                     type: array
                     maxItems: 16
+                    x-kubernetes-validations:
+                    - rule: >-
+                        self.all(p, (has(p.image) && p.image != '') || (has(p.command) && p.command != ''))
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
+                      message: each plugin needs image or command to say where its binary is
                     items:
                       description: One plugin.
                       type: object
                       required: [name, type]
-                      x-kubernetes-validations:
-                      - rule: (has(self.image) && self.image != '') || (has(self.command) && self.command != '')
-                        message: needs image or command to say where the binary is
-                        fieldPath: .image
                       properties:
                         type:
                           description: 'Kind of plugin: secret, auth, database or kms.'
@@ -1336,7 +1488,10 @@ spec:
                     description: Init container of the pods.
                     type: object
                     x-kubernetes-validations:
-                    - rule: '!has(self.enabled) || self.enabled'
+                    - rule: >-
+                        !has(self.enabled) || self.enabled
+                        || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
                       message: >-
                         cannot be false: pods without the init container have no configuration; remove the field
                       fieldPath: .enabled

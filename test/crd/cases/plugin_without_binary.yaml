@@ -1,6 +1,6 @@
 # A plugin is somewhere.
 # expect: refused
-# message: spec.plugins[0].image
+# message: spec.plugins
 # message: needs image or command
 apiVersion: openbao.org/v1alpha1
 kind: OpenBaoCluster
