@@ -89,7 +89,6 @@ address: "$node_address"
 authentication: {anonymous: {enabled: true}, webhook: {enabled: false}}
 authorization: {mode: AlwaysAllow}
 cgroupDriver: cgroupfs
-failCgroupV1: false
 failSwapOn: false
 maxPods: 250
 containerRuntimeEndpoint: unix://$CLUSTER_DIR/containerd.sock
@@ -99,6 +98,8 @@ resolvConf: $CLUSTER_DIR/resolv.conf
 imageGCHighThresholdPercent: 100
 imageGCLowThresholdPercent: 99
 EOT
+  # The kubelet knows this field since 1.31.
+  [ "$CLUSTER_KUBERNETES" = 1.30 ] || echo "failCgroupV1: false" >>kubelet.yaml
 }
 
 write_configuration() {

@@ -4,6 +4,7 @@
 
 export CLUSTER_DIR=${CLUSTER_DIR:-/tmp/cluster}
 export CLUSTER_CACHE=${CLUSTER_CACHE:-$HOME/.cache/cluster}
+. "$(dirname "${BASH_SOURCE[0]}")/kubernetes.sh" || exit 2
 
 # The one cluster of this machine is written here, because cgroups and addresses allow only one at a
 # time.

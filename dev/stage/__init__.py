@@ -13,6 +13,9 @@ CLUSTER_DIR = pathlib.Path(os.environ.get("CLUSTER_DIR", "/tmp/cluster"))
 CLUSTER_CACHE = pathlib.Path(
     os.environ.get("CLUSTER_CACHE", os.path.expanduser("~/.cache/cluster"))
 )
+KUBERNETES = os.environ.get("CLUSTER_KUBERNETES", "1.34")
+# Holds kube and kubectl of that version, as in dev/cluster/kubernetes.sh.
+KUBE_DIRECTORY = CLUSTER_CACHE if KUBERNETES == "1.34" else CLUSTER_CACHE / f"kube-{KUBERNETES}"
 STATE = ROOT / "build" / "stage"
 IP_FAMILIES = os.environ.get("CLUSTER_IP_FAMILIES", "IPv4").split(",")
 DOMAIN = os.environ.get("CLUSTER_DOMAIN", "cluster.local")
@@ -23,5 +26,5 @@ os.environ.setdefault("CLUSTER_DIR", str(CLUSTER_DIR))
 os.environ.setdefault("CLUSTER_CACHE", str(CLUSTER_CACHE))
 # Programs of dev/cluster that are called from here find kubectl and the cluster as after `env`.
 os.environ["KUBECONFIG"] = str(CLUSTER_DIR / "admin.kubeconfig")
-os.environ["PATH"] = f"{CLUSTER_CACHE}:{os.environ['PATH']}"
+os.environ["PATH"] = f"{KUBE_DIRECTORY}:{CLUSTER_CACHE}:{os.environ['PATH']}"
 sys.path.insert(0, str(ROOT / "dev" / "cluster"))

@@ -4,7 +4,7 @@ import contextlib
 import json
 import subprocess
 
-from . import CLUSTER_CACHE, ROOT, STATE, api, node
+from . import CLUSTER_CACHE, KUBE_DIRECTORY, ROOT, STATE, api, node
 from .cluster import is_ready
 from .waiting import until
 
@@ -53,7 +53,7 @@ def helm(*words, fails=False):
 
 def install_crds():
     """For an operator that runs without the chart, which brings them itself."""
-    kubectl = str(CLUSTER_CACHE / "kubectl")
+    kubectl = str(KUBE_DIRECTORY / "kubectl")
     crds = str(ROOT / "config" / "crd")
     _run(kubectl, "apply", "--server-side", "--force-conflicts", "-f", crds)
     _run(kubectl, "wait", "--for=condition=Established", "crd", "--all", "--timeout=60s")

@@ -6,7 +6,7 @@ import subprocess
 
 import yaml
 
-from . import CLUSTER_CACHE, ROOT
+from . import KUBE_DIRECTORY, ROOT
 
 SAMPLES = ROOT / "config" / "samples"
 
@@ -40,7 +40,7 @@ def apply(name, namespace, **changes):
     for one in written:
         if one["kind"].startswith("OpenBao"):
             one["spec"] = merged(one["spec"], changes)
-    command = [CLUSTER_CACHE / "kubectl", "-n", namespace, "apply", "-f", "-"]
+    command = [KUBE_DIRECTORY / "kubectl", "-n", namespace, "apply", "-f", "-"]
     done = subprocess.run(
         command, input=yaml.safe_dump_all(written), capture_output=True, text=True, check=False
     )

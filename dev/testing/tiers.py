@@ -35,7 +35,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "dev"))
-from stage import CLUSTER_CACHE, CLUSTER_DIR, background, bring_up, machine, network, phase  # noqa: E402
+from stage import CLUSTER_DIR, background, bring_up, machine, network, phase  # noqa: E402
 from testing import ctest  # noqa: E402
 
 LOGS = ROOT / "build" / "test-logs"
@@ -197,13 +197,11 @@ class Run:
         if not self.parts_are_built(node_parts) or not self.cluster_up():
             self.fails("contract", "the cluster could not be brought up")
             return
-        path = str(CLUSTER_CACHE) + os.pathsep + os.environ["PATH"]
         self.tier(
             "contract",
             jobs=CONTRACTS_AT_ONCE,
             prefix=network.prefix(),
             KUBECONFIG=str(CLUSTER_DIR / "admin.kubeconfig"),
-            PATH=path,
         )
 
     def parts_are_built(self, node_parts):

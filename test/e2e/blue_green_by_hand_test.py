@@ -22,7 +22,7 @@ class ByHand(BlueGreenStory):
     def type(self, words, **more):
         """Runs the command that ends `words`, in a shell as a person has it."""
         command = re.search(r"(kubectl -n|echo ').*", words)[0]
-        path = f"{CLUSTER_CACHE}:{CLUSTER_CACHE}/openbao-{VERSION}:{os.environ['PATH']}"
+        path = f"{CLUSTER_CACHE}/openbao-{VERSION}:{os.environ['PATH']}"
         environment = {**os.environ, "PATH": path, "TOKEN": self.vault.token(), **more}
         done = subprocess.run(
             ["bash", "-c", command], env=environment, capture_output=True, text=True, timeout=60

@@ -7,13 +7,13 @@ import time
 from pathlib import Path
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "dev"))
-from stage import CLUSTER_CACHE, api, installation
+from stage import KUBE_DIRECTORY, api, installation
 from stage.cluster import CLUSTER_LABEL, is_ready
 from stage.story import Story, main
 from stage.waiting import until
 from stage.writer import Writer
 
-KUBECTL = str(CLUSTER_CACHE / "kubectl")
+KUBECTL = str(KUBE_DIRECTORY / "kubectl")
 
 
 class Drain(Story):

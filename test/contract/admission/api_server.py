@@ -16,7 +16,8 @@ import time
 from pathlib import Path
 
 CACHE = Path(os.environ.get("CLUSTER_CACHE", Path.home() / ".cache/cluster"))
-KUBE = CACHE / "kube"
+KUBERNETES = os.environ.get("CLUSTER_KUBERNETES", "1.34")
+KUBE = CACHE / "kube" if KUBERNETES == "1.34" else CACHE / f"kube-{KUBERNETES}" / "kube"
 ETCD = Path("/usr/bin/etcd")
 ENDS_WITH_US = ["setpriv", "--pdeathsig", "KILL"]
 READY_SECONDS = 300
