@@ -4,6 +4,7 @@
 // collector is first in a foreground deletion), none of these has an owner. Deletion works while
 // paused and with a spec that could not run: nobody's namespace hangs because of us.
 #include "pass.hpp"
+#include "proof_of_no_data.hpp"
 #include "seal_key_copy.hpp"
 #include "secrets.hpp"
 
@@ -109,13 +110,6 @@ std::optional<std::pair<int, ClaimView>> claim_of_any_revision(const api::Cluste
 
 /// What goes with the cluster: everything of its name, or only what was made for this very object.
 enum class Whose { Everybodys, Own };
-
-/// Nothing was ever asked to be initialised: what was made for this object holds nothing, and would
-/// only keep a later one of its name from beginning.
-bool never_lived(const Pass& pass) {
-  return !pass.workload.initialized && pass.workload.initialization_started_at.empty() &&
-         pass.workload.accepted_loss.empty() && !pass.cluster.self_init();
-}
 
 /// The claims as the API server shows them now. A volume that no watch has told of yet must not
 /// stay behind, or a cluster of the same name would start on it.
@@ -276,10 +270,14 @@ async::Task<void> step_deletion(Pass& pass) {
   }
   bool done = false;
   const bool retain = pass.cluster.deletion_policy() == api::DeletionPolicy::Retain;
-  if (retain && !never_lived(pass)) {
+  std::optional<bool> may_delete = true;
+  if (retain) {
+    may_delete = co_await prove_no_data(pass);
+  }
+  if (may_delete == false) {
     co_await step_claims(pass);
     done = co_await retain_secrets(pass);
-  } else {
+  } else if (may_delete == true) {
     const Whose whose = retain ? Whose::Own : Whose::Everybodys;
     done = co_await delete_volumes(pass, whose);
     if (done) {
