@@ -1,5 +1,6 @@
 # The world, shared with the fault tier, and the scenario tier.
 add_library(scenario STATIC script.cpp world.cpp reading.cpp stage.cpp stage_damage.cpp stage_look.cpp stage_kubernetes.cpp stage_groups.cpp invariants.cpp upgrade_commands.cpp backup_commands.cpp restore_commands.cpp drill_commands.cpp colour_commands.cpp watch_commands.cpp move_commands.cpp taken_over_commands.cpp hashed_names.cpp)
+target_sources(scenario PRIVATE people_commands.cpp velero.cpp)
 target_include_directories(scenario PUBLIC ${CMAKE_SOURCE_DIR}/test)
 target_link_libraries(scenario PUBLIC baokeeper_app sim_bao sim_kube sim_objectstore)
 
@@ -38,6 +39,7 @@ baokeeper_stories(stories_of_moves taken_over_twice move_in move_in_refused move
 baokeeper_stories(stories_of_returns move_in_deleted_before_login delete_without_status never_lived)
 baokeeper_stories(stories_of_backups backup_schedule_changed backup_restore_unknown backup_secret_missing backup_missed
                   backup_killed backup_manual backup_scheduled backup_never_good drill_bad_input drill_damaged)
+baokeeper_stories(stories_of_people people_bring_back backup_field_refused)
 baokeeper_stories(stories_of_restores restore_object_missing restore_job_refused restore_killed_before restore_killed_after
                   restore_unverified restore_operator_restarts restore_bad_input restore_refused restore_well restore_answer_lost
                   restore_two restore_not_restored restore_fresh_taken restore_fresh_deleted restore_fresh_disposable)

@@ -225,6 +225,7 @@ std::string Stage::perform(const std::string& line) {
     trace = trace ? trace : drills_.perform(name, arguments);
     trace = trace ? trace : colours_.perform(name, arguments);
     trace = trace ? trace : watches_.perform(name, arguments);
+    trace = trace ? trace : people_.perform(name, arguments);
     trace = trace ? trace : moves_.perform(name, arguments);
     trace = trace ? trace : taken_over_.perform(name, arguments);
     return trace ? without_random(*trace) : throw std::runtime_error("no such command: " + line);

@@ -7,6 +7,7 @@
 #include "scenario/drill_commands.hpp"
 #include "scenario/invariants.hpp"
 #include "scenario/move_commands.hpp"
+#include "scenario/people_commands.hpp"
 #include "scenario/restore_commands.hpp"
 #include "scenario/taken_over_commands.hpp"
 #include "scenario/upgrade_commands.hpp"
@@ -116,6 +117,7 @@ class Stage {
   WatchCommands watches_{*this};
   MoveCommands moves_{*this};
   TakenOverCommands taken_over_{*this};
+  PeopleCommands people_{*this, world_, invariants_};
   std::function<void(OperatorLife&)> prepare_;
   std::string lose_answer_of_;                 // a path of OpenBao
   std::size_t requests_told_ = 0;              // by `cost`

@@ -70,6 +70,10 @@ class Kubelet {
   void keep_one_node() { options_.nodes = 1; }
   /// The data directory of a claim, or null.
   std::shared_ptr<DataDirectory> data_of(const std::string& claim_uid) const;
+  /// The claim is bound to a volume that exists already.
+  void attach(const std::string& claim_uid, std::shared_ptr<DataDirectory> data) {
+    directories_[claim_uid] = std::move(data);
+  }
 
  private:
   friend class PodWorker;

@@ -31,6 +31,21 @@ std::int64_t newest(const ApiServer& server, const Object& stateful_set) {
   return number;
 }
 
+/// Revisions without an owner, as a backup tool brings them back. The real controller finds them by
+/// their labels (adoptOrphanRevisions); these have none, so their name decides.
+void adopt_revisions(ApiServer& server, const Object& stateful_set) {
+  for (const auto& one : server.store().list(kControllerRevisions, namespace_of(stateful_set))) {
+    const std::string name = name_of(*one);
+    if (kube::controller_uid_of(*one).empty() &&
+        name.substr(0, name.rfind('-')) == name_of(stateful_set)) {
+      server.edit({kControllerRevisions, kube::key_of(*one)}, [&stateful_set](Object& revision) {
+        kube::make_at(revision, {"metadata"})["ownerReferences"] =
+            json::array{controller_reference(stateful_set)};
+      });
+    }
+  }
+}
+
 /// A revision holds its template as a patch of the StatefulSet. Source: Kubernetes
 /// pkg/controller/statefulset getPatch.
 Object patch_of(const Object& stateful_set) {
@@ -49,6 +64,7 @@ std::string revision_name(const Object& stateful_set) {
 std::string record_revision(ApiServer& server, const Object& stateful_set) {
   const auto name = revision_name(stateful_set);
   const Ref ref{kControllerRevisions, {namespace_of(stateful_set), name}};
+  adopt_revisions(server, stateful_set);
   const auto last = newest(server, stateful_set);
   const auto known = server.store().find(ref);
   if (!known) {
