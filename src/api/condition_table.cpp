@@ -265,7 +265,7 @@ const std::vector<ConditionRow>& condition_table() {
       {kBackingUp, True, "InProgress", "A backup runs."},
       {kBackingUp, False, "Idle", "No backup runs."},
       {kBackingUp, False, "BackupFailed", "The last backup failed; the next one has not run yet."},
-      {kBackingUp, False, "BackupBlocked", "A backup is due, and something is in its way."},
+      {kBackingUp, False, "BackupBlocked", "Something keeps backups from starting."},
 
       {kOperationLockBlocked, False, "NotBlocked", "No upgrade waits for another operation."},
       {kRestoring, False, "Idle", "No restore holds the cluster."},

@@ -14,6 +14,13 @@ status::Backup backup_facts(const api::Cluster& cluster) {
     return {State::Running,
             fmt::format("A {} backup runs: Job {}.", backup.active->type, backup.active->job)};
   }
+  if (cluster.paused() && kube::at(cluster.spec, {"backup"}).is_object()) {
+    return {State::Blocked, "No backup starts while spec.paused is true."};
+  }
+  if (backup.blocked && backup.blocked->reason == api::kBackupFieldRefused) {
+    return {State::Blocked,
+            "No backup starts until this field is corrected: " + backup.blocked->message};
+  }
   if (backup.blocked) {
     return {State::Blocked,
             fmt::format("A backup is due and cannot start ({}, since {}): {}",

@@ -65,6 +65,9 @@ struct ActiveBackup {
   bool operator==(const ActiveBackup&) const = default;
 };
 
+/// The reason of backups and restore tests that wait for a field of theirs to be corrected.
+inline constexpr std::string_view kBackupFieldRefused = "SpecRefused";
+
 /// status.backup.blocked: why one that is due does not begin.
 struct BlockedBackup {
   std::string reason;   // CamelCase

@@ -77,6 +77,17 @@ Step decide_obstacle(const Record& record, const Observation& seen) {
   if (seen.initializing) {
     return blocked("ClusterInitializing", "The cluster is still being created.");
   }
+  if (!seen.unverified.empty()) {
+    return blocked(
+        "ImageVerificationFailed",
+        fmt::format("The backup waits: {}. Condition ImagesVerified says more.", seen.unverified));
+  }
+  if (record.upgrade && !record.upgrade->failure && seen.spec_refused) {
+    return blocked("UpgradeInProgress",
+                   fmt::format("The upgrade to {} waits until the refused field of spec is "
+                               "corrected (see condition Degraded). Backups go on after it.",
+                               record.upgrade->target_version));
+  }
   // One that has stopped has let go of the cluster; its next try waits for the backup in turn.
   if (record.upgrade && !record.upgrade->failure) {
     return blocked("UpgradeInProgress",
@@ -88,7 +99,7 @@ Step decide_obstacle(const Record& record, const Observation& seen) {
   const bool two_colours =
       record.blue_green && (is_active(*record.blue_green) || record.blue_green->failed_target);
   const std::string running = running_version(record);
-  if (!record.upgrade && !two_colours && !running.empty() &&
+  if (!record.upgrade && !two_colours && !seen.spec_refused && !running.empty() &&
       !same_version(running, seen.wanted_version)) {
     return blocked("UpgradePending",
                    fmt::format("The servers run {}, and spec asks for {}: the upgrade comes first.",
@@ -163,8 +174,15 @@ Step decide_idle(const Record& record, const Observation& seen) {
   if (!seen.spec) {
     return step(kept.next_scheduled || kept.blocked ? StepKind::Forget : StepKind::Idle);
   }
+  if (seen.deleting || seen.paused || !seen.initialized) {
+    return step(StepKind::Idle);
+  }
+  // At once, and not when the next one is due: the refused field may be the schedule.
+  if (!seen.refused_field.empty()) {
+    return step(StepKind::Blocked, std::string(api::kBackupFieldRefused), seen.refused_field);
+  }
   const auto plan = schedule::parse_schedule(seen.spec->schedule);
-  if (seen.deleting || seen.paused || !seen.initialized || !seen.spec_problem.empty() || !plan) {
+  if (!plan) {
     return step(StepKind::Idle);
   }
   const std::string hash = schedule::schedule_hash(seen.spec->schedule);

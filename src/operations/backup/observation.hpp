@@ -33,7 +33,9 @@ struct Observation {
   bool paused = false;
   bool initialized = false;
   bool initializing = false;  // status.phase
-  std::string spec_problem;   // the cluster's whole spec; "" = it can work
+  std::string refused_field;  // why a field that backups need is refused; "" = none is
+  bool spec_refused = false;  // for any field, so that no upgrade begins
+  std::string unverified;     // why the image of the Job may not run yet; "" = it may
   std::optional<api::BackupSpec> spec;
   std::string trigger;  // a value of the annotation that was not acted on
   bool can_log_in = false;

@@ -1,6 +1,7 @@
 #include "turn.hpp"
 
 #include "../known_cluster.hpp"
+#include "../refused_fields.hpp"
 #include "../snapshot/ask_snapshot.hpp"
 #include "../snapshot/make_snapshot_job.hpp"
 #include "decide.hpp"
@@ -51,12 +52,14 @@ Observation observe(const kube::Store& store,
   seen.cluster_uid = cluster.uid;
   seen.now = now;
   seen.deleting = cluster.deleting;
-  seen.paused = cluster.paused() || cluster.profile() == api::Profile::Unset;
+  seen.paused = cluster.paused();
   seen.initialized = cluster.initialized();
   seen.initializing = cluster.phase() == "Initializing";
   seen.spec = api::backup_spec(cluster);
   if (seen.spec) {
-    seen.spec_problem = spec_problem(cluster);
+    const auto refused = api::validate(cluster);
+    seen.refused_field = refusal_of_backups(refused);
+    seen.spec_refused = !refused.empty();
   }
   seen.trigger = api::manual_trigger(cluster);
   seen.can_log_in =
@@ -142,15 +145,17 @@ class BackupTurn final : public ClusterTurn {
   Step step_;
 };
 
+bool waits_for_edit(const Step& step) { return step.reason == api::kBackupFieldRefused; }
+
 bool needs_answers(const Step& step) {
-  return step.kind == Step::Kind::Blocked ||
+  return (step.kind == Step::Kind::Blocked && !waits_for_edit(step)) ||
          (step.kind == Step::Kind::Act && step.act == Act::Begin);
 }
 
 async::Task<Result<Done>> BackupTurn::look() {
   seen_ = observe(services_.store, *cluster_, record_, memory_, services_.clock.wall_now());
-  if (seen_.spec && seen_.spec_problem.empty()) {
-    seen_.spec_problem = api::unverified_program(*cluster_, services_.operator_image);
+  if (seen_.spec && seen_.refused_field.empty()) {
+    seen_.unverified = api::unverified_program(*cluster_, services_.operator_image);
   }
   step_ = decide(record_, seen_);
   if (needs_answers(step_)) {
@@ -206,7 +211,7 @@ Rest BackupTurn::rest() {
     case Step::Kind::Wait:
       return {until};
     case Step::Kind::Blocked:
-      return {std::min(until, kBlocked)};
+      return waits_for_edit(step_) ? Rest{kNever, true} : Rest{std::min(until, kBlocked)};
     default:
       return {};
   }

@@ -72,6 +72,11 @@ std::optional<Obstacle> obstacle_of(const Record& record, const Observation& see
     return Obstacle{"NoSnapshot",
                     "There is no good snapshot yet: the test begins after the first backup."};
   }
+  if (!seen.unverified.empty()) {
+    return Obstacle{
+        "ImageVerificationFailed",
+        fmt::format("The test waits: {}. Condition ImagesVerified says more.", seen.unverified)};
+  }
   if (auto version = copy_version(*seen.spec, *snapshot); version.obstacle) {
     return version.obstacle;
   }
@@ -165,8 +170,11 @@ Step decide_due(const Record& record, const Observation& seen) {
         test.next_scheduled || !test.schedule_hash.empty() || !test.conditions.empty();
     return step(waits ? StepKind::Forget : StepKind::Idle);
   }
-  if (seen.deleting || seen.paused || !seen.spec_problem.empty()) {
+  if (seen.deleting || seen.paused) {
     return step(StepKind::Idle);
+  }
+  if (!seen.refused_field.empty()) {
+    return step(StepKind::Blocked, std::string(api::kBackupFieldRefused), seen.refused_field);
   }
   const auto due =
       seen.spec->schedule.empty() ? due_by_count(record, seen) : due_by_schedule(test, seen);

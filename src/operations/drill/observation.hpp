@@ -42,7 +42,8 @@ struct Observation {
   WallTime now{};
   bool deleting = false;
   bool paused = false;
-  std::string spec_problem;  // the cluster's whole spec; "" = it can work
+  std::string refused_field;  // why a field that tests need is refused; "" = none is
+  std::string unverified;     // why the image of the Job may not run yet; "" = it may
   std::optional<api::RestoreTestSpec> spec;
   std::string watched;  // the only namespace that is; "" = all
   /// Of the test that runs. What it is made of was made by this process, as far as it knows: else

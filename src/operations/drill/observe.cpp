@@ -1,6 +1,6 @@
 #include "observe.hpp"
 
-#include "../known_cluster.hpp"
+#include "../refused_fields.hpp"
 
 #include "baokeeper/api/restore.hpp"
 
@@ -67,7 +67,7 @@ Observation observe(const kube::Store& store,
   seen.paused = cluster.paused() || cluster.profile() == api::Profile::Unset;
   seen.spec = api::restore_test_spec(cluster);
   if (seen.spec) {
-    seen.spec_problem = spec_problem(cluster);
+    seen.refused_field = refusal_of_restore_tests(api::validate(cluster));
   }
   seen.watched = std::move(watched);
   if (const auto& active = record.backup.restore_test.active) {

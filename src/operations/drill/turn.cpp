@@ -143,8 +143,8 @@ void DrillTurn::observe_now() {
                   memory_,
                   services_.watch_namespace,
                   services_.clock.wall_now());
-  if (seen_.spec && seen_.spec_problem.empty()) {
-    seen_.spec_problem = api::unverified_program(*cluster_, services_.operator_image);
+  if (seen_.spec && seen_.refused_field.empty()) {
+    seen_.unverified = api::unverified_program(*cluster_, services_.operator_image);
   }
   step_ = decide(record_, seen_);
 }

@@ -207,8 +207,15 @@ TEST_F(Drill, APausedClusterBeginsNone) {
   seen.deleting = true;
   EXPECT_EQ(decided().kind, StepKind::Idle);
   seen.deleting = false;
-  seen.spec_problem = "spec.x: words";
-  EXPECT_EQ(decided().kind, StepKind::Idle);
+  EXPECT_EQ(decided().kind, StepKind::Begin);
+}
+
+TEST_F(Drill, ItReportsARefusedFieldAndAnUnverifiedImage) {
+  seen.unverified = "image x is not signed";
+  EXPECT_EQ(decided().reason, "ImageVerificationFailed");
+  seen.refused_field = "spec.backup.restoreTest.schedule is wrong.";
+  EXPECT_EQ(decided().kind, StepKind::Blocked);
+  EXPECT_EQ(decided().message, seen.refused_field);
 }
 
 TEST_F(Drill, ItWaitsForASnapshotThatIsBeingTaken) {
