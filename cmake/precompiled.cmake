@@ -3,14 +3,14 @@
 # No others: a file that lacks an include, or has a name that one more header takes, would compile in one build only.
 set(common <algorithm> <chrono> <functional> <map> <memory> <set> <sstream> <variant> <boost/json.hpp> <fmt/format.h>
   <baokeeper/async/deadline.hpp> <baokeeper/kube/object.hpp>)
-# A precompiled header serves one set of options: these are compiled as sim_kube is.
+# A precompiled header serves one set of options: these have -O2 in every preset (test/presets_test.py).
 set(optimised baokeeper_kube_types sim_kube)
 foreach(name precompiled precompiled_optimised)
   add_library(${name} STATIC ${CMAKE_SOURCE_DIR}/cmake/precompiled.cpp)
   target_link_libraries(${name} PRIVATE baokeeper_flags)
   target_precompile_headers(${name} PRIVATE ${common})
 endforeach()
-target_compile_options(precompiled_optimised PRIVATE $<$<CONFIG:Debug>:-O2>)
+target_compile_options(precompiled_optimised PRIVATE -O2)
 
 function(baokeeper_precompile directory)
   get_property(targets DIRECTORY ${directory} PROPERTY BUILDSYSTEM_TARGETS)
@@ -18,7 +18,7 @@ function(baokeeper_precompile directory)
     get_target_property(type ${target} TYPE)
     if(target IN_LIST optimised)
       target_precompile_headers(${target} REUSE_FROM precompiled_optimised)
-    elseif(type MATCHES "^(STATIC_LIBRARY|EXECUTABLE)$" AND NOT target MATCHES "^(baokeeper_boost|precompiled.*)$")
+    elseif(type MATCHES "^(STATIC_LIBRARY|EXECUTABLE)$" AND NOT target MATCHES "^(baokeeper_boost|precompiled.*|toolchain_.*)$")
       target_precompile_headers(${target} REUSE_FROM precompiled)
     endif()
   endforeach()
