@@ -36,36 +36,27 @@ function(baokeeper_in_gate target test)
   set_property(TEST ${test} APPEND PROPERTY LABELS gate)
 endfunction()
 
-# The executable alone. Each test file has a namespace of its own, so that many fit into one unit.
-function(baokeeper_test_program name)
-  cmake_parse_arguments(T "" "" "SOURCES;LIBS" ${ARGN})
+# baokeeper_test(NAME SOURCES... [LIBS ...]): a GoogleTest executable, one ctest entry per executable, with the tier as its label.
+# Every unit test is in the gate. SLOW marks a search that takes minutes: the gate runs a smaller one under another name.
+# Each test file has a namespace of its own, so that many fit into one unit.
+function(baokeeper_test name)
+  cmake_parse_arguments(T "SLOW" "TIER;TIMEOUT" "SOURCES;LIBS" ${ARGN})
+  if(NOT T_SOURCES)
+    return()
+  endif()
   add_executable(${name} ${T_SOURCES})
   set_target_properties(${name} PROPERTIES UNITY_BUILD_BATCH_SIZE 40)
   target_include_directories(${name} PRIVATE ${CMAKE_SOURCE_DIR}/test)
   target_link_libraries(${name} PRIVATE ${T_LIBS} gtest gmock gtest_main)
   add_test(NAME ${name} COMMAND ${name} --gtest_brief=1 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
-endfunction()
-
-# baokeeper_test(NAME SOURCES... [LIBS ...]): a GoogleTest executable, one ctest entry per executable, with the tier as its label.
-function(baokeeper_test name)
-  cmake_parse_arguments(T "" "TIER;TIMEOUT" "SOURCES;LIBS" ${ARGN})
-  if(NOT T_SOURCES)
-    return()
-  endif()
-  baokeeper_test_program(${name} SOURCES ${T_SOURCES} LIBS ${T_LIBS})
   if(NOT T_TIER)
     set(T_TIER unit)
   endif()
   if(NOT T_TIMEOUT)
-    set(T_TIMEOUT 120)
+    set(T_TIMEOUT 300)
   endif()
   set_tests_properties(${name} PROPERTIES LABELS ${T_TIER} TIMEOUT ${T_TIMEOUT})
-endfunction()
-
-# The same for the gate alone: other builds have those tests in programs of their own.
-function(baokeeper_gate_test name)
-  baokeeper_test_program(${name} ${ARGN})
-  set_target_properties(${name} PROPERTIES EXCLUDE_FROM_ALL ON)
-  set_tests_properties(${name} PROPERTIES TIMEOUT 120)
-  baokeeper_in_gate(${name} ${name})
+  if(T_TIER STREQUAL unit AND NOT T_SLOW)
+    baokeeper_in_gate(${name} ${name})
+  endif()
 endfunction()

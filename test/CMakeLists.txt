@@ -11,20 +11,9 @@ foreach(module base telemetry async net kube_types kube bao objectstore job pki 
     list(FILTER sources EXCLUDE REGEX "_model_test\\.cpp$")
   endif()
   baokeeper_test(${module}_test SOURCES ${sources} LIBS baokeeper_${module})
-  set(tests_of_${module} ${sources})
 endforeach()
 
-# What the gate builds of them: two programs, because the headers of twenty would take longer to read than all the tests.
-# Jobs, backups, restores, drills and blue-green upgrades are long to build, and the stories of the gate go through them.
-list(FILTER tests_of_operations EXCLUDE REGEX "/(backup|blue_green|drill|job_reading|pull_reading|restore)")
-baokeeper_gate_test(units_of_data_test LIBS baokeeper_resources baokeeper_status baokeeper_objectstore yaml-cpp
-  SOURCES ${tests_of_base} ${tests_of_telemetry} ${tests_of_async} ${tests_of_kube_types} ${tests_of_pki}
-  ${tests_of_schedule} ${tests_of_status} ${tests_of_api} ${tests_of_resources} unit/objectstore/sigv4_test.cpp
-  golden/golden.cpp sim/kube/yaml_reader.cpp)
-target_include_directories(units_of_data_test PRIVATE ${CMAKE_SOURCE_DIR}/src/objectstore)
-baokeeper_gate_test(units_of_work_test LIBS baokeeper_app SOURCES ${tests_of_net} ${tests_of_kube} ${tests_of_bao}
-  ${tests_of_runtime} ${tests_of_servers} ${tests_of_workload} ${tests_of_operations} ${tests_of_pod} ${tests_of_app})
-set_tests_properties(units_of_work_test PROPERTIES COST 200)  # waits more than it works: first
+set_tests_properties(net_test pod_test runtime_test PROPERTIES COST 200)  # they wait more than they work: first
 
 # Field and golden tests read manifests.
 foreach(module api resources)
@@ -33,14 +22,14 @@ foreach(module api resources)
 endforeach()
 
 file(GLOB models CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/operations/*_model_test.cpp)
-baokeeper_test(operations_model_test TIMEOUT 900 LIBS baokeeper_operations SOURCES ${models}
+baokeeper_test(operations_model_test SLOW TIMEOUT 900 LIBS baokeeper_operations SOURCES ${models}
   unit/operations/restore_world.cpp unit/operations/restore_world_job.cpp
   unit/operations/restore_world_operator.cpp unit/operations/target_world.cpp)
 set_tests_properties(operations_model_test PROPERTIES COST 500)
 
 # A program of its own, because it is at work for minutes.
 set(model unit/operations/blue_green_model)
-baokeeper_test(blue_green_model_test TIMEOUT 900 LIBS baokeeper_operations SOURCES ${model}/world.cpp
+baokeeper_test(blue_green_model_test SLOW TIMEOUT 900 LIBS baokeeper_operations SOURCES ${model}/world.cpp
   ${model}/jobs.cpp ${model}/events.cpp ${model}/operator.cpp ${model}/mistakes.cpp
   ${model}/model_test.cpp)
 set_tests_properties(blue_green_model_test PROPERTIES COST 600)
@@ -76,8 +65,7 @@ if(BAOKEEPER_SANITIZE)
   foreach(directory . sim job scenario fault)
     get_property(targets DIRECTORY ${directory} PROPERTY BUILDSYSTEM_TARGETS)
     list(FILTER targets INCLUDE REGEX "_test$")
-    foreach(module api blue_green_model operations operations_model pki resources schedule status
-                   units_of_data units_of_work workload)
+    foreach(module api blue_green_model operations operations_model pki resources schedule status workload)
       list(REMOVE_ITEM targets ${module}_test)
       if(TARGET ${module}_test)
         set_property(TEST ${module}_test APPEND PROPERTY LABELS pure)
@@ -91,6 +79,8 @@ endif()
 add_test(NAME manifests_test COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/manifests_test.py)
 add_test(NAME history_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/history_test.py)
 set_tests_properties(history_test PROPERTIES LABELS "unit;gate" TIMEOUT 60)
+add_test(NAME presets_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/presets_test.py)
+set_tests_properties(presets_test PROPERTIES LABELS "unit;gate" TIMEOUT 300 COST 100)
 add_test(NAME argocd_test COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/argocd_test.py)
 add_test(NAME completion_test COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/completion_test.py
          $<TARGET_FILE:kubectl-baokeeper>)

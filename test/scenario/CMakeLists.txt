@@ -11,8 +11,8 @@ function(baokeeper_more_stories name)
   add_test(NAME ${name} COMMAND scenario_test --gtest_brief=1 --gtest_filter=${filter} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   set_tests_properties(${name} PROPERTIES LABELS scenario TIMEOUT 300 COST 100)
 endfunction()
-# The gate plays these, in entries of about the same length; the tier plays all. The gate has five minutes on a new machine:
-# a story that joins it should take another one's place.
+# The gate plays these, in entries of about the same length; the tier plays all. The gate has 15 minutes on a new machine,
+# and five with a warm compiler cache.
 function(baokeeper_stories name)
   baokeeper_more_stories(${name} ${ARGN})
   baokeeper_in_gate(scenario_test ${name})

@@ -2,7 +2,7 @@
 
 usage: python_check.py ROOT
 
-Both come from PyPI, in the versions of requirements.txt, once for all clones of a user.
+New files outside test/ must have type annotations. Both come from PyPI, in the versions of requirements.txt, once for all clones of a user.
 """
 
 import fcntl
@@ -11,6 +11,8 @@ import os
 import subprocess
 import sys
 from pathlib import Path
+
+from new_files import has_history, new_files
 
 HERE = Path(__file__).resolve().parent
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "baokeeper-python-checks"
@@ -54,6 +56,10 @@ def main(root):
     directory = tools()
     environment = {**os.environ, "PYTHONPATH": str(directory)}
     failed = subprocess.run([directory / "bin" / "ruff", "check", "--quiet"], cwd=root, check=False).returncode
+    annotated = [path for path in new_files(root) if path.parts[0] != "test"] if has_history(root) else []
+    if annotated := [path for path in annotated if is_python(root / path)]:
+        command = [directory / "bin" / "ruff", "check", "--quiet", "--select", "ANN0,ANN2", *annotated]
+        failed |= subprocess.run(command, cwd=root, check=False).returncode
     count = 0
     for where, files in sorted(groups(root).items()):
         # What programs find beside themselves, and what they add to the path.

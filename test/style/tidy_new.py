@@ -1,0 +1,107 @@
+"""Checks the C++ files that are new (new_files.py) against .clang-tidy, tests too.
+
+usage: tidy_new.py SOURCE_DIRECTORY BUILD_DIRECTORY
+
+Reading the headers of Boost takes most of the time, so the new files of a target are analysed as one unit. A unit
+without findings is remembered under the hash of its preprocessed text, which is the same in every clone.
+"""
+
+import concurrent.futures
+import hashlib
+import json
+import os
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+from new_files import has_history, new_files
+
+CLEAN = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "baokeeper-clang-tidy"
+INCLUDED = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
+SKIPPED = 77
+
+
+def targets(build):
+    """For each set of compiler options, the sources that are compiled with it."""
+    found = {}
+    for entry in json.loads((build / "compile_commands.json").read_text()):
+        unit = Path(entry["file"])
+        if build in unit.parents and "Unity" not in unit.parts:
+            continue  # generated
+        command = re.sub(r" -Winvalid-pch.*? -o ", " -o ", entry["command"])
+        words = shlex.split(command)
+        inside = INCLUDED.findall(unit.read_text()) if "Unity" in unit.parts else [unit]
+        target = re.search(r"CMakeFiles/([^/]+)\.dir/", words[words.index("-o") + 1]).group(1)
+        found.setdefault((target, tuple(words[1 : words.index("-o")])), []).extend(Path(name).resolve() for name in inside)
+    return found
+
+
+def includes(source, header):
+    return any(header.as_posix().endswith("/" + name) for name in INCLUDED.findall(source.read_text()))
+
+
+def units(build, files):
+    """The options and files of each unit, and the sources that no target builds."""
+    sources = targets(build)
+    found, unbuilt = {}, []
+    for file in sorted(files, key=lambda file: (file.suffix, file)):
+        if file.suffix == ".cpp":
+            users = [target for target, inside in sources.items() if file in inside]
+        else:
+            users = [target for target, inside in sources.items() if any(includes(one, file) for one in inside)]
+            # One that only headers include goes with its neighbours.
+            users = users or [
+                target for target, inside in sources.items() if any(one.parent.name == file.parent.name for one in inside)
+            ]
+        if users:
+            found.setdefault(next((target for target in users if target in found), users[0]), []).append(file)
+        else:
+            unbuilt.append(file)
+    return [(options, inside) for (_, options), inside in found.items()], unbuilt
+
+
+def findings(root, options, files):
+    """What clang-tidy says of these files; "" when nothing."""
+    with tempfile.TemporaryDirectory() as scratch:
+        unit = Path(scratch, "unit.cpp")
+        unit.write_text("".join(f'#include "{file}"\n' for file in files))
+        text = subprocess.run(["clang++-19", *options, "-E", "-P", "-C", unit], capture_output=True, check=False)
+        if text.returncode:
+            return text.stderr.decode()
+        names = "|".join(re.escape(file.relative_to(root).as_posix()) for file in files)
+        # The preprocessed text does not say which of its lines are in new files.
+        own = b"".join(file.read_bytes() for file in [root / ".clang-tidy", *files])
+        verdict = CLEAN / hashlib.sha256(text.stdout + own).hexdigest()
+        if verdict.exists():
+            return ""
+        command = ["clang-tidy-19", "--quiet", f"--config-file={root / '.clang-tidy'}", f"--header-filter=/({names})$"]
+        done = subprocess.run([*command, unit, "--", *options], capture_output=True, text=True, check=False)
+    if done.returncode:
+        return done.stdout or done.stderr
+    CLEAN.mkdir(parents=True, exist_ok=True)
+    verdict.touch()
+    return ""
+
+
+def check(root, build, files):
+    found, unbuilt = units(build, [root / file for file in files])
+    with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
+        said = [words for words in pool.map(lambda unit: findings(root, *unit), found) if words]
+    return said + [f"no target builds {file.relative_to(root)}" for file in unbuilt]
+
+
+def main(root, build):
+    if not has_history(root):
+        print("skipped: this clone is shallow, so it is not known which files are new; run git fetch --unshallow")
+        return SKIPPED
+    files = [file for file in new_files(root) if file.suffix in (".cpp", ".hpp")]
+    said = check(root, build, files)
+    print(*said, f"{len(files)} new files analysed, {len(said)} units with findings", sep="\n")
+    return 1 if said else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main(*(Path(argument).resolve() for argument in sys.argv[1:])))
