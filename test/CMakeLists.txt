@@ -34,6 +34,17 @@ baokeeper_test(blue_green_model_test SLOW TIMEOUT 900 LIBS baokeeper_operations 
   ${model}/model_test.cpp)
 set_tests_properties(blue_green_model_test PROPERTIES COST 600)
 
+# The gate is not optimised, and searches less.
+add_test(NAME operations_model_sample WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
+         COMMAND operations_model_test --gtest_brief=1 --gtest_filter=RestoreModel.NoOrder*:*Quiet*:*Random*)
+add_test(NAME blue_green_model_sample WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
+         COMMAND blue_green_model_test --gtest_brief=1 --gtest_filter=BlueGreenModel.Between*)
+foreach(model operations blue_green)
+  set_tests_properties(${model}_model_sample PROPERTIES TIMEOUT 300
+                       ENVIRONMENT "BAOKEEPER_MODEL_TROUBLES=1;BAOKEEPER_WORLDS=20;BAOKEEPER_STATES=12000")
+  baokeeper_in_gate(${model}_model_test ${model}_model_sample)
+endforeach()
+
 # Its model checks are ten times slower there: fewer random worlds, and time for the rest.
 if(BAOKEEPER_SANITIZE)
   set_tests_properties(operations_model_test PROPERTIES ENVIRONMENT "BAOKEEPER_WORLDS=80")
