@@ -128,6 +128,9 @@ void forget_noise(kube::json::value& value) {
       "openbao.org/pod-awaited",
       "openbao.org/started-with",       // a UID and a time
       "openbao.org/restore-target-of",  // a UID
+      "openbao.org/restore-seen-as",    // a UID
+      "openbao.org/restore-history",    // UIDs
+      "openbao.org/restore-again",      // a UID
       "openbao.org/rendered-hash",      // hashes the owner's UID, too
       "controller-revision-hash",
       "blueControllerRevision",

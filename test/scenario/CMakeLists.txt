@@ -43,6 +43,8 @@ baokeeper_stories(stories_of_people people_bring_back backup_field_refused)
 baokeeper_stories(stories_of_restores restore_object_missing restore_job_refused restore_killed_before restore_killed_after
                   restore_unverified restore_operator_restarts restore_bad_input restore_refused restore_well restore_answer_lost
                   restore_two restore_not_restored restore_fresh_taken restore_fresh_deleted restore_fresh_disposable)
+baokeeper_stories(stories_of_restores_that_return restore_comes_back restore_comes_back_earlier restore_comes_back_running
+                  restore_from_git_again restore_tried_again restore_fresh_comes_back)
 # The API's other group: the same stories, with another answer to one question.
 baokeeper_stories(stories_of_other_group create drift delete_volumes upgrade_in_place backup_scheduled restore_well)
 baokeeper_more_stories(more_of_other_group self_init grow leader_lost seal_key_copies upgrade_replace blue_green_promote

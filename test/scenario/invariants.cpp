@@ -105,8 +105,11 @@ void Invariants::see_cluster_go(const sim::Change& change) {
   for (const auto& object :
        world_.server.store().list(kube::kOpenBaoRestores, change.ref.key.namespace_)) {
     const auto restore = api::parse_restore(*object);
-    if (restore && restore->uid == made_for && restore->disposable() && restore->status.target &&
-        restore->status.target->uid == kube::uid_of(*change.object)) {
+    // One that came back without status has another UID than when it made the cluster.
+    const bool came_back = restore && !restore->status.execution && !made_for.empty() &&
+                           restore->status.target && !restore->status.start_time;
+    if (restore && (restore->uid == made_for || came_back) && restore->disposable() &&
+        restore->status.target && restore->status.target->uid == kube::uid_of(*change.object)) {
       return;
     }
   }

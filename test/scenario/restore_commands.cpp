@@ -77,6 +77,8 @@ std::optional<std::string> RestoreCommands::perform(const std::string& name,
       {"restore-jobs", &RestoreCommands::ends},
       {"claim-restore", &RestoreCommands::claim},
       {"acknowledge", &RestoreCommands::say},
+      {"return-restore", &RestoreCommands::return_restore},
+      {"confirm-restore", &RestoreCommands::confirm},
       {"restores", &RestoreCommands::show},
       {"submissions", &RestoreCommands::submissions},
       {"unstore", &RestoreCommands::unstore},
@@ -257,6 +259,49 @@ std::string RestoreCommands::say(Arguments& arguments) {
       [&word](kube::Object& object) {
         kube::make_at(object, {"metadata", "annotations"})[api::kRestoreAcknowledgeAnnotation] =
             std::string(kube::uid_of(object)) + "/" + word;
+      },
+      "",
+      "somebody");
+  return {};
+}
+
+/// return-restore NAME copy|git|status: it loses its status. copy: it is removed and created again
+/// with its labels, annotations and finalizers, as by a backup tool. git: the same with its spec
+/// alone. status: it keeps its UID.
+std::string RestoreCommands::return_restore(Arguments& arguments) {
+  std::string name, how;
+  arguments >> name >> how;
+  auto& server = world().server;
+  if (how == "status") {
+    const auto forget = [](kube::Object& object) { object["status"] = kube::Object{}; };
+    return server.edit(restore_ref(name), forget, "status", "somebody") ? "" : "not there\n";
+  }
+  const kube::Object before = world().object(kube::kOpenBaoRestores, name);
+  kube::Object again{{"spec", kube::at(before, {"spec"})}};
+  for (const auto* kept : {"labels", "annotations", "finalizers"}) {
+    if (how == "copy" && !kube::at(before, {"metadata", kept}).is_null()) {
+      kube::make_at(again, {"metadata"})[kept] = kube::at(before, {"metadata", kept});
+    }
+  }
+  server.edit(
+      restore_ref(name),
+      [](kube::Object& object) { kube::make_at(object, {"metadata"}).erase("finalizers"); },
+      "",
+      "somebody");
+  server.remove(restore_ref(name));
+  server.add(restore_ref(name), std::move(again), "somebody");
+  return {};
+}
+
+/// confirm-restore NAME: somebody confirms that the snapshot is to be restored once more.
+std::string RestoreCommands::confirm(Arguments& arguments) {
+  std::string name;
+  arguments >> name;
+  world().server.edit(
+      restore_ref(name),
+      [](kube::Object& object) {
+        const std::string uid(kube::uid_of(object));
+        kube::make_at(object, {"metadata", "annotations"})["openbao.org/restore-again"] = uid;
       },
       "",
       "somebody");

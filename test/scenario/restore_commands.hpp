@@ -45,6 +45,8 @@ class RestoreCommands {
   std::string ends(Arguments& arguments);
   std::string claim(Arguments& arguments);
   std::string say(Arguments& arguments);
+  std::string return_restore(Arguments& arguments);
+  std::string confirm(Arguments& arguments);
   std::string show(Arguments& arguments);
   std::string submissions(Arguments& arguments);
   std::string unstore(Arguments& arguments);

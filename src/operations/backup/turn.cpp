@@ -2,6 +2,7 @@
 
 #include "../known_cluster.hpp"
 #include "../refused_fields.hpp"
+#include "../restore/history.hpp"
 #include "../snapshot/ask_snapshot.hpp"
 #include "../snapshot/make_snapshot_job.hpp"
 #include "decide.hpp"
@@ -81,7 +82,7 @@ using kube::text_at;
 /// One that cannot be read has not.
 bool has_ended(kube::Object restore) {
   const auto parsed = api::parse_restore(std::move(restore));
-  return parsed && parsed->settled();
+  return parsed && (parsed->settled() || operations::restore::awaits_confirmation(*parsed));
 }
 
 async::Task<RestoreView> ask_restores(kube::Api& api, ClusterKey key) {

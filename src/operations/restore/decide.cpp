@@ -97,13 +97,24 @@ Step decide(const api::Restore& restore, const Observation& seen) {
   if (restore.deleting) {
     return decide_deletion(restore, seen);
   }
-  if (restore.settled()) {
-    return decide_release(restore, seen);
-  }
-  if (!restore.has_finalizer(api::kRestoreFinalizer)) {
-    return act(Act::AddFinalizer);
+  if (seen.came_back) {
+    return decide_return(restore, seen);
   }
   const auto& status = restore.status;
+  const bool lacks_finalizer = !restore.has_finalizer(api::kRestoreFinalizer);
+  if (restore.settled()) {
+    const Step release = decide_release(restore, seen);
+    // Also an earlier release's restore gets the mark, so that it is known when it comes back.
+    const bool marks = seen.unmarked || (lacks_finalizer && restore.owes_cleanup());
+    return marks && release.act == Act::None ? act(Act::AddFinalizer) : release;
+  }
+  // Status comes first: a finalizer or a mark without status then proves that status was lost.
+  if (!status.execution && (!status.phase || status.phase == RestorePhase::Pending)) {
+    return change(Change::Begin);
+  }
+  if (lacks_finalizer || seen.unmarked) {
+    return act(Act::AddFinalizer);
+  }
   if (status.phase == RestorePhase::Unknown) {
     return decide_doubt(restore, seen);
   }

@@ -54,9 +54,6 @@ Step refuse(const api::FieldProblem& problem) {
 }
 
 Step decide_checks(const api::Restore& restore, const Observation& seen) {
-  if (!restore.status.phase || *restore.status.phase == api::RestorePhase::Pending) {
-    return change(Change::Begin);
-  }
   if (!seen.problems.empty()) {
     return refuse_all(seen.problems);
   }
@@ -64,6 +61,9 @@ Step decide_checks(const api::Restore& restore, const Observation& seen) {
     if (auto of_target = decide_target(restore, seen)) {
       return *of_target;
     }
+  }
+  if (auto repetition = decide_repetition(restore, seen)) {
+    return *repetition;
   }
   const bool ours = seen.cluster && lock::is_mine(seen.cluster->lock, claim_of(restore));
   if (!seen.obstacles.empty() && !ours) {

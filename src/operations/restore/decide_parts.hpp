@@ -26,6 +26,13 @@ Step decide_arrival(const api::Restore& restore, const Observation& seen);
 /// Until nothing of a Disposable cluster is left; it has been let go. Nothing: none is owed.
 std::optional<Step> decide_cleanup(const api::Restore& restore, const Observation& seen);
 
+/// It came back without its status.
+Step decide_return(const api::Restore& restore, const Observation& seen);
+/// Whether the cluster is the Disposable one that it made before it lost its status.
+bool left_its_copy(const api::Restore& restore, const Observation& seen);
+/// Its name and key were restored into this cluster before. Nothing: no, or a person confirmed.
+std::optional<Step> decide_repetition(const api::Restore& restore, const Observation& seen);
+
 /// Before anything was done: may it begin at all?
 Step decide_checks(const api::Restore& restore, const Observation& seen);
 /// Prepared, Committed or Created: up to the end of the Job.

@@ -1,6 +1,7 @@
 #include "next_status.hpp"
 
 #include "decide_parts.hpp"
+#include "history.hpp"
 
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/sentences.hpp"
@@ -89,6 +90,14 @@ void prepare(Draft& draft, const api::Restore& restore, const Step& step, const 
               "OperationLockOverridden",
               step.message);
   }
+}
+
+/// A record takes over the Disposable cluster of its earlier life, which would otherwise stay.
+void take_over_copy(Draft& draft, const Observation& seen) {
+  draft.status.target = api::RestoreTarget{.reserved_at = draft.at};
+  draft.status.target->uid = seen.cluster->uid;
+  draft.status.target->data_claim_uid = seen.claim ? seen.claim->uid : "";
+  draft.status.target->cleanup = "Pending";
 }
 
 void fail(Draft& draft, const api::Restore& restore, const Step& step) {
@@ -197,11 +206,14 @@ void tell_tools(Draft& draft) {
   const std::string message = status.message;
   const auto* released = api::find(status.conditions, condition::kRecoveryReleased);
   const bool is_free = released != nullptr && released->status == ConditionStatus::True;
-  const bool works = !status.completion_time && status.phase != RestorePhase::Unknown;
+  const auto* checked = api::find(status.conditions, condition::kRestoreConfigurationReady);
+  const bool asks = checked != nullptr && checked->reason == kAlreadyRestored;
+  const bool works = !status.completion_time && status.phase != RestorePhase::Unknown && !asks;
   const bool resumed = status.restart && status.restart->completed_at;
   const bool ready = !works && is_free && (status.phase == RestorePhase::Completed || resumed);
   const auto is = [](bool yes) { return yes ? ConditionStatus::True : ConditionStatus::False; };
   const std::string reason = works                                  ? "InProgress"
+                             : asks                                 ? checked->reason
                              : ready                                ? "RestoreSucceeded"
                              : released != nullptr && !is_free      ? released->reason
                              : status.phase == RestorePhase::Failed ? "RestoreFailed"
@@ -227,6 +239,9 @@ Step came_to(const Step& step, const Outcome& outcome) {
     case Act::CreateTarget:
       return change(Change::Fail, "TargetRefused", refused("the new cluster"));
     case Act::GrantAccess:
+      if (!outcome.reason.empty()) {
+        return nothing_sent(outcome.reason, refused("the annotation that records the restore"));
+      }
       return nothing_sent("RestoreJobRefused", refused("the Job's ServiceAccount or its Role"));
     case Act::CreateJob:
       return nothing_sent("RestoreJobRefused", refused("the Job"));
@@ -287,6 +302,9 @@ RestoreStatus next_status(const api::Restore& restore,
       status.message = "The Job fetches and checks the snapshot.";
       break;
     case Change::Fail:
+      if (seen.came_back && left_its_copy(restore, seen)) {
+        take_over_copy(draft, seen);
+      }
       fail(draft, restore, step);
       break;
     case Change::Doubt:

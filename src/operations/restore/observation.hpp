@@ -58,6 +58,10 @@ struct Observation {
   std::optional<ClusterView> cluster;
   std::vector<api::FieldProblem> problems;   // of the restore's spec
   std::vector<api::FieldProblem> obstacles;  // of the cluster as it is
+  // Of earlier lives: history.hpp.
+  bool came_back = false;  // it was worked on before, and status does not show it
+  bool unmarked = false;   // it does not have its mark yet
+  bool repeats = false;    // the data PVCs list a restore with its name and key
   // Asked only while the restore is being checked.
   std::optional<api::FieldProblem> secret;  // or a ServiceAccount that the Job lacks
   lock::Existence lock_holder = lock::Existence::Unknown;

@@ -1,5 +1,7 @@
 #include "observe.hpp"
 
+#include "volume_history.hpp"
+
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/restore_target.hpp"
@@ -18,13 +20,16 @@ using kube::text_at;
 /// Without a commit of ours: three times what a follower waits for its leader.
 constexpr std::chrono::seconds kServingProof{45};
 
-/// A pod of this restore's Job that has not ended. One whose Job is gone is one, too.
-bool may_run(const api::Restore& restore, const kube::Object& pod) {
+/// A pod of some restore's Job that has not ended. One whose Job is gone is one, too.
+bool is_running_executor(const kube::Object& pod) {
   const auto phase = text_at(pod, {"status", "phase"});
   return kube::annotation_of(pod, api::kUpgradeActionAnnotation) == resources::kRestoreAction &&
-         kube::annotation_of(pod, api::kUpgradeRunIdAnnotation) ==
-             resources::run_id({restore.uid, 1}) &&
          phase != "Succeeded" && phase != "Failed";
+}
+
+bool may_run(const api::Restore& restore, const kube::Object& pod) {
+  return is_running_executor(pod) && kube::annotation_of(pod, api::kUpgradeRunIdAnnotation) ==
+                                         resources::run_id({restore.uid, 1});
 }
 
 /// Once a pod has claimed the submission, only its own words tell what became of it: another one,
@@ -100,6 +105,28 @@ std::string server_away(const kube::Store& store, const api::Cluster& cluster) {
   return servers::is_majority(ready, replicas) ? away : std::string();
 }
 
+void observe_history(const kube::Store& store, const api::Restore& restore, Observation& seen) {
+  seen.unmarked = marked_uid(restore).empty();
+  if (restore.status.execution || restore.settled()) {
+    return;
+  }
+  const auto* cached = store.find(kube::kOpenBaoRestores, restore.key);
+  const bool by_velero = cached != nullptr &&
+                         !kube::label_of(kube::Store::parse(*cached), kVeleroRestoredLabel).empty();
+  seen.came_back = came_back(restore, by_velero);
+  seen.repeats = repeats(restore, history_of(store, restore.cluster()));
+}
+
+/// Without status.execution nobody knows which Job was this restore's, so every one counts.
+Executors any_executors(const kube::Store& store, const api::Cluster& cluster) {
+  for (const auto* cached : store.of_cluster(cluster.key, kube::kPods)) {
+    if (is_running_executor(kube::Store::parse(*cached))) {
+      return Executors::MayRun;
+    }
+  }
+  return Executors::Ended;
+}
+
 Login login_of(const upgrade::Answers& answers) {
   if (!answers.login) {
     return Login::Unasked;
@@ -171,6 +198,7 @@ Observation observe(const kube::Store& store,
                     WallTime now) {
   Observation seen;
   seen.now = now;
+  observe_history(store, restore, seen);
   if (restore.fresh()) {
     const auto target = api::restore_target(restore);
     const auto* cached = store.find(kube::kPersistentVolumeClaims,
@@ -205,6 +233,9 @@ Observation observe(const kube::Store& store,
         restore, *cluster, memory.made, cached == nullptr ? nullptr : &job, pods, seen);
   } else {
     seen.away = server_away(store, *cluster);
+    if (restore.status.phase == api::RestorePhase::Unknown) {
+      seen.executors = any_executors(store, *cluster);
+    }
   }
   return seen;
 }

@@ -4,6 +4,7 @@
 #include "../job/meet_quota.hpp"
 #include "decide.hpp"
 #include "perform_target.hpp"
+#include "volume_history.hpp"
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/resources/restore_job.hpp"
@@ -52,6 +53,11 @@ kube::Object with_finalizer(const api::Restore& restore, bool ours) {
   }
   kube::Object body = exactly(restore.uid, restore.resource_version);
   kube::make_at(body, {"metadata"})["finalizers"] = std::move(finalizers);
+  if (ours) {
+    kube::make_at(body, {"metadata", "annotations"})[kMarkAnnotation] = mark_of(restore);
+    // A backup has no use for it: it would only come back as a record.
+    kube::make_at(body, {"metadata", "labels"})[kVeleroExcludeLabel] = "true";
+  }
   return body;
 }
 
@@ -117,6 +123,10 @@ async::Task<Outcome> release_lock(const Services& services,
 async::Task<Outcome> grant_access(const Services& services,
                                   RestorePtr restore,
                                   ClusterPtr cluster) {
+  auto noted = co_await write_history(services, cluster->key);
+  if (!noted.done()) {
+    co_return noted;
+  }
   auto objects = resources::restore_access(*cluster, *restore);
   for (auto& desired : objects) {
     kube::WriteOptions options = as_operations(true);
@@ -127,6 +137,20 @@ async::Task<Outcome> grant_access(const Services& services,
     }
   }
   co_return Outcome{};
+}
+
+async::Task<Outcome> set_finalizer(const Services& services, RestorePtr restore, bool ours) {
+  if (!ours) {
+    // Only the restore itself can say that it changed nothing. A refusal does not keep it.
+    auto noted = co_await write_history(services, restore->cluster());
+    if (!noted.done() && !noted.refused()) {
+      co_return noted;
+    }
+  }
+  kube::Object body = with_finalizer(*restore, ours);
+  kube::Ref ref = ref_of(*restore);
+  auto outcome = co_await patch(services, std::move(ref), std::move(body));
+  co_return outcome;
 }
 
 async::Task<Outcome> create_job(const Services& services,
@@ -181,12 +205,9 @@ async::Task<Outcome> perform(const Services& services,
     case Act::None:
       break;
     case Act::AddFinalizer:
-    case Act::RemoveFinalizer: {
-      kube::Object body = with_finalizer(*restore, step.act == Act::AddFinalizer);
-      kube::Ref ref = ref_of(*restore);
-      outcome = co_await patch(services, std::move(ref), std::move(body));
+    case Act::RemoveFinalizer:
+      outcome = co_await set_finalizer(services, std::move(restore), step.act == Act::AddFinalizer);
       break;
-    }
     case Act::CreateTarget:
       outcome = co_await create_target(services, std::move(restore));
       break;

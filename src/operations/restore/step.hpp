@@ -14,11 +14,11 @@ using api::WallTime;
 
 enum class Act {
   None,
-  AddFinalizer,
+  AddFinalizer,  // with the mark of history.hpp
   CreateTarget,  // the cluster of spec.clusterTemplate, unless it is there
   TakeLock,      // on a live read of it
   Hold,          // the annotation that stops everything else
-  GrantAccess,   // account, Role and binding of the Job
+  GrantAccess,   // the note on the data PVCs; account, Role and binding of the Job
   CreateJob,
   DeleteJob,      // with its pods
   RestartServer,  // delete `pod`, if it still is the one with `pod_uid`

@@ -1,6 +1,7 @@
 #include "tell.hpp"
 
 #include "decide.hpp"
+#include "history.hpp"
 
 #include "baokeeper/telemetry/log.hpp"
 
@@ -163,6 +164,10 @@ void tell(const Services& services,
           false, "RestoreJobCreated", fmt::format("Job {} runs.", after.execution->job_name));
       break;
     case Change::Fail:
+      if (step.reason == kCameBack) {  // nothing was tried, so nothing is counted
+        teller.event(true, step.reason, step.message);
+        break;
+      }
       teller.count("openbao_restore_failure_total");
       teller.audit("RestoreFailed", {{"reason", step.reason}});
       if (step.reason == "RestoreLockLost") {

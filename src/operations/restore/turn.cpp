@@ -7,6 +7,7 @@
 #include "questions.hpp"
 #include "questions_target.hpp"
 #include "tell.hpp"
+#include "volume_history.hpp"
 
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/status/workload_status.hpp"
@@ -104,7 +105,7 @@ async::Task<void> RestoreTurn::look_at_servers() {
   auto servers = upgrade::endpoints_of(services_.store, *cluster_, memory_.access);
   const auto answers =
       co_await upgrade::ask_membership(services_, cluster_, servers, memory_.access);
-  if (restore_->status.execution) {
+  if (restore_->status.execution || restore_->status.phase == api::RestorePhase::Unknown) {
     co_await measure_followers(
         services_, services_.store, cluster_, std::move(servers), answers, memory_);
   }
@@ -274,6 +275,10 @@ async::Task<Result<async::Duration>> Restores::reconcile(ClusterKey key) {
       co_return rest.error();
     }
     after = std::min(after, *rest);
+  }
+  if (services_.may_write() && services_.store.find(kube::kOpenBaoClusters, key) != nullptr) {
+    const auto noted = co_await write_history(services_, key);
+    after = noted.done() || noted.refused() ? after : std::min<async::Duration>(after, kBlocked);
   }
   if (!keys.empty()) {
     if (const auto last = restore_in(services_.store, keys.back())) {

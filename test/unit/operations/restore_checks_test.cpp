@@ -10,8 +10,10 @@ using RestoreChecks = RestoreDecision;
 
 TEST_F(RestoreChecks, GoesFromTheChecksToTheJobAndFromItsSuccessToTheEnd) {
   restore.finalizers.clear();
+  EXPECT_EQ(go().change, Change::Begin) << "a finalizer without status must mean that it was lost";
   EXPECT_EQ(decided().act, Act::AddFinalizer);
   restore.finalizers.emplace_back(api::kRestoreFinalizer);
+  restore.status = {};
   create();
   EXPECT_EQ(restore.status.execution->job_uid, words::job_uid(1));
   EXPECT_TRUE(decided().wait);
