@@ -10,7 +10,7 @@ from . import DATA
 from .container import ANY_USER, Container
 from .network import Attachment
 from .server import Server, now
-from .volumes import Missing, Volumes, environment, with_account
+from .volumes import Missing, Volumes, environment, source_of, with_account
 
 NODE = "sandbox"
 LOOK_SECONDS, MISSING_SECONDS = 0.05, 0.5
@@ -157,14 +157,14 @@ class Life(threading.Thread):
         root = self._images.root_of(spec["image"])
         if root is None:
             raise LookupError(f"this machine has no program for image {spec['image']}")
+        variables = environment(self._with_address(), spec)
         mounts = [
-            (self._paths[mount["name"]], mount["mountPath"], not mount.get("readOnly"))
-            for mount in spec.get("volumeMounts") or []
+            (source_of(mount, self._paths, variables), mount["mountPath"], not mount.get("readOnly"))
+            for mount in sorted(spec.get("volumeMounts") or [], key=lambda one: one["mountPath"])
         ]
         mounts.append((self._names, "/etc/hosts", False))
         rules = {**self.pod["spec"].get("securityContext", {}), **spec.get("securityContext", {})}
         user = rules.get("runAsUser", ANY_USER), rules.get("runAsGroup", ANY_USER)
-        variables = environment(self._with_address(), spec)
         log = self._logs / f"{'_'.join(self.key)}_{spec['name']}.log"
         message = self._home / f"{spec['name']}.message"
         return Container(spec, user, root, mounts, self._attachment, variables, log, message)

@@ -160,6 +160,15 @@ def _expand(text, known):
     return re.sub(r"\$\((\w+)\)", lambda name: known.get(name[1], name[0]), text)
 
 
+def source_of(mount, paths, variables):
+    """The directory that a volumeMount shows. A kubelet makes a subPath that is missing."""
+    below = _expand(mount.get("subPathExpr", ""), variables) or mount.get("subPath", "")
+    path = paths[mount["name"]] / below
+    if not path.exists():
+        path.mkdir(parents=True)
+    return path
+
+
 def environment(pod, container):
     """The container's own variables."""
     found = {}
