@@ -7,6 +7,7 @@
 #include "baokeeper/api/audit_storage.hpp"
 
 #include <algorithm>
+#include <charconv>
 #include <set>
 
 namespace baokeeper::api {
@@ -50,6 +51,109 @@ bool is_taken(std::string_view directory) {
          std::any_of(std::begin(kOthers), std::end(kOthers), [directory](std::string_view other) {
            return directory == other || directory.starts_with(std::string(other) + "/");
          });
+}
+
+/// Whether pods can be given a file, or a directory that ends with a slash, for a former device.
+bool can_provide(std::string_view file) {
+  if (!file.starts_with('/') || file.find("/..") != std::string_view::npos ||
+      file.find("//") != std::string_view::npos || !check_lines(kube::json::value(file)).empty()) {
+    return false;
+  }
+  return file.starts_with("/tmp/") || file.starts_with("/bao/data/") ||
+         file.starts_with(kAuditHeaders) || !is_taken(file.substr(0, file.rfind('/')));
+}
+
+/// The server opens its file again at each election, which takes a mode that lets it write.
+bool locks_owner_out(std::string_view mode) {
+  constexpr unsigned kOwnerWrites = 0200;
+  constexpr int kOctal = 8;
+  unsigned bits = 0;
+  std::from_chars(mode.data(), mode.data() + mode.size(), bits, kOctal);
+  return bits != 0 && (bits & kOwnerWrites) == 0;
+}
+
+/// As Go reads one.
+bool is_truth_value(const kube::json::value& value) {
+  constexpr std::string_view kWords[] = {
+      "", "1", "t", "T", "true", "True", "TRUE", "0", "f", "F", "false", "False", "FALSE"};
+  const std::string text =
+      value.is_string() ? std::string(value.get_string()) : kube::canonical_text(value);
+  return value.is_null() || std::ranges::find(kWords, text) != std::end(kWords);
+}
+
+/// The options by OpenBao's names, which count where the device has no block of its type.
+void check_raw_audit_options(const Cluster& cluster,
+                             const Object& options,
+                             const std::string& path,
+                             Problems& problems) {
+  if (!text_at(options, {"prefix"}).empty() &&
+      !kube::flag_at(cluster.spec, {"configuration", "allowAuditLogPrefixing"})) {
+    invalid(problems,
+            path + ".prefix",
+            "needs spec.configuration.allowAuditLogPrefixing: true, or no server can lead");
+  }
+  if (const auto format = text_at(options, {"format"}); !format.empty() && format != "json") {
+    invalid(problems, path + ".format", "must be json: the server knows no other format");
+  }
+  for (const auto* flag : {"log_raw", "hmac_accessor", "elide_list_responses"}) {
+    if (!is_truth_value(at(options, {flag}))) {
+      invalid(problems, path + "." + flag, "must be true or false");
+    }
+  }
+}
+
+void check_audit_headers(const Object& http, const std::string& path, Problems& problems) {
+  const auto is_list_of_texts = [](const auto& header) {
+    const auto* values = header.value().if_array();
+    return header.value().is_null() ||
+           (values != nullptr &&
+            std::ranges::all_of(*values, [](const auto& value) { return value.is_string(); }));
+  };
+  if (!std::ranges::all_of(object_at(http, {"headers"}), is_list_of_texts)) {
+    invalid(problems,
+            path + ".headers",
+            "must give each header a list of texts, such as X-Source: [\"openbao\"]");
+  }
+  std::set<std::string> names;
+  for (const auto& element : kube::array_at(http, {"headersFrom"})) {
+    const Object entry = element.is_object() ? element.get_object() : Object();
+    const auto& from = object_at(entry, {"secretKeyRef"});
+    if (is_missing(entry, "name") || is_missing(from, "name") || is_missing(from, "key") ||
+        !names.emplace(text_at(entry, {"name"})).second) {
+      invalid(problems,
+              path + ".headersFrom",
+              "must name each header once, with the name and the key of a Secret");
+      return;
+    }
+  }
+}
+
+/// Settings with which the server starts and follows, and fails when it is to lead.
+void check_audit_settings(const Cluster& cluster,
+                          const Object& device,
+                          const std::string& path,
+                          Problems& problems) {
+  const auto& file = object_at(device, {"fileOptions"});
+  const auto& http = object_at(device, {"httpOptions"});
+  if (file.empty() && http.empty() && object_at(device, {"socketOptions"}).empty()) {
+    check_raw_audit_options(cluster, object_at(device, {"options"}), path + ".options", problems);
+  }
+  if (!is_stream(text_at(file, {"filePath"})) && locks_owner_out(text_at(file, {"mode"}))) {
+    invalid(problems,
+            path + ".fileOptions.mode",
+            "must let the owner write, such as \"0600\", or the server cannot open the file again");
+  }
+  check_audit_headers(http, path + ".httpOptions", problems);
+  const std::string text = kube::canonical_text(device);
+  const bool has_others =
+      cluster.replicas() > 1 || kube::number_at(cluster.spec, {"readReplicas", "replicas"}) > 0;
+  if ((has_others && text.find("${HOSTNAME}") != std::string::npos) ||
+      text.find("${POD_IP}") != std::string::npos) {
+    invalid(problems,
+            path,
+            "must be the same on every server, or only one of them can lead: remove ${HOSTNAME} "
+            "and ${POD_IP}. On spec.auditFileStorage each pod has a directory of its own");
+  }
 }
 
 }  // namespace
@@ -98,13 +202,25 @@ void check_audit(const Cluster& cluster, Problems& problems) {
     if (device == nullptr) {
       continue;
     }
-    const auto mount = text_at(*device, {"path"});
+    auto mount = text_at(*device, {"path"});
+    mount = mount.substr(0, mount.find_last_not_of('/') + 1);  // the server adds a slash itself
     if (mount.empty()) {
       invalid(problems, path + ".path", "must say under which path the device is mounted");
     } else if (!paths.insert(std::string(mount)).second) {
       invalid(problems, path + ".path", "is there twice; give each device a path of its own");
     }
     check_audit_device(cluster, *device, path, problems);
+    check_audit_settings(cluster, *device, path, problems);
+  }
+  index = 0;
+  for (const auto& file : kube::array_at(cluster.spec, {"formerAuditFiles"})) {
+    if (file.is_string() && !can_provide(file.get_string())) {
+      invalid(problems,
+              "spec.formerAuditFiles[" + std::to_string(index) + "]",
+              "must be a file such as /vault/audit/audit.log, in a directory that the server does "
+              "not use for something else");
+    }
+    ++index;
   }
   if (const auto shared = audit_storage(cluster); shared && is_taken(shared->directory)) {
     invalid(problems,

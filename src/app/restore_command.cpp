@@ -5,6 +5,7 @@
 #include "job_reactor.hpp"
 #include "job_store.hpp"
 
+#include "baokeeper/base/audit_files.hpp"
 #include "baokeeper/job/restore.hpp"
 #include "baokeeper/kube/config.hpp"
 #include "baokeeper/kube/http_api.hpp"
@@ -90,6 +91,8 @@ void add_request_flags(CLI::App& command, job::RestoreFlags& flags) {
   command.add_option("--request", flags.request, "Name of the OpenBaoRestore")
       ->envname("RESTORE_REQUEST_NAME");
   command.add_option("--key", flags.key, "Key of the snapshot to restore")->envname("RESTORE_KEY");
+  command.add_option("--audit", flags.audit, "The cluster's audit devices, as JSON")
+      ->envname(kAuditSummaryVariable);
   command.add_option(
       "--expected-digest", flags.expected_digest, "Digest that the snapshot must have; \"\": any");
   command.add_option(

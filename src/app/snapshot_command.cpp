@@ -4,6 +4,7 @@
 #include "job_reactor.hpp"
 #include "job_store.hpp"
 
+#include "baokeeper/base/audit_files.hpp"
 #include "baokeeper/job/snapshot.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
@@ -65,6 +66,8 @@ void add_snapshot(CLI::App& job, Chosen& chosen) {
   command->add_option("--type", flags->type, "scheduled, manual or pre-upgrade")
       ->envname("BACKUP_TYPE");
   command->add_option("--key", flags->key, "Key of the object to store")->envname("BACKUP_KEY");
+  command->add_option("--audit", flags->audit, "The cluster's audit devices, as JSON")
+      ->envname(kAuditSummaryVariable);
   add_server_flags(*command, flags->servers);
   add_login_flags(*command, flags->login);
   add_store_flags(*command, flags->store);

@@ -4,6 +4,7 @@
 #include "baokeeper/snapshot/object_key.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <tuple>
 
@@ -127,6 +128,36 @@ RestoreOutcome doubt_of(const StoredSnapshot& stored,
                  "spec.force: true");
   }
   return std::nullopt;
+}
+
+RestoreOutcome doubt_of_audit(const StoredSnapshot& stored, const std::string& cluster) {
+  const auto* manifest = fitting_manifest(stored);
+  if (manifest == nullptr) {
+    return std::nullopt;
+  }
+  const auto ours = snapshot::parse_audit_summary(cluster);
+  const auto missing = snapshot::missing_audit_files(manifest->audit, ours);
+  const auto path = snapshot::conflicting_audit_path(manifest->audit, ours);
+  std::vector<std::string> edits;  // all at once: each try needs another restore
+  if (path) {
+    edits.push_back(fmt::format(
+        "give device {} another path in spec.audit, because the snapshot has a different one there",
+        *path));
+  }
+  if (!missing.empty()) {
+    edits.push_back(
+        fmt::format("add {} to spec.formerAuditFiles (spec.clusterTemplate.formerAuditFiles for a "
+                    "new cluster)",
+                    fmt::join(missing, ", ")));
+  }
+  if (edits.empty()) {
+    return std::nullopt;
+  }
+  return unfit("AuditDevicesDiffer",
+               fmt::format("no server of this cluster could lead with the snapshot's audit "
+                           "devices. First {}. When the servers have restarted, create the restore "
+                           "again",
+                           fmt::join(edits, ", and ")));
 }
 
 RestoreOutcome doubt_of_version(const std::string& snapshot_version,

@@ -34,6 +34,10 @@ RestoreOutcome doubt_of_version(const std::string& snapshot_version,
                                 const std::string& server_version,
                                 bool force);
 
+/// Whether a server can lead with the snapshot's audit devices. `cluster`: snapshot/audit.hpp.
+/// Force changes nothing, because no server would lead.
+RestoreOutcome doubt_of_audit(const StoredSnapshot& stored, const std::string& cluster);
+
 /// The manifest where it is of this object and its size fits; else null.
 const snapshot::Manifest* fitting_manifest(const StoredSnapshot& stored);
 

@@ -71,7 +71,8 @@ Result<RestoreInputs> make_inputs(const RestoreFlags& flags,
                        .pod_name = flags.pod_name,
                        .pod_uid = flags.pod_uid,
                        .scratch = flags.scratch,
-                       .timeout = timeout.value()};
+                       .timeout = timeout.value(),
+                       .audit = flags.audit};
 }
 
 Result<RestoreInputs> read_inputs(const RestoreFlags& flags) {

@@ -170,7 +170,10 @@ async::Task<RestoreOutcome> RestoreSteps::look() {
   stored_.size = found->size;
   auto looking = look_at_manifest();
   auto trouble = co_await std::move(looking);
-  co_return trouble ? trouble : doubt_of(stored_, inputs_.expected, inputs_.force);
+  if (!trouble) {
+    trouble = doubt_of(stored_, inputs_.expected, inputs_.force);
+  }
+  co_return trouble ? trouble : doubt_of_audit(stored_, inputs_.audit);
 }
 
 async::Task<RestoreOutcome> RestoreSteps::look_at_manifest() {

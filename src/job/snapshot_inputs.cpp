@@ -72,7 +72,8 @@ Result<SnapshotInputs> make_inputs(const SnapshotFlags& flags,
                         .login = std::move(login),
                         .retention = *policy,
                         .in_use = {flags.keep.begin(), flags.keep.end()},
-                        .timeout = timeout.value()};
+                        .timeout = timeout.value(),
+                        .audit = flags.audit};
 }
 
 Result<SnapshotInputs> read_inputs(const SnapshotFlags& flags) {

@@ -1,10 +1,12 @@
 #include "baokeeper/pod/render.hpp"
 
 #include "atomic_file.hpp"
+#include "audit_files.hpp"
 #include "health_request.hpp"
 #include "program_copy.hpp"
 #include "start_permission.hpp"
 
+#include "baokeeper/base/audit_files.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/render_report.hpp"
 
@@ -146,6 +148,12 @@ Result<Done> render_all(const RenderOptions& options) {
     const auto copied = copy_program("/proc/self/exe", options.copy_to);
     if (!copied) {
       return copied;
+    }
+  }
+  if (const std::string volume = environment(kAuditVolumeVariable); !volume.empty()) {
+    // Not fatal: the kubelet then makes it, and the server says whether it can write there.
+    if (const auto made = make_pod_directory(volume, environment("HOSTNAME")); !made) {
+      std::fprintf(stderr, "baokeeper pod render: %s\n", made.error().message.c_str());
     }
   }
   const auto permitted = await_permission(options, environment("HOSTNAME"));

@@ -1,6 +1,7 @@
 #include "baokeeper/pod/supervisor.hpp"
 
 #include "atomic_file.hpp"
+#include "audit_files.hpp"
 #include "countdown.hpp"
 #include "data_volume.hpp"
 #include "descriptor.hpp"
@@ -269,6 +270,7 @@ int Supervisor::run() {
       tell_of_change();
       if (waiting[1].revents != 0) {
         volume_.look();
+        repair_audit_directories(audit_files_in_environment());
       }
     }
   }
@@ -288,6 +290,7 @@ int supervise(const SupervisorOptions& options) {
   }
   const char* name = std::getenv("HOSTNAME");
   await_turn(options.members, options.data_directory, name == nullptr ? "" : name);
+  make_audit_files(audit_files_in_environment());
   return Supervisor(options).run();
 }
 

@@ -2,6 +2,11 @@
 
 #include "decimal_text.hpp"
 
+#include "baokeeper/api/audit_storage.hpp"
+#include "baokeeper/base/hash.hpp"
+
+#include <fmt/format.h>
+
 namespace baokeeper::resources {
 namespace {
 
@@ -36,7 +41,38 @@ void add(Object& options, std::string_view name, const kube::json::value& value)
   }
 }
 
+/// httpOptions.headers with those of headersFrom.
+void add_secret_headers(Object& options, const Object& device) {
+  const auto from_secrets = secret_headers(device);
+  if (from_secrets.empty()) {
+    return;
+  }
+  Object headers = kube::object_at(device, {"httpOptions", "headers"});
+  for (const SecretHeader& header : from_secrets) {
+    headers[header.name].emplace_array().emplace_back(
+        fmt::format("file://{}/{}", header.directory, kHeaderFile));
+  }
+  options["headers"] = kube::canonical_text(headers);
+}
+
 }  // namespace
+
+std::vector<SecretHeader> secret_headers(const Object& device) {
+  constexpr std::size_t kDigits = 8;
+  std::vector<SecretHeader> headers;
+  for (const auto& element : kube::array_at(device, {"httpOptions", "headersFrom"})) {
+    if (const auto* entry = element.if_object()) {
+      const auto name = kube::text_at(*entry, {"name"});
+      const std::string hash =
+          sha256_hex(fmt::format("{} {}", kube::text_at(device, {"path"}), name));
+      headers.push_back({std::string(name),
+                         std::string(kube::text_at(*entry, {"secretKeyRef", "name"})),
+                         std::string(kube::text_at(*entry, {"secretKeyRef", "key"})),
+                         std::string(api::kAuditHeaders) + hash.substr(0, kDigits)});
+    }
+  }
+  return headers;
+}
 
 Object audit_options(const Object& device) {
   Object options;
@@ -51,11 +87,28 @@ Object audit_options(const Object& device) {
       add(options, member.key(), member.value());
     }
   }
-  // The server has a word of its own for it, and a container may not open the file.
-  if (kube::text_at(options, {"file_path"}) == "/dev/stdout") {
+  add_secret_headers(options, device);
+  // The server has a word of its own for the container's log, and may not open /dev/stdout. It
+  // would take "stderr" for the name of a file.
+  if (const auto file = kube::text_at(options, {"file_path"});
+      file == "/dev/stdout" || file == "stderr") {
     options["file_path"] = "stdout";
   }
   return options;
+}
+
+std::vector<std::string> files_of_audit_device(std::string_view type, const Object& options) {
+  std::vector<std::string> files;
+  if (const auto log = kube::text_at(options, {"file_path"});
+      type == "file" && log.starts_with('/') && !log.starts_with("/dev/")) {
+    files.emplace_back(log);
+  }
+  const auto headers = type == "http" ? kube::text_at(options, {"headers"}) : "";
+  for (auto at = headers.find(api::kAuditHeaders); at != std::string_view::npos;
+       at = headers.find(api::kAuditHeaders, at + 1)) {
+    files.emplace_back(headers.substr(at, headers.find('"', at) - at));
+  }
+  return files;
 }
 
 }  // namespace baokeeper::resources

@@ -7,6 +7,8 @@
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/base/audit_files.hpp"
+#include "baokeeper/resources/audit_history.hpp"
 
 #include <fmt/format.h>
 
@@ -84,6 +86,7 @@ Desired snapshot_job(const Inputs& inputs,
   job.annotations = upgrade_annotations(cluster, kSnapshotAction, order.attempt);
   job.arguments = arguments(inputs, spec, order, in_use);
   job.environment.add("BACKUP_KEY", order.key);
+  job.environment.add(kAuditSummaryVariable, audit_summary(cluster));
   job.role = api::backup_role(cluster);
   job.token_secret = api::backup_token_secret(cluster);
   const auto target = backup_target(cluster, spec.target);

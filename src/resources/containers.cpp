@@ -1,4 +1,5 @@
 #include "acme.hpp"
+#include "audit_volumes.hpp"
 #include "canonical_quantity.hpp"
 #include "init_values.hpp"
 #include "log_directories.hpp"
@@ -9,7 +10,6 @@
 #include "server_proxy.hpp"
 
 #include "baokeeper/api/acme.hpp"
-#include "baokeeper/api/audit_storage.hpp"
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/names.hpp"
 
@@ -122,9 +122,6 @@ kube::json::array server_mounts(const api::Cluster& cluster) {
   if (cluster.tls_enabled()) {
     mounts.push_back(mount("tls", "/etc/bao/tls", true));
   }
-  if (const auto audit = api::audit_storage(cluster)) {
-    mounts.push_back(mount("audit", audit->directory));
-  }
   for (auto& values : init_value_mounts(cluster)) {
     mounts.push_back(std::move(values));
   }
@@ -189,6 +186,7 @@ Object render_container(const Inputs& inputs) {
                          from_field("POD_IP", "status.podIP")}},
       {"volumeMounts", std::move(mounts)},
       {"securityContext", locked_down(true)}};
+  add_audit_to_init(container, cluster);
   add_resources(container, inputs);
   return container;
 }
@@ -252,6 +250,7 @@ Object server_container(const Inputs& inputs) {
                    {"livenessProbe", liveness_probe(cluster)},
                    {"readinessProbe", probe(cluster, kReadiness)},
                    {"terminationMessagePolicy", "FallbackToLogsOnError"}};
+  add_audit_to_server(container, cluster);
   for (auto& variable : seal_variables(inputs)) {
     container["env"].as_array().push_back(std::move(variable));
   }

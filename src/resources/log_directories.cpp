@@ -1,8 +1,10 @@
 #include "log_directories.hpp"
 
 #include "audit_device.hpp"
+#include "audit_volumes.hpp"
 
 #include "baokeeper/api/audit_storage.hpp"
+#include "baokeeper/resources/audit_history.hpp"
 
 #include <optional>
 #include <set>
@@ -29,6 +31,15 @@ void add_device(std::set<std::string>& found,
   }
 }
 
+/// Devices that spec no longer has may write anywhere that a volume once was.
+void add_audit_file(std::set<std::string>& found, const Shared& shared, std::string_view file) {
+  const bool has_volume = file.starts_with("/tmp/") || file.starts_with("/bao/data/") ||
+                          (shared && shared->holds(file));
+  if (const auto end = file.rfind('/'); !has_volume && file.starts_with('/') && end > 0) {
+    found.emplace(file.substr(0, end));
+  }
+}
+
 }  // namespace
 
 std::vector<std::string> log_directories(const api::Cluster& cluster) {
@@ -37,8 +48,11 @@ std::vector<std::string> log_directories(const api::Cluster& cluster) {
   for (const auto* file : {"file", "pidFile"}) {
     add(found, shared, kube::text_at(cluster.spec, {"configuration", "logging", file}));
   }
-  for (const auto& device : kube::array_at(cluster.spec, {"audit"})) {
-    add_device(found, shared, device);
+  for (const std::string& file : audit_files(cluster)) {
+    add_audit_file(found, shared, file);
+  }
+  for (const std::string& mounted : audit_header_directories(cluster)) {
+    found.erase(mounted);
   }
   for (const auto& request : kube::array_at(cluster.spec, {"selfInit", "requests"})) {
     if (request.is_object()) {

@@ -1,5 +1,6 @@
-// Directories below /var/log into which spec has the servers write: the image has none of them, and
-// its files are read-only. Each is a volume that ends with the pod. Pure.
+// Directories into which spec has the servers write logs, or in which an audit device of their data
+// opens a file (audit_history.hpp). The image has none of them, and its files are read-only. Each
+// is a volume that ends with the pod. Pure.
 #pragma once
 
 #include "baokeeper/api/cluster.hpp"

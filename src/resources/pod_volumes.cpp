@@ -1,11 +1,11 @@
 #include "acme.hpp"
+#include "audit_volumes.hpp"
 #include "init_values.hpp"
 #include "log_directories.hpp"
 #include "plugin_directory.hpp"
 #include "pod_parts.hpp"
 #include "seal.hpp"
 
-#include "baokeeper/api/audit_storage.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/read_replicas.hpp"
 
@@ -90,9 +90,8 @@ kube::json::array pod_volumes(const Inputs& inputs, const std::string& config_ha
   if (needs_plugin_volume(cluster)) {
     volumes.push_back(empty_volume("plugins"));
   }
-  if (const auto audit = api::audit_storage(cluster)) {
-    volumes.push_back(
-        Object{{"name", "audit"}, {"persistentVolumeClaim", {{"claimName", audit->claim}}}});
+  for (auto& volume : audit_volumes(cluster)) {
+    volumes.push_back(std::move(volume));
   }
   for (std::size_t index = 0; index < log_directories(cluster).size(); ++index) {
     volumes.push_back(empty_volume(log_volume(index)));

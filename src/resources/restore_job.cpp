@@ -7,9 +7,11 @@
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/base/audit_files.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/snapshot_size.hpp"
+#include "baokeeper/resources/audit_history.hpp"
 #include "baokeeper/resources/identity_egress.hpp"
 
 #include <fmt/format.h>
@@ -189,6 +191,7 @@ Desired restore_job(const Inputs& inputs, const api::Restore& restore) {
   job.annotations = upgrade_annotations(cluster, kRestoreAction, {execution.operation_id, 1});
   job.arguments = arguments(inputs, restore, largest);
   job.environment.add("RESTORE_KEY", source.key);
+  job.environment.add(kAuditSummaryVariable, audit_summary(cluster));
   job.environment.add("RESTORE_FORCE", restore.skips_seal_check() ? "true" : "");
   job.environment.add("RESTORE_REQUEST_NAME", restore.key.name);
   job.environment.add("RESTORE_REQUEST_UID", execution.operation_id);

@@ -5,9 +5,12 @@
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/labels.hpp"
+#include "baokeeper/resources/audit_history.hpp"
 #include "baokeeper/resources/unowned.hpp"
 
 #include <fmt/format.h>
+
+#include <algorithm>
 
 namespace baokeeper::resources {
 namespace {
@@ -31,6 +34,19 @@ std::string verified_image(const api::Cluster& cluster, const api::ActiveRestore
   const bool same = running && running->version == test.version && cluster.image().empty();
   const bool pinned = same && api::as_written(cluster, running->image) != running->image;
   return pinned ? running->image : std::string();
+}
+
+/// The snapshot brings the cluster's audit devices, and the copy cannot lead unless it opens one.
+void add_former_audit_files(Object& copy, const api::Cluster& cluster) {
+  kube::json::array files = kube::array_at(copy, {"formerAuditFiles"});
+  for (const std::string& file : audit_files(cluster)) {
+    if (std::find(files.begin(), files.end(), kube::json::value(file)) == files.end()) {
+      files.emplace_back(file);
+    }
+  }
+  if (!files.empty()) {
+    copy["formerAuditFiles"] = std::move(files);
+  }
 }
 
 }  // namespace
@@ -57,6 +73,7 @@ Desired restore_test(const api::Cluster& cluster,
   }
   Object copy = spec.cluster_template;
   copy["version"] = test.version;
+  add_former_audit_files(copy, cluster);
   const std::string verified = verified_image(cluster, test);
   if (!verified.empty() && kube::text_at(copy, {"image"}).empty()) {
     copy["image"] = verified;

@@ -5,13 +5,13 @@
 #include "baokeeper/resources/server_config.hpp"
 
 #include "acme.hpp"
-#include "audit_device.hpp"
 #include "plugin_directory.hpp"
 #include "seal.hpp"
 #include "setting.hpp"
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/seal.hpp"
+#include "baokeeper/resources/audit_history.hpp"
 #include "baokeeper/resources/hcl.hpp"
 
 #include <fmt/format.h>
@@ -220,18 +220,13 @@ void write_storage(HclWriter& hcl, const api::Cluster& cluster, const api::Relea
 }
 
 void write_audit(HclWriter& hcl, const api::Cluster& cluster) {
-  for (const auto& element : array_at(cluster.spec, {"audit"})) {
-    const auto* device = element.if_object();
-    if (device == nullptr) {
-      continue;
+  for (const DeclaredAudit& device : declared_audit(cluster)) {
+    hcl.begin("audit", {device.type, device.path});
+    if (!device.description.empty()) {
+      hcl.attribute("description", device.description);
     }
-    hcl.begin("audit",
-              {std::string(text_at(*device, {"type"})), std::string(text_at(*device, {"path"}))});
-    if (const auto text = text_at(*device, {"description"}); !text.empty()) {
-      hcl.attribute("description", text);
-    }
-    if (const auto options = audit_options(*device); !options.empty()) {
-      hcl.attribute("options", kube::json::value(options));
+    if (!device.options.empty()) {
+      hcl.attribute("options", kube::json::value(device.options));
     }
     hcl.end();
   }

@@ -75,20 +75,24 @@ bool is_digest(std::string_view text) {
 }
 
 std::string to_text(const Manifest& manifest) {
-  return json::serialize(json::object{{"format", kFormat},
-                                      {"key", manifest.key},
-                                      {"namespace", manifest.namespace_},
-                                      {"cluster", manifest.cluster},
-                                      {"clusterID", manifest.cluster_id},
-                                      {"version", manifest.version},
-                                      {"size", manifest.size},
-                                      {"digest", manifest.digest},
-                                      {"index", manifest.index},
-                                      {"takenAt", format_rfc3339(manifest.taken_at)},
-                                      {"operationID", manifest.operation_id},
-                                      {"type", to_string(manifest.type)},
-                                      {"operatorVersion", manifest.operator_version}}) +
-         "\n";
+  json::object members{{"format", kFormat},
+                       {"key", manifest.key},
+                       {"namespace", manifest.namespace_},
+                       {"cluster", manifest.cluster},
+                       {"clusterID", manifest.cluster_id},
+                       {"version", manifest.version},
+                       {"size", manifest.size},
+                       {"digest", manifest.digest},
+                       {"index", manifest.index},
+                       {"takenAt", format_rfc3339(manifest.taken_at)},
+                       {"operationID", manifest.operation_id},
+                       {"type", to_string(manifest.type)},
+                       {"operatorVersion", manifest.operator_version}};
+  const std::string without_audit = json::serialize(members) + "\n";
+  members["audit"] = to_json(manifest.audit);
+  const std::string whole = json::serialize(members) + "\n";
+  // A manifest that is too large would count for nothing.
+  return manifest.audit.empty() || whole.size() > kLargestManifest ? without_audit : whole;
 }
 
 std::optional<Manifest> parse_manifest(std::string_view text) {
@@ -120,6 +124,9 @@ std::optional<Manifest> parse_manifest(std::string_view text) {
   }
   manifest.taken_at = std::chrono::floor<std::chrono::seconds>(*taken_at);
   manifest.type = *type;
+  if (const auto* audit = value.get_object().if_contains("audit")) {
+    manifest.audit = audit_devices_from(*audit);
+  }
   return manifest;
 }
 

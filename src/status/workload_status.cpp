@@ -54,6 +54,7 @@ WorkloadStatus parse_workload_status(const kube::Object& status) {
                                   text({"workload", "lastError", "at"})};
   }
   parsed.kept_fields = api::kept_fields(status);
+  parsed.audit = kube::object_at(status, {"workload", "audit"});
   parsed.images = api::verified_images(status);
   return parsed;
 }
@@ -120,6 +121,9 @@ kube::Object to_json(const WorkloadStatus& status) {
   }
   if (!status.kept_fields.empty()) {
     workload["keptFields"] = kube::json::value_from(status.kept_fields);
+  }
+  if (!status.audit.empty()) {
+    workload["audit"] = status.audit;
   }
   if (!status.images.empty()) {
     workload["images"] = api::to_json(status.images);

@@ -5,6 +5,7 @@
 #include "measure.hpp"
 #include "pass.hpp"
 #include "secrets.hpp"
+#include "step_audit.hpp"
 
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/base/hash.hpp"
@@ -70,6 +71,10 @@ async::Task<void> run_steps(Pass& pass) {
   }
   co_await step_seal_key(pass);
   if (pass.error || pass.again) {
+    co_return;
+  }
+  const bool audit_noted = co_await step_audit(pass);
+  if (!audit_noted) {
     co_return;
   }
   co_await step_objects(pass);

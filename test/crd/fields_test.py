@@ -30,6 +30,7 @@ EQUAL_BLOCKS = (
     ('OpenBaoCluster.spec.imageVerification', 'OpenBaoCluster.spec.operatorImageVerification'),
     ('OpenBaoCluster.spec.tls', 'OpenBaoRestore.spec.clusterTemplate.tls'),
     ('OpenBaoCluster.spec.unseal', 'OpenBaoRestore.spec.clusterTemplate.unseal'),
+    ('OpenBaoCluster.spec.audit', 'OpenBaoRestore.spec.clusterTemplate.audit'),
     ('OpenBaoCluster.spec.plugins[]', 'OpenBaoRestore.spec.clusterTemplate.plugins[]'),
     ('OpenBaoCluster.spec.initContainer', 'OpenBaoRestore.spec.clusterTemplate.initContainer'),
     ('OpenBaoCluster.spec.jobResources', 'OpenBaoRestore.spec.clusterTemplate.jobResources'),

@@ -3454,6 +3454,164 @@ spec:
                                       User id that must own the plugin files, for example 100; absent leaves the default of OpenBao.
                                     type: integer
                                     format: int64
+                          audit:
+                            description: Audit devices, at most 32.
+                            type: array
+                            maxItems: 32
+                            x-kubernetes-list-type: map
+                            x-kubernetes-list-map-keys: [path]
+                            items:
+                              description: One audit device.
+                              type: object
+                              required: [path, type]
+                              x-kubernetes-validations:
+                              - rule: >-
+                                  self.type == 'file' || !has(self.fileOptions)
+                                  || (oldSelf.hasValue() && self == oldSelf.value())
+                                optionalOldSelf: true
+                                message: only a device of type file takes fileOptions; change type or remove the block
+                                fieldPath: .fileOptions
+                              - rule: >-
+                                  self.type == 'http' || !has(self.httpOptions)
+                                  || (oldSelf.hasValue() && self == oldSelf.value())
+                                optionalOldSelf: true
+                                message: only a device of type http takes httpOptions; change type or remove the block
+                                fieldPath: .httpOptions
+                              - rule: >-
+                                  self.type == 'syslog' || !has(self.syslogOptions)
+                                  || (oldSelf.hasValue() && self == oldSelf.value())
+                                optionalOldSelf: true
+                                message: only a device of type syslog takes syslogOptions; change type or remove the block
+                                fieldPath: .syslogOptions
+                              - rule: >-
+                                  self.type == 'socket' || !has(self.socketOptions)
+                                  || (oldSelf.hasValue() && self == oldSelf.value())
+                                optionalOldSelf: true
+                                message: only a device of type socket takes socketOptions; change type or remove the block
+                                fieldPath: .socketOptions
+                              properties:
+                                path:
+                                  description: >-
+                                    Name of the device, unique in the list, for example stdout. Once its settings change, OpenBao
+                                    lists it with a suffix.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 256
+                                type:
+                                  description: 'Kind of device: file, syslog, socket or http.'
+                                  type: string
+                                  enum: [file, syslog, socket, http]
+                                description:
+                                  description: Free text that OpenBao shows beside the device.
+                                  type: string
+                                fileOptions:
+                                  description: Settings of a device of type file.
+                                  type: object
+                                  required: [filePath]
+                                  properties:
+                                    filePath:
+                                      description: >-
+                                        File to append to, for example /tmp/audit.log; stdout writes to the container
+                                        log, discard throws away.
+                                      type: string
+                                      minLength: 1
+                                    mode:
+                                      description: >-
+                                        Octal file mode, for example "0640"; absent means 0600, "0000" leaves the mode alone.
+                                      type: string
+                                httpOptions:
+                                  description: Settings of a device of type http.
+                                  type: object
+                                  required: [uri]
+                                  properties:
+                                    uri:
+                                      description: >-
+                                        URL that every record is posted to, for example https://collector.example.com/audit.
+                                      type: string
+                                      minLength: 1
+                                    headers:
+                                      description: >-
+                                        Request headers, each with a list of values, for example X-Source: ["openbao"].
+                                      type: object
+                                      x-kubernetes-preserve-unknown-fields: true
+                                    headersFrom:
+                                      description: Request headers whose values are in Secrets, at most 8.
+                                      type: array
+                                      maxItems: 8
+                                      x-kubernetes-list-type: map
+                                      x-kubernetes-list-map-keys: [name]
+                                      items:
+                                        description: One header.
+                                        type: object
+                                        required: [name, secretKeyRef]
+                                        properties:
+                                          name:
+                                            description: Name of the header, for example Authorization.
+                                            type: string
+                                            minLength: 1
+                                            maxLength: 128
+                                          secretKeyRef:
+                                            description: Where its whole value is, without a line break at the end; servers read it when they start.
+                                            type: object
+                                            required: [name, key]
+                                            properties:
+                                              name:
+                                                description: Name of a Secret in the same namespace.
+                                                type: string
+                                                minLength: 1
+                                                maxLength: 253
+                                              key:
+                                                description: Key in that Secret, for example token.
+                                                type: string
+                                                minLength: 1
+                                                maxLength: 253
+                                socketOptions:
+                                  description: Settings of a device of type socket.
+                                  type: object
+                                  properties:
+                                    address:
+                                      description: >-
+                                        Where to connect: host:port, or the path of a Unix socket; for example
+                                        collector.example.com:9090.
+                                      type: string
+                                    socketType:
+                                      description: Network name, for example tcp, udp or unix; absent means tcp.
+                                      type: string
+                                    writeTimeout:
+                                      description: >-
+                                        Longest time one write may take, for example 2s (the default); 0 means no limit.
+                                      type: string
+                                      pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
+                                      maxLength: 64
+                                      x-kubernetes-validations:
+                                      - rule: >-
+                                          self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+                                          || (oldSelf.hasValue() && self == oldSelf.value())
+                                        optionalOldSelf: true
+                                        message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
+                                syslogOptions:
+                                  description: Settings of a device of type syslog.
+                                  type: object
+                                  properties:
+                                    facility:
+                                      description: Syslog facility; absent means AUTH.
+                                      type: string
+                                    tag:
+                                      description: Syslog tag; absent means openbao.
+                                      type: string
+                                options:
+                                  description: >-
+                                    Options of the device by their OpenBao names; used when the block of the type sets nothing.
+                                  type: object
+                                  x-kubernetes-preserve-unknown-fields: true
+                          formerAuditFiles:
+                            description: >-
+                              Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods get an empty directory
+                              for each, because a server that can open none of the devices in its data cannot lead.
+                            type: array
+                            items:
+                              description: One file, for example /vault/audit/audit.log.
+                              type: string
                           plugins:
                             description: Plugins that the seal needs.
                             type: array
@@ -4648,7 +4806,9 @@ spec:
                     fieldPath: .socketOptions
                   properties:
                     path:
-                      description: Name of the device, unique in the list, for example stdout.
+                      description: >-
+                        Name of the device, unique in the list, for example stdout. Once its settings change, OpenBao
+                        lists it with a suffix.
                       type: string
                       minLength: 1
                       maxLength: 256
@@ -4689,6 +4849,37 @@ spec:
                             Request headers, each with a list of values, for example X-Source: ["openbao"].
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
+                        headersFrom:
+                          description: Request headers whose values are in Secrets, at most 8.
+                          type: array
+                          maxItems: 8
+                          x-kubernetes-list-type: map
+                          x-kubernetes-list-map-keys: [name]
+                          items:
+                            description: One header.
+                            type: object
+                            required: [name, secretKeyRef]
+                            properties:
+                              name:
+                                description: Name of the header, for example Authorization.
+                                type: string
+                                minLength: 1
+                                maxLength: 128
+                              secretKeyRef:
+                                description: Where its whole value is, without a line break at the end; servers read it when they start.
+                                type: object
+                                required: [name, key]
+                                properties:
+                                  name:
+                                    description: Name of a Secret in the same namespace.
+                                    type: string
+                                    minLength: 1
+                                    maxLength: 253
+                                  key:
+                                    description: Key in that Secret, for example token.
+                                    type: string
+                                    minLength: 1
+                                    maxLength: 253
                     socketOptions:
                       description: Settings of a device of type socket.
                       type: object
@@ -4728,6 +4919,14 @@ spec:
                         Options of the device by their OpenBao names; used when the block of the type sets nothing.
                       type: object
                       x-kubernetes-preserve-unknown-fields: true
+              formerAuditFiles:
+                description: >-
+                  Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods get an empty directory
+                  for each, because a server that can open none of the devices in its data cannot lead.
+                type: array
+                items:
+                  description: One file, for example /vault/audit/audit.log.
+                  type: string
               auditFileStorage:
                 description: ReadWriteMany volume for audit files, so that something else can collect them.
                 type: object
@@ -7140,6 +7339,27 @@ spec:
                           audience:
                             description: Audience of that login; empty is the default of the operator.
                             type: string
+                  audit:
+                    description: Which audit devices the data and its snapshots may hold.
+                    type: object
+                    properties:
+                      paths:
+                        description: >-
+                          For each path of spec.audit, a hash of the settings that it was first declared with. A device with other
+                          settings is stored under its path, a dash and their hash.
+                        type: object
+                        additionalProperties:
+                          description: The hash, or unknown.
+                          type: string
+                      files:
+                        description: Files that these devices open; pods have a directory for each.
+                        type: array
+                        items:
+                          description: One file, or a directory with a slash at its end.
+                          type: string
+                      unknownOrigin:
+                        description: true when the data came from elsewhere, so that every new device gets a path with a hash.
+                        type: boolean
                   keptFields:
                     description: >-
                       Hashes of fields that an earlier release of the operator accepted and this one would refuse. They go on

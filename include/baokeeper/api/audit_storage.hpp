@@ -10,6 +10,9 @@
 
 namespace baokeeper::api {
 
+/// Below it the servers find the headers that audit devices take from Secrets.
+inline constexpr std::string_view kAuditHeaders = "/etc/bao/audit/";
+
 struct AuditStorage {
   std::string directory;  // in the servers' containers, without a slash at the end
   std::string claim;

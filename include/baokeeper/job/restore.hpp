@@ -48,6 +48,7 @@ struct RestoreFlags {
   std::string pod_uid;
   std::string scratch = "/var/lib/openbao-restore";
   std::string timeout = "30m";
+  std::string audit{};  // the cluster's devices: snapshot/audit.hpp
 };
 
 /// What a snapshot must be, as far as somebody said it.
@@ -74,6 +75,7 @@ struct RestoreInputs {
   std::string pod_uid;
   std::string scratch;
   async::Duration timeout{};
+  std::string audit{};
 };
 
 /// Checks the flags. `ca_pem`: of the servers; null without TLS. The error's message names the

@@ -39,6 +39,7 @@ struct SnapshotFlags {
   std::string retention_max_age;         // "" = any age
   std::vector<std::string> keep;         // keys that retention must not touch
   std::string timeout = "30m";
+  std::string audit{};  // the cluster's devices: snapshot/audit.hpp
 };
 
 struct SnapshotInputs {
@@ -52,6 +53,7 @@ struct SnapshotInputs {
   snapshot::RetentionPolicy retention;
   std::set<std::string> in_use;
   async::Duration timeout{};
+  std::string audit{};
 };
 
 /// Checks the flags. `ca_pem`: of the servers; null without TLS. The error's message names the

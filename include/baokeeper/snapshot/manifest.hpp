@@ -3,11 +3,14 @@
 // fits is a verified one. Pure.
 #pragma once
 
+#include "baokeeper/snapshot/audit.hpp"
+
 #include <chrono>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace baokeeper::snapshot {
 
@@ -31,6 +34,7 @@ struct Manifest {
   std::string operation_id;  // which run of the operator's made it
   SnapshotType type = SnapshotType::Scheduled;
   std::string operator_version;
+  std::vector<AuditDevice> audit{};  // empty also where the manifest does not say
 
   bool operator==(const Manifest&) const = default;
 };

@@ -55,6 +55,7 @@ struct WorkloadStatus {
   std::vector<std::string> kept_fields;  // api/kept_fields.hpp
   std::optional<LastError> last_error;
   std::vector<api::VerifiedImage> images;
+  kube::Object audit;  // resources/audit_history.hpp
 
   bool operator==(const WorkloadStatus&) const = default;
 };

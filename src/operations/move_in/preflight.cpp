@@ -221,7 +221,7 @@ Finding check_free(const Observation& seen) {
 /// A leader that cannot write to a device that was made over the API never becomes active.
 bool can_write(const Wish& wish, const bao::AuditDevice& device) {
   const std::string& file = device.file_path;
-  const bool is_stream = file == "stdout" || file == "stderr" || file == "discard";
+  const bool is_stream = file == "stdout" || file == "discard";
   return device.type != "file" || is_stream || file.starts_with("/tmp/") ||
          file.starts_with("/bao/data/") ||
          std::ranges::any_of(wish.log_directories, [&](const auto& directory) {
@@ -246,12 +246,14 @@ Finding check_audit(const Observation& seen) {
     }
     if (!can_write(seen.wish, device)) {
       return {Refused,
-              fmt::format("Audit device {} writes to {}, which new servers cannot, and then none "
-                          "of them could lead. Replace it by one that writes to stdout (bao audit "
-                          "enable -path=stdout file file_path=stdout; bao audit disable {}).",
-                          name,
-                          device.file_path,
-                          name)};
+              fmt::format(
+                  "Audit device {0} writes to {1}, which new servers cannot, and then none of them "
+                  "could lead. To go on writing there, set spec.auditFileStorage with mountPath "
+                  "{2}. Otherwise add {1} to spec.formerAuditFiles, and declare the device that "
+                  "you want in spec.audit under another path than {0}.",
+                  name,
+                  device.file_path,
+                  device.file_path.substr(0, device.file_path.rfind('/')))};
     }
     hint += fmt::format(
         "{}Audit device {} stays if it was made over the API; if the old servers' configuration "

@@ -4,6 +4,7 @@ metadata: {name: demo, namespace: team, uid: 0d7a5b0e-0000-4000-8000-00000000000
 spec:
   version: 2.7.2
   profile: Development
+  replicas: 1
   storage: {size: 1Gi}
   tls: {enabled: true}
   configuration: {allowAuditLogPrefixing: true}

@@ -185,6 +185,7 @@ job::SnapshotFlags snapshot_flags(const kube::Object& pod, const std::vector<std
   flags.operation = flag(line, "operation");
   flags.type = flag(line, "type");
   flags.key = variable(pod, "BACKUP_KEY");
+  flags.audit = variable(pod, "BAOKEEPER_AUDIT");
   flags.servers.ns = variable(pod, "CLUSTER_NAMESPACE");
   flags.servers.cluster = variable(pod, "CLUSTER_NAME");
   flags.servers.stateful_set = variable(pod, "STATEFULSET_NAME");
@@ -257,6 +258,7 @@ job::RestoreFlags restore_flags(const kube::Object& pod, const std::vector<std::
   flags.servers = common.servers;
   flags.login = common.login;
   flags.key = variable(pod, "RESTORE_KEY");
+  flags.audit = variable(pod, "BAOKEEPER_AUDIT");
   flags.expected_digest = flag(line, "expected-digest");
   read_number(flag(line, "expected-size"), flags.expected_size);
   flags.expected_cluster_id = flag(line, "expected-cluster-id");

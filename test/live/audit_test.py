@@ -1,0 +1,138 @@
+"""A cluster with one audit device, which is the hard case: no other device lets a server lead when
+this one differs from what the data has, or cannot be opened.
+
+    audit_test.py [Class.test]
+"""
+
+import json
+import sys
+
+from live_story import LiveStory, main
+
+# isort: split
+from sandbox.volumes import CLAIMS
+from stage import api, backing_up, restoring, self_init
+from stage.cluster import Cluster
+from stage.waiting import until
+from stage.writer import Writer
+
+SHARED = {"mode": "ManagedPVC", "size": "1Gi"}
+
+
+def log_to(file, path="log"):
+    return [{"path": path, "type": "file", "fileOptions": {"filePath": file}}]
+
+
+def stored(cluster):
+    """Path -> file of the devices in its data."""
+    status, answer = cluster.leader_endpoint().call("GET", "sys/audit", token=cluster.token())
+    listed = answer["data"] if status == 200 else {}
+    return {path: device["options"]["file_path"] for path, device in listed.items()}
+
+
+def edit(cluster, **spec):
+    before = cluster.pods()
+    cluster.change(**spec)
+    for pod in before:
+        cluster.wait_restarted(pod, 300)
+    cluster.wait_running().wait_following()
+
+
+class ThreeServers(LiveStory):
+    def test_each_has_its_own_file_and_the_volume_can_go(self):
+        vault = self.vault
+        vault.create(3, audit=log_to("/openbao/audit/audit.log"), auditFileStorage=SHARED)
+        vault.wait_running().wait_voters(3)
+        vault.write(vault.leader_endpoint(), "kept", "yes")
+        vault.wait_following()
+        claim = api.get("PersistentVolumeClaim", vault.namespace, "vault-audit")
+        for name, server in vault.servers().items():
+            file = CLAIMS / claim["metadata"]["uid"] / name / "audit.log"
+
+            def logged(name=name, server=server, file=file):
+                vault.read(server, f"asked-{name}")
+                return f"asked-{name}" in file.read_text()
+
+            until(f"{name} to log a read in its own file", logged, 60, 0.5)
+        with Writer(vault) as writer:
+            edit(vault, audit=log_to("stdout"), auditFileStorage=None)
+        self.assertEqual(list(stored(vault).values()), ["stdout"])
+        self.assertEqual(writer.lost(), [])
+        print(f"  {writer.gap_since(0)[0]:.1f} s without a write")
+
+
+class OneServer(LiveStory):
+    def begin(self, file, **more):
+        self.store = self.enterContext(backing_up.ObjectStore())
+        self.store.credentials(self.vault.namespace)
+        self_init.make_account(self.vault.namespace)
+        self.spec = {**backing_up.spec(self.vault.namespace, self.store), **more}
+        self.vault.create(1, audit=log_to(file), **self.spec).wait_running()
+        self.assertTrue(self.vault.write(self.vault.leader_endpoint(), "kept", "yes"))
+        backing_up.ask(self.vault, "now")
+        backing_up.wait_good(self.vault, 1)
+        return next(key for key in self.store.keys() if key.endswith(".snap"))
+
+    def new_cluster(self, name):
+        made = Cluster(self.vault.namespace, name)
+        restoring.copy_seal_key(self.vault, made)
+        made.sign_in(self.vault.token())
+        return made
+
+    def test_edits_an_older_snapshot_and_a_return(self):
+        vault, first = self.vault, "/var/log/openbao/audit.log"
+        key = self.begin(first)
+        self.assertEqual(stored(vault), {"log/": first})
+        edit(vault, audit=log_to("stderr"))
+        changed = stored(vault)
+        self.assertEqual(list(changed.values()), ["stdout"])
+        restoring.create(vault, "older", self.store, key)
+        restoring.wait_over(vault, "older")
+        vault.forget_login()
+        self.assertEqual(stored(vault), changed)
+        edit(vault, audit=log_to(first))
+        self.assertEqual(stored(vault), {"log/": first})
+
+        vault.delete()
+        vault.wait_gone()
+        until("its pod to be gone", lambda: not vault.pods())
+        vault.create(1, audit=log_to("/var/log/other/audit.log"), **self.spec).wait_running()
+        self.assertEqual(list(stored(vault).values()), ["/var/log/other/audit.log"])
+        edit(vault, audit=None)
+        self.assertEqual(stored(vault), {})
+        self.assertEqual(vault.read(vault.leader_endpoint(), "kept"), "yes")
+
+    def test_a_new_cluster_from_a_manifest_that_names_no_devices(self):
+        key = self.begin("/var/log/vault/audit.log")
+        manifest = self.store.manifest(key)
+        del manifest["audit"]
+        self.store.path(key + ".json").write_text(json.dumps(manifest))
+        new = self.new_cluster("new")
+        restoring.create_fresh(new, "fresh", self.store, key, "Retain")
+        restoring.wait_over(new, "fresh", seconds=300)
+        self.assertEqual(new.read(new.leader_endpoint(), "kept"), "yes")
+
+    def test_a_new_cluster_is_told_which_file_it_lacks(self):
+        file = "/mnt/audit/audit.log"
+        key = self.begin(file, auditFileStorage={**SHARED, "mountPath": "/mnt/audit"})
+        lacking = self.new_cluster("lacking")
+        restoring.create_fresh(lacking, "lacking", self.store, key, "Retain")
+        said = restoring.wait_over(lacking, "lacking", "Failed")["message"]
+        self.assertIn(f"add {file} to spec.formerAuditFiles", said)
+
+        new = self.new_cluster("new")
+        template = {
+            "version": self.store.manifest(key)["version"],
+            "storage": {"size": "1Gi"},
+            "tls": {"enabled": True},
+            "unseal": {"type": "static"},
+            "formerAuditFiles": [file],
+            "audit": log_to("stdout"),
+        }
+        restoring.create_fresh(new, "fresh", self.store, key, "Retain", clusterTemplate=template)
+        restoring.wait_over(new, "fresh", seconds=300)
+        self.assertEqual(list(stored(new).values()), ["stdout"])
+
+
+if __name__ == "__main__":
+    main(only=next((word for word in sys.argv[1:] if word != "--inside"), ""), store=True)
