@@ -1,0 +1,9 @@
+"""The table of edits that edits_test.py plays with real servers.
+
+To add a field, add a row to the group of its kind, or a reason to not_played.py. To add a group,
+write a module with a GROUP and list it here.
+"""
+
+from . import audit, seals, settings
+
+GROUPS = {group.name: group for group in (audit.GROUP, settings.GROUP, seals.GROUP)}
