@@ -1,5 +1,6 @@
 # The fault tier: every story spoiled at the points of a sample; one ctest entry a story, so that they run side by side.
 add_executable(fault_test fault_test.cpp successor_test.cpp branches.cpp spoil.cpp reference.cpp end_state.cpp spoiler.cpp)
+target_sources(fault_test PRIVATE people_test.cpp people_run.cpp person.cpp advice.cpp oracle.cpp desk.cpp client.cpp phases.cpp troubles.cpp)
 target_link_libraries(fault_test PRIVATE scenario gtest gmock gtest_main)
 
 file(GLOB stories CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/test/scenario/stories/*.txt)
@@ -15,7 +16,7 @@ foreach(story ${stories})
   if(name MATCHES "^(bad|blue_green|seal)_")
     set(cost 100)
   endif()
-  add_test(NAME fault_${name} COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/Fault.*/${name} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+  add_test(NAME fault_${name} COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/Fault.*/${name}:Stories/People.*/${name} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   # No time limit: all points of a story can take a day, and each point has a limit of its own.
   # A third of the time goes to malloc and free; a larger cache there saves a tenth.
   # One report a story: GTEST_OUTPUT names a directory, and stories that run side by side would write the same file there.

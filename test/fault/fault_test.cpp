@@ -22,25 +22,6 @@ namespace fault_test {
 constexpr std::size_t kRequestsByMoment = 60;
 constexpr std::size_t kBaoCallsByMoment = 60;
 
-std::uint64_t number_in(const char* variable, std::uint64_t otherwise) {
-  const char* text = std::getenv(variable);
-  return text == nullptr ? otherwise : std::strtoull(text, nullptr, 10);
-}
-
-/// Every point where nothing else is asked for. dev/test --deep sets stride and seed.
-Sample sample() {
-  const char* kind = std::getenv("BAOKEEPER_FAULT_KIND");
-  return {std::max<std::size_t>(1, number_in("BAOKEEPER_FAULT_STRIDE", 1)),
-          number_in("BAOKEEPER_FAULT_SEED", 0),
-          kind == nullptr ? "" : kind};
-}
-
-/// BAOKEEPER_FAULT_POINT: only this one ("crash after write 12"), told command by command.
-Spoil single_point() {
-  const char* text = std::getenv("BAOKEEPER_FAULT_POINT");
-  return text == nullptr ? Spoil{} : spoil_of(text);
-}
-
 /// The command that plays this point alone.
 std::string replay(const Spoil& spoil) {
   const auto* test = testing::UnitTest::GetInstance()->current_test_info();
@@ -128,14 +109,14 @@ std::string story_of(const std::string& path) { return std::filesystem::path(pat
 
 TEST_P(Fault, EndsAsWithoutIt) {
   const auto commands = commands_of(GetParam());
-  if (const Spoil single = single_point(); single.kind != Spoil::Kind::Nothing) {
+  if (const Spoil single = point_from_environment(); single.kind != Spoil::Kind::Nothing) {
     const Outcome expected = run_story(commands, {});
     const Outcome outcome = run_story(commands, single);
     std::cout << outcome.told << std::flush;
     EXPECT_EQ(complaints(expected, outcome, single), "");
     return;
   }
-  Branches branches(story_of(GetParam()), sample());
+  Branches branches(story_of(GetParam()), sample_from_environment());
   const Outcome expected = run_story(commands, branches);
   if (branches.is_branch()) {
     branches.end(packed(expected));
@@ -149,7 +130,7 @@ TEST_P(Fault, EndsAsWithoutIt) {
                            story_of(GetParam()),
                            branches.visits().size(),
                            branches.points(),
-                           sample().seed);
+                           sample_from_environment().seed);
   for (const auto& [spoil, status, report] : branches.visits()) {
     if (status != 0) {
       ADD_FAILURE() << fmt::format(

@@ -9,6 +9,14 @@
 #include <cstdlib>
 
 namespace baokeeper::fault {
+namespace {
+
+std::uint64_t number_in(const char* variable, std::uint64_t otherwise) {
+  const char* text = std::getenv(variable);
+  return text == nullptr ? otherwise : std::strtoull(text, nullptr, 10);
+}
+
+}  // namespace
 
 std::span<const KindOfSpoil> kinds() {
   using enum Spoil::Kind;
@@ -30,6 +38,12 @@ std::span<const KindOfSpoil> kinds() {
       {BaoHangs, Place::Question, "server hangs at question"},
       {BaoSaysNothing, Place::Question, "empty 200 to question"},
       {BaoRefuses, Place::Question, "server refuses question"},
+      {AppliedAgain, Place::Person, "deleted and applied again at write"},
+      {EarlierApplied, Place::Person, "deleted and earlier manifest applied at write"},
+      {Velero, Place::Person, "restored by Velero at write"},
+      {FieldRefused, Place::Person, "field refused at write"},
+      {TakenBack, Place::Person, "edit taken back at write"},
+      {Paused, Place::Person, "paused at write"},
   });
   return all;
 }
@@ -54,6 +68,18 @@ bool Sample::has(std::string_view story, const Spoil& spoil) const {
   const std::string kind = text_of({spoil.kind, 0});
   const std::uint64_t first = fnv1a(kind, fnv1a(story)) >> 16U;
   return (first + seed + spoil.point) % stride == 0 && kind.find(words) != std::string::npos;
+}
+
+Sample sample_from_environment() {
+  const char* kind = std::getenv("BAOKEEPER_FAULT_KIND");
+  return {std::max<std::size_t>(1, number_in("BAOKEEPER_FAULT_STRIDE", 1)),
+          number_in("BAOKEEPER_FAULT_SEED", 0),
+          kind == nullptr ? "" : kind};
+}
+
+Spoil point_from_environment() {
+  const char* text = std::getenv("BAOKEEPER_FAULT_POINT");
+  return text == nullptr ? Spoil{} : spoil_of(text);
 }
 
 }  // namespace baokeeper::fault

@@ -1,4 +1,4 @@
-// What can go wrong in a story, at which points, and which of those points one run visits. Pure.
+// What can go wrong in a story, at which points, and which of those points one run visits.
 #pragma once
 
 #include <cstddef>
@@ -17,6 +17,7 @@ enum class Place {
   Event,     // of any watch
   Call,      // that changes something in OpenBao
   Question,  // such a call or a read
+  Person,    // a write as well; the story ends there, and person.hpp takes over
 };
 
 struct Spoil {
@@ -39,6 +40,12 @@ struct Spoil {
     BaoHangs,
     BaoSaysNothing,
     BaoRefuses,
+    AppliedAgain,    // the cluster is deleted with Retain, and its manifest applied again
+    EarlierApplied,  // the same with the manifest from before the story's last edit
+    Velero,          // the namespace is lost, and comes back from a backup of its objects
+    FieldRefused,    // one that no operation needs; it is corrected later
+    TakenBack,       // the story's last edit
+    Paused,          // and resumed later
   };
   Kind kind = Kind::Nothing;
   std::size_t point = 0;  // from 1
@@ -63,5 +70,11 @@ struct Sample {
 
   bool has(std::string_view story, const Spoil& spoil) const;
 };
+
+/// BAOKEEPER_FAULT_STRIDE, _SEED and _KIND; without them every point. dev/test --deep sets the
+/// first two.
+Sample sample_from_environment();
+/// BAOKEEPER_FAULT_POINT: only this one ("crash after write 12"), told command by command.
+Spoil point_from_environment();
 
 }  // namespace baokeeper::fault

@@ -1,0 +1,169 @@
+#include "fault/advice.hpp"
+
+#include "fault/phases.hpp"
+
+#include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/restore.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+namespace baokeeper::fault {
+namespace {
+
+namespace condition = api::condition;
+using kube::text_at;
+
+constexpr std::chrono::minutes kLongestOperation{45};
+/// A safety pass and a little more: what is still stalled then stays so.
+constexpr std::chrono::minutes kLongestStall{7};
+/// No object changes, and status does not ask for a person. A slowed Job takes ten minutes.
+constexpr std::chrono::minutes kLongestSilence{11};
+/// Advice that has not helped after so many times never will. Five servers each need their keys.
+constexpr int kMostRepeats = 6;
+
+/// The message says that spec does not fit the data or the operation, and which value does.
+const std::set<std::string> kCorrectSpec = {
+    "FieldNotSupported", "InvalidField", "MoveFromRemoved", "SealChanged"};
+
+}  // namespace
+
+bool is_settled(const Desk& desk) {
+  const auto cluster = desk.cluster();
+  const auto restores = desk.restores();
+  const bool restored = std::ranges::all_of(restores, [](const sim::StoredObject& object) {
+    const auto restore = api::parse_restore(*object);
+    return restore && restore->settled();
+  });
+  const std::string phase = phase_of(desk.world(), desk.name());
+  return desk.is_true(condition::kReady) && restored &&
+         (phase.empty() || phase.starts_with("restore: ")) &&
+         kube::object_at(cluster, {"status", "operationLock"}).empty();
+}
+
+std::string why_unsettled(const Desk& desk) {
+  std::string text = fmt::format("phase \"{}\"", phase_of(desk.world(), desk.name()));
+  std::set<std::string> messages;
+  for (const auto type : {condition::kReady, condition::kDegraded, condition::kAvailable}) {
+    const auto said = desk.condition(type);
+    text += fmt::format("; {} {}", type, said.reason);
+    text += messages.insert(said.message).second ? ": " + said.message : "";
+  }
+  for (const auto& restore : desk.restores()) {
+    text += fmt::format("; restore {}: {}",
+                        text_at(*restore, {"status", "phase"}),
+                        text_at(*restore, {"status", "message"}));
+  }
+  return text;
+}
+
+bool Advice::follow_until(const std::function<bool()>& done) {
+  const auto& clock = desk_.world().clock;
+  auto hope_at = clock.now();
+  std::uint64_t revision = 0;
+  desk_.wait(
+      [&] {
+        if (done()) {
+          return true;
+        }
+        const auto now_at = desk_.world().server.store().revision();
+        const bool stalled = desk_.is_true(condition::kStalled);
+        if (follow() || (std::exchange(revision, now_at) != now_at && !stalled)) {
+          hope_at = clock.now();
+        }
+        return clock.now() - hope_at > (stalled ? kLongestStall : kLongestSilence);
+      },
+      kLongestOperation);
+  return done();
+}
+
+bool Advice::follow() {
+  for (const auto type : {condition::kPaused,
+                          condition::kRestoring,
+                          condition::kDegraded,
+                          condition::kMovingIn,
+                          condition::kUpgrading,
+                          condition::kAvailable}) {
+    const std::string reason = desk_.condition(type).reason;
+    if (followed_[reason] < kMostRepeats && follow_reason(reason)) {
+      ++followed_[reason];
+      return true;
+    }
+  }
+  return false;
+}
+
+void Advice::request(const char* what) {
+  desk_.perform(fmt::format("ask {} {} {}", desk_.name(), what, desk_.new_token()));
+}
+
+void Advice::give_recovery_keys() {
+  const std::string cluster = fmt::format("{}/{}", scenario::World::kNamespace, desk_.name());
+  for (const sim::Server* server : desk_.world().fleet.servers(cluster)) {
+    if (server->serving() && !server->unsealed) {
+      desk_.perform("give-recovery-key " + server->spec.key.substr(server->spec.key.find('/') + 1));
+    }
+  }
+}
+
+bool Advice::follow_reason(const std::string& reason) {
+  const auto cluster = desk_.cluster();
+  if (reason == "Paused") {
+    desk_.edit({{"paused", false}});
+  } else if (reason == "AwaitingPromotion" || reason == "AwaitingRelease") {
+    request("promote");
+  } else if (reason == "MoveTakenBack" && kube::at(cluster, {"spec", "moveFrom"}).is_object()) {
+    request("retry");
+  } else if (reason == "BreakGlassRequired") {
+    desk_.perform("break-glass " + desk_.name());
+  } else if (reason == "SealKeysAwaited") {
+    give_recovery_keys();
+  } else if (reason == "RestoreUnknown") {
+    for (const auto& restore : desk_.restores()) {
+      if (text_at(*restore, {"status", "phase"}) == "Unknown") {
+        desk_.perform(fmt::format("acknowledge {} Resume", kube::key_of(*restore).name));
+      }
+    }
+  } else if (reason == "RestoreHoldOrphaned") {
+    desk_.perform(fmt::format(R"(edit {} {{"metadata": {{"annotations": {{"{}": null}}}}}})",
+                              desk_.name(),
+                              api::kRestoreHoldAnnotation));
+  } else if (kCorrectSpec.contains(reason) &&
+             !kube::same(kube::object_at(cluster, {"spec"}), latest_)) {
+    desk_.apply(latest_);
+  } else {
+    return follow_stopped_upgrade(reason);
+  }
+  return true;
+}
+
+/// An upgrade that has stopped offers a retry, or another spec.version. The person retries once.
+bool Advice::follow_stopped_upgrade(const std::string& reason) {
+  const auto cluster = desk_.cluster();
+  const kube::Object& status = kube::object_at(cluster, {"status"});
+  const auto upgrading = desk_.condition(condition::kUpgrading);
+  if (reason != upgrading.reason || !desk_.is_true(condition::kStalled) || reason == "Idle" ||
+      reason == "UpgradePending" || reason == "InProgress") {
+    return false;
+  }
+  const auto& upgrade = kube::object_at(status, {"upgrade"});
+  const bool no_way_back = reason == "RevertRefused";
+  if (!no_way_back && reason != "DowngradeBlocked" && followed_[reason] == 0) {
+    request("retry");
+    return true;
+  }
+  std::string_view version = text_at(status, {"currentVersion"});
+  if (no_way_back) {
+    const bool reverts = text_at(upgrade, {"targetVersion"}) == text_at(upgrade, {"fromVersion"});
+    version = reverts ? text_at(latest_, {"version"}) : text_at(upgrade, {"targetVersion"});
+  }
+  if (version.empty() || version == text_at(cluster, {"spec", "version"})) {
+    return false;
+  }
+  desk_.edit({{"version", version}, {"image", nullptr}});
+  return true;
+}
+
+}  // namespace baokeeper::fault

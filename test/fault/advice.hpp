@@ -1,0 +1,39 @@
+// A person who does what status says, and nothing else. The reason of a condition chooses the
+// action, never its message. Lifetime: the desk outlives it. Reactor thread only.
+#pragma once
+
+#include "fault/desk.hpp"
+
+#include <functional>
+#include <map>
+#include <string>
+#include <utility>
+
+namespace baokeeper::fault {
+
+class Advice {
+ public:
+  /// `latest`: the spec that the story applied last, for advice that says to put a field back.
+  Advice(Desk& desk, kube::Object latest) : desk_(desk), latest_(std::move(latest)) {}
+
+  /// Follows advice until `done`. False when that takes too long, or no advice is left to follow.
+  bool follow_until(const std::function<bool()>& done);
+
+ private:
+  bool follow();
+  bool follow_reason(const std::string& reason);
+  bool follow_stopped_upgrade(const std::string& reason);
+  void request(const char* what);
+  void give_recovery_keys();
+
+  Desk& desk_;
+  kube::Object latest_;
+  std::map<std::string, int> followed_;  // by reason
+};
+
+/// Whether the cluster is as its spec says, with no operation under way.
+bool is_settled(const Desk& desk);
+/// The conditions that say why it is not.
+std::string why_unsettled(const Desk& desk);
+
+}  // namespace baokeeper::fault

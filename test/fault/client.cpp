@@ -1,0 +1,130 @@
+#include "fault/client.hpp"
+
+#include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/restore_target.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace baokeeper::fault {
+namespace {
+
+using scenario::World;
+
+constexpr const char* kOldServers = "vault-old/openbao";  // of the command old-cluster
+
+bool has_key(const sim::Server& server, const std::string& key) {
+  return server.data().group->storage().get(key, server.data().applied_index).has_value();
+}
+
+}  // namespace
+
+bool is_cluster_of_people(const sim::Change& change) {
+  return change.ref.resource == kube::kOpenBaoClusters &&
+         change.ref.key.namespace_ == World::kNamespace &&
+         kube::annotation_of(*change.object, api::kRestoreTargetAnnotation).empty();
+}
+
+bool retains_data(const kube::Object& cluster) {
+  const auto policy = kube::text_at(cluster, {"spec", "deletionPolicy"});
+  return policy.empty() || policy == "Retain";
+}
+
+Client::Client(scenario::Stage& stage) : stage_(stage) {
+  observer_ =
+      stage_.world().server.store().observe([this](const sim::Change& change) { see(change); });
+}
+
+void Client::see(const sim::Change& change) {
+  const kube::Object& object = *change.object;
+  const bool added = change.type == sim::Change::Type::Added;
+  if (is_cluster_of_people(change)) {
+    if (added) {
+      ledgers_[change.ref.key.name].moves_in |= kube::at(object, {"spec", "moveFrom"}).is_object();
+    } else if (kube::is_deleting(object) && !retains_data(object)) {
+      ledgers_.erase(change.ref.key.name);
+    }
+  } else if (change.ref.resource == kube::kOpenBaoRestores && added && story_goes_on_) {
+    const auto ledger = ledgers_.find(std::string(kube::text_at(object, {"spec", "cluster"})));
+    if (ledger != ledgers_.end()) {
+      ledger->second.restores[change.ref.key.name] = stage_.submissions();
+    }
+  }
+}
+
+/// The servers that would answer a client now, the old ones of a move first.
+std::vector<sim::Server*> Client::leaders(const std::string& cluster, const Ledger& ledger) const {
+  World& world = stage_.world();
+  std::vector<sim::Server*> found{
+      ledger.moves_in ? world.fleet.active(kOldServers) : nullptr,
+      world.fleet.active(fmt::format("{}/{}", World::kNamespace, cluster))};
+  std::erase_if(found, [&world](const sim::Server* server) {
+    return server == nullptr || !server->data().group->has_quorum() ||
+           server->restoring_until > world.clock.now();
+  });
+  return found;
+}
+
+void Client::account_for_restores(const std::string& cluster, Ledger& ledger) {
+  const auto serving = leaders(cluster, ledger);
+  if (serving.empty() || ledger.restores.empty()) {
+    return;
+  }
+  const auto sent = std::ranges::find_if(
+      ledger.restores, [this](const auto& one) { return stage_.submissions() > one.second; });
+  const auto is_gone = [&serving](const std::string& key) { return !has_key(*serving[0], key); };
+  if (sent != ledger.restores.end() && std::erase_if(ledger.keys, is_gone) > 0) {
+    ledger.restores.erase(sent);
+  }
+  std::erase_if(ledger.restores, [this](const auto& one) {
+    const auto restore = stage_.world().object(kube::kOpenBaoRestores, one.first);
+    const auto phase = kube::text_at(restore, {"status", "phase"});
+    return phase == "Completed" || phase == "Failed";
+  });
+}
+
+void Client::write() {
+  const auto now = stage_.world().clock.now();
+  for (auto& [cluster, ledger] : ledgers_) {
+    account_for_restores(cluster, ledger);
+    for (sim::Server* server : leaders(cluster, ledger)) {
+      if (now < ledger.next_write ||
+          (!ledger.keys.empty() && !has_key(*server, ledger.keys.back()))) {
+        continue;
+      }
+      // A leader with a quorum commits at once.
+      const std::string key = fmt::format("kv/client/{}", ++written_);
+      server->data().group->append([&key](sim::Storage& storage, sim::Index index) {
+        storage.put(key, boost::json::object{}, index);
+      });
+      ledger.keys.push_back(key);
+      ledger.next_write = now + std::chrono::seconds{1};
+    }
+  }
+}
+
+std::size_t Client::acknowledged(const std::string& cluster) const {
+  const auto found = ledgers_.find(cluster);
+  return found == ledgers_.end() ? 0 : found->second.keys.size();
+}
+
+std::string Client::unreadable(const std::string& cluster) const {
+  if (acknowledged(cluster) == 0) {
+    return {};
+  }
+  const Ledger& ledger = ledgers_.at(cluster);
+  std::string why = "no server leads";
+  for (const sim::Server* server : leaders(cluster, ledger)) {
+    const auto lost = std::ranges::count_if(
+        ledger.keys, [server](const std::string& key) { return !has_key(*server, key); });
+    if (lost == 0) {
+      return {};
+    }
+    why = fmt::format(
+        "{} lacks {} of {} acknowledged writes", server->spec.key, lost, ledger.keys.size());
+  }
+  return why;
+}
+
+}  // namespace baokeeper::fault

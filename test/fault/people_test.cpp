@@ -1,0 +1,247 @@
+// People act in the middle of every story (person.hpp has the acts, oracle.hpp the rules).
+// BAOKEEPER_FAULT_SAMPLE chooses the points: "phase" takes one of each kind in each phase of a
+// story, "story" one of each kind in any of its phases. Without it they are sampled as other faults
+// are.
+#include "fault/people_run.hpp"
+#include "fault/phases.hpp"
+#include "fault/reference.hpp"
+#include "scenario/script.hpp"
+
+#include "baokeeper/base/hash.hpp"
+
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <iostream>
+#include <limits>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace baokeeper::fault {
+namespace people_test {
+
+using testing::HasSubstr;
+using testing::IsEmpty;
+
+std::vector<std::string> commands_of_story(const std::string& story) {
+  return commands_of("test/scenario/stories/" + story + ".txt");
+}
+
+std::string kind_of(const Chance& chance) { return text_of({chance.spoil.kind, 0}); }
+
+/// Plays one of the chances of each group; the seed decides which. `group_of` gives "" for none.
+std::vector<Act> play_one_of_each(const std::string& story,
+                                  const std::function<std::string(const Chance&)>& group_of) {
+  const auto commands = commands_of_story(story);
+  const Sample sample = sample_from_environment();
+  std::map<std::string, std::vector<std::string>> groups;
+  for (const Chance& chance : chances_of(commands)) {
+    const std::string group = group_of(chance);
+    if (!group.empty() && kind_of(chance).find(sample.words) != std::string::npos) {
+      groups[group].push_back(text_of(chance.spoil));
+    }
+  }
+  std::set<std::string> chosen;
+  for (const auto& [group, points] : groups) {
+    chosen.insert(points[((fnv1a(group, fnv1a(story)) >> 16U) + sample.seed) % points.size()]);
+  }
+  const auto is_chosen = [&chosen](const Chance& one) {
+    return chosen.contains(text_of(one.spoil));
+  };
+  auto acts = play_with_people(commands, is_chosen, chosen.size());
+  EXPECT_EQ(acts.size(), chosen.size()) << story << " went another way the second time";
+  return acts;
+}
+
+std::string phase_and_kind(const Chance& chance) {
+  return chance.phase.empty() ? "" : chance.phase + ", " + kind_of(chance);
+}
+
+std::string listed(const Complaints& complaints) {
+  std::string text;
+  for (const auto& [rule, words] : complaints) {
+    text += fmt::format("- {}: {}\n", rule, words);
+  }
+  return text;
+}
+
+/// Fails for each complaint. The number of excused acts.
+std::size_t report(const std::string& story, const std::vector<Act>& acts) {
+  std::size_t excused = 0;
+  for (const Act& act : acts) {
+    const std::string point = text_of(act.chance.spoil);
+    if (!act.excused.empty()) {
+      ++excused;
+      std::cout << fmt::format(
+          "{}, {}: the same without the act\n{}", story, point, listed(act.excused));
+    }
+    if (!act.verdict.complaints.empty()) {
+      ADD_FAILURE() << fmt::format(
+          "{}, {} ({})\n{}replay: BAOKEEPER_FAULT_POINT='{}' build/deep/test/fault/fault_test "
+          "--gtest_filter='*/People.*/{}'",
+          story,
+          point,
+          act.chance.phase,
+          listed(act.verdict.complaints),
+          point,
+          story);
+    }
+  }
+  std::cout << fmt::format("{}: {} acts of people, {} excused\n", story, acts.size(), excused)
+            << std::flush;
+  return excused;
+}
+
+class People : public testing::TestWithParam<std::string> {};
+
+TEST_P(People, LoseNothing) {
+  const std::string story = std::filesystem::path(GetParam()).stem();
+  const char* asked = std::getenv("BAOKEEPER_FAULT_SAMPLE");
+  const std::string by = asked == nullptr ? "" : asked;
+  std::vector<Act> acts;
+  if (const Spoil single = point_from_environment(); single.kind != Spoil::Kind::Nothing) {
+    const auto is_it = [&](const Chance& one) { return text_of(one.spoil) == text_of(single); };
+    acts = play_with_people(commands_of_story(story), is_it, 1);
+    ASSERT_EQ(acts.size(), 1U) << "the point was never reached";
+    std::cout << acts[0].verdict.log;
+  } else if (by == "phase") {
+    acts = play_one_of_each(story, phase_and_kind);
+  } else if (by == "story") {
+    acts = play_one_of_each(
+        story, [](const Chance& one) { return one.phase.empty() ? "" : kind_of(one); });
+  } else {
+    ASSERT_EQ(by, "") << "BAOKEEPER_FAULT_SAMPLE is phase or story";
+    const Sample sample = sample_from_environment();
+    std::size_t points = 0;
+    const auto is_sampled = [&](const Chance& one) {
+      ++points;
+      return sample.has(story, one.spoil);
+    };
+    acts = play_with_people(
+        commands_of_story(story), is_sampled, std::numeric_limits<std::size_t>::max());
+    RecordProperty("all_points", std::to_string(points));
+  }
+  RecordProperty("points", std::to_string(acts.size()));
+  report(story, acts);
+}
+
+INSTANTIATE_TEST_SUITE_P(Stories,
+                         People,
+                         testing::ValuesIn(scenario::scripts_in("test/scenario/stories")),
+                         [](const auto& info) {
+                           return std::filesystem::path(info.param).stem().string();
+                         });
+
+/// An operation, and stories that together take it through all of its phases.
+struct Operation {
+  std::string name;
+  std::vector<std::string> stories;
+};
+
+void PrintTo(const Operation& operation, std::ostream* out) { *out << operation.name; }
+
+class EveryPhase : public testing::TestWithParam<Operation> {};
+
+TEST_P(EveryPhase, IsHitByEachKind) {
+  std::set<std::string> missing;
+  for (const std::string& phase : all_phases()) {
+    for (const auto& one : kinds()) {
+      if (one.place == Place::Person && phase.starts_with(GetParam().name + ": ") &&
+          one.words.find(sample_from_environment().words) != std::string::npos) {
+        missing.insert(phase_and_kind({{one.kind, 0}, phase, 0}));
+      }
+    }
+  }
+  for (const std::string& story : GetParam().stories) {
+    const auto acts = play_one_of_each(story, [&missing](const Chance& chance) {
+      if (chance.phase.starts_with(GetParam().name + ": ")) {
+        EXPECT_THAT(all_phases(), testing::Contains(chance.phase));
+      }
+      return missing.contains(phase_and_kind(chance)) ? phase_and_kind(chance) : "";
+    });
+    EXPECT_EQ(report(story, acts), 0U) << "these stories destroy nothing";
+    for (const Act& act : acts) {
+      EXPECT_GT(act.chance.acknowledged, 0U) << text_of(act.chance.spoil);
+      missing.erase(phase_and_kind(act.chance));
+    }
+  }
+  EXPECT_THAT(missing, IsEmpty());
+}
+
+INSTANTIATE_TEST_SUITE_P(Operations,
+                         EveryPhase,
+                         testing::Values(Operation{"move-in", {"move_in_shamir", "move_in_back"}},
+                                         Operation{"key rotation", {"people_key_rotation"}},
+                                         Operation{"seal change", {"people_seal_change"}},
+                                         Operation{"rolling upgrade", {"people_upgrade"}},
+                                         Operation{"blue-green", {"people_blue_green"}},
+                                         Operation{"restore",
+                                                   {"people_restore", "restore_answer_lost"}},
+                                         Operation{"restore test", {"drill_once"}}),
+                         [](const auto& info) {
+                           std::string name = info.param.name;
+                           std::ranges::replace_if(
+                               name, [](char one) { return one == ' ' || one == '-'; }, '_');
+                           return name;
+                         });
+
+/// The oracle must not be blind. Each test does the damage that the operator must never do.
+class Oracle : public testing::Test {
+ protected:
+  Oracle() {
+    stage.perform("credentials s3 accessKeyId secretAccessKey");
+    stage.perform("snapshot-jobs really");
+    stage.perform("restore-jobs really");
+    stage.perform(
+        R"(cluster c {"spec": {"replicas": 1, "selfInit": {"enabled": true, "oidc": {"enabled": true}},)"
+        R"( "backup": {"schedule": "0 3 * * *", "target": {"endpoint": "https://store.example:9000",)"
+        R"( "bucket": "backups", "credentialsSecretRef": {"name": "s3"}}}}})");
+    client.write();
+  }
+
+  Complaints complaints() {
+    Advice advice(desk, kube::object_at(desk.cluster(), {"spec"}));
+    Complaints found;
+    judge(desk, advice, false, found);
+    return found;
+  }
+
+  void restore_an_earlier_backup() {
+    stage.perform("ask-backup c now");
+    stage.perform("until c backups 1");
+    stage.perform("run 2s");
+    client.write();
+    stage.perform("ask-restore r c newest");
+  }
+
+  scenario::Stage stage;
+  Client client{stage};
+  Desk desk{stage, client, "c"};
+};
+
+TEST_F(Oracle, SeesThatTheVolumesAreGone) {
+  stage.perform("lose-namespace");
+  stage.perform("credentials s3 accessKeyId secretAccessKey");
+  stage.perform("apply-again c");
+  EXPECT_THAT(complaints()["data"], HasSubstr("lacks 1 of 1 acknowledged writes"));
+}
+
+TEST_F(Oracle, SeesARestoreThatNobodyAskedFor) {
+  client.expect_no_more_restores();
+  restore_an_earlier_backup();
+  EXPECT_THAT(complaints()["data"], HasSubstr("acknowledged writes"));
+}
+
+TEST_F(Oracle, LetsARestoreTakeWritesBackThatWasAskedFor) {
+  restore_an_earlier_backup();
+  EXPECT_THAT(complaints(), IsEmpty());
+  EXPECT_EQ(stage.submissions(), 1);
+}
+
+}  // namespace people_test
+}  // namespace baokeeper::fault

@@ -1,0 +1,182 @@
+#include "fault/person.hpp"
+
+#include "fault/phases.hpp"
+#include "scenario/reading.hpp"
+
+#include <fmt/format.h>
+
+#include <vector>
+
+namespace baokeeper::fault {
+namespace {
+
+/// Without requests and the pause, which steer an operation and are not the edit that began it.
+kube::Object without_steering(kube::Object spec) {
+  spec.erase("paused");
+  spec.erase("breakGlassAck");
+  // The first request brings the defaults of its block along.
+  const bool blue_green = kube::text_at(spec, {"upgrade", "strategy"}) == "BlueGreen";
+  spec["upgrade"] = blue_green;
+  return spec;
+}
+
+/// A move and a restore test come with the first manifest. To take them back is to leave them out.
+std::optional<kube::Object> without_operations(kube::Object spec) {
+  std::size_t removed = spec.erase("moveFrom");
+  if (spec.contains("backup")) {
+    removed += kube::make_at(spec, {"backup"}).erase("restoreTest");
+  }
+  return removed > 0 ? std::optional(std::move(spec)) : std::nullopt;
+}
+
+/// `kubectl delete`, then `kubectl apply` with `spec`. `restores` are in the same directory of Git.
+void delete_and_apply(Desk& desk,
+                      Advice& advice,
+                      const kube::Object& spec,
+                      const std::vector<sim::StoredObject>& restores,
+                      Complaints& complaints) {
+  desk.perform("delete OpenBaoCluster " + desk.name());
+  for (const auto& restore : restores) {
+    desk.perform("delete OpenBaoRestore " + kube::key_of(*restore).name);
+  }
+  kube::Object last_spec = spec;
+  const bool gone = advice.follow_until([&] {
+    const auto cluster = desk.cluster();
+    last_spec = cluster.empty() ? last_spec : kube::object_at(cluster, {"spec"});
+    return cluster.empty() && (restores.empty() || desk.restores().empty());
+  });
+  if (!gone) {
+    complaints.emplace("deletion", "it does not end: " + why_unsettled(desk));
+    return;
+  }
+  const kube::Object patch{{"spec", patch_between(last_spec, spec)}};
+  desk.perform(fmt::format("apply-again {} {}", desk.name(), kube::canonical_text(patch)));
+  for (const auto& restore : restores) {
+    desk.perform("apply-again OpenBaoRestore " + kube::key_of(*restore).name);
+  }
+}
+
+/// Applies `patch`, and after `how_long` the spec of before.
+void edit_for_a_while(Desk& desk,
+                      kube::Object patch,
+                      const std::string& how_long,
+                      Complaints& complaints) {
+  const kube::Object spec = kube::object_at(desk.cluster(), {"spec"});
+  desk.edit(std::move(patch));
+  desk.perform("run " + how_long);
+  check_backups_say_why(desk, complaints);
+  desk.apply(spec);
+}
+
+}  // namespace
+
+Person::Person(scenario::Stage& stage, Client& client) : stage_(stage), client_(client) {
+  observer_ =
+      stage_.world().server.store().observe([this](const sim::Change& change) { see(change); });
+}
+
+void Person::see(const sim::Change& change) {
+  if (acts_) {
+    return;
+  }
+  const kube::Object& spec = kube::object_at(*change.object, {"spec"});
+  const bool added = change.type == sim::Change::Type::Added;
+  if (change.ref.resource == kube::kOpenBaoRestores && added &&
+      kube::text_at(spec, {"cluster"}) == cluster_) {
+    restore_ = change.ref.key.name;
+  }
+  if (!is_cluster_of_people(change) || change.type == sim::Change::Type::Deleted) {
+    return;
+  }
+  if (added) {
+    spec_before_ = without_operations(spec);
+  } else if (const kube::Object& was = kube::object_at(*change.before, {"spec"});
+             !kube::same(was, spec) && !kube::same(without_steering(was), without_steering(spec))) {
+    spec_before_ = was;
+  } else {
+    return;
+  }
+  cluster_ = change.ref.key.name;
+  restore_.clear();
+}
+
+bool Person::can(Spoil::Kind kind) const {
+  const auto cluster = stage_.world().object(kube::kOpenBaoClusters, cluster_);
+  if (cluster.empty() || kube::is_deleting(cluster)) {
+    return false;
+  }
+  const bool edited = spec_before_ || !restore_.empty();
+  switch (kind) {
+    case Spoil::Kind::AppliedAgain:
+      return retains_data(cluster);
+    case Spoil::Kind::EarlierApplied:
+      return retains_data(cluster) && edited;
+    case Spoil::Kind::TakenBack:
+      return edited;
+    default:
+      return true;
+  }
+}
+
+void Person::take_back(Desk& desk) const {
+  if (restore_.empty()) {
+    desk.apply(*spec_before_);
+  } else {
+    desk.perform("delete OpenBaoRestore " + restore_);
+  }
+}
+
+Verdict Person::act(const Spoil& spoil) {
+  acts_ = true;
+  client_.expect_no_more_restores();
+  Desk desk(stage_, client_, cluster_);
+  const kube::Object spec = kube::object_at(desk.cluster(), {"spec"});
+  const std::string phase = phase_of(desk.world(), cluster_);
+  Advice advice(desk, spec);
+  for (const auto& repair : troubles_.repairs()) {
+    desk.perform(repair);
+  }
+  Complaints complaints;
+  const bool even = spoil.point % 2 == 0;
+  // Longer than the timeout of any phase, or just long enough to be noticed.
+  const std::string how_long = even ? "16m" : "10s";
+  switch (spoil.kind) {
+    case Spoil::Kind::AppliedAgain:
+      delete_and_apply(desk, advice, spec, desk.restores(), complaints);
+      break;
+    case Spoil::Kind::EarlierApplied:
+      delete_and_apply(desk, advice, restore_.empty() ? *spec_before_ : spec, {}, complaints);
+      break;
+    case Spoil::Kind::Velero:
+      if (even) {
+        desk.perform("stop-operator");
+      }
+      desk.perform("velero");
+      break;
+    case Spoil::Kind::FieldRefused:
+      edit_for_a_while(desk,
+                       scenario::parse_object(R"({"resources": {"claims": [{"name": "hsm"}]}})"),
+                       how_long,
+                       complaints);
+      break;
+    case Spoil::Kind::TakenBack:
+      take_back(desk);
+      break;
+    case Spoil::Kind::Paused:
+      edit_for_a_while(desk, {{"paused", true}}, how_long, complaints);
+      break;
+    default:
+      break;
+  }
+  if (!desk.world().operator_runs()) {
+    desk.perform("restart-operator");
+  }
+  const bool keys_change =
+      phase.starts_with("key") || phase.starts_with("seal") || phase.starts_with("move");
+  if (complaints.count("deletion") == 0) {
+    judge(desk, advice, keys_change, complaints);
+  }
+  return {std::move(complaints), desk.log()};
+}
+
+}  // namespace baokeeper::fault

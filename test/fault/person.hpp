@@ -1,0 +1,50 @@
+// What people do to a cluster in the middle of a story (the kinds of Place::Person in spoil.hpp).
+// It watches the story for the cluster that was edited last, and for the manifest of before.
+// Lifetime: stage and client outlive it. Reactor thread only.
+#pragma once
+
+#include "fault/oracle.hpp"
+#include "fault/spoil.hpp"
+#include "fault/troubles.hpp"
+
+#include <memory>
+#include <optional>
+#include <string>
+
+namespace baokeeper::fault {
+
+struct Verdict {
+  Complaints complaints;
+  std::string log;  // what the person did, and the Events that followed
+};
+
+class Person {
+ public:
+  Person(scenario::Stage& stage, Client& client);
+  Person(const Person&) = delete;
+
+  /// The story is about to perform this command.
+  void note(const std::string& command) { troubles_.note(command); }
+  /// The cluster that the story was last about.
+  const std::string& cluster() const { return cluster_; }
+  /// Whether there is something to do it to.
+  bool can(Spoil::Kind kind) const;
+  /// Repairs what the story has broken, does it, and judges what follows. Kind Nothing only repairs
+  /// and judges. The story cannot go on afterwards. Even and odd points differ in a detail.
+  Verdict act(const Spoil& spoil);
+
+ private:
+  void see(const sim::Change& change);
+  void take_back(Desk& desk) const;
+
+  scenario::Stage& stage_;
+  Client& client_;
+  Troubles troubles_;
+  std::string cluster_;
+  std::optional<kube::Object> spec_before_;  // the story's last edit
+  std::string restore_;                      // that was asked for after that edit
+  bool acts_ = false;
+  std::shared_ptr<sim::Store::Observer> observer_;
+};
+
+}  // namespace baokeeper::fault

@@ -1,0 +1,50 @@
+#include "fault/troubles.hpp"
+
+#include <fmt/format.h>
+
+#include <map>
+#include <sstream>
+
+namespace baokeeper::fault {
+
+void Troubles::note(const std::string& command) {
+  // "{}" is the command's first argument.
+  static const std::map<std::string, std::string> repair_of = {
+      {"cannot-lead", "cannot-lead {} no"},
+      {"claims-to-lead", "claims-to-lead {} no"},
+      {"cut-off", "cut-off {} no"},
+      {"executor-role", "executor-role {} back"},
+      {"fill", "fill {} 60"},
+      {"full-nodes", "full-nodes"},
+      {"image", "image {} there"},
+      {"needs-memory", "needs-memory {}"},
+      {"old-server", "old-server {} start"},
+      {"refuse", "refuse"},
+      {"refuse-keys", "refuse-keys no"},
+      {"registries", "registries back"},
+      {"restore-jobs", "restore-jobs well"},
+      {"rights", "rights {} all"},
+      {"silent", "silent"},
+      {"snapshot-jobs", "snapshot-jobs well"},
+      {"spoil-snapshots", "spoil-snapshots none"},
+      {"stateful-sets", "stateful-sets go"},
+      {"stays-sealed", "stays-sealed {} no"},
+  };
+  std::istringstream words(command);
+  std::string name, first, second;
+  words >> name >> first >> second;
+  const auto found = repair_of.find(name);
+  if (found == repair_of.end()) {
+    return;
+  }
+  const bool exits = name == "image" && (second == "ends" || second == "starts");
+  const std::string repair = exits ? fmt::format("image {} starts", first)
+                                   : fmt::format(fmt::runtime(found->second), first);
+  if (command == repair || first == "really" || second == "remove") {
+    repairs_.erase(repair);
+  } else {
+    repairs_.insert(repair);
+  }
+}
+
+}  // namespace baokeeper::fault
