@@ -4,6 +4,7 @@
 #include "decide_room.hpp"
 #include "old_names.hpp"
 
+#include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_change.hpp"
@@ -119,6 +120,10 @@ void add_lost_quorum(const Observation& seen, std::vector<Trouble>& found) {
   }
   if (!seen.cluster.initialized()) {
     return;  // servers that come back one after the other
+  }
+  if (const auto move = api::move_in_status(seen.cluster);
+      move && move->phase >= api::BlueGreenPhase::RollingBack) {
+    return;  // an old server is meant to lead, and the move reports it if none does
   }
   const bool majority_is_away = 2 * missing.size() >= static_cast<std::size_t>(wanted_pods(seen));
   const bool unheard = std::any_of(seen.pods.begin(), seen.pods.end(), [&](const auto& entry) {

@@ -39,7 +39,7 @@ baokeeper_stories(stories_of_moves taken_over_twice move_in move_in_refused move
 baokeeper_stories(stories_of_returns move_in_deleted_before_login delete_without_status never_lived)
 baokeeper_stories(stories_of_backups backup_schedule_changed backup_restore_unknown backup_secret_missing backup_missed
                   backup_killed backup_manual backup_scheduled backup_never_good drill_bad_input drill_damaged)
-baokeeper_stories(stories_of_people people_bring_back backup_field_refused)
+baokeeper_stories(stories_of_people people_bring_back backup_field_refused move_in_from_removed)
 baokeeper_stories(stories_of_restores restore_object_missing restore_job_refused restore_killed_before restore_killed_after
                   restore_unverified restore_operator_restarts restore_bad_input restore_refused restore_well restore_answer_lost
                   restore_two restore_not_restored restore_fresh_taken restore_fresh_deleted restore_fresh_disposable)

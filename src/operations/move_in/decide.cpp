@@ -384,6 +384,17 @@ std::optional<Step> decide_requests(const Record& record,
   return note(Note::AcknowledgeRequests, no_effect(status, pending));
 }
 
+/// Reported as a failure at once: no timeout changes anything about it.
+Step await_move_from(const MoveInStatus& status) {
+  const std::string message =
+      "spec.moveFrom was removed while the move is under way, so the old servers cannot be "
+      "reached. Put it back. To end the move, set spec.upgrade.requests.rollback afterwards.";
+  const bool reported = status.failure && status.failure->reason == kMoveFromRemoved;
+  Step step = reported ? wait({}, message) : note(Note::Overdue, message);
+  step.reason = kMoveFromRemoved;
+  return step;
+}
+
 Step decide_active(const Record& record, const Observation& seen) {
   const MoveInStatus& status = *record.move_in;
   if (const auto step = decide_pause(status, seen)) {
@@ -393,9 +404,7 @@ Step decide_active(const Record& record, const Observation& seen) {
     if (status.phase == BlueGreenPhase::Preflight) {
       return take_back(status, seen);
     }
-    return wait("MoveFromRemoved",
-                "spec.moveFrom was removed while the move is under way, so the old servers cannot "
-                "be reached. Put it back; requests.rollback ends the move.");
+    return await_move_from(status);
   }
   const Step next = decide_phase(status, seen);
   const auto claim = claim_of(record, seen);

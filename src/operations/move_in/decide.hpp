@@ -13,6 +13,8 @@
 
 namespace baokeeper::operations::move_in {
 
+inline constexpr std::string_view kMoveFromRemoved = "MoveFromRemoved";
+
 Step decide(const Record& record, const Observation& seen);
 
 lock::Claim claim_of(const Record& record, const Observation& seen);

@@ -203,6 +203,10 @@ Record next_status(const Record& record,
   const bool active = next.move_in && api::is_active(*next.move_in);
   if (active) {
     note_leader(*next.move_in, seen);
+    auto& failure = next.move_in->failure;
+    if (failure && (waits_for_person(step) || (seen.from && failure->reason == kMoveFromRemoved))) {
+      failure.reset();
+    }
     if (!step.checks.empty()) {
       next.move_in->checks = step.checks;
     }
