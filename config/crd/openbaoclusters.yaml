@@ -7401,6 +7401,35 @@ spec:
                         pinned:
                           description: true starts pods with this digest, whatever the tag means by then.
                           type: boolean
+                  formerUIDs:
+                    description: UIDs of the earlier OpenBaoClusters that had this data, oldest first.
+                    type: array
+                    items:
+                      description: One UID.
+                      type: string
+                  returning:
+                    description: The cluster had no status and found data under its name. No server has led since.
+                    type: object
+                    properties:
+                      version:
+                        description: Version that the data needs at least; empty when it is not known.
+                        type: string
+                      earlierVersion:
+                        description: Version of before an unfinished upgrade, which may still be able to lead.
+                        type: string
+                      asked:
+                        description: spec.version and spec.image when the cluster found the data.
+                        type: string
+                      unseal:
+                        description: spec.unseal that the data has, without credentials.
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
+                      foundServers:
+                        description: true when servers may have been running already.
+                        type: boolean
+                      leaderless:
+                        description: true when no server has led for minutes; a corrected spec then applies directly.
+                        type: boolean
                   sealPlugin:
                     description: Plugin for the seal that every server was started with.
                     type: string

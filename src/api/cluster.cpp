@@ -5,6 +5,7 @@
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/program_image.hpp"
+#include "baokeeper/api/returning.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
 
@@ -147,7 +148,8 @@ std::string_view Cluster::annotation(std::string_view name) const {
 std::string_view Cluster::source_uid() const { return annotation(kSourceUidAnnotation); }
 
 bool Cluster::has_uid(std::string_view other) const {
-  return other == uid || (!other.empty() && other == source_uid());
+  return other == uid || (!other.empty() && other == source_uid()) ||
+         std::ranges::count(former_uids(status), other) > 0;
 }
 
 bool Cluster::initialized() const { return flag_at(status, {"initialized"}); }
@@ -243,7 +245,9 @@ std::string operator_audience(const Cluster& cluster, std::string_view otherwise
   if (text_at(cluster.spec, {"controllerJWTMode"}) != "Target") {
     return executor_audience(cluster, otherwise);
   }
-  const std::string before = trimmed(cluster.annotation(kSourceUidAnnotation));
+  const std::vector<std::string> former = former_uids(cluster.status);
+  const std::string before =
+      former.empty() ? trimmed(cluster.annotation(kSourceUidAnnotation)) : former.front();
   return "urn:openbao:controller:" + (before.empty() ? cluster.uid : before);
 }
 

@@ -3,6 +3,7 @@
 #include "member_codec.hpp"
 
 #include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/returning.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/image_reference.hpp"
 
@@ -128,6 +129,13 @@ std::vector<UsedImage> used_images(const Cluster& cluster,
             ImageUse::Server,
             as_written(cluster, wanted_release(cluster, repository).image),
             "spec.image");
+  // It was read from the volumes, where others may write, too.
+  if (const auto release = cluster.release();
+      release && !cluster.initialized() &&
+      (is_returning(cluster) || !former_uids(cluster.status).empty())) {
+    use_image(
+        images, ImageUse::Server, as_written(cluster, release->image), "status.release.image");
+  }
   use_programs(cluster, operator_image, images);
   return images;
 }

@@ -3,6 +3,7 @@
 #include "phase_members.hpp"
 
 #include "baokeeper/api/paused_clock.hpp"
+#include "baokeeper/api/returning.hpp"
 #include "baokeeper/base/digits.hpp"
 
 #include <charconv>
@@ -128,7 +129,8 @@ bool is_active(const MoveInStatus& status) { return status.phase != BlueGreenPha
 bool is_moving_in(const Cluster& cluster) { return phase_in(cluster) != BlueGreenPhase::Idle; }
 
 bool awaits_data(const Cluster& cluster) {
-  return !cluster.initialized() && (is_moving_in(cluster) || move_from(cluster));
+  return !cluster.initialized() && !is_returning(cluster) &&
+         (is_moving_in(cluster) || move_from(cluster));
 }
 
 bool may_have_servers(const Cluster& cluster) {
@@ -155,6 +157,12 @@ bool are_votes_moving(const Cluster& cluster) {
 
 bool reaches_old_servers(const Cluster& cluster) {
   return is_moving_in(cluster) || awaits_data(cluster);
+}
+
+bool is_undone_by_deletion(const Cluster& cluster, const MoveInStatus& status) {
+  return cluster.deleting && status.phase >= BlueGreenPhase::Promoting &&
+         !status.release_approved_at && !status.removing &&
+         cluster.annotation(kDeleteDuringMoveAnnotation) != "true";
 }
 
 std::chrono::seconds counted_time(const MoveInStatus& status, WallTime since, WallTime now) {

@@ -6,6 +6,7 @@
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/restore_target.hpp"
+#include "baokeeper/api/returning.hpp"
 #include "baokeeper/base/image_reference.hpp"
 
 #include <algorithm>
@@ -14,7 +15,8 @@ namespace baokeeper::api {
 
 std::vector<Release> known_releases(const Cluster& cluster) {
   std::vector<Release> known;
-  if (const auto running = cluster.release(); running && cluster.initialized()) {
+  if (const auto running = cluster.release();
+      running && (cluster.initialized() || is_returning(cluster))) {
     known.push_back(*running);
   }
   if (const auto upgrade = upgrade_status(cluster)) {

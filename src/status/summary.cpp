@@ -38,6 +38,20 @@ Condition paused(std::string_view type, std::string message) {
   return make_condition(type, ConditionStatus::Unknown, "Paused", std::move(message));
 }
 
+/// Servers are Ready without a leader, too. A cluster becomes available only with one, and stays so
+/// through an election, until `leaderless` says that it lasts.
+bool awaits_leader(const api::Cluster& cluster, const Facts& facts) {
+  const auto conditions = api::parse_conditions(kube::at(cluster.status, {"conditions"}));
+  const auto* before = api::find(conditions, condition::kAvailable);
+  const bool was_available = before != nullptr && before->status == ConditionStatus::True;
+  const bool none_leads = facts.servers_known && !facts.versions.empty() && facts.active.empty();
+  if (facts.moving.state == MovingIn::State::Running) {  // an old server may lead
+    return none_leads &&
+           kube::text_at(cluster.status, {"moveIn", "waitingReason"}) == "LeaderUnknown";
+  }
+  return none_leads && !was_available;
+}
+
 Condition available(const api::Cluster& cluster, const Facts& facts) {
   if (cluster.profile() == api::Profile::Unset) {
     return make_condition(
@@ -66,6 +80,12 @@ Condition available(const api::Cluster& cluster, const Facts& facts) {
             "condition Degraded.");
   }
   if (facts.replicas > 0 && facts.ready >= facts.replicas) {
+    if (awaits_leader(cluster, facts)) {
+      return make_condition(condition::kAvailable,
+                            ConditionStatus::False,
+                            "NoLeader",
+                            count + " None of them leads yet.");
+    }
     const bool told = facts.restart_blocked && !facts.restarting.empty();
     return make_condition(condition::kAvailable,
                           ConditionStatus::True,

@@ -53,6 +53,8 @@ WorkloadStatus parse_workload_status(const kube::Object& status) {
                                   text({"workload", "lastError", "message"}),
                                   text({"workload", "lastError", "at"})};
   }
+  parsed.former_uids = api::former_uids(status);
+  parsed.returning = api::returning(status);
   parsed.kept_fields = api::kept_fields(status);
   parsed.audit = kube::object_at(status, {"workload", "audit"});
   parsed.images = api::verified_images(status);
@@ -118,6 +120,12 @@ kube::Object to_json(const WorkloadStatus& status) {
     put(error, "reason", status.last_error->reason);
     put(error, "message", status.last_error->message);
     put(error, "at", status.last_error->at);
+  }
+  if (!status.former_uids.empty()) {
+    workload["formerUIDs"] = kube::json::value_from(status.former_uids);
+  }
+  if (status.returning) {
+    workload["returning"] = api::to_json(*status.returning);
   }
   if (!status.kept_fields.empty()) {
     workload["keptFields"] = kube::json::value_from(status.kept_fields);

@@ -80,6 +80,7 @@ async::Task<void> begin_anew(Pass& pass) {
   status::WorkloadStatus fresh;
   fresh.accepted_loss = pass.workload.loss_nonce;
   fresh.seal_key = pass.workload.seal_key;
+  fresh.former_uids = pass.workload.former_uids;
   fresh.replicas = pass.workload.replicas;
   auto written = co_await pass.services.status.write(
       pass.cluster, std::string(status::kWorkloadManager), status::to_json(fresh));

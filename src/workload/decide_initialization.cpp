@@ -1,5 +1,6 @@
 #include "decide_initialization.hpp"
 
+#include "active_server.hpp"
 #include "decide_members.hpp"
 #include "decide_membership.hpp"
 
@@ -70,14 +71,14 @@ InitializationDecision wait_for_server(const Observation& seen) {
 
 /// A cluster of this name lived here before: its volumes decide. Whoever is active among its
 /// servers has everything, and one whose volume is empty waits for that one.
-InitializationDecision decide_return(const Observation& seen) {
+InitializationDecision decide_on_old_volumes(const Observation& seen) {
+  if (!active_pods(seen).empty()) {
+    return {InitializationDecisionKind::AcceptReturn, {}, {}};
+  }
   std::vector<std::string> sealed, empty;
   for (const auto& [ordinal, pod] : seen.pods) {
     const auto server = seen.servers.find(ordinal);
     const bool answers = server != seen.servers.end() && server->second.answered;
-    if (answers && server->second.active) {
-      return {InitializationDecisionKind::AcceptReturn, {}, {}};
-    }
     if (answers && server->second.initialized && server->second.sealed) {
       sealed.push_back(pod.name);
     } else if (pod.waits_for_name || (answers && !server->second.initialized)) {
@@ -113,7 +114,7 @@ InitializationDecision decide_initialization(const Observation& seen, TokenSecre
     return {InitializationDecisionKind::Initialized, {}, {}};
   }
   if (seen.lived_before) {
-    return decide_return(seen);
+    return decide_on_old_volumes(seen);
   }
   const auto server = seen.servers.find(0);
   if (server == seen.servers.end() || !server->second.answered) {

@@ -4,6 +4,7 @@
 #include "template_doubt.hpp"
 
 #include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/returning.hpp"
 
 #include <fmt/format.h>
 
@@ -159,6 +160,9 @@ RolloutDecision decide_settled(const Observation& seen) {
 }  // namespace
 
 bool is_paced(const api::Cluster& cluster) {
+  if (const auto returning = api::returning(cluster.status)) {
+    return returning->found_servers && !returning->leaderless;
+  }
   // What a seal took no keys from holds nothing, and needs the corrected template.
   const auto& begun = kube::object_at(cluster.status, {"workload", "initialization"});
   return cluster.initialized() || api::are_votes_moving(cluster) ||
@@ -208,7 +212,8 @@ bool rollout_pending(const Observation& seen) {
 }
 
 RolloutDecision decide_rollout(const Observation& seen) {
-  if (!seen.stateful_set) {
+  // Restored pods that are still starting may be those of before an unfinished upgrade.
+  if (!seen.stateful_set || (api::is_returning(seen.cluster) && is_paced(seen.cluster))) {
     return {};
   }
   const StatefulSetView& set = *seen.stateful_set;

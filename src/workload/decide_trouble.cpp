@@ -107,6 +107,31 @@ bool is_unheard(const Observation& seen, const PodView& pod) {
   return pod.ready && (server == seen.servers.end() || !server->second.answered);
 }
 
+/// Half of the volumes or more are empty, so the other servers can never elect a leader, although
+/// they may have all data. Empty servers only join a leader.
+std::optional<Trouble> lost_majority_of_volumes(const Observation& seen) {
+  std::vector<std::string> empty, others;
+  for (int ordinal = 0; ordinal < wanted_pods(seen); ++ordinal) {
+    const auto pod = seen.pods.find(ordinal);
+    const bool is_empty = pod != seen.pods.end() && pod->second.waits_for_name;
+    (is_empty ? empty : others).push_back(pod_name(seen, ordinal));
+  }
+  if (others.empty() || empty.size() < others.size()) {
+    return std::nullopt;
+  }
+  return Trouble{
+      "QuorumLost",
+      "no leader",
+      fmt::format(
+          "No server leads, and none can be elected: the volumes of {0} are empty. If those "
+          "disks are only not mounted, mount them and delete the pods. Otherwise keep the "
+          "volume of {1}, which may hold newer data than any backup, and go on from it: "
+          "docs/recovery/from-a-survivor.md.",
+          listed(empty),
+          listed(others)),
+      true};
+}
+
 void add_lost_quorum(const Observation& seen, std::vector<Trouble>& found) {
   const bool led = !active_pods(seen).empty();
   const bool has_data = seen.cluster.initialized() || seen.lived_before;
@@ -116,6 +141,10 @@ void add_lost_quorum(const Observation& seen, std::vector<Trouble>& found) {
   const std::vector<std::string> missing = away(seen);
   if (may_have_old_names(seen)) {
     found.push_back({kOldNames, "no leader", old_names_message(seen), true});
+    return;
+  }
+  if (auto lost = lost_majority_of_volumes(seen)) {
+    found.push_back(std::move(*lost));
     return;
   }
   if (!seen.cluster.initialized()) {

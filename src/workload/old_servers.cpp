@@ -122,6 +122,7 @@ async::Task<void> receive_data(Pass& pass) {
 
 async::Task<void> forget_data(Pass& pass) {
   status::WorkloadStatus empty;
+  empty.former_uids = pass.workload.former_uids;  // the volumes that go may have been made for one
   empty.last_error = pass.workload.last_error;
   pass.workload = std::move(empty);
   pass.memory.accepted.clear();

@@ -173,6 +173,7 @@ Observation Pass::observe() const {
                        std::any_of(seen.claims.begin(), seen.claims.end(), [&](const auto& entry) {
                          return !cluster.has_uid(entry.second.owner_uid);
                        }));
+  seen.lived_before = seen.lived_before || workload.returning.has_value();
   seen.servers = answers_of(memory.servers, seen.pods);
   if (const auto green = api::green_colour(cluster)) {
     const std::string beside = api::stateful_set_name(cluster, green->revision);

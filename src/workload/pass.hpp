@@ -173,6 +173,8 @@ async::Task<void> step_acme(Pass& pass);
 async::Task<void> step_storage(Pass& pass);
 /// Data volumes lose what makes them look like a part of somebody's application.
 async::Task<void> step_claims(Pass& pass);
+/// Records that the volumes have already are brought up to date, before servers change.
+async::Task<void> update_records(Pass& pass);
 /// The maintenance annotation on pods.
 async::Task<void> step_maintenance(Pass& pass);
 /// Deletion by policy; the other steps do not run.
@@ -215,6 +217,8 @@ async::Task<Result<bao::Token>> operator_token(Pass& pass, bao::Endpoint at);
 
 /// At the end of a pass: how far the move to another seal is.
 void note_seal_change(Pass& pass);
+/// The part of that which says whether the data has the new seal by now.
+void note_seal_of_data(Pass& pass);
 void note_key_rotation(Pass& pass);
 
 }  // namespace baokeeper::workload

@@ -2,6 +2,7 @@
 
 #include "annotate_cluster.hpp"
 #include "data_claims.hpp"
+#include "data_record.hpp"
 #include "secrets.hpp"
 
 #include "baokeeper/api/move_in.hpp"
@@ -23,8 +24,9 @@ bool may_have_begun(const Pass& pass) {
   const auto move = api::move_in_status(pass.cluster);
   const bool joined = move && (move->phase >= api::BlueGreenPhase::DeployingGreen ||
                                move->completed_at.has_value());
-  return pass.workload.initialized || !pass.workload.initialization_started_at.empty() ||
-         !pass.workload.accepted_loss.empty() || pass.cluster.self_init() || joined;
+  return pass.workload.initialized || pass.workload.returning ||
+         !pass.workload.initialization_started_at.empty() || !pass.workload.accepted_loss.empty() ||
+         pass.cluster.self_init() || joined;
 }
 
 bool is_proven_empty(const Observation& seen, const kube::Object& object) {
@@ -83,7 +85,7 @@ async::Task<std::optional<bool>> prove_no_data(Pass& pass) {
   const Observation seen = pass.observe();
   for (const kube::Object& claim : *claims) {
     const bool own = pass.cluster.has_uid(kube::annotation_of(claim, api::kOwnerUidAnnotation));
-    if (own && !is_proven_empty(seen, claim)) {
+    if (record_on(claim) || (own && !is_proven_empty(seen, claim))) {
       co_return false;
     }
   }

@@ -3,6 +3,7 @@
 #include "secrets.hpp"
 
 #include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/telemetry/log.hpp"
@@ -167,10 +168,15 @@ async::Task<bool> recall_seal_key(Pass& pass) {
   co_return true;
 }
 
+bool seals_moved_data(const Pass& pass) {
+  const auto move = api::move_in_status(pass.cluster);
+  return move && move->phase >= api::BlueGreenPhase::Syncing;
+}
+
 bool wants_seal_key_copy(const Pass& pass) {
-  return pass.cluster.self_init() || !pass.workload.initialization_started_at.empty() ||
-         pass.workload.initialized || !pass.workload.seal_key.empty() ||
-         pass.observe().lived_before;
+  return seals_moved_data(pass) || pass.cluster.self_init() ||
+         !pass.workload.initialization_started_at.empty() || pass.workload.initialized ||
+         !pass.workload.seal_key.empty() || pass.observe().lived_before;
 }
 
 async::Task<void> keep_seal_key_copy(Pass& pass) {

@@ -27,4 +27,7 @@ async::Task<bool> add_to_copy(Pass& pass, Sensitive<std::string> key);
 /// and stops nothing. REQUIRES: memory has the key that the data is sealed with.
 async::Task<void> keep_seal_key_copy(Pass& pass);
 
+/// Servers of a move have the data, and may seal it with the key at any election.
+bool seals_moved_data(const Pass& pass);
+
 }  // namespace baokeeper::workload

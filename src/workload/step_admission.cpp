@@ -3,14 +3,17 @@
 // repaired as the last accepted one says.
 #include "decide_adopted_upgrade.hpp"
 #include "decide_initialization.hpp"
+#include "decide_return.hpp"
 #include "decide_rollout.hpp"
 #include "former_life.hpp"
 #include "live_set.hpp"
 #include "pass.hpp"
 #include "restore_facts.hpp"
+#include "step_return.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/kept_fields.hpp"
+#include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/api/supported.hpp"
@@ -94,7 +97,13 @@ void take_up_upgrade(Pass& pass, api::Release& release, kube::Object& fields) {
 /// Nothing has lived yet: a mistake in the first version or image is simply corrected.
 bool may_choose_again(const Pass& pass, const api::Release& running, const api::Release& wanted) {
   const bool differs = running.version != wanted.version || running.image != wanted.image;
-  if (!differs || is_paced(pass.cluster)) {
+  if (differs && pass.workload.returning) {
+    return takes_spec_directly(pass.cluster, *pass.workload.returning, wanted);
+  }
+  // Servers of a move have data long before the cluster is initialized, also while none runs.
+  const auto move = api::move_in_status(pass.cluster);
+  const bool joined = move && move->phase > api::BlueGreenPhase::DeployingGreen;
+  if (!differs || is_paced(pass.cluster) || joined) {
     return false;
   }
   const Observation seen = pass.observe();
@@ -134,6 +143,12 @@ bool may_begin(Pass& pass) {
 /// Decides what the pods run, once: a cluster that we make starts with what spec asks for.
 async::Task<bool> ensure_release(Pass& pass) {
   const auto running = pass.cluster.release();
+  if (!running && !pass.cluster.initialized()) {
+    const bool is_new = co_await step_return(pass);
+    if (!is_new) {
+      co_return false;
+    }
+  }
   api::Release release =
       api::wanted_release(pass.cluster, pass.services.settings.openbao_repository);
   if (running && !may_choose_again(pass, *running, release)) {
@@ -185,6 +200,9 @@ void note_restore(Pass& pass) {
   }
   using State = status::Restoring::State;
   pass.facts.restoring = restore_facts(pass.cluster, restores);
+  if (pass.facts.restoring.state == State::Orphaned && !pass.cluster.initialized()) {
+    pass.facts.restoring = {};  // nobody can check the data of a returning cluster without servers
+  }
   pass.held = pass.facts.restoring.state != State::None;
   if (pass.held) {
     pass.workload.autopilot_hash.clear();
@@ -300,11 +318,22 @@ async::Task<bool> step_admission(Pass& pass) {
   if (!release) {
     co_return false;
   }
+  if (const auto unseal = unseal_of_return(pass.cluster, pass.workload)) {
+    pass.cluster = api::with_seal(pass.cluster, *unseal);
+  }
   const bool seal_known = co_await step_seal_change(pass);
   if (!seal_known) {
     co_return false;
   }
+  co_await update_records(pass);
+  if (pass.error) {
+    co_return false;
+  }
+  const bool rotated = pass.workload.key_rotation.has_value();
   const bool keys_in_place = co_await step_key_rotation(pass);
+  if (!rotated && pass.workload.key_rotation) {
+    co_await update_records(pass);
+  }
   if (!keys_in_place) {
     pass.look_after(std::chrono::seconds{1});
   }

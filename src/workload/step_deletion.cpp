@@ -3,6 +3,7 @@
 // the servers are gone, by UID, and then those Secrets. However the cluster is deleted (the garbage
 // collector is first in a foreground deletion), none of these has an owner. Deletion works while
 // paused and with a spec that could not run: nobody's namespace hangs because of us.
+#include "deletion_in_move.hpp"
 #include "pass.hpp"
 #include "proof_of_no_data.hpp"
 #include "seal_key_copy.hpp"
@@ -268,6 +269,9 @@ async::Task<void> step_deletion(Pass& pass) {
   if (!pass.cluster.has_finalizer(api::kClusterFinalizer)) {
     co_return;  // somebody else's finalizer holds it
   }
+  if (waits_for_move(pass)) {
+    co_return;
+  }
   bool done = false;
   const bool retain = pass.cluster.deletion_policy() == api::DeletionPolicy::Retain;
   std::optional<bool> may_delete = true;
@@ -277,6 +281,7 @@ async::Task<void> step_deletion(Pass& pass) {
   if (may_delete == false) {
     co_await step_claims(pass);
     done = co_await retain_secrets(pass);
+    done = done && !pass.error;  // the next cluster goes on from the record on the volumes
   } else if (may_delete == true) {
     const Whose whose = retain ? Whose::Own : Whose::Everybodys;
     done = co_await delete_volumes(pass, whose);

@@ -13,6 +13,7 @@
 #include "seal_key_copy.hpp"
 #include "seal_refusal.hpp"
 #include "secrets.hpp"
+#include "step_return.hpp"
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
@@ -309,8 +310,22 @@ async::Task<void> start_over(Pass& pass, InitializationDecision why) {
 /// A cluster of this name lived before: whoever may read its keys has them. Without its root token
 /// it works all the same.
 async::Task<void> accept_return(Pass& pass) {
-  const bool self = pass.cluster.self_init();
+  const bool ended = co_await end_return(pass);
+  if (!ended) {
+    co_return;
+  }
+  const bool self = pass.workload.self_initialized || pass.cluster.self_init();
   pass.memory.returned = true;
+  if (!self && !pass.workload.self_init_applied && api::move_from(pass.cluster)) {
+    // No record says how the operator logs in. Data that was moved in has no root token.
+    const auto token = co_await read_secret(pass, api::root_token_name(pass.cluster));
+    if (token.state == SecretRead::State::Missing) {
+      co_await complete_initialization(pass, Completion::Brought);
+    }
+    if (token.state == SecretRead::State::Missing || token.state == SecretRead::State::Failed) {
+      co_return;
+    }
+  }
   co_await complete(pass, self);
 }
 
@@ -374,7 +389,10 @@ async::Task<void> complete_initialization(Pass& pass, Completion how) {
   pass.workload.accepted_loss.clear();
   pass.workload.self_init_failed_hash.clear();
   pass.workload.self_init_message.clear();
-  pass.workload.self_init_applied = api::self_init_record(pass.cluster);
+  // The logins in the data of an earlier cluster are those that it was made with.
+  if (!std::exchange(pass.workload.returning, std::nullopt) || !pass.workload.self_init_applied) {
+    pass.workload.self_init_applied = api::self_init_record(pass.cluster);
+  }
   if (how == Completion::Brought) {
     pass.workload.self_init_applied->oidc = true;  // whatever spec says, the login is there
   }
@@ -387,7 +405,8 @@ async::Task<void> complete_initialization(Pass& pass, Completion how) {
 }
 
 async::Task<void> step_initialization(Pass& pass) {
-  if (pass.workload.initialized && api::are_servers_removed(pass.cluster)) {
+  const bool had_data = pass.workload.initialized || pass.workload.returning;
+  if (had_data && api::are_servers_removed(pass.cluster)) {
     co_await forget_data(pass);
     co_return;
   }
@@ -450,6 +469,7 @@ async::Task<void> step_initialization(Pass& pass) {
       if (soon) {
         tell_start(pass, true);
       }
+      await_leader(pass);
     } else if (decision.kind == InitializationDecisionKind::StartOver) {
       const bool refused = co_await is_still_refused(pass, seen.pods.at(0).uid);
       if (!refused) {

@@ -188,7 +188,8 @@ async::Task<void> step_membership(Pass& pass) {
   if (pass.workload.initialized && votes_as_ever(pass.cluster)) {
     co_await look_at_joins(pass);
     co_await look_for_outsiders(pass);
-  } else if (pass.cluster.self_init() && !api::reaches_old_servers(pass.cluster)) {
+  } else if (pass.cluster.self_init() && !api::reaches_old_servers(pass.cluster) &&
+             !pass.workload.returning) {
     co_await look_at_self_init(pass);
   }
 }

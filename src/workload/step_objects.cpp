@@ -78,7 +78,9 @@ std::int64_t replicas_to_run(const Pass& pass, const LiveSet& live, const Observ
   if (!pass.workload.initialized) {
     const bool returns = seen.lived_before && !seen.claims.empty();
     const std::int64_t first = live.view ? 1 : pass.cluster.replicas();
-    return std::max<std::int64_t>(returns ? seen.claims.rbegin()->first + 1 : first, running);
+    const std::int64_t recorded = pass.workload.returning ? pass.workload.replicas : 0;
+    return std::max<std::int64_t>(
+        {returns ? seen.claims.rbegin()->first + 1 : first, running, recorded});
   }
   const auto upgrade = api::upgrade_status(pass.cluster);
   const bool frozen =

@@ -252,8 +252,8 @@ async::Task<void> step_unseal(Pass& pass) {
   }
 }
 
-void note_seal_change(Pass& pass) {
-  auto& change = pass.workload.seal_change;
+void note_seal_of_data(Pass& pass) {
+  const auto& change = pass.workload.seal_change;
   if (!change || !pass.settings_in_place) {
     return;
   }
@@ -266,6 +266,16 @@ void note_seal_change(Pass& pass) {
       pass.workload.seal_key = seal_key_fingerprint(pass.cluster, pass.memory.seal_key);
     }
   }
+}
+
+void note_seal_change(Pass& pass) {
+  auto& change = pass.workload.seal_change;
+  if (!change || !pass.settings_in_place) {
+    return;
+  }
+  const Observation seen = pass.observe();
+  const std::string name = api::seal_name(api::with_seal(pass.cluster, change->after));
+  note_seal_of_data(pass);
   if (!all_serve_with_newest(seen)) {
     return;
   }

@@ -132,7 +132,8 @@ async::Task<CredentialsLook> look_at_credentials(Pass& pass, api::Cluster cluste
 async::Task<void> step_seal_credentials(Pass& pass) {
   const std::string name = api::seal_secret_name(pass.cluster);
   Memory& memory = pass.memory;
-  if (!pass.workload.initialized) {
+  const auto& returning = pass.workload.returning;
+  if (!pass.workload.initialized && !(returning && returning->unseal)) {
     pass.workload.seal = api::seal_name(pass.cluster);
   }
   const bool edited = memory.seen_generation != pass.cluster.generation &&

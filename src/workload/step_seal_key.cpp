@@ -16,6 +16,7 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/returning.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_change.hpp"
 #include "baokeeper/base/hash.hpp"
@@ -23,6 +24,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 namespace baokeeper::workload {
@@ -173,7 +175,7 @@ std::string id_of(const Pass& pass, const kube::Object& secret) {
 /// still put another one in its place, as that of an earlier cluster's volumes.
 bool is_unused(const Pass& pass) {
   return pass.cluster.has_uid(pass.memory.seal_key_owner) && pass.workload.seal_key.empty() &&
-         !pass.workload.initialized && !pass.cluster.self_init();
+         !pass.workload.initialized && !pass.cluster.self_init() && !seals_moved_data(pass);
 }
 
 /// What somebody put in the first Secret's place is not used. Until it is gone the right key is
@@ -238,7 +240,8 @@ bool fits_seal_key(const api::Cluster& cluster,
                    const Sensitive<std::string>& key,
                    std::string_view kept) {
   const std::string_view before = cluster.source_uid();
-  return kept == fingerprint_for(cluster.uid, key) ||
+  const auto fits = [&](const std::string& uid) { return kept == fingerprint_for(uid, key); };
+  return fits(cluster.uid) || std::ranges::any_of(api::former_uids(cluster.status), fits) ||
          (!before.empty() && kept == fingerprint_for(before, key));
 }
 

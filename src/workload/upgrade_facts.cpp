@@ -3,6 +3,7 @@
 #include "blue_green_facts.hpp"
 
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/returning.hpp"
 #include "baokeeper/base/duration.hpp"
 
 #include <fmt/format.h>
@@ -94,6 +95,8 @@ status::Upgrade upgrade_facts(const api::Cluster& cluster,
     why = "a field of spec is refused; condition Degraded names it.";
   } else if (cluster.paused()) {
     why = "spec.paused is set.";
+  } else if (api::is_returning(cluster)) {
+    why = "no server leads on the data of the earlier cluster yet.";
   } else if (!cluster.initialized()) {
     why = "the cluster has not been initialized yet.";
   } else if (const auto lock = lock_in_the_way(cluster)) {

@@ -135,6 +135,8 @@ void forget_noise(kube::json::value& value) {
       "controller-revision-hash",
       "blueControllerRevision",
       "initialization",
+      "openbao.org/data-record",  // parts of status with UIDs and times, and a count of its changes
+      "formerUIDs",
       "sealKeyFingerprint"};
   if (value.is_string() && parse_rfc3339(value.get_string())) {
     value = "a time";  // whatever went wrong has shifted it

@@ -1,6 +1,9 @@
 """Volumes that are gone: a server without its data comes back as a new one, and never as a second cluster."""
 
+import json
+
 from live_story import LiveStory, main
+from sandbox.volumes import CLAIMS
 from stage import api
 from stage.waiting import until
 
@@ -56,11 +59,18 @@ class Volume(LiveStory):
         self.check_whole()
 
     def test_two_at_once(self):
-        """Nobody leads any more, and one sentence says what a person has to do."""
+        """Nobody leads any more. Then docs/recovery/from-a-survivor.md, step by step."""
         self.wipe(1, 2)
-        found = self.vault.wait_condition("Degraded", "QuorumLost", "True", 180)
-        self.assertIn("restore a snapshot into a new cluster", found["message"])
+        found = self.vault.wait_condition("Stalled", "QuorumLost", "True", 180)
+        self.assertIn("docs/recovery/from-a-survivor.md", found["message"])
         self.assertEqual(self.vault.leaders(), [])
+
+        address = f"vault-0.vault.{self.vault.namespace}.svc:8201"
+        volume = CLAIMS / self.vault.claims()["data-vault-0"]["metadata"]["uid"]
+        peers = [{"id": "vault-0", "address": address, "non_voter": False}]
+        (volume / "raft" / "peers.json").write_text(json.dumps(peers))
+        api.delete("Pod", self.vault.namespace, "vault-0")
+        self.check_whole()
 
 
 if __name__ == "__main__":

@@ -6,6 +6,7 @@
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/api/restore_target.hpp"
+#include "baokeeper/api/returning.hpp"
 #include "baokeeper/base/version.hpp"
 #include "baokeeper/snapshot/object_key.hpp"
 
@@ -283,6 +284,10 @@ void Invariants::taken_down(const std::string& pod, const std::string& cluster, 
   const auto* server = world_.fleet.find(server_key(pod));
   if (object.empty() || kube::is_deleting(object) || set.empty() || kube::is_deleting(set)) {
     return;  // the whole cluster goes
+  }
+  if (api::returning(kube::object_at(object, {"status"})) &&
+      world_.fleet.active(std::string(World::kNamespace) + "/" + cluster) == nullptr) {
+    return;  // nobody leads on the data of an earlier cluster: there is no quorum to keep
   }
   if (in_place && !locked_by_upgrade(object)) {
     report(fmt::format("{} got another image without the lock", pod));

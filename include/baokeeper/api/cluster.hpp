@@ -103,7 +103,7 @@ struct Cluster {
   /// Its UID in the other API group, where it was made anew from there; "" for all others.
   std::string_view source_uid() const;
   /// Whether `other` means this cluster: what was made for it before it came to this API group is
-  /// its own.
+  /// its own, and so is what was made for an earlier OpenBaoCluster whose data it has.
   bool has_uid(std::string_view other) const;
 
   /// status.initialized and status.selfInitialized.

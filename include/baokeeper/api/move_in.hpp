@@ -105,6 +105,11 @@ bool are_votes_moving(const Cluster& cluster);
 /// Old servers may still be in the Raft configuration: ours have to reach them.
 bool reaches_old_servers(const Cluster& cluster);
 
+/// "true" lets the deletion of a cluster go on although the old servers depend on its servers.
+inline constexpr std::string_view kDeleteDuringMoveAnnotation = "openbao.org/delete-during-move";
+/// The cluster is being deleted after votes began to move, and nobody has let the old servers go.
+bool is_undone_by_deletion(const Cluster& cluster, const MoveInStatus& status);
+
 /// The clock of a deadline that began at `since`: pauses do not count.
 std::chrono::seconds counted_time(const MoveInStatus& status, WallTime since, WallTime now);
 void pause(MoveInStatus& status, WallTime now);

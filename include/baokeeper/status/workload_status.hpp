@@ -6,6 +6,7 @@
 #include "baokeeper/api/cluster.hpp"
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/key_rotation.hpp"
+#include "baokeeper/api/returning.hpp"
 #include "baokeeper/api/seal_change.hpp"
 
 #include <optional>
@@ -52,7 +53,9 @@ struct WorkloadStatus {
   int replicas = 0;             // last accepted; 0: never recorded
   std::string autopilot_hash;   // of the settings that the servers accepted last
   std::string login_keys;       // of the API server's signing keys that the login was given last
-  std::vector<std::string> kept_fields;  // api/kept_fields.hpp
+  std::vector<std::string> kept_fields;     // api/kept_fields.hpp
+  std::vector<std::string> former_uids;     // of earlier OpenBaoClusters that had this data
+  std::optional<api::Returning> returning;  // it found that data, and no server has led yet
   std::optional<LastError> last_error;
   std::vector<api::VerifiedImage> images;
   kube::Object audit;  // resources/audit_history.hpp

@@ -4,6 +4,7 @@
 #include "orders.hpp"
 
 #include "baokeeper/api/key_rotation.hpp"
+#include "baokeeper/api/returning.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/base/duration.hpp"
 
@@ -63,7 +64,8 @@ Wish wish_of(const api::Cluster& cluster, std::string_view repository) {
   wish.image = release.image;
   wish.raw_image = cluster.image();
   wish.replicas = static_cast<int>(cluster.replicas());
-  wish.paused = cluster.paused();
+  // Servers that all start again would look like a failed upgrade.
+  wish.paused = cluster.paused() || api::is_returning(cluster);
   wish.blue_green = text_at(upgrade, {"strategy"}) == "BlueGreen";
   wish.snapshot_first =
       flag_at(upgrade, {"preUpgradeSnapshot"}) || flag_at(settings, {"preUpgradeSnapshot"});

@@ -8,6 +8,7 @@
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/returning.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/kube/store.hpp"
 #include "baokeeper/resources/server_config.hpp"

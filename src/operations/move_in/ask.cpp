@@ -4,6 +4,7 @@
 #include "../requests.hpp"
 #include "unseal_keys.hpp"
 
+#include "baokeeper/api/returning.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/async/deadline.hpp"
 #include "baokeeper/async/task_group.hpp"
@@ -231,7 +232,7 @@ Observation glance(const Services& services, const api::Cluster& cluster, const 
   seen.now = services.clock.wall_now();
   seen.deleting = cluster.deleting;
   seen.paused = cluster.paused() || cluster.profile() == api::Profile::Unset;
-  seen.initialized = cluster.initialized();
+  seen.initialized = cluster.initialized() || api::is_returning(cluster);
   seen.spec_problem = memory.spec_problem;
   seen.from = api::move_from(cluster);
   seen.wish = wish_of(cluster);
@@ -241,6 +242,8 @@ Observation glance(const Services& services, const api::Cluster& cluster, const 
   if (!seen.from && !cluster.status.contains("moveIn")) {
     return seen;  // as of nearly every cluster: no decision reads its servers
   }
+  const auto move = api::move_in_status(cluster);
+  seen.gives_votes_back = move && api::is_undone_by_deletion(cluster, *move);
   seen.ours = servers::read_set(services.store, cluster, {});
   for (const auto& [ordinal, pod] : seen.ours.pods) {
     const auto taken = memory.keys_taken.find(pod.start());

@@ -427,6 +427,28 @@ Step decide_active(const Record& record, const Observation& seen) {
   return within_deadline(next, status, seen);
 }
 
+/// The old servers get their votes back before ours go. That needs no lock and ignores a pause,
+/// because no other operation acts on a cluster that is being deleted.
+Step decide_deleting(const Record& record, const Observation& seen) {
+  if (!seen.gives_votes_back || !record.move_in) {
+    return {};
+  }
+  const MoveInStatus& status = *record.move_in;
+  if (status.way_back == api::WayBack::Closed || data_has_our_seal(status, seen)) {
+    return {};
+  }
+  if (!seen.from) {
+    return wait("MoveFromRemoved",
+                "spec.moveFrom was removed, so the old servers cannot be reached. Put it back.");
+  }
+  if (goes_back(status)) {
+    return decide_phase(status, seen);
+  }
+  Step step = take_back(status, seen);
+  step.message = "The cluster is being deleted.";
+  return step;
+}
+
 /// Whether a move begins. One that was taken back begins again when a person asks.
 Step decide_idle(const Record& record, const Observation& seen) {
   const bool done = record.move_in && record.move_in->completed_at;
@@ -454,7 +476,7 @@ bool waits_for_person(const Step& step) {
 
 Step decide(const Record& record, const Observation& seen) {
   if (seen.deleting) {
-    return {};
+    return decide_deleting(record, seen);
   }
   return record.move_in && api::is_active(*record.move_in) ? decide_active(record, seen)
                                                            : decide_idle(record, seen);

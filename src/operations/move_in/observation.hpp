@@ -57,6 +57,7 @@ struct Observation {
   std::string cluster_uid;
   WallTime now{};
   bool deleting = false;
+  bool gives_votes_back = false;  // before it is deleted
   bool paused = false;
   bool initialized = false;
   std::string spec_problem;

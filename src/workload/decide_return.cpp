@@ -1,0 +1,140 @@
+#include "decide_return.hpp"
+
+#include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/seal.hpp"
+#include "baokeeper/base/image_reference.hpp"
+#include "baokeeper/base/version.hpp"
+
+namespace baokeeper::workload {
+namespace {
+
+std::string release_in_spec(const api::Cluster& cluster) {
+  return cluster.image().empty() ? cluster.version() : cluster.version() + " " + cluster.image();
+}
+
+/// A StatefulSet that is left may be ahead of the record, or on its way back from an upgrade.
+api::Release release_of_data(const Remains& remains, api::Release wanted) {
+  if (!remains.record) {
+    wanted.fast_raft_timings = remains.fast_raft_timings;
+    wanted.version = remains.version.empty() || same_version(remains.version, wanted.version)
+                         ? wanted.version
+                         : remains.version;
+    wanted.image = remains.image.empty() ? wanted.image : remains.image;
+    return wanted;
+  }
+  api::Release release = as_recorded({}, *remains.record).release().value_or(wanted);
+  const kube::Object& earlier = remains.record->earlier_release;
+  if (remains.found_servers && !earlier.empty() &&
+      same_image(remains.image, kube::text_at(earlier, {"image"}))) {
+    release.version = kube::text_at(earlier, {"version"});
+    release.image = remains.image;
+  } else if (is_newer(remains.version, release.version)) {
+    release.version = remains.version;
+    release.image = remains.image;
+  }
+  return release;
+}
+
+/// Requests in spec were meant for a moment that has passed. One that counted again could promote
+/// servers, or take an upgrade back, without anybody asking.
+api::HandledRequests requests_in_spec(const api::Cluster& cluster) {
+  const auto& requests = kube::object_at(cluster.spec, {"upgrade", "requests"});
+  return {std::string(kube::text_at(requests, {"retry"})),
+          std::string(kube::text_at(requests, {"promote"})),
+          std::string(kube::text_at(requests, {"rollback"})),
+          std::string(cluster.annotation(api::kForceRollbackAnnotation))};
+}
+
+/// The deadlines of an operation begin again. A blue-green upgrade stands until a server leads.
+void resume_operations(kube::Object& fields, const api::Cluster& recorded, api::WallTime now) {
+  const api::WallTime second = std::chrono::floor<std::chrono::seconds>(now);
+  if (auto colours = api::blue_green_status(recorded)) {
+    if (api::is_active(*colours)) {
+      colours->started_at = colours->phase_started_at = second;
+      colours->paused_at = second;
+    }
+    fields["blueGreen"] = api::to_json(*colours);
+  }
+  if (auto move = api::move_in_status(recorded)) {
+    move->started_at = move->phase_started_at = second;
+    fields["moveIn"] = api::to_json(*move);
+  }
+  if (const auto glass = api::break_glass(recorded)) {
+    fields["breakGlass"] = api::to_json(*glass);
+  }
+  if (kube::Object handled = api::to_json(requests_in_spec(recorded)); !handled.empty()) {
+    fields["upgradeRequests"] = std::move(handled);
+  }
+}
+
+}  // namespace
+
+ReturnDecision decide_return(const api::Cluster& cluster,
+                             const Remains& remains,
+                             const api::Release& wanted,
+                             api::WallTime now) {
+  ReturnDecision decision;
+  decision.release = release_of_data(remains, wanted);
+  api::Returning returning;
+  returning.asked = release_in_spec(cluster);
+  returning.found_servers = remains.found_servers;
+  std::vector<std::string> uids = remains.owners;
+  if (remains.record) {
+    const DataRecord& record = *remains.record;
+    decision.workload = status::parse_workload_status(record.status);
+    resume_operations(decision.operations, as_recorded(cluster, record), now);
+    uids = record.uids;
+    returning.version = kube::text_at(record.status, {"release", "version"});
+    returning.earlier_version = kube::text_at(record.earlier_release, {"version"});
+    returning.unseal = record.unseal.empty() ? std::nullopt : std::optional(record.unseal);
+  } else {
+    returning.version = remains.version;
+    returning.unseal = remains.unseal;
+    const api::Cluster sealed = api::with_seal(cluster, remains.unseal.value_or(kube::Object()));
+    decision.workload.seal = api::has_static_seal(sealed) ? "" : api::seal_name(sealed);
+    if (!remains.revision.empty()) {
+      decision.operations["blueGreen"] =
+          kube::Object{{"phase", "Idle"}, {"blueRevision", remains.revision}};
+    }
+  }
+  std::erase(uids, cluster.uid);
+  decision.workload.former_uids = std::move(uids);
+  // A move that had not made the operator's login yet goes on as a move, and makes it.
+  const bool awaits_data = !decision.workload.initialized && decision.operations.contains("moveIn");
+  if (!awaits_data) {
+    decision.workload.returning = std::move(returning);
+  }
+  decision.workload.initialized = false;
+  decision.operations["release"] = api::to_json(decision.release);
+  return decision;
+}
+
+bool takes_spec_directly(const api::Cluster& cluster,
+                         const api::Returning& returning,
+                         const api::Release& wanted) {
+  const bool edited = release_in_spec(cluster) != returning.asked;
+  if (api::green_colour(cluster) || api::is_moving_in(cluster)) {
+    return false;  // servers of two sets share the data
+  }
+  if (returning.version.empty() && !returning.found_servers) {
+    return true;  // spec was the only source before, too
+  }
+  return returning.leaderless && (same_version(wanted.version, returning.version) ||
+                                  same_version(wanted.version, returning.earlier_version) ||
+                                  (edited && !is_newer(returning.version, wanted.version)));
+}
+
+std::optional<kube::Object> unseal_of_return(const api::Cluster& cluster,
+                                             const status::WorkloadStatus& workload) {
+  if (!workload.returning || !workload.returning->unseal) {
+    return std::nullopt;
+  }
+  const api::Cluster sealed = api::with_seal(cluster, *workload.returning->unseal);
+  if (api::seal_name(sealed) == api::seal_name(cluster)) {
+    return std::nullopt;  // with today's address and credentials
+  }
+  return api::has_static_seal(sealed) ? kube::Object() : *workload.returning->unseal;
+}
+
+}  // namespace baokeeper::workload

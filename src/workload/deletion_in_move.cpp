@@ -1,0 +1,53 @@
+#include "deletion_in_move.hpp"
+
+#include "baokeeper/api/move_in.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::workload {
+namespace {
+
+/// The old servers serve again by then, and only lose the entries of the new ones in Raft.
+constexpr std::chrono::minutes kTimeToLeaveRaft{1};
+
+}  // namespace
+
+bool waits_for_move(Pass& pass) {
+  const auto move = api::move_in_status(pass.cluster);
+  if (!move || !api::is_undone_by_deletion(pass.cluster, *move)) {
+    return false;
+  }
+  if (!pass.observe().stateful_set) {
+    // A foreground deletion, or that of the namespace, has taken the servers first.
+    return false;
+  }
+  if (move->phase == api::BlueGreenPhase::RollbackCleanup) {
+    pass.facts.progress = "the new servers to leave the Raft cluster of the old ones";
+    return !pass.lasts("LeavingOldRaft", "leaving", kTimeToLeaveRaft);
+  }
+  const std::string way_out = fmt::format("kubectl -n {} annotate openbaocluster {} {}=true",
+                                          pass.cluster.key.namespace_,
+                                          pass.cluster.key.name,
+                                          api::kDeleteDuringMoveAnnotation);
+  if (move->way_back == api::WayBack::Open) {
+    pass.facts.progress = fmt::format(
+        "the old servers to get their votes back (status.moveIn.waitingFor says what that needs). "
+        "To delete it now, which stops the old servers too: {}",
+        way_out);
+    return true;
+  }
+  const bool retain = pass.cluster.deletion_policy() == api::DeletionPolicy::Retain;
+  pass.problem("DeletionDuringMove",
+               fmt::format("The old servers cannot take over again, because the data has this "
+                           "cluster's seal, and they stop serving without the new ones. {} To go "
+                           "on with the deletion: {}",
+                           retain ? "Volumes and keys are kept, and the same manifest brings the "
+                                    "cluster back."
+                                  : "spec.deletionPolicy deletes the only usable copy of the data: "
+                                    "set it to Retain to keep that.",
+                           way_out),
+               true);
+  return true;
+}
+
+}  // namespace baokeeper::workload
