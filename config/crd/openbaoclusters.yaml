@@ -1579,7 +1579,7 @@ spec:
                         message: paths under sys/policies/ need policy, and only they take it
                         fieldPath: .policy
                       - rule: >-
-                          !has(self.data) || !(has(self.auditDevice) || has(self.authMethod) || has(self.secretEngine)
+                          !has(dyn(self).data) || !(has(self.auditDevice) || has(self.authMethod) || has(self.secretEngine)
                           || has(self.policy))
                           || (oldSelf.hasValue() && self == oldSelf.value())
                         optionalOldSelf: true
@@ -1723,7 +1723,10 @@ spec:
                                   description: >-
                                     Request headers, each with a list of values, for example X-Source: ["openbao"].
                                   type: object
-                                  x-kubernetes-preserve-unknown-fields: true
+                                  additionalProperties:
+                                    description: Any JSON value.
+                                    nullable: true
+                                    x-kubernetes-preserve-unknown-fields: true
                             socketOptions:
                               description: Settings of a device of type socket.
                               type: object
@@ -1809,7 +1812,10 @@ spec:
                             Body of the call for all other paths; it is stored in clear text, so it must hold no
                             secrets.
                           type: object
-                          x-kubernetes-preserve-unknown-fields: true
+                          additionalProperties:
+                            description: Any JSON value.
+                            nullable: true
+                            x-kubernetes-preserve-unknown-fields: true
                   oidc:
                     description: Lets the operator and its Jobs sign in with Kubernetes tokens.
                     type: object
@@ -3533,7 +3539,10 @@ spec:
                                       description: >-
                                         Request headers, each with a list of values, for example X-Source: ["openbao"].
                                       type: object
-                                      x-kubernetes-preserve-unknown-fields: true
+                                      additionalProperties:
+                                        description: Any JSON value.
+                                        nullable: true
+                                        x-kubernetes-preserve-unknown-fields: true
                                     headersFrom:
                                       description: Request headers whose values are in Secrets, at most 8.
                                       type: array
@@ -3603,7 +3612,10 @@ spec:
                                   description: >-
                                     Options of the device by their OpenBao names; used when the block of the type sets nothing.
                                   type: object
-                                  x-kubernetes-preserve-unknown-fields: true
+                                  additionalProperties:
+                                    description: Any JSON value.
+                                    nullable: true
+                                    x-kubernetes-preserve-unknown-fields: true
                           formerAuditFiles:
                             description: >-
                               Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods get an empty directory
@@ -4560,7 +4572,7 @@ spec:
                               message: >-
                                 must be a duration of numbers with the units h, m or s, for example 30s, 5m or 720h
                           scrapeTimeout:
-                            description: Longest time of one scrape; the default is 10s.
+                            description: Longest time of one scrape, cut to the interval; the default is 10s.
                             type: string
                             default: 10s
                             pattern: ^(([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h))+)?$
@@ -4848,7 +4860,10 @@ spec:
                           description: >-
                             Request headers, each with a list of values, for example X-Source: ["openbao"].
                           type: object
-                          x-kubernetes-preserve-unknown-fields: true
+                          additionalProperties:
+                            description: Any JSON value.
+                            nullable: true
+                            x-kubernetes-preserve-unknown-fields: true
                         headersFrom:
                           description: Request headers whose values are in Secrets, at most 8.
                           type: array
@@ -4918,7 +4933,10 @@ spec:
                       description: >-
                         Options of the device by their OpenBao names; used when the block of the type sets nothing.
                       type: object
-                      x-kubernetes-preserve-unknown-fields: true
+                      additionalProperties:
+                        description: Any JSON value.
+                        nullable: true
+                        x-kubernetes-preserve-unknown-fields: true
               formerAuditFiles:
                 description: >-
                   Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods get an empty directory

@@ -1430,7 +1430,10 @@ spec:
                               description: >-
                                 Request headers, each with a list of values, for example X-Source: ["openbao"].
                               type: object
-                              x-kubernetes-preserve-unknown-fields: true
+                              additionalProperties:
+                                description: Any JSON value.
+                                nullable: true
+                                x-kubernetes-preserve-unknown-fields: true
                             headersFrom:
                               description: Request headers whose values are in Secrets, at most 8.
                               type: array
@@ -1500,7 +1503,10 @@ spec:
                           description: >-
                             Options of the device by their OpenBao names; used when the block of the type sets nothing.
                           type: object
-                          x-kubernetes-preserve-unknown-fields: true
+                          additionalProperties:
+                            description: Any JSON value.
+                            nullable: true
+                            x-kubernetes-preserve-unknown-fields: true
                   formerAuditFiles:
                     description: >-
                       Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods get an empty directory

@@ -29,6 +29,17 @@ def rules(schema: Schema, path: str = '', has_old: bool = True) -> Iterator[tupl
         yield from rules(schema['additionalProperties'], path + '{}', has_old)
 
 
+def open_objects(schema: Schema, path: str) -> Iterator[str]:
+    """Yields the objects that keep unknown fields. Kubernetes 1.30 fails to compare one with oldSelf.value()."""
+    if schema.get('type') == 'object' and schema.get('x-kubernetes-preserve-unknown-fields'):
+        yield path
+    for name, child in schema.get('properties', {}).items():
+        yield from open_objects(child, f'{path}.{name}')
+    for below in ('items', 'additionalProperties'):
+        if isinstance(schema.get(below), dict):
+            yield from open_objects(schema[below], path + '[]')
+
+
 def is_conditional(text: str) -> bool:
     """Whether `?:` is the outermost operator, which would take a trailing `||` into its last branch."""
     text = re.sub(r"'(\\.|[^'\\])*'", '', text)
@@ -54,17 +65,27 @@ def problem(path: str, rule: Schema, has_old: bool) -> str:
     return '' if passes and rule.get('optionalOldSelf') else f'set optionalOldSelf: true, and end it with:{end}'
 
 
+SCHEMAS = {
+    file.name: yaml.load(file.read_text(encoding='utf-8'), yaml.CSafeLoader)['spec']['versions'][0]['schema']['openAPIV3Schema']
+    for file in sorted(DEFINITIONS.glob('*.yaml'))
+}
+
+
 class Rules(unittest.TestCase):
     maxDiff = None
 
     def test_every_rule_passes_for_an_unchanged_value(self) -> None:
         found: list[tuple[str, str]] = []
-        for file in sorted(DEFINITIONS.glob('*.yaml')):
-            definition = yaml.load(file.read_text(encoding='utf-8'), yaml.CSafeLoader)
-            for path, rule, has_old in rules(definition['spec']['versions'][0]['schema']['openAPIV3Schema']):
-                found.append((f'{file.name}: {path}: "{rule["message"]}"', problem(path, rule, has_old)))
+        for name, schema in SCHEMAS.items():
+            for path, rule, has_old in rules(schema):
+                found.append((f'{name}: {path}: "{rule["message"]}"', problem(path, rule, has_old)))
         self.assertGreater(len(found), 200)
         self.assertEqual([f'{place}: {what}' for place, what in found if what], [])
+
+    def test_every_value_of_spec_can_be_compared(self) -> None:
+        for name, schema in SCHEMAS.items():
+            found = list(open_objects(schema['properties']['spec'], 'spec'))
+            self.assertEqual(found, [], f'{name}: put x-kubernetes-preserve-unknown-fields under additionalProperties')
 
     def test_rules_that_would_block_status_are_found(self) -> None:
         excuse = ' || (oldSelf.hasValue() && self == oldSelf.value())'

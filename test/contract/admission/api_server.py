@@ -117,6 +117,8 @@ class ApiServer:
             return False
 
     def __exit__(self, *_):
+        if self.connection:
+            self.connection.close()
         for process in reversed(self.processes):
             process.send_signal(signal.SIGKILL)
             process.wait()

@@ -114,7 +114,10 @@ Value call_function(const CelNode& node, const CelScope& scope) {
                                                            : wrong("has() wants a field");
     return field ? Value(json::value(*field != nullptr)) : Value(field.error());
   }
-  const Value argument = evaluate_cel(node.parts[0], scope);
+  Value argument = evaluate_cel(node.parts[0], scope);
+  if (node.text == "dyn") {
+    return argument;  // only the type checker sees a difference
+  }
   const std::string text = argument && argument->is_string() ? std::string(argument->get_string())
                            : argument                        ? json::serialize(*argument)
                                                              : std::string();
