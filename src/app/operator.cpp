@@ -267,9 +267,12 @@ async::Task<Result<runtime::Requeue>> Operator::operate(ClusterKey key) {
   const bool was_there = is_there();
   Result<async::Duration> after(kSchemaPause);
   if (schema_ && !schema_->refusal().empty()) {
-    tell_of_schema(key);
+    tell_of_schema(key, "CRDOutdated", schema_->refusal());
   } else {
     after = co_await operations_.reconcile(key);
+  }
+  if (!after && after.error().reason == status::kStatusRefused) {
+    tell_of_schema(key, after.error().reason, after.error().message);
   }
   if (!after) {
     co_return after.error();
@@ -289,7 +292,9 @@ std::vector<const kube::Cached*> Operator::restores_under_way(const ClusterKey& 
 }
 
 /// Why nothing happens, where a person looks: at the cluster, and at restores that are not over.
-void Operator::tell_of_schema(const ClusterKey& key) {
+void Operator::tell_of_schema(const ClusterKey& key,
+                              const std::string& reason,
+                              const std::string& message) {
   const auto now = dependencies_.clock.now();
   async::TimePoint& next = told_of_schema_[key];
   if (now < next) {
@@ -304,9 +309,9 @@ void Operator::tell_of_schema(const ClusterKey& key) {
     dependencies_.notify({{object->resource(), object->key()},
                           std::string(object->uid()),
                           true,
-                          "CRDOutdated",
+                          reason,
                           "Operate",
-                          schema_->refusal()});
+                          message});
   }
 }
 

@@ -1,5 +1,6 @@
 #include "baokeeper/status/writer.hpp"
 
+#include "baokeeper/api/conditions.hpp"
 #include "baokeeper/status/workload_status.hpp"
 
 #include <algorithm>
@@ -132,6 +133,14 @@ kube::Object left_over(const kube::Object& status,
 
 /// With what a person can do where the API is older than its operator.
 Error told(Error why) {
+  if (why.kind == ErrorKind::Invalid) {
+    why.reason = kStatusRefused;
+    why.message = "The API server refuses the cluster's status (" + why.message +
+                  "). Before 1.33, Kubernetes checks spec for such a write, too. Bring the "
+                  "definitions of the operator's release with helm upgrade or baokeeper crds "
+                  "apply, or correct the field that it names.";
+    return why;
+  }
   if (why.kind != ErrorKind::Misconfigured || why.reason != kube::kFieldNotInSchema) {
     return why;
   }

@@ -368,7 +368,7 @@ bool recovers_unseen(const Pass& pass, const kube::Object& before, const kube::O
 }
 
 /// Trouble that passes is told by whoever tries again. Other trouble a status that cannot be
-/// written may not be able to say: the log does, once.
+/// written may not be able to say: the log does, once. True: no Event has said it yet.
 bool note_unwritten(Pass& pass, const Error& why) {
   pass.failed(why, "Status could not be written");
   const bool news = !pass.error && pass.memory.unwritten != why.message;
@@ -380,6 +380,10 @@ bool note_unwritten(Pass& pass, const Error& why) {
                     {"cluster_name", pass.cluster.key.name},
                     {"reason", why.shown_reason()},
                     {"error", why.message}});
+  }
+  if (news && why.reason == status::kStatusRefused) {
+    pass.event(true, why.reason, "Reconcile", why.message);  // no condition will get through
+    return false;
   }
   return news;
 }

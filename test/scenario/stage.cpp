@@ -205,6 +205,8 @@ std::string Stage::perform(const std::string& line) {
       {"field", &Stage::field},
       {"data", &Stage::data},
       {"api-servers", &Stage::api_servers},
+      {"controller-says", &Stage::controller_says},
+      {"schema-rules", &Stage::schema_rules},
       {"kubernetes", &Stage::kubernetes},
       {"volumes", &Stage::volumes},
       {"claims", &Stage::claims},

@@ -97,6 +97,8 @@ class Stage {
   std::string data(Arguments& arguments);
   std::string api_servers(Arguments& arguments);
   std::string kubernetes(Arguments& arguments);
+  std::string controller_says(Arguments& arguments);
+  std::string schema_rules(Arguments& arguments);
   std::string volumes(Arguments& arguments);
   std::string claims(Arguments& arguments);
   std::string members(Arguments& arguments);

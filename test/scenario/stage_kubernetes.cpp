@@ -1,10 +1,38 @@
 // What of Kubernetes itself differs from place to place: where its API servers listen, how its
 // StatefulSet controller counts, which volumes can be had.
+#include "scenario/reading.hpp"
 #include "scenario/stage.hpp"
+#include "sim/kube/before_1_33.hpp"
 
 #include <fmt/format.h>
 
+#include <fstream>
+
 namespace baokeeper::scenario {
+namespace {
+
+/// Calls `change` for every list of rules in a schema.
+void change_rules(kube::json::value& schema,
+                  const std::function<void(kube::json::array&)>& change) {
+  if (auto* object = schema.if_object()) {
+    for (auto& member : *object) {
+      if (member.key() == "x-kubernetes-validations") {
+        change(member.value().as_array());
+      } else {
+        change_rules(member.value(), change);
+      }
+    }
+  }
+}
+
+void remove_excuses(kube::json::array& rules) {
+  for (auto& rule : rules) {
+    const std::string text(kube::text_at(rule.as_object(), {"rule"}));
+    rule.as_object()["rule"] = text.substr(0, text.find(" || (oldSelf.hasValue() && self =="));
+  }
+}
+
+}  // namespace
 
 /// api-servers ADDRESS:PORT... | api-servers forbidden: where they listen from now on, or that the
 /// operator may not read it.
@@ -47,13 +75,53 @@ std::string Stage::may_reach(Arguments& arguments) {
   return text;
 }
 
-/// kubernetes VERSION: its StatefulSet controller behaves as that version's.
+/// kubernetes VERSION: its StatefulSet controller, and the rules of schemas, behave as that
+/// version's.
 std::string Stage::kubernetes(Arguments& arguments) {
   std::string version;
   arguments >> version;
   world_.controllers().stateful_sets.counts_unavailable =
       version >= "1.35.0" && version <= "1.35.3";
+  if (version < "1.33") {
+    sim::run_all_rules_for_status(world_.server);
+  }
   return {};
+}
+
+/// schema-rules none | unexcused | ours: the definition of clusters has no CEL rules, or rules that
+/// an unchanged value can break, or is ours again.
+std::string Stage::schema_rules(Arguments& arguments) {
+  std::string which;
+  arguments >> which;
+  std::ostringstream text;
+  text << std::ifstream("config/crd/openbaoclusters.yaml").rdbuf();
+  kube::json::value definition = sim::read_yaml(text.str()).front();
+  auto& schema = definition.at_pointer("/spec/versions/0/schema");
+  if (which == "none") {
+    change_rules(schema, [](kube::json::array& rules) { rules.clear(); });
+  } else if (which == "unexcused") {
+    change_rules(schema, remove_excuses);
+  } else if (which != "ours") {
+    throw std::runtime_error("no such rules: " + which);
+  }
+  const kube::Ref crds{kube::kCustomResourceDefinitions, {"", "openbaoclusters.openbao.org"}};
+  world_.server.remove(crds);
+  world_.server.add(crds, std::move(definition.as_object()), "somebody");
+  return {};
+}
+
+/// controller-says KIND NAME JSON: the status that the controller of such an object gives it.
+std::string Stage::controller_says(Arguments& arguments) {
+  std::string kind;
+  std::string name;
+  arguments >> kind >> name;
+  const kube::Object status = parse_object(rest_of(arguments));
+  const bool there = world_.server.edit(
+      {resource_of(kind), {World::kNamespace, name}},
+      [&status](kube::Object& object) { object["status"] = status; },
+      "status",
+      "its-controller");
+  return there ? "" : "not there\n";
 }
 
 /// volumes LARGEST [CLASS...]: no larger one can be had, and none of these classes.

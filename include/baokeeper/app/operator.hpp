@@ -94,7 +94,7 @@ class Operator {
   async::Task<Result<runtime::Requeue>> reconcile(ClusterKey key);
   async::Task<Result<runtime::Requeue>> operate(ClusterKey key);
   std::vector<const kube::Cached*> restores_under_way(const ClusterKey& key) const;
-  void tell_of_schema(const ClusterKey& key);
+  void tell_of_schema(const ClusterKey& key, const std::string& reason, const std::string& message);
   bool may_operate() const;
   bool may_write() const { return !stopped_ && dependencies_.is_leader(); }
   bool ready() const {

@@ -19,6 +19,9 @@
 
 namespace baokeeper::status {
 
+/// The reason of an Error by which the API server finds the cluster with its new status invalid.
+inline constexpr std::string_view kStatusRefused = "StatusRefused";
+
 /// Members of status that the field owner `manager` writes, and nobody else.
 const std::vector<std::string_view>& members_of(std::string_view manager);
 
@@ -35,7 +38,7 @@ class Writer {
   /// must still have, for a decision made on exactly that read; "" = any. Conflict: it has another,
   /// or `cluster` lacks what the workload's owner wrote before this process did.
   /// NotFound: the object is gone, or another of the same name (UID) took its place. Misconfigured
-  /// with reason CRDOutdated: the API has no such field.
+  /// with reason CRDOutdated: the API has no such field. Invalid with kStatusRefused.
   async::Task<Result<api::Cluster>> write(const api::Cluster& cluster,
                                           std::string manager,
                                           kube::Object fields,

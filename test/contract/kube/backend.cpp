@@ -3,6 +3,7 @@
 #include "contract/kube/custom_resources.hpp"
 #include "contract/kube/real_server.hpp"
 #include "sim/kube/api_client.hpp"
+#include "sim/kube/before_1_33.hpp"
 #include "sim/kube/http_front.hpp"
 
 #include "baokeeper/kube/http_api.hpp"
@@ -45,9 +46,16 @@ async::Task<void> in_world(World& world, Body body, bool& done) {
   done = true;
 }
 
+void follow_chosen_version(sim::ApiServer& server) {
+  if (kubernetes_version() < "1.33") {
+    sim::run_all_rules_for_status(server);
+  }
+}
+
 class MemoryBackend final : public Backend {
  public:
   MemoryBackend() {
+    follow_chosen_version(server_);
     run([](World& world) { return install_custom_resources(world.api, world.clock); });
   }
   void run(Body body) override {
@@ -140,6 +148,7 @@ class RealTimeBackend : public Backend {
 class HttpBackend final : public RealTimeBackend {
  public:
   HttpBackend() {
+    follow_chosen_version(server_);
     server_.tokens().add_static("token", "admin");
     const auto bound = front_.listen();
     if (!bound.ok()) {

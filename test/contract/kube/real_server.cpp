@@ -22,11 +22,14 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr auto kEtcd = "/usr/bin/etcd";
+constexpr auto kNewest = "1.34";
 
 std::string kube_binary() {
   const auto cache = std::getenv("CLUSTER_CACHE");
   const auto home = std::getenv("HOME");
-  return (cache ? std::string(cache) : std::string(home ? home : "") + "/.cache/cluster") + "/kube";
+  const auto all = cache ? std::string(cache) : std::string(home ? home : "") + "/.cache/cluster";
+  const auto version = kubernetes_version();
+  return all + (version == kNewest ? "" : "/kube-" + version) + "/kube";
 }
 
 std::string end_of(const std::string& file) {
@@ -57,6 +60,11 @@ async::Task<void> ask_until_ready(async::Clock& clock,
 }
 
 }  // namespace
+
+std::string kubernetes_version() {
+  const auto* chosen = std::getenv("CLUSTER_KUBERNETES");
+  return chosen != nullptr && *chosen != '\0' ? chosen : kNewest;
+}
 
 std::string RealServer::missing() {
   for (const auto& program : {kube_binary(), std::string(kEtcd)}) {

@@ -10,6 +10,9 @@
 
 namespace baokeeper::contract {
 
+/// What CLUSTER_KUBERNETES chooses, as for dev/cluster: "1.34" or "1.30".
+std::string kubernetes_version();
+
 class RealServer {
  public:
   /// Where the programs are, or why not: "" when `kube` and etcd are there.

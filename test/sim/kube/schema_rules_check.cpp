@@ -44,15 +44,36 @@ bool asks_for_old(const json::object& schema) {
       });
 }
 
+/// The old value of an item. Only a list with keys has one.
+const json::value* item_before(const json::value& item,
+                               const json::value* before,
+                               const json::object& list_schema) {
+  const auto& keys = kube::array_at(list_schema, {"x-kubernetes-list-map-keys"});
+  if (before == nullptr || !before->is_array() || keys.empty() || !item.is_object()) {
+    return nullptr;
+  }
+  for (const auto& old : before->get_array()) {
+    const auto has_same = [&](const json::value& key) {
+      const std::string_view name = key.as_string();
+      return kube::at(old.get_object(), {name}) == kube::at(item.get_object(), {name});
+    };
+    if (old.is_object() && std::ranges::all_of(keys, has_same)) {
+      return &old;
+    }
+  }
+  return nullptr;
+}
+
 class Asking {
  public:
   std::vector<std::string> problems;
+  bool skips_unchanged = true;
 
   void ask(const json::value& value,
            const json::value* before,
            const json::object& schema,
            const std::string& where) {
-    if (before != nullptr && kube::same(*before, value)) {
+    if (skips_unchanged && before != nullptr && kube::same(*before, value)) {
       return;
     }
     check_all(value, before, schema, where);
@@ -61,7 +82,8 @@ class Asking {
     } else if (const auto* list = value.if_array()) {
       const auto* below = schema.if_contains("items");
       for (std::size_t i = 0; below != nullptr && below->is_object() && i < list->size(); ++i) {
-        ask((*list)[i], nullptr, below->get_object(), fmt::format("{}[{}]", where, i));
+        const auto* old = item_before((*list)[i], before, schema);
+        ask((*list)[i], old, below->get_object(), fmt::format("{}[{}]", where, i));
       }
     }
   }
@@ -147,6 +169,15 @@ std::vector<std::string> rule_problems(kube::Object& object,
     object = std::move(now.get_object());
   }
   asking.ask_members(object, before.empty() ? nullptr : &before, schema, "");
+  return std::move(asking.problems);
+}
+
+std::vector<std::string> rule_problems_of_unchanged(const kube::Object& object,
+                                                    const kube::Object& schema) {
+  Asking asking;
+  asking.skips_unchanged = false;
+  const json::value whole = object;
+  asking.ask(whole, &whole, schema, "");
   return std::move(asking.problems);
 }
 

@@ -17,4 +17,8 @@ std::vector<std::string> rule_problems(kube::Object& object,
                                        const kube::Object& schema,
                                        const std::vector<std::string>& known);
 
+/// Every rule that `object` breaks as its own old value, where nothing is excused for that.
+std::vector<std::string> rule_problems_of_unchanged(const kube::Object& object,
+                                                    const kube::Object& schema);
+
 }  // namespace baokeeper::sim
