@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 namespace baokeeper::registry {
@@ -21,6 +22,7 @@ namespace json = boost::json;
 constexpr std::chrono::seconds kTime{30};    // for one image, with every login
 constexpr std::size_t kMostSignatures = 50;  // of an image: whoever may push may add them
 constexpr std::size_t kLargestAnswer = 4 << 20;
+constexpr int kNotAcceptable = 406;  // how Artifactory says that it has no referrers API
 
 constexpr std::string_view kImages =
     "application/vnd.oci.image.index.v1+json, "
@@ -131,21 +133,36 @@ class Look {
     co_return Done{};
   }
 
-  /// What refers to the image. A registry without that part of the API has a list under a tag.
+  /// What refers to the image. Where a registry lacks that part of the API, cosign keeps a list
+  /// under a tag. Registries say that in many ways, some with 200, and may get the API later: so
+  /// the tag is read whenever the API gave no signature that fits.
   async::Task<Result<Done>> look_at_referrers(std::string tag,
                                               std::string digest,
                                               Signatures& found) {
+    std::set<std::string> read;
     std::string path = "referrers/" + digest;
-    auto list = or_nothing(co_await session_.read(std::move(path), std::string(kImages)));
-    if (list && list->empty()) {
-      path = "manifests/" + tag;
-      list = or_nothing(co_await session_.read(std::move(path), std::string(kImages)));
+    const auto listed = co_await look_at_list(std::move(path), digest, read, found);
+    if (found.fits || (!listed && listed.error().http_status != kNotAcceptable)) {
+      co_return listed;
     }
+    path = "manifests/" + tag;
+    co_return co_await look_at_list(std::move(path), digest, read, found);
+  }
+
+  /// `read`: the manifests that an earlier list named.
+  async::Task<Result<Done>> look_at_list(std::string path,
+                                         std::string digest,
+                                         std::set<std::string>& read,
+                                         Signatures& found) {
+    const auto list = or_nothing(co_await session_.read(path, std::string(kImages)));
     if (!list) {
       co_return list.error();
     }
     for (const auto& entry : entries_in(*list, "manifests")) {
       path = "manifests/" + text_in(entry, "digest");
+      if (!read.insert(path).second) {
+        continue;
+      }
       const auto manifest =
           or_nothing(co_await session_.read(std::move(path), std::string(kImages)));
       if (!manifest) {

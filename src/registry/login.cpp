@@ -77,6 +77,9 @@ std::vector<Login> logins_for(const ImageName& image, const Sensitive<std::strin
   const json::value parsed = json::parse(config.reveal(), error);
   const auto* file = error ? nullptr : parsed.if_object();
   const auto* auths = file == nullptr ? nullptr : file->if_contains("auths");
+  if (file != nullptr && auths == nullptr) {
+    auths = &parsed;  // a .dockercfg has the same entries with nothing around them
+  }
   std::vector<std::pair<std::string, Login>> found;
   if (auths != nullptr && auths->is_object()) {
     for (const auto& entry : auths->get_object()) {

@@ -119,8 +119,10 @@ async::Task<Result<registry::Question>> ImageChecks::with_secrets(ImageQuestion 
           secret.error().kind,
           fmt::format("Secret {} cannot be read: {}", name, secret.error().message));
     }
-    if (auto file = secret ? secret_value(*secret, ".dockerconfigjson") : std::nullopt) {
-      whole.login_files.push_back(std::move(*file));
+    for (const char* key : {".dockerconfigjson", ".dockercfg"}) {
+      if (auto file = secret ? secret_value(*secret, key) : std::nullopt) {
+        whole.login_files.push_back(std::move(*file));
+      }
     }
   }
   if (!question.policy.ca_secret.empty()) {

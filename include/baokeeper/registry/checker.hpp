@@ -21,7 +21,7 @@ inline constexpr std::string_view kNotSigned = "ImageNotSigned";
 struct Question {
   std::string image;                                // as in a manifest
   std::string public_key;                           // PEM
-  std::vector<Sensitive<std::string>> login_files;  // contents of .dockerconfigjson
+  std::vector<Sensitive<std::string>> login_files;  // .dockerconfigjson or .dockercfg
   std::string ca_pem;  // of the registry, besides the system's; "" = none
 };
 

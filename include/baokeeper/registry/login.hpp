@@ -1,4 +1,5 @@
-// Logins for registries, as Secrets of type kubernetes.io/dockerconfigjson hold them. Pure.
+// Logins for registries, as Secrets of type kubernetes.io/dockerconfigjson and
+// kubernetes.io/dockercfg hold them. Pure.
 #pragma once
 
 #include "baokeeper/base/sensitive.hpp"

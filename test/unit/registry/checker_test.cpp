@@ -54,7 +54,7 @@ class Checking : public test::Loopback {
       reply.status = 307;
       reply.headers.set("Location", moved->second);
     } else {
-      reply.status = 404;
+      reply.status = request.target.find("/referrers/") == std::string::npos ? 404 : no_referrers_;
     }
     co_return reply;
   }
@@ -97,6 +97,7 @@ class Checking : public test::Loopback {
   std::map<std::string, std::string> moved_;
   std::vector<std::string> asked_;
   bool needs_login_ = false;
+  int no_referrers_ = 404;  // how the registry says that it lacks that API
   std::string host_;
   std::string by_digest_;
   Question question_;
@@ -117,6 +118,35 @@ TEST_F(Checking, FindsTheBundleThatRefersToTheImageOrStandsUnderItsTag) {
     const auto digest = check(by_digest_);
     EXPECT_TRUE(digest.ok()) << list << ": " << digest.error().message;
   }
+}
+
+TEST_F(Checking, LooksUnderTheTagWhereTheReferrersApiAnswers406) {
+  no_referrers_ = 406;
+  EXPECT_EQ(check(by_digest_).error().reason, kNotSigned);
+  sign_by_reference("manifests/" + tag(), image_.bundle.content);
+  const auto digest = check(by_digest_);
+  EXPECT_TRUE(digest.ok()) << digest.error().message;
+}
+
+TEST_F(Checking, LooksUnderTheTagWhereTheReferrersApiAnswersWithSomethingElse) {
+  sign_by_reference("manifests/" + tag(), image_.bundle.content);
+  for (const auto* answer : {"<html>Welcome</html>", "{}", R"({"manifests": []})"}) {
+    content_["/v2/openbao/openbao/referrers/" + image_.digest] = answer;
+    const auto digest = check(by_digest_);
+    EXPECT_TRUE(digest.ok()) << answer << ": " << digest.error().message;
+  }
+}
+
+TEST_F(Checking, AFailureOfTheReferrersApiDoesNotMeanUnsigned) {
+  no_referrers_ = 503;
+  EXPECT_EQ(check(by_digest_).error().kind, ErrorKind::ServerError);
+}
+
+TEST_F(Checking, CountsASignatureInBothListsOnce) {
+  sign_by_reference("referrers/" + image_.digest, image_.bundle.content);
+  sign_by_reference("manifests/" + tag(), image_.bundle.content);
+  question_.public_key = test::signed_with("rsa").public_key;
+  EXPECT_NE(check(by_digest_).error().message.find("none of the 1 signatures"), std::string::npos);
 }
 
 TEST_F(Checking, SaysWhetherThereIsNoSignatureOrOnlyThoseOfOthers) {
