@@ -4,6 +4,7 @@
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/base/duration.hpp"
 
 #include <array>
 
@@ -45,13 +46,22 @@ Object tls_config(const api::Cluster& cluster, const Object& wanted) {
   return made;
 }
 
+/// The Prometheus Operator drops a ServiceMonitor whose timeout is longer than its interval.
+std::string_view timeout_within(std::string_view timeout, std::string_view interval) {
+  const auto longest = parse_duration(interval);
+  const auto asked = parse_duration(timeout);
+  return longest && asked && *asked > *longest ? interval : timeout;
+}
+
 Object endpoint(const api::Cluster& cluster, const Object& wanted) {
+  const auto interval = otherwise(text_at(wanted, {"interval"}), "30s");
+  const auto timeout = otherwise(text_at(wanted, {"scrapeTimeout"}), "10s");
   Object made{{"port", kPort},
               {"path", "/v1/sys/metrics"},
               {"params", {{"format", array{"prometheus"}}}},
               {"scheme", cluster.tls_enabled() ? "https" : "http"},
-              {"interval", otherwise(text_at(wanted, {"interval"}), "30s")},
-              {"scrapeTimeout", otherwise(text_at(wanted, {"scrapeTimeout"}), "10s")}};
+              {"interval", interval},
+              {"scrapeTimeout", timeout_within(timeout, interval)}};
   if (cluster.tls_enabled()) {
     made["tlsConfig"] = tls_config(cluster, object_at(wanted, {"tlsConfig"}));
   }

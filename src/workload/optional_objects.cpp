@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdint>
 
 namespace baokeeper::workload {
 namespace {
@@ -59,11 +60,12 @@ async::Task<std::optional<Result<kube::Object>>> put(Pass& pass,
   co_return written;
 }
 
-/// False: its kind is not there in any version.
-async::Task<bool> place(Pass& pass,
-                        resources::Desired object,
-                        OptionalKind kind,
-                        std::string refused) {
+enum class Placed : std::uint8_t { Well, Unsettled, KindMissing };
+
+async::Task<Placed> place(Pass& pass,
+                          resources::Desired object,
+                          OptionalKind kind,
+                          const OptionalObjects& all) {
   // First the version that was there before.
   const int known = pass.memory.kind_versions[kind.versions.front().plural];
   const int count = static_cast<int>(kind.versions.size());
@@ -78,13 +80,15 @@ async::Task<bool> place(Pass& pass,
     if (!*written && is_transient(written->error().kind)) {
       pass.failed(written->error(), object.ref.text() + " could not be written");
     } else if (!*written) {
-      pass.problem(refused,
+      pass.problem(all.refused,
                    fmt::format("{} was refused: {}", object.ref.text(), written->error().message),
                    true);
     }
-    co_return true;
+    const bool well = *written && is_ours(written->value(), pass.cluster) &&
+                      (all.check_status == nullptr || all.check_status(pass, written->value()));
+    co_return well ? Placed::Well : Placed::Unsettled;
   }
-  co_return false;
+  co_return Placed::KindMissing;
 }
 
 async::Task<void> remove_one(Pass& pass, OptionalKind kind) {
@@ -112,6 +116,7 @@ async::Task<std::string> place_optional(Pass& pass, OptionalObjects objects, std
   if (!changed && !pass.full) {
     co_return missing;
   }
+  bool settled = true;
   for (const OptionalKind& kind : objects.kinds) {
     const auto wanted =
         std::find_if(objects.wanted.begin(), objects.wanted.end(), [&kind](const auto& one) {
@@ -123,12 +128,14 @@ async::Task<std::string> place_optional(Pass& pass, OptionalObjects objects, std
       }
       continue;
     }
-    const bool there = co_await place(pass, *wanted, kind, objects.refused);
-    if (!there) {
+    const Placed placed = co_await place(pass, *wanted, kind, objects);
+    settled = settled && placed == Placed::Well;
+    if (placed == Placed::KindMissing) {
       missing += (missing.empty() ? "" : ", ") + std::string(kind.versions.front().kind);
     }
   }
-  if (!missing.empty()) {
+  if (!settled) {
+    done = 0;  // a pass that does not read the objects would report that the problem is over
     pass.wake_after(kLookForKinds);
   } else if (!pass.error) {
     done = hash;

@@ -18,11 +18,13 @@ struct OptionalObjects {
   std::span<const resources::OptionalKind> kinds;
   std::vector<resources::Desired> wanted;  // with the newest version of each kind
   std::string refused;                     // reason where the API server refuses one
+  /// Reports what the status of a live one says. False: it has to be read again soon.
+  bool (*check_status)(Pass&, const kube::Object&) = nullptr;
 };
 
 /// Makes and repairs those that are wanted, and removes ours of the other kinds, unless `done`
-/// says that nothing has changed; then sets it. Gives the kinds that are not there, as a list for
-/// people. Problems are noted.
+/// says that nothing has changed; then sets it, unless one has a problem. Gives the kinds that are
+/// not there, as a list for people. Problems are noted.
 async::Task<std::string> place_optional(Pass& pass, OptionalObjects objects, std::uint64_t& done);
 
 /// An object of a kind that the operator watches. It exists for as long as there may be optional

@@ -1,13 +1,37 @@
 // The objects of spec.gateway.
 #include "optional_objects.hpp"
+#include "route_status.hpp"
 #include "write_object.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/base/duration.hpp"
 #include "baokeeper/resources/gateway.hpp"
 
 #include <fmt/format.h>
 
 namespace baokeeper::workload {
+namespace {
+
+/// Nobody watches routes, so a new one is read again until its controller has had time to answer.
+constexpr std::chrono::seconds kTimeToAnswer{30};
+constexpr std::chrono::seconds kAnswerPause{10};
+
+bool check_route_status(Pass& pass, const kube::Object& live) {
+  const auto gateway = kube::text_at(pass.cluster.spec, {"gateway", "gatewayRef", "name"});
+  if (std::string refusal = gateway_refusal(live, gateway); !refusal.empty()) {
+    pass.problem("GatewayRefused", std::move(refusal), true);
+    return false;
+  }
+  const auto created = parse_rfc3339(kube::text_at(live, {"metadata", "creationTimestamp"}));
+  const bool is_new =
+      created && std::chrono::abs(pass.services.clock.wall_now() - *created) < kTimeToAnswer;
+  if (is_new) {
+    pass.wake_after(kAnswerPause);
+  }
+  return !is_new;
+}
+
+}  // namespace
 
 async::Task<void> step_gateway(Pass& pass) {
   std::vector<resources::Desired> wanted = resources::routes(pass.cluster);
@@ -27,8 +51,9 @@ async::Task<void> step_gateway(Pass& pass) {
       co_await write_object(pass, std::move(authority), needed);
     }
   }
-  const std::string missing = co_await place_optional(
-      pass, {resources::route_kinds(), std::move(wanted), "GatewayRefused"}, pass.memory.routes);
+  OptionalObjects routes{
+      resources::route_kinds(), std::move(wanted), "GatewayRefused", check_route_status};
+  const std::string missing = co_await place_optional(pass, std::move(routes), pass.memory.routes);
   if (!missing.empty()) {
     pass.problem("GatewayAPIMissing",
                  fmt::format("spec.gateway is enabled, and the API server has no {}: install the "

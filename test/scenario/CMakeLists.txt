@@ -25,6 +25,7 @@ baokeeper_stories(stories_of_kubernetes api_server_moves template_after_crash st
                   watched_labels images_block images_warn read_replicas_restore)
 baokeeper_stories(stories_of_other_operators taken_over taken_over_paused taken_over_blue_green taken_over_transit
                   taken_over_refused taken_over_half_upgraded taken_over_pools)
+baokeeper_stories(stories_of_surroundings taken_over_on_1_30 status_refused gateway_not_accepted service_monitor_interval)
 baokeeper_stories(stories_of_logins login_keys login_keys_missed login_keys_not_followed nobody_signs_in upgrade_refused_right)
 baokeeper_stories(stories_of_keys seal_key_awaited seal_key_copies seal_key_named seal_refuses_keys seal_refuses_label
                   seal_refuses_self_init restored_elsewhere template_crashes pod_terminating secret_owners secrets_refuse_changes)
@@ -61,6 +62,8 @@ baokeeper_in_gate(tenants_test stories_of_tenants)
 baokeeper_test(invariants_test SOURCES invariants_test.cpp LIBS scenario TIER scenario TIMEOUT 120)
 baokeeper_test(executor_test SOURCES executor_test.cpp LIBS scenario baokeeper_operations TIER scenario TIMEOUT 300)
 baokeeper_test(metrics_endpoint_test SOURCES metrics_endpoint_test.cpp LIBS sim_kube baokeeper_app TIER scenario TIMEOUT 60)
+baokeeper_test(pull_secrets_test SOURCES pull_secrets_test.cpp LIBS sim_kube baokeeper_workload TIER scenario TIMEOUT 60)
+baokeeper_in_gate(pull_secrets_test pull_secrets_test)
 baokeeper_test(room_test SOURCES room_test.cpp LIBS sim_kube baokeeper_operations TIER scenario TIMEOUT 60)
 baokeeper_test(many_clusters_test SOURCES many_upgrades_test.cpp crowded_start_test.cpp LIBS scenario TIER scenario TIMEOUT 600)
 baokeeper_test(upgrade_test SOURCES upgrade_test.cpp late_watch_test.cpp LIBS scenario TIER scenario TIMEOUT 300)

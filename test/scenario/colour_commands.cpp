@@ -24,6 +24,8 @@
 #include <vector>
 
 namespace baokeeper::scenario {
+namespace json = boost::json;
+
 namespace {
 
 using kube::text_at;
@@ -438,7 +440,8 @@ std::string ColourCommands::define(Arguments& arguments) {
     const std::string name = fmt::format("{}.{}", version.plural, version.group);
     const json::object names{{"plural", version.plural}, {"kind", version.kind}};
     const json::object anything{{"type", "object"}, {"x-kubernetes-preserve-unknown-fields", true}};
-    const json::object whole{{"type", "object"}, {"properties", json::object{{"spec", anything}}}};
+    const json::object whole{
+        {"type", "object"}, {"properties", json::object{{"spec", anything}, {"status", anything}}}};
     const json::object served{{"name", version.version},
                               {"served", true},
                               {"schema", json::object{{"openAPIV3Schema", whole}}}};
