@@ -1,6 +1,7 @@
 #include "findings.hpp"
 #include "view.hpp"
 
+#include "baokeeper/api/supported.hpp"
 #include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/sentences.hpp"
 
@@ -109,6 +110,23 @@ void look_at_backups(const Object& cluster, const std::string& subject, Findings
   }
 }
 
+/// A refused field that status does not report, because the operator cannot write it, for example.
+void look_at_spec(const Object& object, const std::string& subject, Findings& found) {
+  const auto cluster = api::parse_cluster(object);
+  const auto problems = cluster ? api::validate(*cluster) : std::vector<api::FieldProblem>();
+  const bool observed = !at(object, {"status", "release"}).is_null() &&
+                        number_at(object, {"status", "observedGeneration"}) ==
+                            number_at(object, {"metadata", "generation"});
+  if (!problems.empty() && !observed && found.back().grade != Grade::Broken) {
+    found.push_back(
+        {Grade::Broken,
+         subject,
+         harmless(api::summary(problems)),
+         "Correct the field. Its status does not report this: before Kubernetes 1.33, definitions "
+         "of an earlier release refuse every write of status for such a field."});
+  }
+}
+
 }  // namespace
 
 Findings look_at_clusters(const kube::json::array& clusters,
@@ -120,6 +138,7 @@ Findings look_at_clusters(const kube::json::array& clusters,
     const Object& cluster = item.get_object();
     found.push_back(about_state(cluster, flags, everywhere));
     const std::string subject = found.back().subject;
+    look_at_spec(cluster, subject, found);
     if (storage_classes != nullptr) {
       look_at_storage(cluster, subject, *storage_classes, found);
     }

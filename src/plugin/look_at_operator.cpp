@@ -40,8 +40,9 @@ Finding about_deployment(const Object& deployment) {
     return {Grade::Broken,
             "operator",
             named(deployment) + " is scaled to 0: nobody looks after the clusters.",
-            "kubectl scale deployment " + std::string(text_at(deployment, {"metadata", "name"})) +
-                " -n " + where + " --replicas=1"};
+            "Raise the chart's value replicas if it is 0, or else: kubectl scale deployment " +
+                std::string(text_at(deployment, {"metadata", "name"})) + " -n " + where +
+                " --replicas=1"};
   }
   return {Grade::Broken,
           "operator",

@@ -46,6 +46,11 @@ Fates fates_of_roles(const kube::json::array& roles, const kube::json::array& bi
 /// Each admission policy in force that is the other operator's.
 Fates fates_of_policies(const kube::json::array& bindings);
 
+/// The last step where Git owns the other operator, whose Deployment is `controller`: how to remove
+/// it and nothing that Baokeeper needs. `account`: the ServiceAccount of both.
+std::string argo_cd_removal_text(const Object& controller, std::string_view account);
+std::string flux_removal_text(const Object& controller);
+
 /// What a person gave to a Helm release, from the Secret in which Helm remembers it; an empty
 /// object where nobody gave anything. Malformed: another form.
 Result<Object> helm_values(const Object& secret);

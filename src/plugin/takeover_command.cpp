@@ -6,6 +6,7 @@
 #include "takeover.hpp"
 #include "yaml.hpp"
 
+#include "baokeeper/api/cluster.hpp"
 #include "baokeeper/api/other_operator.hpp"
 #include "baokeeper/api/policies.hpp"
 #include "baokeeper/base/manual.hpp"
@@ -180,6 +181,7 @@ bool all_can_go(const Look& look) {
 std::string edits_text(const std::string& keeper, const Look& look, const std::string& ns) {
   const bool flux = keeper == "Flux";
   const std::string release(kube::annotation_of(look.controller, api::kHelmRelease));
+  const std::string_view account = api::other_service_account(look.controller);
   const std::string kind = flux ? "HelmRelease or Kustomization" : "Application";
   return paragraph("",
                    keeper +
@@ -197,11 +199,8 @@ std::string edits_text(const std::string& keeper, const Look& look, const std::s
                        " with Baokeeper's chart for namespace " + ns + ", with these values:",
                    4) +
          "\n" + yaml_text(look.made) + "\n" +
-         paragraph("3.",
-                   "When its clusters are Ready (kubectl baokeeper status -A) and you want no way "
-                   "back, remove the " +
-                       kind + " of the other operator.",
-                   4);
+         (flux ? flux_removal_text(look.controller)
+               : argo_cd_removal_text(look.controller, account.empty() ? kAccount : account));
 }
 
 std::string next_text(const Look& look, const Style& style) {

@@ -8,6 +8,8 @@
 
 #include <gmock/gmock.h>
 
+#include <array>
+
 namespace takeover_test {
 
 using namespace baokeeper;
@@ -58,6 +60,33 @@ TEST(Takeover, SaysOfEachClusterWhatTheOperatorWouldSay) {
   EXPECT_THAT(refused.words, HasSubstr("is repaired"));
   EXPECT_THAT(refused.words, HasSubstr("spec.resources.claims"));
   EXPECT_THAT(fate_of(cluster("replicas", "0")).words, HasSubstr("nobody repairs it"));
+}
+
+TEST(Takeover, AndDoctorNameWhatTheOtherOperatorAcceptedAndOurSchemaRefuses) {
+  const std::array<std::array<const char*, 3>, 5> cases{{
+      {"unseal", R"({"type":"static","transit":{"address":"https://a"}})", "spec.unseal.transit"},
+      {"audit",
+       R"([{"type":"file","path":"a","fileOptions":{"filePath":"stdout"},"httpOptions":{"uri":"https://a"}}])",
+       "spec.audit[0].httpOptions"},
+      {"backup",
+       R"({"schedule":"@daily","target":{"provider":"s3","endpoint":"https://a.example","bucket":"abc","gcs":{}}})",
+       "spec.backup.target.gcs"},
+      {"selfInit",
+       R"({"enabled":true,"requests":[{"name":"a","operation":"update","path":"sys/auth/a"}]})",
+       "spec.selfInit.requests[0].authMethod"},
+      {"initContainer", R"({"enabled":false})", "spec.initContainer.enabled"},
+  }};
+  for (const auto& [member, value, field] : cases) {
+    Object theirs = cluster(member, value);
+    theirs.erase("status");  // as where no write of it is accepted
+    EXPECT_THAT(fate_of(theirs).words, HasSubstr(field));
+    kube::json::array clusters;
+    clusters.emplace_back(theirs);
+    EXPECT_THAT(
+        look_at_clusters(clusters, nullptr, "", true),
+        testing::Contains(testing::AllOf(testing::Field(&Finding::grade, Grade::Broken),
+                                         testing::Field(&Finding::words, HasSubstr(field)))));
+  }
 }
 
 TEST(Takeover, WaitsForTheEndOfAnOperation) {
@@ -154,6 +183,43 @@ TEST_F(TakeoverCommand, ListsEditsWhereGitOwnsTheOtherOperator) {
   EXPECT_EQ(stage.run({"takeover"}), kDone);
   EXPECT_THAT(stage.out.str(), HasSubstr("remove spec.syncPolicy.automated"));
   EXPECT_THAT(stage.out.str(), testing::Not(HasSubstr("helm install")));
+}
+
+TEST_F(TakeoverCommand, ProtectsTheNamespaceBeforeArgoCdDeletesTheOtherOperator) {
+  std::string owned = kController;
+  owned.replace(owned.find("\"meta.helm.sh"), 0, R"("argocd.argoproj.io/tracking-id":"a:b",)");
+  there_is(owned);
+  stage.run({"takeover"});
+  const std::string page = stage.out.str();
+  const std::string keep = " argocd.argoproj.io/sync-options=Delete=false\n";
+  EXPECT_LT(page.find("kubectl annotate namespace bao-system" + keep), page.find("Then remove"));
+  EXPECT_THAT(
+      page, HasSubstr("-n bao-system annotate serviceaccount openbao-operator-controller" + keep));
+}
+
+TEST_F(TakeoverCommand, SaysHowToRemoveWhatASuspendedHelmReleaseLeaves) {
+  std::string owned = kController;
+  owned.replace(
+      owned.find("\"app.kubernetes.io/version"),
+      0,
+      R"("helm.toolkit.fluxcd.io/name":"theirs","helm.toolkit.fluxcd.io/namespace":"f",)");
+  there_is(owned);
+  stage.run({"takeover"});
+  const std::string page = stage.out.str();
+  EXPECT_THAT(page,
+              HasSubstr("--selector app.kubernetes.io/name=openbao-operator,helm.toolkit.fluxcd.io/"
+                        "name=theirs,helm.toolkit.fluxcd.io/namespace=f\n"));
+  EXPECT_THAT(page, HasSubstr("-n f delete secret --selector owner=helm,name=openbao-operator\n"));
+  EXPECT_THAT(page, testing::Not(HasSubstr("serviceaccounts")));
+}
+
+TEST_F(TakeoverCommand, GivesNoCommandThatWouldDeleteBaokeeperToo) {
+  std::string owned = kController;  // without the labels that tell its objects from ours
+  owned.replace(owned.find("\"meta.helm.sh"), 0, R"("helm.toolkit.fluxcd.io/name":"theirs",)");
+  there_is(owned);
+  stage.run({"takeover"});
+  EXPECT_THAT(stage.out.str(), HasSubstr("spec.suspend"));
+  EXPECT_THAT(stage.out.str(), testing::Not(HasSubstr("--selector app.kubernetes.io/name")));
 }
 
 TEST_F(TakeoverCommand, ARightThatIsMissingCostsALine) {
