@@ -15,6 +15,7 @@ import pathlib
 import re
 import shutil
 import subprocess
+import tempfile
 import unittest
 
 import yaml
@@ -496,6 +497,22 @@ class TakeOver(unittest.TestCase):
             kinds = sorted(item["kind"] for item in self.rights(job))
             self.assertEqual(kinds, ["ClusterRole", "ClusterRoleBinding", "Role", "RoleBinding", "ServiceAccount"])
 
+    def test_the_way_back_needs_only_hooks_that_are_exactly_post_delete(self):
+        """Argo CD up to 3.3.2 runs no others after a deletion, and 3.3.3 leaves one that has both out of a sync."""
+        found = hooks(*self.GIVEN)
+        self.assertEqual({hook_of(item) for item in found}, {"pre-install,pre-upgrade", "post-delete"})
+        after = [item for item in found if hook_of(item) == "post-delete"]
+        names = {(item["kind"], item["metadata"]["name"]) for item in after}
+        account = of_kind(after, "Job")[0]["spec"]["template"]["spec"]["serviceAccountName"]
+        self.assertIn(("ServiceAccount", account), names)
+        for binding in of_kind(after, "RoleBinding", "ClusterRoleBinding"):
+            self.assertIn((binding["roleRef"]["kind"], binding["roleRef"]["name"]), names)
+            self.assertEqual([subject["name"] for subject in binding["subjects"]], [account])
+
+    def test_a_hook_that_gets_no_pod_ends(self):
+        deadlines = {name: job["spec"].get("activeDeadlineSeconds") for name, job in self.jobs().items()}
+        self.assertEqual(deadlines, {"baokeeper-crds": 900, "baokeeper-take-over": 900, "baokeeper-give-back": 900})
+
     def test_the_way_back_knows_which_clusters_are_its_own(self):
         found = hooks(*self.GIVEN, "--set", "watchNamespaces={a,b}", "--set-string", "watchSelector=team in (a)")
         (job,) = [item for item in of_kind(found, "Job") if item["metadata"]["name"] == "baokeeper-give-back"]
@@ -647,6 +664,18 @@ class Values(unittest.TestCase):
 
         schema = yaml.safe_load((CHART / "values.schema.json").read_text())
         same(yaml.safe_load((CHART / "values.yaml").read_text()), schema, "values")
+
+    def test_labels_are_valid_with_the_versions_that_flux_gives_a_chart(self):
+        for version in ("0.1.0+1", "0.1.0+abcdef123456.2", "0.1.0+" + "a" * 46 + ".b" * 9):
+            with tempfile.TemporaryDirectory() as directory:
+                chart = shutil.copytree(CHART, pathlib.Path(directory, "baokeeper"))
+                about = yaml.safe_load((CHART / "Chart.yaml").read_text())
+                (chart / "Chart.yaml").write_text(yaml.safe_dump({**about, "version": version, "appVersion": version}))
+                objects = documents(helm_template(str(chart), "--set", "takeOver=true").stdout)
+            self.assertGreater(len(objects), 20)
+            for item in objects:
+                for value in item["metadata"]["labels"].values():
+                    self.assertRegex(value, r"^[A-Za-z0-9]([-\w.]{0,61}[A-Za-z0-9])?$", item["metadata"]["name"])
 
     def test_image_is_passed_on(self):
         digest = "sha256:" + "0" * 64

@@ -16,7 +16,7 @@ LOOPBACK = "127.0.0.1"
 
 
 def build(part):
-    """Builds `flux` or `argocd`, outside of the cluster's network. Why it cannot, or ""."""
+    """Builds `flux`, `helm4` or `argocd`, outside of the cluster's network. Why it cannot, or ""."""
     built = subprocess.run([ROOT / "dev/cluster/build", part], check=False)
     return f"{part} cannot be fetched from the Go module proxy, or built" if built.returncode else ""
 

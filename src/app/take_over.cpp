@@ -109,6 +109,12 @@ async::Task<Result<Done>> TakeOver::take_once() {
   if (!noted) {
     co_return noted.error();
   }
+  if (account && !foreign && !noted->account.empty()) {  // an earlier run has taken it
+    const auto released = co_await release_account_fields(*account);
+    if (!released) {
+      co_return released;
+    }
+  }
   TakeOverNote note = *noted;
   for (const auto& deployment : found.here) {
     note.add_deployment(kube::key_of(deployment).name,

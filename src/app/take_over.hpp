@@ -47,6 +47,7 @@ class TakeOver {
   async::Task<Result<Done>> free_tenants_of(kube::Resource kind);
   async::Task<Result<Done>> free_lease(std::vector<kube::Object> deployments);
   async::Task<Result<Done>> own_account(kube::Object account);
+  async::Task<Result<Done>> release_account_fields(kube::Object account);
   async::Task<Result<Done>> keep_account();
 
   async::Task<Result<Done>> give_back_once();

@@ -40,4 +40,4 @@ class WaitingTools(DeliveryStory):
 
 
 if __name__ == "__main__":
-    main("flux")
+    main("helm4")

@@ -190,6 +190,57 @@ CORO_TEST_F(World, TakesEverythingAndGivesItBack) {
   expect_given_back();
 }
 
+/// A ServiceAccount with the labels of a chart.
+std::string account_of(const std::string& release, const std::string& chart) {
+  return R"({"metadata":{"labels":{"app.kubernetes.io/instance":")" + release +
+         R"(","helm.sh/chart":")" + chart + R"("}},"automountServiceAccountToken":)" +
+         (release == "baokeeper" ? "false}" : "true}");
+}
+
+struct InstalledByHelm3 : World {
+  InstalledByHelm3() {
+    other_operator();
+    write_as_helm_3();
+    const auto* role = R"({"metadata":{"annotations":{"eks.amazonaws.com/role-arn":"r"}}})";
+    EXPECT_TRUE(apply(kServiceAccount, role, "terraform").ok());
+  }
+
+  void write_as_helm_3(const std::string& chart = "openbao-operator-0.6.3") {
+    sim::Request request{.verb = sim::Verb::MergePatch, .ref = kServiceAccount};
+    request.body = json(account_of("openbao-operator", chart));
+    request.write.field_manager = "helm";
+    EXPECT_TRUE(server.perform(request).ok());
+  }
+
+  /// Helm 4 applies on the server, and does not force.
+  int upgrade_with_helm_4() {
+    return apply(kServiceAccount, account_of("baokeeper", "baokeeper-0.2.0"), "helm").status;
+  }
+};
+
+CORO_TEST_F(InstalledByHelm3, LeavesAServiceAccountThatHelm4CanUpgrade) {
+  EXPECT_EQ(upgrade_with_helm_4(), 409);
+  const auto taken = co_await run();
+  CO_ASSERT_OK(taken);
+  EXPECT_EQ(kube::label_of(server.object(kServiceAccount), "helm.sh/chart"),
+            "openbao-operator-0.6.3")
+      << "the way back needs the labels";
+  EXPECT_EQ(upgrade_with_helm_4(), 200);
+  const auto* other = R"({"metadata":{"annotations":{"eks.amazonaws.com/role-arn":"x"}}})";
+  EXPECT_EQ(apply(kServiceAccount, other, "somebody").status, 409) << "others keep their fields";
+}
+
+CORO_TEST_F(InstalledByHelm3, RepairsAServiceAccountThatAnEarlierReleaseTookOver) {
+  const auto taken = co_await run();
+  CO_ASSERT_OK(taken);
+  write_as_helm_3("openbao-operator-0.6.4");  // owns a label, as after such a take-over
+  server.remove(kController);
+  server.remove(kProvisioner);
+  const auto again = co_await run();
+  CO_ASSERT_OK(again);
+  EXPECT_EQ(upgrade_with_helm_4(), 200);
+}
+
 CORO_TEST_F(World, GivesBackAServiceAccountThatHelmRemovedWithThisRelease) {
   other_operator();
   const auto taken = co_await run();

@@ -36,10 +36,15 @@ app.kubernetes.io/component: controller
 {{ include "baokeeper.releaseLabels" . }}
 {{- end -}}
 
+{{/* A version as the value of a label. Flux appends "+" and a revision, which no label may hold. */}}
+{{- define "baokeeper.labelValue" -}}
+{{- . | replace "+" "_" | trunc 63 | trimAll "-_." -}}
+{{- end -}}
+
 {{- define "baokeeper.releaseLabels" -}}
-app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
+app.kubernetes.io/version: {{ include "baokeeper.labelValue" .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
-helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version }}
+helm.sh/chart: {{ include "baokeeper.labelValue" (printf "%s-%s" .Chart.Name .Chart.Version) }}
 {{- include "baokeeper.givenLabels" (dict "value" "commonLabels" "labels" .Values.commonLabels) }}
 {{- end -}}
 

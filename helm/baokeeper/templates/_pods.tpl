@@ -16,6 +16,11 @@
 {{- end -}}
 {{- end -}}
 
+{{/* Seconds for the Job of a hook. One that gets no pod has to fail: Argo CD would wait for ever. */}}
+{{- define "baokeeper.hookDeadline" -}}
+900
+{{- end -}}
+
 {{/* Parent charts write the names of these Secrets as texts or as {name: ...}. */}}
 {{- define "baokeeper.pullSecrets" -}}
 {{- $names := list -}}

@@ -106,7 +106,7 @@ helm.sh/hook-output-log-policy: hook-succeeded,hook-failed
   verbs: [get, list, patch]
 {{- end -}}
 
-{{/* What both may do in the release's namespace, by name where a name is known. */}}
+{{/* What both may do in the release's namespace. */}}
 {{- define "baokeeper.takeOverRules" -}}
 - apiGroups: [apps]
   resources: [deployments]
@@ -114,6 +114,13 @@ helm.sh/hook-output-log-policy: hook-succeeded,hook-failed
 - apiGroups: [""]
   resources: [pods]
   verbs: [list]
+- apiGroups: [events.k8s.io]
+  resources: [events]
+  verbs: [create, patch]
+{{- end -}}
+
+{{/* What else the first may do there, by name. */}}
+{{- define "baokeeper.namedRules.take-over" -}}
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
   resourceNames: [openbao-controller-leader.openbao.org]
@@ -121,14 +128,11 @@ helm.sh/hook-output-log-policy: hook-succeeded,hook-failed
 - apiGroups: [""]
   resources: [serviceaccounts]
   resourceNames: [{{ .Values.serviceAccount.name }}]
-  verbs: [get, create, patch]
+  verbs: [get, patch]
 - apiGroups: [""]
   resources: [configmaps]
   resourceNames: [{{ include "baokeeper.takeOverNote" . }}]
-  verbs: [get, create, patch, delete]
-- apiGroups: [events.k8s.io]
-  resources: [events]
-  verbs: [create, patch]
+  verbs: [get, create, patch]
 {{- with include "baokeeper.otherRecord" . }}
 # Helm's record of the other release, so that uninstalling that one leaves the ServiceAccount.
 - apiGroups: [""]
@@ -136,6 +140,18 @@ helm.sh/hook-output-log-policy: hook-succeeded,hook-failed
   resourceNames: [{{ . }}]
   verbs: [get, patch]
 {{- end }}
+{{- end -}}
+
+{{/* And the second. */}}
+{{- define "baokeeper.namedRules.give-back" -}}
+- apiGroups: [""]
+  resources: [serviceaccounts]
+  resourceNames: [{{ .Values.serviceAccount.name }}]
+  verbs: [get, create, patch]
+- apiGroups: [""]
+  resources: [configmaps]
+  resourceNames: [{{ include "baokeeper.takeOverNote" . }}]
+  verbs: [get, delete]
 {{- end -}}
 
 {{/* Takes `root`, `action` (a command of `baokeeper job`), `hook`, and `record` where there is one. */}}
@@ -151,6 +167,7 @@ metadata:
   annotations: {{- include "baokeeper.takeOverHook" .hook | nindent 4 }}
 spec:
   backoffLimit: 0  # it tries again by itself, and Helm shows at once why it cannot work
+  activeDeadlineSeconds: {{ include "baokeeper.hookDeadline" $root }}
   ttlSecondsAfterFinished: 86400
   template:
     metadata:
@@ -163,7 +180,7 @@ spec:
       annotations: {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
-      serviceAccountName: {{ include "baokeeper.fullname" $root }}-take-over
+      serviceAccountName: {{ include "baokeeper.fullname" $root }}-{{ .action }}
       automountServiceAccountToken: true
       restartPolicy: Never
       {{- include "baokeeper.podSettings" $root | nindent 6 }}

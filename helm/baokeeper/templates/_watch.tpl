@@ -64,8 +64,8 @@ template` asks no cluster, and so refuses neither.
 {{- $release := get $labels "app.kubernetes.io/instance" -}}
 {{- if and (ne $release $.Release.Name) (eq $theirs $ours) -}}
 {{- fail (printf "leaseName: release %s in this namespace holds Lease %s, too, so that only one of the two would work; set leaseName to another name, such as %s" $release $ours $.Release.Name) -}}
-{{- else if and (eq $release $.Release.Name) (ne $theirs $ours) (gt (int .spec.replicas) 0) -}}
-{{- fail (printf "leaseName: the operators that run hold Lease %s, and would work beside the new ones; stop them first: kubectl -n %s scale deployment/%s --replicas=0" $theirs $.Release.Namespace .metadata.name) -}}
+{{- else if and (eq $release $.Release.Name) (ne $theirs $ours) (gt (int .spec.replicas) 0) (gt (include "baokeeper.replicas" $ | int) 0) -}}
+{{- fail (printf "leaseName: the operators that run hold Lease %s, and would work beside the new ones; upgrade once with the value %s=0, and again without it when their pods have ended" $theirs (ternary "replicas" "replicaCount" (has (toString $.Values.replicaCount) (list "" "<nil>")))) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

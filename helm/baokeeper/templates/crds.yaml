@@ -53,6 +53,7 @@ metadata:
   annotations: {{- include "baokeeper.crdsHook" "0" | nindent 4 }}
 spec:
   backoffLimit: 1
+  activeDeadlineSeconds: {{ include "baokeeper.hookDeadline" . }}
   ttlSecondsAfterFinished: 86400
   template:
     metadata:

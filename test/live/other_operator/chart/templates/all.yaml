@@ -24,6 +24,8 @@ metadata:
   name: openbao-operator-controller
   labels:
     helm.sh/chart: openbao-operator-0.6.3
+    app.kubernetes.io/instance: openbao-operator
+    app.kubernetes.io/version: 0.6.3
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding
