@@ -825,6 +825,14 @@ spec:
                         type: integer
                         format: int32
                         minimum: 0
+                      maxEntrySize:
+                        description: >-
+                          Largest value that one write may store, in bytes, for example 4194304; a transaction may have
+                          eight times as much; absent means 1048576.
+                        type: integer
+                        format: int64
+                        minimum: 1048576
+                        maximum: 67108864
                       autopilot:
                         description: Autopilot, which watches the servers and removes dead ones.
                         type: object
@@ -889,10 +897,14 @@ spec:
                     type: object
                     properties:
                       autoDownload:
-                        description: true downloads the images of spec.plugins at start, false lets the nodes pull them; from OpenBao 2.5.0 on.
+                        description: >-
+                          true (the default) downloads the images of spec.plugins at start, false lets the nodes pull
+                          them; from OpenBao 2.5.0 on.
                         type: boolean
                       autoRegister:
-                        description: true registers spec.plugins in the catalogue at start; from OpenBao 2.5.0 on.
+                        description: >-
+                          true makes each new leader register spec.plugins in the catalog, as OpenBao 2.7 does by
+                          default; from OpenBao 2.5.0 on.
                         type: boolean
                       downloadBehavior:
                         description: >-
@@ -2022,6 +2034,8 @@ spec:
                       - MountsSupported
                       - ConfigKnown
                       - RoomForGreen
+                      - AuditDevicesMatch
+                      - PluginsMatch
                   preUpgradeSnapshot:
                     description: >-
                       true takes a snapshot with the settings of backup, which it needs, before an upgrade touches
@@ -3441,10 +3455,14 @@ spec:
                                 type: object
                                 properties:
                                   autoDownload:
-                                    description: true downloads the images of spec.plugins at start, false lets the nodes pull them; from OpenBao 2.5.0 on.
+                                    description: >-
+                                      true (the default) downloads the images of spec.plugins at start, false lets the
+                                      nodes pull them; from OpenBao 2.5.0 on.
                                     type: boolean
                                   autoRegister:
-                                    description: true registers spec.plugins in the catalogue at start; from OpenBao 2.5.0 on.
+                                    description: >-
+                                      true makes each new leader register spec.plugins in the catalog, as OpenBao 2.7
+                                      does by default; from OpenBao 2.5.0 on.
                                     type: boolean
                                   downloadBehavior:
                                     description: >-
@@ -3652,8 +3670,9 @@ spec:
                                   maxLength: 253
                                 image:
                                   description: >-
-                                    OCI image that holds the binary, for example registry.example.com/plugin:1.2.0; wins
-                                    over command.
+                                    OCI image that holds the binary, for example registry.example.com/plugin; version is
+                                    its tag. From OpenBao 2.7 on it may have a tag and a digest of its own. Wins over
+                                    command.
                                   type: string
                                   maxLength: 1024
                                 command:
@@ -3663,7 +3682,9 @@ spec:
                                   type: string
                                   maxLength: 4096
                                 version:
-                                  description: Version of the plugin, for example v1.2.0; needed before OpenBao 2.7.
+                                  description: >-
+                                    Version of the plugin, for example v1.2.0; several can be declared side by side.
+                                    Needed before OpenBao 2.7, and for an image without a tag.
                                   type: string
                                   minLength: 1
                                   maxLength: 128
@@ -3678,22 +3699,23 @@ spec:
                                   description: >-
                                     SHA-256 of the binary as 64 hexadecimal digits, for example
                                     0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef; needed before
-                                    OpenBao 2.7.
+                                    OpenBao 2.7, and to download an image without a digest.
                                   type: string
                                   pattern: ^[0-9a-fA-F]{64}$
                                   minLength: 64
                                   maxLength: 64
                                 args:
                                   description: >-
-                                    Arguments of the plugin process; only with configuration.plugin.autoRegister.
+                                    Arguments of the plugin process; of no effect for a plugin that is registered by
+                                    hand.
                                   type: array
                                   items:
                                     description: One argument.
                                     type: string
                                 env:
                                   description: >-
-                                    Environment of the plugin process as KEY=value; only with
-                                    configuration.plugin.autoRegister.
+                                    Environment of the plugin process as KEY=value; of no effect for a plugin that is
+                                    registered by hand.
                                   type: array
                                   items:
                                     description: One KEY=value.
@@ -5059,8 +5081,8 @@ spec:
                       maxLength: 253
                     image:
                       description: >-
-                        OCI image that holds the binary, for example registry.example.com/plugin:1.2.0; wins over
-                        command.
+                        OCI image that holds the binary, for example registry.example.com/plugin; version is its tag.
+                        From OpenBao 2.7 on it may have a tag and a digest of its own. Wins over command.
                       type: string
                       maxLength: 1024
                     command:
@@ -5070,7 +5092,9 @@ spec:
                       type: string
                       maxLength: 4096
                     version:
-                      description: Version of the plugin, for example v1.2.0; needed before OpenBao 2.7.
+                      description: >-
+                        Version of the plugin, for example v1.2.0; several can be declared side by side. Needed before
+                        OpenBao 2.7, and for an image without a tag.
                       type: string
                       minLength: 1
                       maxLength: 128
@@ -5084,20 +5108,23 @@ spec:
                     sha256sum:
                       description: >-
                         SHA-256 of the binary as 64 hexadecimal digits, for example
-                        0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef; needed before OpenBao 2.7.
+                        0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef; needed before OpenBao 2.7, and
+                        to download an image without a digest.
                       type: string
                       pattern: ^[0-9a-fA-F]{64}$
                       minLength: 64
                       maxLength: 64
                     args:
-                      description: Arguments of the plugin process; only with configuration.plugin.autoRegister.
+                      description: >-
+                        Arguments of the plugin process; of no effect for a plugin that is registered by hand.
                       type: array
                       items:
                         description: One argument.
                         type: string
                     env:
                       description: >-
-                        Environment of the plugin process as KEY=value; only with configuration.plugin.autoRegister.
+                        Environment of the plugin process as KEY=value; of no effect for a plugin that is registered by
+                        hand.
                       type: array
                       items:
                         description: One KEY=value.

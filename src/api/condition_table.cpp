@@ -35,6 +35,7 @@ constexpr Stop kStops[] = {
     {"ExecutorLoginFailed", "The operator could not log in at OpenBao."},
     {"SealRemoved", "The target lacks the seal that the servers use."},
     {"MountsRemoved", "The target lacks something that is mounted."},
+    {"PluginsDiffer", "spec.plugins does not fit OpenBao's catalog or mounts."},
     {"ConfigKeyRemoved", "The target lacks a key of the configuration."},
     {"PreUpgradeBackupFailed", "The snapshot before the upgrade was not taken."},
     {"ImagePullFailed", "The target image does not work on a node."},
@@ -237,7 +238,6 @@ const std::vector<ConditionRow>& condition_table() {
       {kDegraded, True, "VersionsDiffer", "The old servers run another version."},
       {kDegraded, True, "SealsDiffer", "The old servers have another seal."},
       {kDegraded, True, "AuditDevicesDiffer", "New servers could not write an old audit log."},
-      {kDegraded, True, "PluginsDiffer", "New servers lack a plugin that is mounted."},
       {kDegraded, True, "MoveFromRemoved", "spec.moveFrom was removed in the middle of a move."},
 
       {kIngressReady, True, "Ready", "The Ingress is as spec.ingress asks."},

@@ -7,20 +7,15 @@
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/duration.hpp"
-#include "baokeeper/base/version.hpp"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
-#include <set>
 
 namespace baokeeper::api {
 namespace {
 
 using kube::array_at;
 using kube::at;
-using kube::flag_at;
 using kube::number_at;
 using kube::object_at;
 using kube::text_at;
@@ -31,21 +26,12 @@ constexpr std::chrono::hours kCertificateLifetime{365 * 24};
 constexpr std::chrono::hours kServersLeaseTtl{768};
 constexpr std::chrono::minutes kShortestDeadServerThreshold{1};
 constexpr std::int64_t kLeastQuorum = 3;
+// The server's default, which its own entries count on, and twice the largest request that it
+// takes.
+constexpr std::int64_t kLeastEntrySize = std::int64_t{1} << 20;
+constexpr std::int64_t kLargestEntrySize = std::int64_t{64} << 20;
 
-bool is_before(std::string_view text, unsigned major, unsigned minor) {
-  auto version = parse_version(text);
-  if (!version.ok()) {
-    return false;  // named already
-  }
-  version->prerelease.clear();
-  return *version < Version{major, minor, 0, {}};
-}
-
-bool is_older(const Cluster& cluster, unsigned major, unsigned minor) {
-  return is_before(cluster.version(), major, minor);
-}
-
-void check_key_exchange(const Cluster& cluster, const Object& listener, Problems& problems) {
+void check_key_exchange(const Object& listener, Problems& problems) {
   // The operator and the probes speak these; post-quantum groups only the server and newer clients
   // do.
   static constexpr std::array<std::string_view, 4> kClassic{
@@ -57,9 +43,6 @@ void check_key_exchange(const Cluster& cluster, const Object& listener, Problems
     return;
   }
   const std::string path = "spec.configuration.listener.tlsKeyExchangePreferences";
-  if (is_older(cluster, 2, 7)) {
-    invalid(problems, path, "needs OpenBao 2.7.0 or newer; remove it or change spec.version");
-  }
   bool has_classic = false;
   for (const auto& group : groups) {
     const auto* text = group.if_string();
@@ -129,6 +112,17 @@ void check_autopilot(const Cluster& cluster, Problems& problems) {
   }
 }
 
+void check_entry_size(const Cluster& cluster, Problems& problems) {
+  const auto& raft = object_at(cluster.spec, {"configuration", "raft"});
+  const std::int64_t size = number_at(raft, {"maxEntrySize"});
+  if (at(raft, {"maxEntrySize"}).is_number() &&
+      (size < kLeastEntrySize || size > kLargestEntrySize)) {
+    invalid(problems,
+            "spec.configuration.raft.maxEntrySize",
+            "must be between 1048576 (1 MiB, the default) and 67108864 (64 MiB) bytes");
+  }
+}
+
 }  // namespace
 
 void check_listener(const Cluster& cluster, Problems& problems) {
@@ -148,7 +142,7 @@ void check_listener(const Cluster& cluster, Problems& problems) {
             "spec.configuration.listener.tlsMaxVersion",
             "is older than tlsMinVersion; set it to tls13 or remove it");
   }
-  check_key_exchange(cluster, listener, problems);
+  check_key_exchange(listener, problems);
   check_proxies(listener, problems);
   if (const auto period = parse_duration(text_at(cluster.spec, {"tls", "rotationPeriod"}));
       period.ok() && *period >= kCertificateLifetime) {
@@ -169,63 +163,7 @@ void check_listener(const Cluster& cluster, Problems& problems) {
 void check_tuning(const Cluster& cluster, Problems& problems) {
   check_durations_order(cluster, problems);
   check_autopilot(cluster, problems);
-}
-
-void check_plugins(const Cluster& cluster, Problems& problems) {
-  const auto& loader = object_at(cluster.spec, {"configuration", "plugin"});
-  for (const auto* name : {"autoDownload", "autoRegister", "downloadBehavior"}) {
-    if (!at(loader, {name}).is_null() && is_older(cluster, 2, 5)) {
-      invalid(problems,
-              "spec.configuration.plugin." + std::string(name),
-              "needs OpenBao 2.5.0 or newer; remove it or change spec.version");
-    }
-  }
-  std::set<std::string> names;
-  bool any_image = false;
-  bool any_command = false;
-  const auto release = cluster.release();
-  std::size_t index = 0;
-  for (const auto& element : array_at(cluster.spec, {"plugins"})) {
-    const std::string path = "spec.plugins[" + std::to_string(index++) + "]";
-    const auto* plugin = element.if_object();
-    if (plugin == nullptr) {
-      continue;
-    }
-    const auto type = text_at(*plugin, {"type"});
-    const auto name = text_at(*plugin, {"name"});
-    const bool image = !text_at(*plugin, {"image"}).empty();
-    const bool command = !text_at(*plugin, {"command"}).empty();
-    any_image = any_image || image;
-    any_command = any_command || (command && !image);
-    if (type.empty() || name.empty()) {
-      invalid(problems, path, "needs a type and a name");
-    } else if (!names.insert(std::string(type) + "/" + std::string(name)).second) {
-      invalid(problems, path + ".name", "is there twice for this type; give each one a name");
-    }
-    if (!image && !command) {
-      invalid(problems, path + ".image", "needs image or command to say where the binary is");
-    }
-    for (const auto* needed : {"version", "binaryName", "sha256sum"}) {
-      if (!text_at(*plugin, {needed}).empty()) {
-        continue;
-      }
-      if (is_older(cluster, 2, 7)) {
-        invalid(problems, path + "." + needed, "is needed before OpenBao 2.7.0");
-      } else if (release && is_before(release->version, 2, 7)) {
-        invalid(problems,
-                path + "." + needed,
-                fmt::format("is needed as long as servers of {} run: they get the plugin before "
-                            "the new version",
-                            release->version));
-      }
-    }
-  }
-  if (any_image && any_command) {
-    not_supported(problems,
-                  "spec.plugins",
-                  "plugins from images and plugins that the server's image brings (command) "
-                  "cannot be mixed, because they share one directory; use image for all");
-  }
+  check_entry_size(cluster, problems);
 }
 
 }  // namespace baokeeper::api

@@ -34,6 +34,8 @@ void check_read_replicas(const Cluster& cluster, Problems& problems);
 void check_listener(const Cluster& cluster, Problems& problems);  // TLS and ports
 void check_tuning(const Cluster& cluster, Problems& problems);    // configuration, autopilot
 void check_plugins(const Cluster& cluster, Problems& problems);
+void notice_plugins(const Cluster& cluster, Problems& notices);
+void check_least_versions(const Cluster& cluster, Problems& problems);
 void check_edge(const Cluster& cluster, Problems& problems);  // ingress, gateway
 void check_acme(const Cluster& cluster, Problems& problems);  // tls.mode ACME
 void notice_edge(const Cluster& cluster, Problems& notices);

@@ -213,6 +213,7 @@ std::vector<FieldRow> configuration_rows() {
       {.path = "configuration.raft.performanceMultiplier",
        .shape = Shape::Integer,
        .check = check_not_negative},
+      {.path = "configuration.raft.maxEntrySize", .shape = Shape::Integer},
       {.path = "configuration.raft.autopilot", .shape = Shape::Object},
       {.path = "configuration.raft.autopilot.cleanupDeadServers", .shape = Shape::Flag},
       {.path = "configuration.raft.autopilot.deadServerLastContactThreshold",

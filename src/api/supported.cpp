@@ -97,6 +97,7 @@ std::vector<FieldProblem> broken_rules(const Cluster& cluster) {
   check_listener(cluster, problems);
   check_tuning(cluster, problems);
   check_plugins(cluster, problems);
+  check_least_versions(cluster, problems);
   check_edge(cluster, problems);
   check_acme(cluster, problems);
   check_metrics(cluster, problems);
@@ -133,6 +134,7 @@ std::vector<FieldProblem> notices(const Cluster& cluster) {
   notice_edge(cluster, found);
   notice_metrics(cluster, found);
   notice_seal(cluster, found);
+  notice_plugins(cluster, found);
   notice_move(cluster, found);
   notice_references(cluster.spec, "spec", cluster.key.namespace_, found);
   if (const std::int64_t replicas = cluster.replicas(); replicas % 2 == 0) {

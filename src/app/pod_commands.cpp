@@ -3,6 +3,7 @@
 
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/pod/copy.hpp"
+#include "baokeeper/pod/plugins.hpp"
 #include "baokeeper/pod/probe.hpp"
 #include "baokeeper/pod/render.hpp"
 #include "baokeeper/pod/supervisor.hpp"
@@ -53,8 +54,9 @@ void add_run(CLI::App& pod, Chosen& chosen, std::vector<std::string> server) {
       ->allow_extra_args(false);  // one file a flag: the "--" after it begins the command
   options->command = std::move(server);
   command->footer("The server and its arguments follow after --");
-  command->callback(
-      [&chosen, options] { chosen = [options] { return pod::supervise(*options); }; });
+  command->callback([&chosen, options] {
+    chosen = [options] { return pod::has_plugin_programs() ? pod::supervise(*options) : 1; };
+  });
 }
 
 void add_probe(CLI::App& pod, Chosen& chosen) {

@@ -286,6 +286,17 @@ async::Task<Result<PluginCatalog>> ApiClient::plugin_catalog(Endpoint at, Token 
   co_return decode_plugin_catalog(*answer);
 }
 
+async::Task<Result<PluginRegistration>> ApiClient::plugin_registration(Endpoint at,
+                                                                       Token token,
+                                                                       CatalogEntry entry) {
+  auto request = read(std::move(at), plugin_path(entry), std::move(token));
+  const auto answer = co_await transport_.send(std::move(request));
+  if (!answer.ok()) {
+    co_return answer.error();
+  }
+  co_return decode_plugin_registration(*answer);
+}
+
 async::Task<Result<SealStatus>> ApiClient::seal_status(Endpoint at) {
   auto request = read(std::move(at), "sys/seal-status");
   const auto answer = co_await transport_.send(std::move(request));

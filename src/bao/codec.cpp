@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cctype>
 
 namespace baokeeper::bao {
 namespace {
@@ -356,6 +357,32 @@ Result<PluginCatalog> decode_plugin_catalog(const Answer& answer) {
     }
     return catalog;
   });
+}
+
+Result<PluginRegistration> decode_plugin_registration(const Answer& answer) {
+  return decode_body<PluginRegistration>(answer, [](const json::object& body) {
+    const auto& data = object(body, "data");
+    return PluginRegistration{.command = text(data, "command"),
+                              .declarative = flag(data, "declarative"),
+                              .oci = flag(data, "oci")};
+  });
+}
+
+std::string plugin_path(const CatalogEntry& entry) {
+  const auto escaped = [](std::string_view part) {
+    std::string text;
+    for (const char c : part) {
+      const auto byte = static_cast<unsigned char>(c);
+      const bool plain = std::isalnum(byte) != 0 || c == '-' || c == '.' || c == '_';
+      text += plain ? std::string(1, c) : fmt::format("%{:02X}", byte);
+    }
+    return text;
+  };
+  return fmt::format("sys/plugins/catalog/{}/{}{}{}",
+                     escaped(entry.type),
+                     escaped(entry.name),
+                     entry.version.empty() ? "" : "?version=",
+                     escaped(entry.version));
 }
 
 Result<std::vector<FileSystem>> decode_file_systems(const Answer& answer) {

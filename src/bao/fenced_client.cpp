@@ -162,6 +162,12 @@ async::Task<Result<std::vector<std::string>>> FencedClient::namespaces(Endpoint 
   return inner_.namespaces(std::move(at), std::move(token));
 }
 
+async::Task<Result<PluginRegistration>> FencedClient::plugin_registration(Endpoint at,
+                                                                          Token token,
+                                                                          CatalogEntry entry) {
+  return inner_.plugin_registration(std::move(at), std::move(token), std::move(entry));
+}
+
 async::Task<Result<PluginCatalog>> FencedClient::plugin_catalog(Endpoint at, Token token) {
   return inner_.plugin_catalog(std::move(at), std::move(token));
 }

@@ -1,6 +1,7 @@
 #include "acme.hpp"
 
 #include "egress_to.hpp"
+#include "listener_settings.hpp"
 #include "metadata.hpp"
 #include "shared_claim.hpp"
 
@@ -54,6 +55,8 @@ void write_acme_listener(HclWriter& hcl, const api::Cluster& cluster) {
   hcl.attribute("address", "[::]:" + std::to_string(api::kAcmePort));
   hcl.attribute("max_request_duration", "90s");
   hcl.attribute("http_read_timeout", fmt::format("{}s", api::kRequestRead.count()));
+  write_proxy_protocol(hcl, cluster);
+  write_tls_settings(hcl, cluster);
   hcl.attribute("tls_acme_ca_directory", acme->directory);
   hcl.attribute("tls_acme_domains", acme->domains);
   if (!acme->email.empty()) {

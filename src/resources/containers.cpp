@@ -214,12 +214,8 @@ Object plugin_container(const Inputs& inputs, const PulledPlugin& plugin, std::s
 
 kube::json::array init_containers(const Inputs& inputs) {
   kube::json::array containers{render_container(inputs)};
-  for (const auto& element : kube::array_at(inputs.cluster.spec, {"plugins"})) {
-    const auto* plugin = element.if_object();
-    if (const auto pulled =
-            plugin != nullptr ? pulled_plugin(inputs.cluster, *plugin) : std::nullopt) {
-      containers.push_back(plugin_container(inputs, *pulled, containers.size() - 1));
-    }
+  for (const PulledPlugin& pulled : pulled_plugins(inputs)) {
+    containers.push_back(plugin_container(inputs, pulled, containers.size() - 1));
   }
   return containers;
 }
@@ -252,6 +248,9 @@ Object server_container(const Inputs& inputs) {
                    {"terminationMessagePolicy", "FallbackToLogsOnError"}};
   add_audit_to_server(container, cluster);
   for (auto& variable : seal_variables(inputs)) {
+    container["env"].as_array().push_back(std::move(variable));
+  }
+  for (auto& variable : plugin_variables(inputs)) {
     container["env"].as_array().push_back(std::move(variable));
   }
   for (auto& variable : proxy_variables(inputs)) {

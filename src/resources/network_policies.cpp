@@ -5,6 +5,7 @@
 #include "address_range.hpp"
 #include "builders.hpp"
 #include "metadata.hpp"
+#include "plugin_directory.hpp"
 #include "seal.hpp"
 #include "server_proxy.hpp"
 
@@ -181,6 +182,7 @@ Object network_policy(const Inputs& inputs) {
                           {"ports", array{tcp(api::kApiPort), tcp(api::kClusterPort)}}});
   append(egress, acme_egress(cluster));
   append(egress, seal_egress(cluster));
+  add_plugin_egress(egress, cluster);
   append(egress, proxy_egress(cluster));
   append(egress, old_servers_egress(cluster));
   append(egress, array_at(cluster.spec, {"network", "egressRules"}));

@@ -6,8 +6,8 @@
 #include "baokeeper/api/cluster.hpp"
 #include "baokeeper/resources/inputs.hpp"
 
-#include <optional>
 #include <string>
+#include <vector>
 
 namespace baokeeper::resources {
 
@@ -26,7 +26,13 @@ struct PulledPlugin {
   std::string file;     // in the directory
 };
 
-/// Nothing: `plugin`, an element of spec.plugins, comes another way.
-std::optional<PulledPlugin> pulled_plugin(const api::Cluster& cluster, const Object& plugin);
+/// One for each file that is copied.
+std::vector<PulledPlugin> pulled_plugins(const Inputs& inputs);
+
+/// The variable that names the programs which the server's image must have; see pod/plugins.hpp.
+kube::json::array plugin_variables(const Inputs& inputs);
+
+/// Adds the registries that servers download from to `rules`, unless a rule is there already.
+void add_plugin_egress(kube::json::array& rules, const api::Cluster& cluster);
 
 }  // namespace baokeeper::resources

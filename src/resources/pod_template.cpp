@@ -4,6 +4,7 @@
 #include "baokeeper/api/acme.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/plugins.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/resources/old_servers.hpp"
 
@@ -30,6 +31,9 @@ Object pod_metadata(const Inputs& inputs, const std::string& config_hash) {
   Object annotations = kube::object_at(wanted, {"annotations"});
   annotations[api::kConfigHashAnnotation] = config_hash;
   annotations[api::kRequestReadAnnotation] = std::to_string(api::kRequestRead.count());
+  if (const auto mode = api::plugin_mode(cluster, inputs.release.version); !mode.empty()) {
+    annotations[api::kPluginsAnnotation] = mode;
+  }
   if (api::acme(cluster)) {
     annotations[api::kAcmeAnnotation] = std::to_string(api::kAcmePort);
   }

@@ -5,12 +5,13 @@
 #include "baokeeper/resources/server_config.hpp"
 
 #include "acme.hpp"
+#include "listener_settings.hpp"
+#include "plugin_config.hpp"
 #include "plugin_directory.hpp"
 #include "seal.hpp"
 #include "setting.hpp"
 
 #include "baokeeper/api/names.hpp"
-#include "baokeeper/api/seal.hpp"
 #include "baokeeper/resources/audit_history.hpp"
 #include "baokeeper/resources/hcl.hpp"
 
@@ -27,6 +28,7 @@ using kube::object_at;
 using kube::text_at;
 
 constexpr std::string_view kTlsDirectory = "/etc/bao/tls";
+constexpr std::int64_t kEntriesPerTransaction = 8;  // as between the server's defaults
 
 std::string tls_file(std::string_view name) {
   return std::string(kTlsDirectory) + "/" + std::string(name);
@@ -49,7 +51,7 @@ constexpr Setting kConfiguration[] = {
     {{"maxLeaseTTL"}, "max_lease_ttl", Setting::Text},
     {{"cacheSize"}, "cache_size", Setting::Integer},
     {{"disableCache"}, "disable_cache", Setting::Flag},
-    {{"detectDeadlocks"}, "detect_deadlocks", Setting::FlagAsText},
+    {{"detectDeadlocks"}, "detect_deadlocks", Setting::Text},
     {{"rawStorageEndpoint"}, "raw_storage_endpoint", Setting::Flag},
     {{"introspectionEndpoint"}, "introspection_endpoint", Setting::Flag},
     {{"impreciseLeaseRoleTracking"}, "imprecise_lease_role_tracking", Setting::Flag},
@@ -57,25 +59,6 @@ constexpr Setting kConfiguration[] = {
     {{"allowAuditLogPrefixing"}, "allow_audit_log_prefixing", Setting::Flag},
     {{"enableResponseHeaderHostname"}, "enable_response_header_hostname", Setting::Flag},
     {{"enableResponseHeaderRaftNodeID"}, "enable_response_header_raft_node_id", Setting::Flag},
-};
-
-constexpr Setting kListener[] = {
-    {{"proxyProtocolBehavior"}, "proxy_protocol_behavior", Setting::Text},
-    {{"proxyProtocolAuthorizedAddrs"}, "proxy_protocol_authorized_addrs", Setting::Texts},
-    {{"tlsMinVersion"}, "tls_min_version", Setting::Text},
-    {{"tlsMaxVersion"}, "tls_max_version", Setting::Text},
-    {{"tlsKeyExchangePreferences"}, "tls_key_exchange_preferences", Setting::Texts},
-};
-
-/// The first of them: they count without TLS, too, and not for the metrics listener.
-constexpr std::size_t kOfProxies = 2;
-
-constexpr Setting kPlugin[] = {
-    {{"version"}, "version", Setting::Text},
-    {{"binaryName"}, "binary_name", Setting::Text},
-    {{"sha256sum"}, "sha256sum", Setting::Text},
-    {{"args"}, "args", Setting::Texts},
-    {{"env"}, "env", Setting::Texts},
 };
 
 constexpr Setting kTelemetry[] = {
@@ -141,7 +124,6 @@ void write_tls_disable(HclWriter& hcl, const api::Cluster& cluster) {
 }
 
 void write_listener(HclWriter& hcl, const api::Cluster& cluster) {
-  const auto& listener = object_at(cluster.spec, {"configuration", "listener"});
   hcl.begin("listener", {"tcp"});
   hcl.attribute("address", "[::]:" + std::to_string(api::kApiPort));
   hcl.attribute("cluster_address", "[::]:" + std::to_string(api::kClusterPort));
@@ -150,11 +132,9 @@ void write_listener(HclWriter& hcl, const api::Cluster& cluster) {
   // The server stops reading a request after 30 s otherwise, and a snapshot that is put back is
   // one.
   hcl.attribute("http_read_timeout", fmt::format("{}s", api::kRequestRead.count()));
-  write_settings(hcl, listener, std::span(kListener).first(kOfProxies));
+  write_proxy_protocol(hcl, cluster);
   write_tls_files(hcl, cluster);
-  if (cluster.tls_enabled()) {
-    write_settings(hcl, listener, std::span(kListener).subspan(kOfProxies));
-  }
+  write_tls_settings(hcl, cluster);
   hcl.end();
 }
 
@@ -168,10 +148,7 @@ void write_metrics_listener(HclWriter& hcl, const api::Cluster& cluster) {
   hcl.attribute("address", "[::]:" + std::to_string(*port));
   write_tls_disable(hcl, cluster);
   write_tls_files(hcl, cluster);
-  if (cluster.tls_enabled()) {
-    const auto& listener = object_at(cluster.spec, {"configuration", "listener"});
-    write_settings(hcl, listener, std::span(kListener).subspan(kOfProxies));
-  }
+  write_tls_settings(hcl, cluster);
   hcl.begin("telemetry");
   hcl.attribute("metrics_only", true);
   hcl.attribute("unauthenticated_metrics_access",
@@ -198,6 +175,11 @@ void write_storage(HclWriter& hcl, const api::Cluster& cluster, const api::Relea
     hcl.attribute("performance_multiplier", number_at(raft, {"performanceMultiplier"}));
   } else if (release.fast_raft_timings) {
     hcl.attribute("performance_multiplier", std::int64_t{1});
+  }
+  if (const std::int64_t largest = number_at(raft, {"maxEntrySize"}); largest > 0) {
+    hcl.attribute("max_entry_size", largest);
+    // Many writes are transactions, whose limit does not follow by itself.
+    hcl.attribute("max_transaction_size", largest * kEntriesPerTransaction);
   }
   if (release.fast_raft_timings) {
     hcl.attribute("autopilot_reconcile_interval", "1s");
@@ -232,26 +214,6 @@ void write_audit(HclWriter& hcl, const api::Cluster& cluster) {
   }
 }
 
-void write_plugins(HclWriter& hcl, const api::Cluster& cluster) {
-  for (const auto& element : array_at(cluster.spec, {"plugins"})) {
-    const auto* plugin = element.if_object();
-    if (plugin == nullptr) {
-      continue;
-    }
-    hcl.begin("plugin",
-              {std::string(text_at(*plugin, {"type"})), std::string(text_at(*plugin, {"name"}))});
-    const auto image = text_at(*plugin, {"image"});
-    if (const auto pulled = pulled_plugin(cluster, *plugin)) {
-      hcl.attribute("command", pulled->file);
-    } else {
-      hcl.attribute(image.empty() ? "command" : "image",
-                    image.empty() ? text_at(*plugin, {"command"}) : image);
-    }
-    write_settings(hcl, *plugin, kPlugin);
-    hcl.end();
-  }
-}
-
 void write_telemetry(HclWriter& hcl, const api::Cluster& cluster) {
   if (!at(cluster.spec, {"telemetry"}).is_object() && !cluster.metrics_enabled()) {
     return;
@@ -268,12 +230,12 @@ void write_telemetry(HclWriter& hcl, const api::Cluster& cluster) {
   hcl.end();
 }
 
-/// A seal's plugin that comes from an image is fetched at the start, or no server unseals.
-void write_seal_plugin(HclWriter& hcl, const api::Cluster& cluster) {
-  const auto& wanted = at(cluster.spec, {"configuration", "plugin", "autoDownload"});
-  if (wanted.is_null() && api::seal_plugin_image(cluster)) {
-    hcl.attribute("plugin_auto_download", true);
+void write_configuration(HclWriter& hcl, const api::Cluster& cluster) {
+  kube::Object wanted = object_at(cluster.spec, {"configuration"});
+  if (flag_at(wanted, {"detectDeadlocks"})) {
+    wanted["detectDeadlocks"] = "statelock,quotas,expiration";  // every lock that it can watch
   }
+  write_settings(hcl, wanted, kConfiguration);
 }
 
 HclWriter written(const api::Cluster& cluster,
@@ -289,10 +251,10 @@ HclWriter written(const api::Cluster& cluster,
   write_storage(hcl, cluster, release);
   hcl.begin("service_registration", {"kubernetes"});
   hcl.end();
-  write_settings(hcl, object_at(cluster.spec, {"configuration"}), kConfiguration);
-  write_seal_plugin(hcl, cluster);
+  write_configuration(hcl, cluster);
+  write_plugin_defaults(hcl, cluster, release.version);
   write_audit(hcl, cluster);
-  write_plugins(hcl, cluster);
+  write_plugins(hcl, cluster, release.version);
   write_telemetry(hcl, cluster);
   return hcl;
 }

@@ -22,11 +22,6 @@ void write_setting(HclWriter& hcl, const kube::Object& wanted, const Setting& se
         hcl.attribute(setting.key, value.get_bool());
       }
       break;
-    case Setting::FlagAsText:
-      if (value.is_bool()) {
-        hcl.attribute(setting.key, value.get_bool() ? "true" : "false");
-      }
-      break;
     case Setting::FlagIfTrue:
       if (value.is_bool() && value.get_bool()) {
         hcl.attribute(setting.key, true);

@@ -16,7 +16,6 @@ struct Setting {
     Text,        // left out when empty
     Integer,     // left out when absent
     Flag,        // left out when absent
-    FlagAsText,  // "true" or "false" in quotes; left out when absent
     FlagIfTrue,  // left out unless true
     Texts,       // left out when empty
   };

@@ -63,6 +63,11 @@ async::Task<std::optional<Accepted>> from_running(Pass& pass,
   co_return accepted;
 }
 
+std::string_view plugin_mode_of(const kube::Object& stateful_set) {
+  return kube::annotation_of(kube::object_at(stateful_set, {"spec", "template"}),
+                             api::kPluginsAnnotation);
+}
+
 }  // namespace
 
 bool keeps_template(const api::Cluster& cluster,
@@ -81,6 +86,9 @@ bool keeps_template(const api::Cluster& cluster,
   const bool upgrades = api::upgrade_status(cluster) && server_image(live.object) != image;
   if (upgrades && !is_frozen(cluster) && api::has_others_pods(live.object)) {
     return false;  // the pods change anyway, and get ours with it
+  }
+  if (upgrades && !is_frozen(cluster) && plugin_mode_of(live.object) != plugin_mode_of(desired)) {
+    return false;  // with the configuration that runs, the new version might never lead
   }
   if (settings_hash(live.object) == settings_hash(desired)) {
     return live.view->template_hash != template_hash(desired);

@@ -120,6 +120,9 @@ async::Task<void> step_certificates(Pass& pass);
 /// Signatures of the images that spec asks for. False: something may not be started with them, or
 /// the answer is not here yet.
 async::Task<bool> step_images(Pass& pass);
+/// Whether an edit of the plugins fits the catalog and the mounts. False: it does not, or that is
+/// not known yet.
+async::Task<bool> step_plugins(Pass& pass);
 /// Whether the data moves to another seal now. False: it is not known which seal the servers need,
 /// so nothing may be rendered.
 async::Task<bool> step_seal_change(Pass& pass);

@@ -300,7 +300,10 @@ async::Task<bool> step_admission(Pass& pass) {
     co_return false;
   }
   if (!pass.as_accepted) {
-    const bool may_start = co_await step_images(pass);
+    bool may_start = co_await step_images(pass);
+    if (may_start) {
+      may_start = co_await step_plugins(pass);
+    }
     pass.as_accepted = !may_start && !pass.error && co_await take_accepted_spec(pass, {});
     if (!may_start && !pass.as_accepted) {
       co_return false;

@@ -91,6 +91,7 @@ void bao_answer(std::string_view bytes) {
   (void)bao::decode_mounts(answer);
   (void)bao::decode_namespaces(answer);
   (void)bao::decode_plugin_catalog(answer);
+  (void)bao::decode_plugin_registration(answer);
   (void)bao::decode_file_systems(answer);
   (void)bao::decode_seal_status(answer);
   (void)bao::decode_audit_devices(answer);

@@ -26,6 +26,8 @@ baokeeper_stories(stories_of_kubernetes api_server_moves template_after_crash st
 baokeeper_stories(stories_of_other_operators taken_over taken_over_paused taken_over_blue_green taken_over_transit
                   taken_over_refused taken_over_half_upgraded taken_over_pools)
 baokeeper_stories(stories_of_surroundings taken_over_on_1_30 status_refused gateway_not_accepted service_monitor_interval)
+baokeeper_stories(stories_of_plugins plugin_upgrade plugin_upgrade_conflict plugin_blue_green_conflict plugin_new_version
+                  plugin_edit_conflict upgrade_namespace_locked seal_leaves_plugin move_in_plugins)
 baokeeper_stories(stories_of_logins login_keys login_keys_missed login_keys_not_followed nobody_signs_in upgrade_refused_right)
 baokeeper_stories(stories_of_keys seal_key_awaited seal_key_copies seal_key_named seal_refuses_keys seal_refuses_label
                   seal_refuses_self_init restored_elsewhere template_crashes pod_terminating secret_owners secrets_refuse_changes)

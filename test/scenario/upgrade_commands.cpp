@@ -2,6 +2,7 @@
 
 #include "scenario/reading.hpp"
 #include "scenario/stage.hpp"
+#include "sim/bao/plugin_catalog.hpp"
 
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/base/duration.hpp"
@@ -98,6 +99,8 @@ std::optional<std::string> UpgradeCommands::perform(const std::string& name,
       {"cut-off", &UpgradeCommands::cut_off},
       {"conditions", &UpgradeCommands::conditions},
       {"mount", &UpgradeCommands::mount},
+      {"catalog", &UpgradeCommands::catalog},
+      {"lock-namespace", &UpgradeCommands::lock_namespace},
       {"image", &UpgradeCommands::image},
       {"refuse", &UpgradeCommands::refuse},
       {"stateful-sets", &UpgradeCommands::stateful_sets},
@@ -364,7 +367,7 @@ sim::BaoFault UpgradeCommands::fault_of(const sim::BaoCall& call) const {
   return silent ? sim::BaoFault::Hang : sim::BaoFault::None;
 }
 
-/// mount CLUSTER auth|secret PATH TYPE [NAMESPACE]: a person mounts a plugin there.
+/// mount CLUSTER auth|secret PATH TYPE[@VERSION] [NAMESPACE]: a person mounts a plugin there.
 std::string UpgradeCommands::mount(Arguments& arguments) {
   std::string cluster, kind, path, type, ns;
   arguments >> cluster >> kind >> path >> type >> ns;
@@ -378,9 +381,59 @@ std::string UpgradeCommands::mount(Arguments& arguments) {
     if (!ns.empty()) {
       storage.put("core/namespaces/" + ns, true, index);
     }
-    const json::value value =
-        type == "none" ? json::value(nullptr) : json::value(json::object{{"type", type}});
-    storage.put(below, value, index);
+    const auto at = type.find('@');
+    json::object mounted{{"type", type.substr(0, at)}};
+    if (at != std::string::npos) {
+      mounted["plugin_version"] = type.substr(at + 1);
+    }
+    storage.put(below, type == "none" ? json::value(nullptr) : json::value(mounted), index);
+  });
+  return {};
+}
+
+/// catalog CLUSTER [TYPE/NAME VERSION COMMAND]: a person registers that plugin; without one, what
+/// is registered and by whom.
+std::string UpgradeCommands::catalog(Arguments& arguments) {
+  std::string cluster;
+  std::string plugin;
+  std::string version;
+  std::string command;
+  arguments >> cluster >> plugin >> version >> command;
+  auto* active = world().fleet.active(key_of(cluster));
+  if (active == nullptr) {
+    return "nobody leads\n";
+  }
+  auto& group = *active->data().group;
+  if (!plugin.empty()) {
+    group.append([&](sim::Storage& storage, sim::Index index) {
+      storage.put(
+          sim::plugin_record_path(plugin, version), sim::registered_by_hand(command), index);
+    });
+    return {};
+  }
+  std::string text;
+  const sim::Index last = active->data().last_index;
+  for (const auto& path : group.storage().list(sim::kPluginCatalog, last)) {
+    const auto record = group.storage().get(std::string(sim::kPluginCatalog) + path, last);
+    text +=
+        fmt::format("{} {}\n", path, record->at("declarative").as_bool() ? "declared" : "by hand");
+  }
+  return text.empty() ? "no plugin is registered\n" : text;
+}
+
+/// lock-namespace CLUSTER NAMESPACE [no]: a person locks it, or unlocks it.
+std::string UpgradeCommands::lock_namespace(Arguments& arguments) {
+  std::string cluster;
+  std::string ns;
+  std::string no;
+  arguments >> cluster >> ns >> no;
+  auto* active = world().fleet.active(key_of(cluster));
+  if (active == nullptr) {
+    return "nobody leads\n";
+  }
+  active->data().group->append([&](sim::Storage& storage, sim::Index index) {
+    storage.put(
+        "core/namespaces/" + ns, no.empty() ? json::value("locked") : json::value(true), index);
   });
   return {};
 }

@@ -49,6 +49,8 @@ class UpgradeCommands {
   std::string cut_off(Arguments& arguments);
   std::string conditions(Arguments& arguments);
   std::string mount(Arguments& arguments);
+  std::string catalog(Arguments& arguments);
+  std::string lock_namespace(Arguments& arguments);
   std::string image(Arguments& arguments);
   std::string refuse(Arguments& arguments);
   std::string stateful_sets(Arguments& arguments);

@@ -1332,10 +1332,14 @@ spec:
                         type: object
                         properties:
                           autoDownload:
-                            description: true downloads the images of spec.plugins at start, false lets the nodes pull them; from OpenBao 2.5.0 on.
+                            description: >-
+                              true (the default) downloads the images of spec.plugins at start, false lets the nodes
+                              pull them; from OpenBao 2.5.0 on.
                             type: boolean
                           autoRegister:
-                            description: true registers spec.plugins in the catalogue at start; from OpenBao 2.5.0 on.
+                            description: >-
+                              true makes each new leader register spec.plugins in the catalog, as OpenBao 2.7 does by
+                              default; from OpenBao 2.5.0 on.
                             type: boolean
                           downloadBehavior:
                             description: >-
@@ -1542,8 +1546,8 @@ spec:
                           maxLength: 253
                         image:
                           description: >-
-                            OCI image that holds the binary, for example registry.example.com/plugin:1.2.0; wins over
-                            command.
+                            OCI image that holds the binary, for example registry.example.com/plugin; version is its
+                            tag. From OpenBao 2.7 on it may have a tag and a digest of its own. Wins over command.
                           type: string
                           maxLength: 1024
                         command:
@@ -1553,7 +1557,9 @@ spec:
                           type: string
                           maxLength: 4096
                         version:
-                          description: Version of the plugin, for example v1.2.0; needed before OpenBao 2.7.
+                          description: >-
+                            Version of the plugin, for example v1.2.0; several can be declared side by side. Needed
+                            before OpenBao 2.7, and for an image without a tag.
                           type: string
                           minLength: 1
                           maxLength: 128
@@ -1567,21 +1573,23 @@ spec:
                         sha256sum:
                           description: >-
                             SHA-256 of the binary as 64 hexadecimal digits, for example
-                            0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef; needed before OpenBao 2.7.
+                            0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef; needed before OpenBao 2.7,
+                            and to download an image without a digest.
                           type: string
                           pattern: ^[0-9a-fA-F]{64}$
                           minLength: 64
                           maxLength: 64
                         args:
-                          description: Arguments of the plugin process; only with configuration.plugin.autoRegister.
+                          description: >-
+                            Arguments of the plugin process; of no effect for a plugin that is registered by hand.
                           type: array
                           items:
                             description: One argument.
                             type: string
                         env:
                           description: >-
-                            Environment of the plugin process as KEY=value; only with
-                            configuration.plugin.autoRegister.
+                            Environment of the plugin process as KEY=value; of no effect for a plugin that is registered
+                            by hand.
                           type: array
                           items:
                             description: One KEY=value.

@@ -18,6 +18,8 @@ inline constexpr std::string_view kRestartAtAnnotation = "openbao.org/restart-at
 /// On pods: for how many seconds their server reads one request, its body included. A pod without
 /// it has a server of before, which stops after kOldestRequestRead.
 inline constexpr std::string_view kRequestReadAnnotation = "openbao.org/request-read-seconds";
+/// On pods: api::plugin_mode(). Pods of earlier releases have none, whatever their plugins.
+inline constexpr std::string_view kPluginsAnnotation = "openbao.org/plugins";
 /// A restore sends its whole snapshot in one request.
 inline constexpr std::chrono::seconds kRequestRead{3600};
 inline constexpr std::chrono::seconds kOldestRequestRead{30};

@@ -85,8 +85,6 @@ const Object* seal_plugin(const Cluster& cluster);
 /// The version that spec asks for has the seal only as a plugin, and not every server was started
 /// with that yet. They get it before the version: the old one can do without.
 bool lacks_seal_plugin(const Cluster& cluster);
-/// It comes from an image, which each server fetches.
-bool seal_plugin_image(const Cluster& cluster);
 /// Credentials that a person wrote into spec.unseal itself: what the seal calls each, and its
 /// value.
 std::map<std::string, Sensitive<std::string>> written_credentials(const Cluster& cluster);

@@ -58,6 +58,9 @@ class ApiClient : public Client {
                                                       std::string ns) override;
   async::Task<Result<std::vector<std::string>>> namespaces(Endpoint at, Token token) override;
   async::Task<Result<PluginCatalog>> plugin_catalog(Endpoint at, Token token) override;
+  async::Task<Result<PluginRegistration>> plugin_registration(Endpoint at,
+                                                              Token token,
+                                                              CatalogEntry entry) override;
   async::Task<Result<SealStatus>> seal_status(Endpoint at) override;
   async::Task<Result<SealStatus>> unseal(Endpoint at,
                                          Sensitive<std::string> key,

@@ -156,6 +156,13 @@ struct PluginCatalog {
   bool has(std::string_view type, std::string_view name) const;
 };
 
+/// GET sys/plugins/catalog/TYPE/NAME, which takes sudo. The list does not have these.
+struct PluginRegistration {
+  std::string command = {};  // file in the plugin directory
+  bool declarative = false;  // a leader registered it from its configuration; else a person did
+  bool oci = false;          // the file is a download
+};
+
 /// GET sys/seal-status, whatever the state.
 struct SealStatus {
   std::string type;  // "static", "shamir", "awskms", ...
@@ -301,6 +308,9 @@ class Client {
                                              Token token,
                                              std::string path,
                                              boost::json::object body) = 0;
+  virtual async::Task<Result<PluginRegistration>> plugin_registration(Endpoint at,
+                                                                      Token token,
+                                                                      CatalogEntry entry) = 0;
 };
 
 }  // namespace baokeeper::bao

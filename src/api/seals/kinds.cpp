@@ -1,5 +1,6 @@
 #include "kinds.hpp"
 
+#include "baokeeper/api/least_versions.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/version.hpp"
 
@@ -65,16 +66,14 @@ const Object* seal_plugin(const Cluster& cluster) {
 }
 
 bool lacks_seal_plugin(const Cluster& cluster) {
+  if (const auto release = cluster.release();
+      release && is_before(release->version, kKmsPluginsSince)) {
+    return false;  // these cannot run it, so it comes with the version
+  }
   const auto since = parse_version(seal_kind(cluster).plugin_since);
   const auto version = parse_version(cluster.version());
   return since.ok() && version.ok() && *version >= *since &&
          kube::text_at(cluster.status, {"workload", "sealPlugin"}) != seal_name(cluster);
-}
-
-bool seal_plugin_image(const Cluster& cluster) {
-  const Object* plugin = seal_plugin(cluster);
-  return plugin != nullptr && !kube::text_at(*plugin, {"image"}).empty() &&
-         kube::flag_at(cluster.spec, {"configuration", "plugin", "autoDownload"}, true);
 }
 
 std::map<std::string, Sensitive<std::string>> written_credentials(const Cluster& cluster) {

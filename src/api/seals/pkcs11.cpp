@@ -28,11 +28,6 @@ constexpr SealCredential kPkcs11Credentials[] = {
     {"BAO_HSM_PIN", "pin"},
 };
 
-/// The registry that the plugin comes from.
-std::vector<SealPeer> pkcs11_peers(const Cluster& cluster, const Object&) {
-  return seal_plugin_image(cluster) ? std::vector<SealPeer>{{}} : std::vector<SealPeer>{};
-}
-
 }  // namespace
 
 const SealKind kPkcs11{.type = "pkcs11",
@@ -41,7 +36,6 @@ const SealKind kPkcs11{.type = "pkcs11",
                        .credentials = kPkcs11Credentials,
                        .plugin_image = "ghcr.io/openbao/openbao-plugin-kms-pkcs11",
                        .plugin_version = "v0.2.1",
-                       .plugin_since = "0.0.0",
-                       .peers = pkcs11_peers};
+                       .plugin_since = "2.7.0"};
 
 }  // namespace baokeeper::api::seals

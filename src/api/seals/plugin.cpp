@@ -1,6 +1,8 @@
 // Any seal that a plugin of spec.plugins provides, by the plugin's name.
 #include "kinds.hpp"
 
+#include "baokeeper/api/least_versions.hpp"
+
 namespace baokeeper::api::seals {
 namespace {
 
@@ -18,7 +20,7 @@ std::vector<SealPeer> plugin_peers(const Cluster&, const Object&) { return {{}};
 const SealKind kPlugin{.type = "kms",
                        .block = "kms",
                        .settings = kPluginSettings,
-                       .plugin_since = "0.0.0",
+                       .plugin_since = kKmsPluginsSince,
                        .peers = plugin_peers};
 
 }  // namespace baokeeper::api::seals

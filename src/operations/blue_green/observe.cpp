@@ -207,6 +207,7 @@ Observation observe(const kube::Store& store,
       seen.spec_problem.empty()) {
     seen.config_keys = resources::server_config_names(cluster, *record.release);
     seen.has_seal_plugin = api::seal_plugin(cluster) != nullptr;
+    seen.registration = upgrade::registration_change(cluster, record.release->version);
   }
   read_snapshot(store, cluster, record, memory, seen);
   seen.job = read_executor(store, cluster, status, memory);

@@ -151,17 +151,14 @@ async::Task<std::optional<bao::Token>> ask_leader(const Sources& sources,
 }
 
 async::Task<void> ask_checks(const Sources& sources,
+                             Cluster cluster,
                              bao::Endpoint leader,
                              bao::Token token,
                              servers::Endpoints blue,
                              Answers& answers) {
-  upgrade::Answers checks;
-  co_await upgrade::ask_before_start(sources, std::move(leader), token, checks);
+  co_await upgrade::ask_before_start(
+      sources, std::move(cluster), std::move(leader), token, answers);
   co_await upgrade::ask_rooms(sources, std::move(blue), std::move(token), answers.rooms);
-  answers.autopilot = checks.autopilot;
-  answers.seal_type = checks.seal_type;
-  answers.mounts = checks.mounts;
-  answers.mounts_trouble = checks.mounts_trouble;
 }
 
 async::Task<Answers> ask_needs(const Sources& sources,
@@ -180,12 +177,12 @@ async::Task<Answers> ask_needs(const Sources& sources,
   if (!leader) {
     co_return answers;
   }
-  const auto token =
-      co_await ask_leader(sources, std::move(cluster), *leader, needs, answers, memory);
+  const auto token = co_await ask_leader(sources, cluster, *leader, needs, answers, memory);
   if (token && needs.checks) {
     bao::Endpoint at = std::move(leader->at);
     servers::Endpoints blue = std::move(servers.blue);
-    co_await ask_checks(sources, std::move(at), *token, std::move(blue), answers);
+    co_await ask_checks(
+        sources, std::move(cluster), std::move(at), *token, std::move(blue), answers);
   }
   co_return answers;
 }

@@ -10,6 +10,7 @@
 #include "baokeeper/async/task_group.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/resources/old_servers.hpp"
+#include "baokeeper/servers/inventory.hpp"
 #include "baokeeper/servers/read.hpp"
 
 #include <fmt/format.h>
@@ -87,7 +88,7 @@ Wish wish_of(const api::Cluster& cluster) {
   wish.brings_seal_key = api::brings_seal_key(cluster);
   wish.audit_paths = names_in(cluster, "audit", "path");
   wish.log_directories = resources::writable_log_directories(cluster);
-  wish.plugins = names_in(cluster, "plugins", "name");
+  wish.plugins = api::plugin_set(cluster, cluster.version());
   for (const auto& name : kube::array_at(cluster.spec, {"upgrade", "skipChecks"})) {
     if (const auto* text = name.if_string()) {
       wish.skip_checks.emplace_back(text->data(), text->size());
@@ -152,14 +153,9 @@ async::Task<void> ask_before(const Services& services,
                              BeforeMove& before) {
   before.seal = answer_of(co_await services.bao.seal_status(at));
   before.audit = answer_of(co_await services.bao.audit_devices(at, token));
-  before.catalog = answer_of(co_await services.bao.plugin_catalog(at, token));
   before.rights = answer_of(co_await services.bao.capabilities(at, token, needed_rights()));
-  auto secret = co_await services.bao.secret_mounts(at, token, {});
-  auto auth = co_await services.bao.auth_mounts(std::move(at), std::move(token), {});
-  if (secret && auth) {
-    std::ranges::copy(*auth, std::back_inserter(*secret));
-    before.mounts = std::move(secret).value();
-  }
+  before.plugins =
+      answer_of(co_await servers::ask_plugins(services.bao, std::move(at), std::move(token)));
 }
 
 }  // namespace

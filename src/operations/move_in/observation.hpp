@@ -9,6 +9,7 @@
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/bao/client.hpp"
 #include "baokeeper/servers/judge.hpp"
+#include "baokeeper/servers/plugins.hpp"
 
 #include <map>
 #include <optional>
@@ -32,8 +33,7 @@ struct OldView {
 struct BeforeMove {
   std::optional<bao::SealStatus> seal;
   std::optional<std::vector<bao::AuditDevice>> audit;
-  std::optional<std::vector<bao::Mount>> mounts;  // of the root namespace, secret and auth
-  std::optional<bao::PluginCatalog> catalog;
+  std::optional<servers::PluginInventory> plugins;
   std::optional<std::vector<bao::Capabilities>> rights;
 };
 
@@ -45,7 +45,7 @@ struct Wish {
   bool brings_seal_key = false;          // spec.unseal names a Secret with the static seal's key
   std::vector<std::string> audit_paths;  // of spec.audit, without a slash
   std::vector<std::string> log_directories;  // that the servers can write to
-  std::vector<std::string> plugins;          // names in spec.plugins
+  api::PluginSet plugins;
   std::vector<std::string> skip_checks;
   api::HandledRequests requests;
   bool tls = true;

@@ -265,23 +265,14 @@ Finding check_audit(const Observation& seen) {
 }
 
 Finding check_plugins(const Observation& seen) {
-  if (!seen.before.mounts || !seen.before.catalog) {
-    return {Unknown, "The mounts of the old servers could not be read."};
+  if (!seen.before.plugins) {
+    return {Unknown, "The plugin catalog of the old servers could not be read."};
   }
-  const auto& entries = seen.before.catalog->entries;
-  for (const auto& mount : *seen.before.mounts) {
-    const bool is_external = std::ranges::any_of(
-        entries, [&](const auto& entry) { return entry.name == mount.type && !entry.builtin; });
-    if (is_external && std::ranges::count(seen.wish.plugins, mount.type) == 0) {
-      return {
-          Refused,
-          fmt::format(
-              "{} uses the plugin {}, which new servers would lack: declare it in spec.plugins.",
-              mount.path,
-              mount.type)};
-    }
-  }
-  return {};
+  const servers::PluginChange change{.before = std::nullopt,
+                                     .after = seen.wish.plugins,
+                                     .version = seen.wish.version,
+                                     .moves_in = true};
+  return upgrade::finding_of(servers::judge_plugins(change, *seen.before.plugins));
 }
 
 Finding check_autopilot(const Observation& seen) {
@@ -352,7 +343,8 @@ constexpr std::array<CheckRow, 12> kMoveChecks{{
      kMayBeSkipped,
      check_audit},
     {"PluginsMatch",
-     "spec.plugins has every plugin that is mounted.",
+     "spec.plugins has every plugin that is in use in any namespace, in its version, and new "
+     "servers would register none that was registered by hand.",
      "PluginsDiffer",
      kMayBeSkipped,
      check_plugins},

@@ -14,6 +14,16 @@ bool lacks_room(const std::map<int, PodView>& pods,
          (answered != rooms.end() && answered->second >= VolumeRoom::NearlyFull);
 }
 
+Registration registration_change(const api::Cluster& cluster, std::string_view from) {
+  const api::PluginSet target = api::plugin_set(cluster, cluster.version());
+  if (!target.has_catalog_plugin() || !target.registers ||
+      api::plugin_set(cluster, from).registers) {
+    return Registration::Stays;
+  }
+  return api::may_start_without_program(cluster, target) ? Registration::BeginsWithOptionalDownloads
+                                                         : Registration::Begins;
+}
+
 Wish wish_of(const api::Cluster& cluster, std::string_view repository) {
   const api::Release release = api::wanted_release(cluster, repository);
   const auto& upgrade = kube::object_at(cluster.spec, {"upgrade"});

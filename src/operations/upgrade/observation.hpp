@@ -10,6 +10,7 @@
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/servers/judge.hpp"
+#include "baokeeper/servers/plugins.hpp"
 
 #include <cstdint>
 #include <map>
@@ -21,6 +22,7 @@ namespace baokeeper::operations::upgrade {
 
 using api::WallTime;
 using servers::ClaimView;
+using servers::MountView;
 using servers::PodView;
 using servers::RaftView;
 using servers::ServerSet;
@@ -71,13 +73,8 @@ struct WorkView {
   std::string message;     // why it failed, or why it does not start
 };
 
-struct MountView {
-  std::string name_space;  // path of the namespace, "" for the root
-  std::string path;
-  std::string kind;  // "auth" or "secret"
-  std::string type;
-  bool external = false;  // a registered plugin, which stays
-};
+/// Whether the target registers the plugins in spec.plugins, which the servers that run do not.
+enum class Registration { Stays, Begins, BeginsWithOptionalDownloads };
 
 /// Outcome of a login that was tried; the sentence never holds a secret.
 struct LoginView {
@@ -106,7 +103,10 @@ struct BeforeStart {
   // The login works, and its policy lets it read neither who votes nor what autopilot thinks: early
   // releases of another operator wrote such policies.
   bool raft_withheld = false;
-  bool mounts_withheld = false;  // the same of a right that the list of mounts needs
+  bool mounts_withheld = false;   // the same of a right that the list of mounts needs
+  bool namespace_closed = false;  // sealed or locked, so its mounts cannot be listed
+  Registration registration = Registration::Stays;
+  std::optional<servers::PluginVerdict> plugins;  // nothing: they do not change, or nobody answered
 };
 
 /// Of the servers that serve, and what an upgrade has to know beside them.
@@ -142,6 +142,9 @@ bool lacks_room(const std::map<int, PodView>& pods,
 SnapshotSight snapshot_sight(const BeforeStart& asked,
                              const std::optional<SnapshotJobReading>& job,
                              WallTime now);
+
+/// Between servers of `from` and those of spec.version.
+Registration registration_change(const api::Cluster& cluster, std::string_view from);
 
 /// spec as an upgrade reads it. `repository` is the image's where spec.image is empty.
 Wish wish_of(const api::Cluster& cluster, std::string_view repository);

@@ -218,6 +218,7 @@ Observation observe(const kube::Store& store,
   if (starting && record.release && seen.spec_problem.empty()) {
     seen.config_keys = resources::server_config_names(cluster, *record.release);
     seen.has_seal_plugin = api::seal_plugin(cluster) != nullptr;
+    seen.registration = registration_change(cluster, record.release->version);
   }
   if (record.upgrade && !record.upgrade->operation_id.empty()) {
     seen.read_replicas = servers::pods_of(store, cluster.key, api::read_set_name(cluster));

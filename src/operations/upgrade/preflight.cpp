@@ -17,7 +17,7 @@ constexpr bool kOverridable = true, kFixed = false;
 constexpr bool kAtStart = true, kAlways = false;
 
 // name, sentence, reason, transient, overridable, at start only, check
-constexpr std::array<CheckRow, 18> kChecks{{
+constexpr std::array<CheckRow, 19> kChecks{{
     {"VersionGrammar",
      "spec.version is a semantic version: MAJOR.MINOR.PATCH, with an optional leading v.",
      "InvalidVersion",
@@ -145,6 +145,14 @@ constexpr std::array<CheckRow, 18> kChecks{{
      kOverridable,
      kAlways,
      check_mounts},
+    {"PluginsMatch",
+     "Servers of the target can register spec.plugins beside what the catalog has, and no mount "
+     "loses its plugin.",
+     "PluginsDiffer",
+     kPermanent,
+     kOverridable,
+     kAtStart,
+     check_plugins},
     {"ConfigKnown",
      "The target knows every key of the servers' configuration.",
      "ConfigKeyRemoved",

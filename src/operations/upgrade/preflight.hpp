@@ -32,6 +32,8 @@ struct Finding {
   std::string message;  // where it passed: a warning, or ""
 };
 
+Finding finding_of(const servers::PluginVerdict& verdict);
+
 struct CheckRow {
   std::string_view name;
   std::string_view sentence;

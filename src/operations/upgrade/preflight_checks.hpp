@@ -25,6 +25,9 @@ Finding check_quorum(const Checked& seen);
 Finding check_snapshot(const Checked& seen);
 Finding check_login(const Checked& seen);
 
+// The catalog and the mounts against spec.plugins (preflight_plugins.cpp).
+Finding check_plugins(const Checked& seen);
+
 // What the target no longer has (preflight_removals.cpp).
 Finding check_seal(const Checked& seen);
 Finding check_mounts(const Checked& seen);

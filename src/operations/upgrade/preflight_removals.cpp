@@ -18,15 +18,21 @@ bool has(const std::vector<std::string_view>& names, std::string_view name) {
   return std::find(names.begin(), names.end(), name) != names.end();
 }
 
-std::string place_of(const MountView& mount) {
-  const std::string path = (mount.kind == "auth" ? "auth/" : "") + mount.path;
-  return mount.name_space.empty() ? path
-                                  : fmt::format("{} in namespace {}", path, mount.name_space);
-}
-
-/// How a person finds out what the operator may not.
-std::string look_yourself(const std::vector<std::string_view>& auth,
-                          const std::vector<std::string_view>& secret) {
+/// What a person can do where the mounts cannot be listed, and waiting does not help.
+std::string way_past_mounts(const Checked& seen,
+                            const std::vector<std::string_view>& auth,
+                            const std::vector<std::string_view>& secret) {
+  if (seen.namespace_closed) {
+    return fmt::format(
+        " Or, if you know that no closed namespace has an auth method of type {} or a secrets "
+        "engine of type {}, and bao auth list and bao secrets list show none in the others, add "
+        "MountsSupported to spec.upgrade.skipChecks.",
+        fmt::join(auth, ", "),
+        fmt::join(secret, ", "));
+  }
+  if (!seen.mounts_withheld) {
+    return {};
+  }
   return fmt::format(
       " Give it that right. Or look yourself: if bao auth list shows no type {} and bao secrets "
       "list no type {}, in any namespace, add MountsSupported to spec.upgrade.skipChecks.",
@@ -69,7 +75,7 @@ Finding check_mounts(const Checked& seen) {
                         seen.target_version,
                         why.empty() ? "" : ": ",
                         why,
-                        seen.mounts_withheld ? look_yourself(auth, secret) : "")};
+                        way_past_mounts(seen, auth, secret))};
   }
   std::string first;
   int more = -1;
@@ -82,12 +88,14 @@ Finding check_mounts(const Checked& seen) {
   if (first.empty()) {
     return {};
   }
-  return {Refused,
-          fmt::format("{} has no such plugin built in any more: {}{}. Register the external plugin "
-                      "and move the mount to it, or disable the mount.",
-                      seen.target_version,
-                      first,
-                      more > 0 ? fmt::format(" and {} more", more) : "")};
+  return {
+      Refused,
+      fmt::format("{} has no such plugin built in any more: {}{}. Declare the external plugin "
+                  "in spec.plugins with spec.configuration.plugin.autoRegister: true and tune the "
+                  "mount to its version, or disable the mount.",
+                  seen.target_version,
+                  first,
+                  more > 0 ? fmt::format(" and {} more", more) : "")};
 }
 
 Finding find_removed_key(const std::vector<std::string_view>& names,

@@ -7,9 +7,13 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/async/deadline.hpp"
+#include "baokeeper/resources/accepted.hpp"
+#include "baokeeper/servers/inventory.hpp"
 #include "baokeeper/servers/read.hpp"
 
 #include <fmt/format.h>
+
+#include <algorithm>
 
 namespace baokeeper::operations::upgrade {
 namespace {
@@ -99,55 +103,50 @@ async::Task<RevisionDifference> compare_templates(const Sources& sources,
   co_return difference;
 }
 
-void take_mounts(const std::vector<bao::Mount>& mounts,
-                 const std::string& ns,
-                 const std::string& kind,
-                 std::vector<MountView>& into) {
-  for (const auto& mount : mounts) {
-    into.push_back({ns, mount.path, kind, mount.type, !mount.plugin_version.empty()});
+/// Nothing where the plugins stay as they are. The servers run with the accepted spec, which is
+/// another one where the plugins were edited together with the version.
+async::Task<std::optional<servers::PluginVerdict>> compare_plugins(
+    const Sources& sources,
+    std::shared_ptr<const api::Cluster> cluster,
+    bao::Endpoint leader,
+    bao::Token token) {
+  using Kind = servers::PluginVerdict::Kind;
+  const auto release = cluster->release();
+  if (!release) {
+    co_return std::nullopt;
   }
-}
-
-/// Why `path` could not be read, and the right that is missing where that is why.
-Error unread(const Error& error, std::string_view path, std::string_view capability) {
-  Error told = error;
-  told.message = error.kind == ErrorKind::Forbidden
-                     ? fmt::format(
-                           "{}. The policy of the operator's token lacks: path \"{}\" {{ "
-                           "capabilities = [\"{}\"] }}",
-                           error.message,
-                           path,
-                           capability)
-                     : fmt::format("{} could not be read: {}", path, error.message);
-  return told;
-}
-
-/// Every mount of every namespace, or nothing: half an answer would pass for a whole one.
-async::Task<Result<std::vector<MountView>>> ask_mounts(const Sources& sources,
-                                                       bao::Endpoint leader,
-                                                       bao::Token token) {
-  auto listed = co_await sources.bao.namespaces(leader, token);
-  std::vector<std::string> namespaces{""};
-  if (listed) {
-    namespaces.insert(namespaces.end(), listed->begin(), listed->end());
-  } else if (!listed.is(ErrorKind::NotFound)) {
-    co_return unread(listed.error(), "sys/namespaces", "scan");
+  kube::Ref ref{
+      kube::kConfigMaps,
+      {cluster->key.namespace_, api::accepted_map_name(*cluster, api::serving_revision(*cluster))}};
+  const auto map = co_await sources.api.get(std::move(ref));
+  if (!map && !map.is(ErrorKind::NotFound)) {
+    co_return servers::PluginVerdict{
+        Kind::Unknown,
+        fmt::format("The plugins that the servers have could not be read: {}.",
+                    map.error().message)};
   }
-  std::vector<MountView> all;
-  for (const auto& ns : namespaces) {
-    const auto secret = co_await sources.bao.secret_mounts(leader, token, ns);
-    const auto auth = co_await sources.bao.auth_mounts(leader, token, ns);
-    const std::string below = ns.empty() ? "" : ns + "/";
-    if (!secret) {
-      co_return unread(secret.error(), below + "sys/mounts", "read");
-    }
-    if (!auth) {
-      co_return unread(auth.error(), below + "sys/auth", "read");
-    }
-    take_mounts(*secret, ns, "secret", all);
-    take_mounts(*auth, ns, "auth", all);
+  api::Cluster accepted = *cluster;
+  if (map) {
+    accepted.spec = resources::accepted_spec(*map);
   }
-  co_return all;
+  servers::PluginChange change;
+  change.version = cluster->version();
+  change.before = api::plugin_set(accepted, release->version);
+  change.after = api::plugin_set(*cluster, change.version);
+  if (change.before == change.after) {
+    co_return std::nullopt;
+  }
+  const auto inventory =
+      co_await servers::ask_plugins(sources.bao, std::move(leader), std::move(token));
+  if (!inventory) {
+    co_return servers::PluginVerdict{
+        Kind::Unknown,
+        fmt::format("It is not known whether spec.plugins fits OpenBao's catalog: {}. To go on "
+                    "without this check, add {} to spec.upgrade.skipChecks.",
+                    inventory.error().message,
+                    servers::kPluginsMatch)};
+  }
+  co_return servers::judge_plugins(change, *inventory);
 }
 
 }  // namespace
@@ -248,7 +247,7 @@ async::Task<Answers> ask(const Sources& sources,
     co_return answers;
   }
   if (starting) {
-    co_await ask_before_start(sources, servers.at(*leader), *token, answers);
+    co_await ask_before_start(sources, cluster, servers.at(*leader), *token, answers);
     co_await ask_rooms(sources, std::move(servers), *token, answers.rooms);
   }
   co_return answers;
@@ -274,9 +273,10 @@ async::Task<void> ask_rooms(const Sources& sources,
 }
 
 async::Task<void> ask_before_start(const Sources& sources,
+                                   std::shared_ptr<const api::Cluster> cluster,
                                    bao::Endpoint leader,
                                    bao::Token token,
-                                   Answers& answers) {
+                                   BeforeStart& answers) {
   const auto state = co_await sources.bao.autopilot_state(leader, token);
   if (state) {
     // Autopilot calls a cluster unhealthy for a server without a vote, too.
@@ -291,12 +291,18 @@ async::Task<void> ask_before_start(const Sources& sources,
   if (seal) {
     answers.seal_type = seal->type;
   }
-  auto mounts = co_await ask_mounts(sources, std::move(leader), std::move(token));
+  auto mounts = co_await servers::ask_mounts(sources.bao, leader, token);
   if (mounts) {
     answers.mounts = std::move(mounts).value();
   } else {
     answers.mounts_trouble = mounts.error().message;
     answers.mounts_withheld = mounts.is(ErrorKind::Forbidden);
+    answers.namespace_closed = mounts.is(ErrorKind::Sealed);
+  }
+  if (api::plugin_set(*cluster, cluster->version()).has_catalog_plugin() ||
+      (answers.mounts && std::ranges::any_of(*answers.mounts, &MountView::external))) {
+    answers.plugins =
+        co_await compare_plugins(sources, std::move(cluster), std::move(leader), std::move(token));
   }
 }
 

@@ -48,11 +48,12 @@ Endpoints endpoints_of(const kube::Store& store,
 async::Task<std::optional<SecretsView>> ask_snapshot_secrets(
     const Sources& sources, std::shared_ptr<const api::Cluster> cluster, Memory& memory);
 
-/// What only the checks before the start read: autopilot, seal and mounts.
+/// What only the checks before the start read: autopilot, seal, mounts and plugins.
 async::Task<void> ask_before_start(const Sources& sources,
+                                   std::shared_ptr<const api::Cluster> cluster,
                                    bao::Endpoint leader,
                                    bao::Token token,
-                                   Answers& answers);
+                                   BeforeStart& answers);
 
 /// How full the servers' data volumes are, by their own words: pods that were made before they
 /// could tell are no other way to be known. Nothing of one that does not say, or may not be asked.

@@ -33,6 +33,8 @@ CLOUD_SINKS = {
 }
 # A server with such a seal starts only where its provider is played: test/live has a story for each.
 NEEDS_PROVIDER = re.compile(r'^seal "(?!static")', re.MULTILINE)
+# A server ends where it cannot download these plugins: settings_test.py plays their registry.
+NEEDS_REGISTRY = {"plugins_downloaded"}
 # Files with something that shows only in an active server.
 INITIALISED = {
     "audit",
@@ -82,7 +84,7 @@ class ConfigTest(unittest.TestCase):
                 with self.subTest(version=version, case=case.stem):
                     if number(version) < number(oldest_server(case)):
                         continue
-                    if NEEDS_PROVIDER.search(case.read_text()):
+                    if NEEDS_PROVIDER.search(case.read_text()) or case.stem in NEEDS_REGISTRY:
                         continue
                     if case.stem in CLOUD_SINKS and not os.environ.get(ISOLATED):
                         print(f"not started: {case.stem}: no network namespace for its sink")

@@ -3,18 +3,24 @@ cluster_name = "vault"
 api_addr     = "https://$${HOSTNAME}.vault.secrets.svc:8200"
 cluster_addr = "https://$${HOSTNAME}.vault.secrets.svc:8201"
 listener "tcp" {
-  address              = "[::]:8200"
-  cluster_address      = "[::]:8201"
-  max_request_duration = "90s"
-  http_read_timeout    = "3600s"
-  tls_cert_file        = "/etc/bao/tls/tls.crt"
-  tls_key_file         = "/etc/bao/tls/tls.key"
-  tls_client_ca_file   = "/etc/bao/tls/ca.crt"
+  address                         = "[::]:8200"
+  cluster_address                 = "[::]:8201"
+  max_request_duration            = "90s"
+  http_read_timeout               = "3600s"
+  proxy_protocol_behavior         = "allow_authorized"
+  proxy_protocol_authorized_addrs = ["0.0.0.0/0", "::/0"]
+  tls_cert_file                   = "/etc/bao/tls/tls.crt"
+  tls_key_file                    = "/etc/bao/tls/tls.key"
+  tls_client_ca_file              = "/etc/bao/tls/ca.crt"
+  tls_min_version                 = "tls13"
 }
 listener "tcp" {
   address                         = "[::]:8203"
   max_request_duration            = "90s"
   http_read_timeout               = "3600s"
+  proxy_protocol_behavior         = "allow_authorized"
+  proxy_protocol_authorized_addrs = ["0.0.0.0/0", "::/0"]
+  tls_min_version                 = "tls13"
   tls_acme_ca_directory           = "https://acme.example.com/directory"
   tls_acme_domains                = ["vault.example.com", "secrets.example.com"]
   tls_acme_email                  = "security@example.com"

@@ -16,3 +16,5 @@ spec:
       domains: [vault.example.com, secrets.example.com]
       email: security@example.com
       caSecretRef: {name: company-ca}
+  configuration:
+    listener: {tlsMinVersion: tls13, proxyProtocolBehavior: use_always}

@@ -32,6 +32,7 @@ storage "raft" {
 }
 service_registration "kubernetes" {
 }
+plugin_auto_register = true
 plugin "auth" "ldap" {
   command = "openbao-plugin-auth-ldap"
 }

@@ -36,6 +36,7 @@ plugin_file_uid          = 100
 plugin_file_permissions  = "0755"
 plugin_auto_register     = false
 plugin_download_behavior = "continue"
+plugin_auto_download     = true
 plugin "secret" "nomad" {
   image       = "registry.example.com/openbao/plugin-secrets-nomad"
   version     = "v0.1.4"

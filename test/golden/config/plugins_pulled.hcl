@@ -33,8 +33,9 @@ storage "raft" {
 service_registration "kubernetes" {
 }
 plugin_auto_download = false
+plugin_auto_register = true
 plugin "secret" "nomad" {
-  command     = "secret-nomad"
+  command     = "secret-nomad-v0.1.4"
   version     = "v0.1.4"
   binary_name = "openbao-plugin-secrets-nomad"
   sha256sum   = "9fdd8be7947e4a4caf7cce4f0e02695081b6c85178aa912df5d37be97363144c"

@@ -19,6 +19,8 @@ storage "raft" {
   path                         = "/bao/data"
   node_id                      = "$${HOSTNAME}"
   performance_multiplier       = 3
+  max_entry_size               = 16777216
+  max_transaction_size         = 134217728
   autopilot_reconcile_interval = "1s"
   autopilot_update_interval    = "500ms"
   retry_join {

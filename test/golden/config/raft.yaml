@@ -9,4 +9,5 @@ spec:
   configuration:
     raft:
       performanceMultiplier: 3
+      maxEntrySize: 16777216
       autopilot: {cleanupDeadServers: true, deadServerLastContactThreshold: 5m, minQuorum: 3}

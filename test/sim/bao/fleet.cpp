@@ -1,6 +1,7 @@
 #include "sim/bao/fleet.hpp"
 
 #include "sim/bao/logical.hpp"
+#include "sim/bao/plugin_catalog.hpp"
 #include "sim/bao/plugins.hpp"
 
 #include "baokeeper/base/version.hpp"
@@ -93,11 +94,11 @@ Server& Fleet::start(ServerSpec spec) {
     fail_start(server, "Error configuring seal \"static\": error reading file");
     return server;
   }
-  if (!server.config.has_seal_plugin && !has_seal(server.spec.version, server.config.seal_type)) {
-    fail_start(server,
-               fmt::format("Error configuring seal \"{0}\": unknown wrapper: {0}",
-                           server.config.seal_type));
-    return server;
+  for (const std::string& seal : {server.config.seal_type, server.config.disabled_seal}) {
+    if (!has_seal(server.spec.version, seal) && !has_kms_program(server.spec.config, seal)) {
+      fail_start(server, fmt::format("Error configuring seal \"{0}\": unknown wrapper: {0}", seal));
+      return server;
+    }
   }
   later(server, milliseconds{is_2_7(server) ? 250 : 350}, &Fleet::listen);
   return server;

@@ -94,8 +94,11 @@ json::object mount_table(std::string_view version,
     const auto* named = written == nullptr ? nullptr : written->if_contains("type");
     const std::string_view plugin =
         named != nullptr && named->is_string() ? std::string_view(named->get_string()) : "";
-    table[fmt::format("{}/", std::string_view(entry.key()))] =
-        mount(version, plugin, has_plugin(version, type, plugin));
+    json::object shown = mount(version, plugin, has_plugin(version, type, plugin));
+    if (const auto* own = written == nullptr ? nullptr : written->if_contains("plugin_version")) {
+      shown["plugin_version"] = shown["running_plugin_version"] = *own;
+    }
+    table[fmt::format("{}/", std::string_view(entry.key()))] = std::move(shown);
   }
   return table;
 }

@@ -1,5 +1,7 @@
 #include "sim/bao/raft_group.hpp"
 
+#include "sim/bao/plugin_catalog.hpp"
+
 #include "baokeeper/base/version.hpp"
 
 #include <fmt/format.h>
@@ -372,7 +374,8 @@ void RaftGroup::activate(Server& winner) {
 
 // Once a minor version has led, an earlier one cannot become active on that data any more.
 bool RaftGroup::can_activate(const Server& server) const {
-  if (server.cannot_lead) {
+  const PluginHost host{server.spec.version, server.spec.config, true};
+  if (server.cannot_lead || !plugin_setup_error(host, storage_, server.data().last_index).empty()) {
     return false;
   }
   const auto own = parse_version(server.spec.version);
@@ -429,6 +432,7 @@ void RaftGroup::note_version() {
     if (!storage.get(path, index)) {
       storage.put(path, boost::json::object{{"index", index}}, index);
     }
+    register_declared({leader_->spec.version, leader_->spec.config, true}, storage, index);
   });
 }
 

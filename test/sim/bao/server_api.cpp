@@ -1,6 +1,7 @@
 #include "sim/bao/server_api.hpp"
 
 #include "sim/bao/logical.hpp"
+#include "sim/bao/plugin_catalog.hpp"
 #include "sim/bao/plugins.hpp"
 #include "sim/bao/restore.hpp"
 #include "sim/bao/snapshot_archive.hpp"
@@ -136,6 +137,10 @@ async::Task<bao::Answer> ServerApi::answer(Call call) {
       !data.group->storage().get(namespace_record(call.ns), data.applied_index)) {
     co_return error(404, "namespace not found");
   }
+  if (!call.ns.empty() &&
+      data.group->storage().get(namespace_record(call.ns), data.applied_index) == "locked") {
+    co_return error(503, "API access to this namespace has been locked by an administrator");
+  }
   if (call.path == "sys/capabilities-self" && !token_of(*server, call.token).empty()) {
     co_return capabilities(*server, call);
   }
@@ -149,6 +154,13 @@ async::Task<bao::Answer> ServerApi::answer(Call call) {
     const auto outcome =
         restore_snapshot(fleet_, *server, call.bytes, call.path.ends_with("-force"));
     co_return outcome.status == 204 ? no_content() : error(outcome.status, outcome.error);
+  }
+  if (call.path.starts_with(kPluginCatalog)) {
+    auto path = plugin_record_path(call.path.substr(kPluginCatalog.size()),
+                                   member_text(call.body, "version"));
+    auto record = registered_by_hand(member_text(call.body, "command"));
+    auto storing = commit(std::move(call), std::move(path), std::move(record));
+    co_return co_await std::move(storing);
   }
   auto made = call.path == "sys/step-down" ? step_down(std::move(call))
               : call.path == "sys/storage/raft/promote" || call.path == "sys/storage/raft/demote" ||
@@ -436,9 +448,12 @@ async::Task<bao::Answer> ServerApi::write_mount(Call call) {
 }
 
 async::Task<bao::Answer> ServerApi::make_namespace(Call call) {
-  const auto name = call.path.substr(std::string_view("sys/namespaces/").size());
+  constexpr std::string_view kLock = "sys/namespaces/api-lock/lock/";
+  const bool locks = call.path.starts_with(kLock);
+  const auto name = call.path.substr((locks ? kLock : "sys/namespaces/").size());
   auto record = namespace_record(call.ns.empty() ? name : call.ns + "/" + name);
-  auto storing = commit(std::move(call), std::move(record), true);
+  auto storing =
+      commit(std::move(call), std::move(record), locks ? json::value("locked") : json::value(true));
   const auto answer = co_await std::move(storing);
   if (answer.status != 204) {
     co_return answer;
@@ -504,7 +519,18 @@ bao::Answer ServerApi::read(const Server& server, const Call& call) const {
     return namespaces(server, call);
   }
   if (call.path == "sys/plugins/catalog") {
-    return reply(200, json::object{{"data", plugin_catalog(server.spec.version)}});
+    json::object catalog = plugin_catalog(server.spec.version);
+    add_registered(catalog, storage, data.applied_index);
+    return reply(200, json::object{{"data", std::move(catalog)}});
+  }
+  if (call.path.starts_with(kPluginCatalog)) {
+    const std::string_view asked = std::string_view(call.path).substr(kPluginCatalog.size());
+    const auto query = std::min(asked.find('?'), asked.size());
+    const auto version = asked.substr(query == asked.size() ? query : asked.find('=') + 1);
+    const auto record =
+        storage.get(plugin_record_path(asked.substr(0, query), version), data.applied_index);
+    return record ? reply(200, json::object{{"data", *record}})
+                  : reply(404, json::object{{"errors", json::array()}});
   }
   if (call.verb == "LIST") {
     auto keys = storage.list(call.path + "/", data.applied_index);
@@ -662,7 +688,7 @@ json::object ServerApi::token_of(const Server& server, const std::string& token)
 std::optional<bao::Answer> ServerApi::refuse(const Server& server, const Call& call) const {
   const auto record = token_of(server, call.token);
   const auto* policies = record.if_contains("policies");
-  const bool sudo = call.path == "sys/step-down";
+  const bool sudo = call.path == "sys/step-down" || call.path.starts_with(kPluginCatalog);
   const auto& data = server.data();
   const bool may = policies && allows(data.group->storage(),
                                       data.applied_index,

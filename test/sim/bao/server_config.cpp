@@ -2,8 +2,6 @@
 
 #include "baokeeper/base/duration.hpp"
 
-#include <algorithm>
-
 namespace baokeeper::sim {
 namespace {
 
@@ -84,11 +82,6 @@ Result<ServerConfig> read_server_config(std::string_view text) {
       config.service_registration = true;
     }
   }
-  const std::vector<std::string> plugin{"kms", config.seal_type};
-  config.has_seal_plugin =
-      std::any_of(parsed->blocks.begin(), parsed->blocks.end(), [&plugin](const auto& block) {
-        return block.type == "plugin" && block.labels == plugin;
-      });
   if (config.node_id.empty()) {
     return make_error(ErrorKind::Invalid, "no storage \"raft\" with a node_id");
   }

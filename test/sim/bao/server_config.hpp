@@ -46,7 +46,6 @@ struct ServerConfig {
 
   std::string seal_type = "shamir";
   std::string disabled_seal;     // type of the one that the data is to leave; "" for none
-  bool has_seal_plugin = false;  // one of that name is declared
   std::string current_key_file;  // "" when the seal names none
   std::string current_key_id;
   std::string previous_key_file;

@@ -45,8 +45,7 @@ class Move : public testing::Test {
     seen.raft->servers.front().leader = true;
     seen.before.seal = bao::SealStatus{.type = "transit"};
     seen.before.audit.emplace();
-    seen.before.mounts.emplace();
-    seen.before.catalog.emplace();
+    seen.before.plugins.emplace();
     seen.before.rights.emplace();
     record.release = api::Release{"2.6.2", "image", true};
     record.move_in->old_servers = matched(seen);
@@ -301,8 +300,8 @@ TEST_F(Move, ChecksFindEachDifference) {
        }},
       {"PluginsDiffer",
        [](Observation& now) {
-         now.before.mounts->push_back({.path = "own/", .type = "own"});
-         now.before.catalog->entries.push_back({"own", "secret", "1", false});
+         now.before.plugins->registered.push_back({"secret", "own", "v1.0.0"});
+         now.before.plugins->mounts = {{{"team", "own/", "secret", "own", true, "v1.0.0"}}};
        }},
       {"ClusterNotReady", [](Observation& now) { now.autopilot->servers[0].healthy = false; }},
   };

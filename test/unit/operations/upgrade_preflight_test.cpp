@@ -221,6 +221,22 @@ const std::vector<Bent>& bent_clusters() {
          seen.mounts.reset();
          seen.mounts_withheld = true;
        }},
+      {"PluginsMatch",
+       Refused,
+       "was registered by hand",
+       [](Record&, Observation& seen) {
+         seen.plugins = {servers::PluginVerdict::Kind::Conflict, "It was registered by hand."};
+       }},
+      {"PluginsMatch",
+       Refused,
+       "Remove spec.configuration.plugin.downloadBehavior",
+       [](Record&, Observation& seen) {
+         seen.registration = Registration::BeginsWithOptionalDownloads;
+       }},
+      {"PluginsMatch",
+       Unknown,
+       "could not read the catalog",
+       [](Record&, Observation& seen) { seen.registration = Registration::Begins; }},
       {"MountsSupported",
        Unknown,
        "mounted: the operator cannot log in: no token.",
