@@ -1,5 +1,5 @@
 # Stories with real OpenBao servers in the sandbox: as an ordinary user, without Kubernetes.
-foreach(story create readiness acme audit copied end lease volume volume_full upgrade keys renamed return transit recovery_keys awskms pkcs11 cloud_seals take_over taken_over group move_in other_network)
+foreach(story create readiness acme audit copied end lease volume volume_full upgrade keys renamed return transit recovery_keys plugins awskms pkcs11 cloud_seals take_over taken_over group move_in other_network)
   add_test(NAME live_${story}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
   set_tests_properties(live_${story} PROPERTIES
@@ -30,7 +30,7 @@ set_tests_properties(live_create PROPERTIES COST 200)
 add_dependencies(gate baokeeper-sandbox)
 
 # Every field of the servers' configuration, a group of the table in edits/ at a time.
-foreach(group audit settings seals)
+foreach(group audit settings plugins seals)
   add_test(NAME live_edits_${group}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/edits_test.py ${group})
   set_tests_properties(live_edits_${group} PROPERTIES

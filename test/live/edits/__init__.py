@@ -4,6 +4,6 @@ To add a field, add a row to the group of its kind, or a reason to not_played.py
 write a module with a GROUP and list it here.
 """
 
-from . import audit, seals, settings
+from . import audit, plugins, seals, settings
 
-GROUPS = {group.name: group for group in (audit.GROUP, settings.GROUP, seals.GROUP)}
+GROUPS = {group.name: group for group in (audit.GROUP, settings.GROUP, plugins.GROUP, seals.GROUP)}

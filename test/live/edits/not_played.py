@@ -21,8 +21,7 @@ PLUGIN = "it needs the program of a plugin"
 REASONS = {
     "audit[].syslogOptions": "it is refused",
     "configuration.acmeCARoot": "it needs an ACME directory, which acme_test.py has",
-    "configuration.plugin": PLUGIN,
-    "plugins": PLUGIN,
+    "plugins[].command": "it needs another image of the server, which plugins_test.py has",
     "selfInit": "servers read it at their first start only; copied_test.py plays that",
     "telemetry.circonus*": "the server would call a service that the sandbox has no stand-in for",
     "telemetry.stackdriver*": "the server would ask Google's metadata service for credentials",

@@ -1,0 +1,62 @@
+"""A plugin that the servers download, then two versions that the node pulls; a larger entry size and
+the PROXY protocol from everybody."""
+
+import shutil
+
+from plugin_registry import CHECKSUM, FILE, PROGRAM, Registry
+from sandbox import DATA, images
+from stage import NODE_ADDRESS
+
+from .table import Edit, Group, line, nested, setting
+
+PULLED = "registry.example.com/example"
+REGISTERED = {"first": ["v1.0.0"], "second": ["v1.0.0", "v2.0.0"]}
+
+
+def prepare(story):
+    program = shutil.copy(FILE, DATA / PROGRAM)
+    images.made_from_scratch[PULLED] = ["--ro-bind", program, f"/{PROGRAM}"]
+    return {"registry": story.enterContext(Registry(NODE_ADDRESS)).host}
+
+
+def entry(version, image, **more):
+    known = {"type": "auth", "name": "example", "binaryName": PROGRAM, "sha256sum": CHECKSUM}
+    return {**known, "version": version, "image": image, **more}
+
+
+def plugins(*entries, **loader):
+    return {"plugins": list(entries), "configuration": {"plugin": {"autoRegister": True, **loader}}}
+
+
+def in_catalog(story, step):
+    # Without the field a server of 2.6 does not look at its catalog, so it deletes nothing either.
+    wanted = REGISTERED["second" if step == "removed" else step]
+    _status, answer = story.vault.leader_endpoint().call(
+        "GET", "sys/plugins/catalog", token=story.vault.token()
+    )
+    own = [one["version"] for one in answer["data"]["detailed"] if not one["builtin"]]
+    story.assertEqual(own, wanted)
+
+
+DOWNLOADED = plugins(
+    entry("v1.0.0", "<registry>/example", args=["--one"], env=["A=b"]),
+    downloadBehavior="fail",
+    filePermissions="0755",
+)
+BY_NODES = plugins(entry("v1.0.0", PULLED), entry("v2.0.0", PULLED), autoDownload=False, fileUID=100)
+SHOWS = (
+    (line("plugin_auto_download", True), line("args", ["--one"])),
+    (line("command", "auth-example-v2.0.0"), line("plugin_file_uid", 100)),
+)
+EVERYBODY = line("proxy_protocol_authorized_addrs", ["0.0.0.0/0", "::/0"])
+
+GROUP = Group(
+    "plugins",
+    (
+        Edit(DOWNLOADED, BY_NODES, SHOWS, in_catalog),
+        setting("configuration.raft.maxEntrySize", "max_entry_size", 4 << 20, 2 << 20),
+        Edit(nested("configuration.listener.proxyProtocolBehavior", "use_always"), {}, ((EVERYBODY,), ())),
+    ),
+    copy=plugins(entry("v1.0.0", PULLED), autoDownload=False),
+    prepare=prepare,
+)
