@@ -30,7 +30,7 @@ set_tests_properties(live_create PROPERTIES COST 200)
 add_dependencies(gate baokeeper-sandbox)
 
 # Every field of the servers' configuration, a group of the table in edits/ at a time.
-foreach(group audit settings plugins seals)
+foreach(group audit settings newer plugins seals)
   add_test(NAME live_edits_${group}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/edits_test.py ${group})
   set_tests_properties(live_edits_${group} PROPERTIES

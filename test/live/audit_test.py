@@ -77,6 +77,7 @@ class OneServer(LiveStory):
         made = Cluster(self.vault.namespace, name)
         restoring.copy_seal_key(self.vault, made)
         made.sign_in(self.vault.token())
+        self.addCleanup(made.delete)
         return made
 
     def test_edits_an_older_snapshot_and_a_return(self):
@@ -106,6 +107,7 @@ class OneServer(LiveStory):
         key = self.begin("/var/log/vault/audit.log")
         manifest = self.store.manifest(key)
         del manifest["audit"]
+        self.store.path(key + ".json").unlink()  # with the checksum that the store keeps on it
         self.store.path(key + ".json").write_text(json.dumps(manifest))
         new = self.new_cluster("new")
         restoring.create_fresh(new, "fresh", self.store, key, "Retain")

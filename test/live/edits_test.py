@@ -29,6 +29,8 @@ class Edits(LiveStory):
     def play(self, group):
         self.group, self.elsewhere = group, f"{self.vault.namespace}-drill"
         drilling.make_namespace(self.elsewhere, self.vault.namespace)
+        self.store = self.enterContext(backing_up.ObjectStore())
+        self.store.credentials(self.vault.namespace)
         self.values = group.prepare(self)
         self.applied = filled(group.spec("removed"), self.values)
         self.vault.create(3, **self.applied).wait_running().wait_voters(3)
@@ -38,7 +40,8 @@ class Edits(LiveStory):
                 self.timed(writer, step, lambda step=step: self.edit(step))
             self.timed(writer, "election", self.elect)
             self.timed(writer, "backup and restore test", self.back_up_and_test)
-            self.timed(writer, "upgrade", self.upgrade)
+            if "version" not in group.base:
+                self.timed(writer, "upgrade", self.upgrade)
         self.assertEqual(writer.lost(), [])
 
     def timed(self, writer, name, step):
@@ -100,11 +103,9 @@ class Edits(LiveStory):
         return {"name": "backup-token"}
 
     def back_up_and_test(self):
-        store = self.enterContext(backing_up.ObjectStore())
-        store.credentials(self.vault.namespace)
         test = drilling.spec(self.elsewhere)
         test["clusterTemplate"].update(filled(self.group.copy, self.values))
-        backup = {"schedule": backing_up.NIGHTLY, "target": store.target(), "restoreTest": test}
+        backup = {"schedule": backing_up.NIGHTLY, "target": self.store.target(), "restoreTest": test}
         self.vault.change(backup={**backup, "tokenSecretRef": self.backup_login()})
         backing_up.ask(self.vault, "now")
         backing_up.wait_good(self.vault, 1)

@@ -6,4 +6,5 @@ write a module with a GROUP and list it here.
 
 from . import audit, plugins, seals, settings
 
-GROUPS = {group.name: group for group in (audit.GROUP, settings.GROUP, plugins.GROUP, seals.GROUP)}
+_ALL = audit.GROUP, settings.GROUP, settings.NEWER, plugins.GROUP, seals.GROUP
+GROUPS = {group.name: group for group in _ALL}

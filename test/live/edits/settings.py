@@ -1,5 +1,6 @@
 """Plain settings of the server, its log, its listeners and its telemetry."""
 
+from stage.cluster import NEWER_VERSION
 from stage.waiting import until
 
 from . import collector
@@ -69,7 +70,6 @@ LISTENERS = (
         "configuration.listener",
         ("tlsMinVersion", "tls_min_version", "tls13", "tls12"),
         ("tlsMaxVersion", "tls_max_version", "tls13", "tls12"),
-        ("tlsKeyExchangePreferences", "tls_key_exchange_preferences", ["X25519"], ["CurveP256"]),
         ("proxyProtocolBehavior", "proxy_protocol_behavior", *["allow_authorized"] * 2),
         (
             "proxyProtocolAuthorizedAddrs",
@@ -100,3 +100,7 @@ TELEMETRY = (
 )
 
 GROUP = Group("settings", (*SERVER, *LISTENERS, *TELEMETRY), prepare=collector.start)
+
+# Fields that OpenBao 2.6 does not have.
+KEY_EXCHANGE = "tlsKeyExchangePreferences", "tls_key_exchange_preferences", ["X25519"], ["CurveP256"]
+NEWER = Group("newer", tuple(under("configuration.listener", KEY_EXCHANGE)), {"version": NEWER_VERSION})

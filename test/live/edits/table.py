@@ -27,6 +27,7 @@ class Edit:
 class Group:
     """Rows that are edited together on one cluster, which is created with `base`.
 
+    A `base` with a version is for fields that older servers lack; its cluster is not upgraded.
     `prepare(story)` starts what the rows need and gives the values of their "<name>"s. `copy` is
     added to the clusterTemplate of the restore test, which runs in namespace `story.elsewhere`.
     """
