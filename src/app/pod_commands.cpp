@@ -13,6 +13,9 @@
 namespace baokeeper::app {
 namespace {
 
+/// On the volume for temporary files, which every server's container has.
+constexpr const char* kNotesDirectory = "/tmp/baokeeper";
+
 void add_render(CLI::App& pod, Chosen& chosen) {
   auto* command = pod.add_subcommand(
       "render", "Init container: copies this program and renders config.hcl for this pod");
@@ -53,6 +56,7 @@ void add_run(CLI::App& pod, Chosen& chosen, std::vector<std::string> server) {
                    "Send SIGHUP to the server when this file's content changes")
       ->allow_extra_args(false);  // one file a flag: the "--" after it begins the command
   options->command = std::move(server);
+  options->notes_directory = kNotesDirectory;
   command->footer("The server and its arguments follow after --");
   command->callback([&chosen, options] {
     chosen = [options] { return pod::has_plugin_programs() ? pod::supervise(*options) : 1; };
@@ -80,6 +84,7 @@ void add_probe(CLI::App& pod, Chosen& chosen) {
         return 2;
       }
       options->timeout = std::chrono::duration_cast<std::chrono::milliseconds>(parsed.value());
+      options->notes_directory = kNotesDirectory;
       options->patient = options->mode != pod::ProbeMode::Liveness && pod::server_starts();
       return pod::probe(*options);
     };

@@ -4,6 +4,7 @@
 #include "data_volume.hpp"
 #include "health_request.hpp"
 #include "hold.hpp"
+#include "server_notes.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -127,10 +128,13 @@ Result<Done> serves(const Target& target, const ProbeOptions& options, const Cou
 }
 
 Result<Done> is_ready(const Target& target, const ProbeOptions& options, const Countdown& time) {
+  const ServerNotes notes(options.notes_directory);
   for (std::size_t attempt = 0;; ++attempt) {
+    const auto snapshot = notes.snapshot();
     // With standbyok=true a standby would answer like the leader, which is never held.
     const auto status = get_status(target, "/v1/sys/health", time);
     if (status) {
+      notes.review(*status, snapshot, target, time);
       const bool good =
           *status == 200 || *status == 429 || *status == 473 || is_moving(target, *status, time);
       if (!good) {
@@ -138,6 +142,12 @@ Result<Done> is_ready(const Target& target, const ProbeOptions& options, const C
       }
       const bool held = *status != 200 && !options.hold_file.empty();
       const auto back = held ? is_back(target, options.hold_file) : Result<Done>(Done{});
+      // After the hold, because a snapshot is one way in which a server hears from its leader.
+      if (*status != 200 && notes.snapshot()) {
+        return make_error(ErrorKind::Conflict,
+                          "the server caught up by a snapshot and has old data in its cache; the "
+                          "operator restarts it");
+      }
       return back ? serves(target, options, time) : back;
     }
     if (!status.is(ErrorKind::Unreachable) || attempt == std::size(kPauses)) {
@@ -190,6 +200,9 @@ Result<Done> ask(const ProbeOptions& options) {
     const Countdown pause(kBetweenQuestions);
     pause.wait(-1, 0);
     answer = ask_once(options, *target);
+  }
+  if (options.mode == ProbeMode::Readiness) {
+    ServerNotes(options.notes_directory).report(options.account);
   }
   return answer;
 }

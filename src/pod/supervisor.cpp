@@ -7,6 +7,7 @@
 #include "descriptor.hpp"
 #include "own_pod.hpp"
 #include "reload_turn.hpp"
+#include "server_watch.hpp"
 #include "start_permission.hpp"
 #include "watched_files.hpp"
 
@@ -94,7 +95,8 @@ class Supervisor {
   explicit Supervisor(const SupervisorOptions& options)
       : options_(options),
         files_(options.watch_files),
-        volume_(options.data_directory, options.account) {}
+        volume_(options.data_directory, options.account),
+        watch_(options.notes_directory, options.data_directory) {}
 
   int run();
 
@@ -111,6 +113,7 @@ class Supervisor {
   const SupervisorOptions& options_;
   WatchedFiles files_;
   DataVolume volume_;
+  ServerWatch watch_;
   Descriptor signals_;
   Descriptor timer_;
   pid_t server_ = 0;
@@ -149,6 +152,7 @@ bool Supervisor::start() {
   Descriptor tells(ends[1]);
   server_ = ::fork();
   if (server_ == 0) {
+    watch_.connect();
     become(options_.command, before, tells.get());
   }
   if (server_ < 0) {
@@ -156,6 +160,7 @@ bool Supervisor::start() {
     return false;
   }
   tells = Descriptor();
+  watch_.started();
   int number = 0;
   if (::read(told.get(), &number, sizeof number) == sizeof number) {
     say(system_error("cannot run " + options_.command[0], number).message);
@@ -251,15 +256,19 @@ int Supervisor::run() {
   for (;;) {
     forward();
     if (reap()) {
+      watch_.finish();
       return exit_code_;
     }
     pollfd waiting[] = {{signals_.get(), POLLIN, 0},
                         {timer_.get(), POLLIN, 0},
                         {files_.descriptor(), POLLIN, 0},
-                        {leaving_ ? leaving_->descriptor() : -1, POLLIN, 0}};
+                        {leaving_ ? leaving_->descriptor() : -1, POLLIN, 0},
+                        watch_.log_events(),
+                        watch_.database_events()};
     if (::poll(waiting, std::size(waiting), -1) < 0 && errno != EINTR) {
       say(system_error("cannot wait").message);
     }
+    watch_.work();
     if (waiting[3].revents != 0) {
       end_now();
     }

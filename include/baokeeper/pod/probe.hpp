@@ -19,7 +19,7 @@ enum class ProbeMode {
   Liveness,   // does the server answer, sealed and uninitialised included? A listening port is
               // enough when it does not
   Readiness,  // is the server unsealed, and active or long enough a standby? Where its volume is
-              // full, does it answer requests, too?
+              // full, does it answer requests, too? Are its caches as new as its data?
 };
 
 std::optional<ProbeMode> parse_probe_mode(std::string_view text);
@@ -38,6 +38,9 @@ struct ProbeOptions {
   // With less than this free a server is asked whether it answers clients: one entry of an audit
   // log. Each question makes one, too.
   std::uint64_t least_room = 16U << 10;
+  std::string notes_directory{};  // as in SupervisorOptions
+  /// With the pod's token, for reporting what the notes say.
+  std::string account{"/var/run/secrets/kubernetes.io/serviceaccount"};
 };
 
 /// Good, or why not, in a sentence.

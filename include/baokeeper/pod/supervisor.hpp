@@ -28,11 +28,14 @@ struct SupervisorOptions {
   std::chrono::milliseconds leaving_time{1500};
   /// With the pod's token, and the roots of the API server's certificate.
   std::string account{"/var/run/secrets/kubernetes.io/serviceaccount"};
+  /// Where a failed setup and an installed snapshot are noted for the probe; "" = nowhere.
+  std::string notes_directory{};
 };
 
 /// Sets the umask (octal) of environment UMASK, runs the command, and gives its exit code, or 128 +
 /// the signal that ended it; 127 when it cannot be found, 126 when it cannot be run, 2 when the
-/// options make no sense. stdin, stdout and stderr are the command's.
+/// options make no sense. stdin, stdout and stderr are the command's; with notes, stderr is read
+/// on its way.
 int supervise(const SupervisorOptions& options);
 
 }  // namespace baokeeper::pod

@@ -1,0 +1,33 @@
+// What the program in a server's pod reports about its server, in annotations of that pod: only
+// there can anybody see the server's log and its files. An annotation outlives the container, so
+// each value begins with the time of the report. Values only.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace baokeeper {
+
+/// The server's setup after unsealing failed. The text is its error.
+inline constexpr std::string_view kSetupErrorAnnotation = "openbao.org/setup-error";
+/// The server got a snapshot from the leader while it was unsealed, and still has its old caches.
+inline constexpr std::string_view kStaleCacheAnnotation = "openbao.org/stale-cache";
+
+/// A server that has completed its setup answers GET sys/host-info in this namespace itself, with
+/// 404. One that has not would forward the request, which is not allowed for that path: 400.
+inline constexpr std::string_view kUnknownNamespace = "baokeeper-no-such-namespace";
+
+/// The value of such an annotation.
+std::string server_report(std::chrono::system_clock::time_point now, std::string_view text);
+
+/// The text of `report`. Nothing where it is none, or is older than the container that runs since
+/// `started_at` (RFC 3339, "" where none runs).
+std::optional<std::string> reported_since(std::string_view report, std::string_view started_at);
+
+/// An error of a server as one line of ASCII that anybody may read: without the values of audit
+/// options, tokens, and all of a URL but its host. At most 500 bytes.
+std::string without_secrets(std::string_view error);
+
+}  // namespace baokeeper

@@ -1,0 +1,164 @@
+#include "server_notes.hpp"
+
+#include "atomic_file.hpp"
+#include "own_pod.hpp"
+
+#include "baokeeper/base/server_report.hpp"
+
+#include <boost/json.hpp>
+
+#include <charconv>
+#include <ctime>
+#include <sys/stat.h>
+#include <unistd.h>
+
+namespace baokeeper::pod {
+namespace {
+
+constexpr std::string_view kStandbyErrorNote = "standby-error";
+constexpr std::string_view kLeaderErrorNote = "leader-error";
+constexpr std::string_view kSnapshotNote = "snapshot";
+constexpr std::string_view kStaleNote = "stale";  // it was a standby after that snapshot
+constexpr std::string_view kReportedNote = "reported";
+
+/// A standby of 2.7 repeats a failed setup, and an error that is over by then is not reported.
+constexpr std::chrono::seconds kTimeToRetry{5};
+/// What the kubelet leaves a probe after its own timeout.
+constexpr std::chrono::milliseconds kReportingTime{900};
+
+std::chrono::system_clock::time_point time_of_day() {
+  timespec now{};
+  ::clock_gettime(CLOCK_REALTIME, &now);
+  return std::chrono::system_clock::time_point{std::chrono::seconds{now.tv_sec}} +
+         std::chrono::microseconds{now.tv_nsec / 1000};
+}
+
+bool has_completed_setup(const Target& server, const Countdown& time) {
+  Request request;
+  request.path = "/v1/sys/host-info";
+  request.headers = "X-Vault-Namespace: " + std::string(kUnknownNamespace) + "\r\n";
+  const auto status = get_status(server, request, time);
+  return status && *status == 404;
+}
+
+}  // namespace
+
+std::optional<ServerNotes::Note> ServerNotes::read(std::string_view name) const {
+  if (directory_.empty()) {
+    return std::nullopt;
+  }
+  const auto content = read_file(directory_ + "/" + std::string(name));
+  const auto blank = content ? content->find(' ') : std::string::npos;
+  if (blank == std::string::npos) {
+    return std::nullopt;
+  }
+  std::chrono::system_clock::rep ticks = 0;
+  std::from_chars(content->data(), content->data() + blank, ticks);
+  return Note{std::chrono::system_clock::time_point{std::chrono::system_clock::duration{ticks}},
+              content->substr(blank + 1)};
+}
+
+void ServerNotes::write(std::string_view name, std::string_view text) const {
+  if (directory_.empty()) {
+    return;
+  }
+  ::mkdir(directory_.c_str(), 0700);
+  auto file = AtomicFile::create(directory_ + "/" + std::string(name), 0600);
+  const auto ticks = time_of_day().time_since_epoch().count();
+  if (file && file->write(std::to_string(ticks) + " " + std::string(text))) {
+    [[maybe_unused]] const auto committed = file->commit();
+  }
+}
+
+void ServerNotes::remove(std::string_view name) const {
+  if (!directory_.empty()) {
+    ::unlink((directory_ + "/" + std::string(name)).c_str());
+  }
+}
+
+void ServerNotes::begin() const {
+  for (const auto name : {kStandbyErrorNote, kLeaderErrorNote, kSnapshotNote, kStaleNote}) {
+    remove(name);
+  }
+  // The operator ignores a report from before this start, so the same text has to be sent again.
+  if (const auto reported = read(kReportedNote); reported && !reported->text.empty()) {
+    write(kReportedNote, "of an earlier container");
+  }
+}
+
+void ServerNotes::note(const SetupEvent& event) const {
+  if (event.kind == SetupEvent::Kind::Started) {
+    if (const auto installed = snapshot(); installed && *installed < event.at) {
+      remove(kSnapshotNote);
+      remove(kStaleNote);
+    }
+    return;
+  }
+  // The first error stays: the next may differ in a port number, and would be another report.
+  const auto name =
+      event.kind == SetupEvent::Kind::FailedAsLeader ? kLeaderErrorNote : kStandbyErrorNote;
+  if (!read(name)) {
+    write(name, event.error);
+  }
+}
+
+void ServerNotes::note_snapshot() const { write(kSnapshotNote, ""); }
+
+std::optional<std::chrono::system_clock::time_point> ServerNotes::snapshot() const {
+  const auto installed = read(kSnapshotNote);
+  return installed ? std::optional(installed->at) : std::nullopt;
+}
+
+void ServerNotes::review(int health,
+                         std::optional<std::chrono::system_clock::time_point> snapshot_before,
+                         const Target& server,
+                         const Countdown& time) const {
+  const bool leads = health == 200;
+  const bool is_standby = health == 429;
+  // A server that joins is still sealed when its snapshot comes, and has nothing cached yet.
+  const bool is_sealed = health == 501 || health == 503;
+  if (snapshot_before && snapshot_before == snapshot() && (leads || is_sealed)) {
+    remove(kSnapshotNote);
+    remove(kStaleNote);
+  } else if (snapshot_before && is_standby && !read(kStaleNote)) {
+    write(kStaleNote, "");
+  }
+  if (leads) {
+    remove(kLeaderErrorNote);
+  }
+  if (read(kStandbyErrorNote) && (leads || (is_standby && has_completed_setup(server, time)))) {
+    remove(kStandbyErrorNote);
+  }
+}
+
+std::string ServerNotes::setup_error() const {
+  if (const auto as_leader = read(kLeaderErrorNote)) {
+    return as_leader->text;
+  }
+  const auto as_standby = read(kStandbyErrorNote);
+  return as_standby && time_of_day() - as_standby->at >= kTimeToRetry ? as_standby->text : "";
+}
+
+void ServerNotes::report(const std::string& account) const {
+  const std::string error = setup_error();
+  const bool stale = read(kStaleNote) && snapshot();
+  const std::string news = (stale ? "stale\n" : "") + error;
+  const auto reported = read(kReportedNote);
+  if (news == (reported ? reported->text : "") || !knows_own_pod()) {
+    return;
+  }
+  const auto value = [](bool holds, std::string_view text) {
+    return holds ? boost::json::value(server_report(time_of_day(), text)) : boost::json::value();
+  };
+  boost::json::object annotations;
+  annotations[kSetupErrorAnnotation] = value(!error.empty(), error);
+  annotations[kStaleCacheAnnotation] = value(stale, "caught up by a snapshot");
+  const auto status =
+      patch_own_pod(R"({"metadata":{"annotations":)" + boost::json::serialize(annotations) + "}}",
+                    account,
+                    Countdown(kReportingTime));
+  // Without an answer the patch may have been applied, so the next state is sent in any case.
+  write(kReportedNote, status && *status == 200 ? news : "not known");
+}
+
+}  // namespace baokeeper::pod

@@ -1,0 +1,48 @@
+// The supervisor's view of its server: the log, which passes through here unchanged on its way to
+// stderr, and the database file, which Raft replaces when it installs a snapshot. What matters of
+// both goes into the notes. Nothing here blocks, so signals are forwarded while nobody reads the
+// log; the server then waits for its reader, as it would without us. Lifetime: a member of the
+// supervisor.
+#pragma once
+
+#include "descriptor.hpp"
+#include "server_notes.hpp"
+#include "setup_log.hpp"
+
+#include <poll.h>
+#include <string>
+
+namespace baokeeper::pod {
+
+class ServerWatch {
+ public:
+  /// `notes`: their directory; "" = nothing is watched.
+  ServerWatch(const std::string& notes, const std::string& data_directory);
+
+  /// In the forked child: its stderr leads here from now on.
+  void connect() const;
+  /// In the parent, after the fork.
+  void started() { log_input_ = Descriptor(); }
+
+  /// What to poll for before the next call of work().
+  pollfd log_events() const;
+  pollfd database_events() const { return {database_.get(), POLLIN, 0}; }
+  void work();
+  /// The server has ended: passes on the rest of its log, which says why.
+  void finish();
+
+ private:
+  void read_database_events();
+  /// Each gives false when it could do nothing.
+  bool read_log();
+  bool write_log();
+
+  ServerNotes notes_;
+  SetupLog setup_;
+  Descriptor log_;
+  Descriptor log_input_;
+  Descriptor database_;
+  std::string unwritten_;
+};
+
+}  // namespace baokeeper::pod
