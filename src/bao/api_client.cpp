@@ -2,6 +2,8 @@
 
 #include "codec.hpp"
 
+#include "baokeeper/base/server_report.hpp"
+
 namespace baokeeper::bao {
 namespace {
 
@@ -190,6 +192,19 @@ async::Task<Result<Done>> ApiClient::serves(Endpoint at) {
     co_return answer.error();
   }
   co_return decode_done(*answer);
+}
+
+async::Task<Result<bool>> ApiClient::lacks_setup(Endpoint at) {
+  auto request = read(std::move(at), "sys/host-info");
+  request.ns = kUnknownNamespace;
+  const auto answer = co_await transport_.send(std::move(request));
+  if (!answer.ok()) {
+    co_return answer.error();
+  }
+  // Any other answer counts for the server: a version that answers differently must not stop every
+  // restart.
+  co_return answer->status == 400 &&
+      answer->body.reveal().find("cannot forward local-only request") != std::string::npos;
 }
 
 async::Task<Result<std::vector<FileSystem>>> ApiClient::file_systems(Endpoint at, Token token) {

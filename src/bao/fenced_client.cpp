@@ -91,6 +91,10 @@ async::Task<Result<Done>> FencedClient::read_padding(Endpoint at,
 
 async::Task<Result<Done>> FencedClient::serves(Endpoint at) { return inner_.serves(std::move(at)); }
 
+async::Task<Result<bool>> FencedClient::lacks_setup(Endpoint at) {
+  return inner_.lacks_setup(std::move(at));
+}
+
 async::Task<Result<std::vector<FileSystem>>> FencedClient::file_systems(Endpoint at, Token token) {
   return inner_.file_systems(std::move(at), std::move(token));
 }

@@ -5,6 +5,7 @@
 #include "baokeeper/async/deadline.hpp"
 #include "baokeeper/bao/between_seals.hpp"
 #include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/version.hpp"
 
 #include <algorithm>
 
@@ -19,8 +20,27 @@ async::Task<void> ask_into(const Sources& sources,
                            int ordinal,
                            bao::Endpoint at,
                            std::map<int, ServerView>& into) {
+  auto answer = co_await ask_server(sources.clock, sources.bao, at);
+  answer = co_await ask_about_setup(sources.clock, sources.bao, std::move(at), std::move(answer));
+  into[ordinal] = std::move(answer);
+}
+
+async::Task<void> ask_non_voter_into(const Sources& sources,
+                                     int ordinal,
+                                     bao::Endpoint at,
+                                     std::map<int, ServerView>& into) {
   auto answer = co_await ask_server(sources.clock, sources.bao, std::move(at));
   into[ordinal] = std::move(answer);
+}
+
+async::Task<void> ask_all_non_voters(const Sources& sources,
+                                     async::TaskGroup& group,
+                                     Endpoints servers,
+                                     std::map<int, ServerView>& into) {
+  for (const auto& [ordinal, endpoint] : servers) {
+    group.spawn("ask a server", ask_non_voter_into(sources, ordinal, endpoint, into));
+  }
+  co_await group.join();
 }
 
 async::Task<void> ask_all(const Sources& sources,
@@ -121,6 +141,27 @@ async::Task<ServerView> ask_server(async::Clock& clock, bao::Client& bao, bao::E
   co_return view;
 }
 
+async::Task<ServerView> ask_about_setup(async::Clock& clock,
+                                        bao::Client& bao,
+                                        bao::Endpoint at,
+                                        ServerView view) {
+  // Standbys of 2.4 answer nothing themselves, and 2.5 was not measured.
+  const auto version = parse_version(view.version);
+  const bool shows_it = version && std::pair(version->major, version->minor) >= std::pair(2U, 6U);
+  if (!view.answered || view.sealed || view.active || !shows_it) {
+    co_return view;
+  }
+  const auto lacks = co_await async::with_deadline<bool>(
+      clock, clock.now() + kPatience, bao.lacks_setup(std::move(at)));
+  if (lacks) {
+    view.lacks_setup = lacks.value();
+  } else {
+    view.answered = false;
+    view.error = lacks.error().message;
+  }
+  co_return view;
+}
+
 void ask_each(const Sources& sources,
               async::TaskGroup& group,
               Endpoints servers,
@@ -134,6 +175,13 @@ async::Task<std::map<int, ServerView>> ask_servers(const Sources& sources, Endpo
   std::map<int, ServerView> answers;
   async::TaskGroup group(sources.context);
   co_await group.close_after(ask_all(sources, group, std::move(servers), answers));
+  co_return answers;
+}
+
+async::Task<std::map<int, ServerView>> ask_non_voters(const Sources& sources, Endpoints servers) {
+  std::map<int, ServerView> answers;
+  async::TaskGroup group(sources.context);
+  co_await group.close_after(ask_all_non_voters(sources, group, std::move(servers), answers));
   co_return answers;
 }
 

@@ -113,10 +113,10 @@ std::optional<Trouble> not_up(const ServerSet& set, int ordinal) {
   return std::nullopt;
 }
 
-std::optional<Trouble> not_following(const ServerSet& set,
-                                     int ordinal,
-                                     std::uint64_t front,
-                                     std::uint64_t max_lag) {
+std::optional<Trouble> not_replicating(const ServerSet& set,
+                                       int ordinal,
+                                       std::uint64_t front,
+                                       std::uint64_t max_lag) {
   const ServerView* server = answer_of(set, ordinal);
   const std::uint64_t applied = server == nullptr ? 0 : server->applied_index;
   if (server == nullptr || !server->commit_after_start || applied < *server->commit_after_start) {
@@ -134,6 +134,48 @@ std::optional<Trouble> not_following(const ServerSet& set,
         ordinal};
   }
   return std::nullopt;
+}
+
+std::optional<Trouble> not_following(const ServerSet& set,
+                                     int ordinal,
+                                     std::uint64_t front,
+                                     std::uint64_t max_lag) {
+  const auto trouble = cannot_lead(set, ordinal);
+  return trouble ? trouble : not_replicating(set, ordinal, front, max_lag);
+}
+
+std::string why_it_cannot_lead(const PodView& pod, const ServerView& server) {
+  if (pod.deleting || (server.answered && server.active)) {
+    return {};
+  }
+  if (!pod.setup_error.empty()) {
+    return fmt::format("{} cannot lead, because its setup after unsealing failed: {}",
+                       pod.name,
+                       as_sentence(pod.setup_error));
+  }
+  if (server.answered && server.lacks_setup) {
+    return fmt::format(
+        "{0} cannot lead, because it has not completed its setup after unsealing. Its log "
+        "(kubectl -n {1} logs {0} -c openbao) says why, after \"post-unseal setup failed\".",
+        pod.name,
+        pod.ns);
+  }
+  return {};
+}
+
+std::optional<Trouble> cannot_lead(const ServerSet& set, int ordinal) {
+  const auto pod = set.pods.find(ordinal);
+  if (pod == set.pods.end()) {
+    return std::nullopt;
+  }
+  const ServerView* server = answer_of(set, ordinal);
+  std::string why = why_it_cannot_lead(pod->second, server == nullptr ? ServerView{} : *server);
+  return why.empty() ? std::nullopt : std::optional(Trouble{kCannotLead, std::move(why), ordinal});
+}
+
+std::optional<Trouble> failed_setup(const ServerSet& set, int ordinal) {
+  const auto trouble = cannot_lead(set, ordinal);
+  return trouble && !set.pods.at(ordinal).setup_error.empty() ? trouble : std::nullopt;
 }
 
 bool lacks_commit(const ServerSet& set, int ordinal) {
@@ -166,7 +208,7 @@ std::optional<Trouble> not_back(const LedSet& set, int ordinal) {
                    fmt::format("{} is not a voter in the Raft configuration.", name),
                    ordinal};
   }
-  return not_following(set, ordinal, leader ? set.servers.at(*leader).applied_index : 0);
+  return not_replicating(set, ordinal, leader ? set.servers.at(*leader).applied_index : 0);
 }
 
 int voters_of(const LedSet& set, int replicas) {

@@ -6,6 +6,7 @@
 #include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/render_report.hpp"
+#include "baokeeper/base/server_report.hpp"
 #include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/last_words.hpp"
 
@@ -251,6 +252,14 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
     const auto waits = kube::text_at(*server, {"state", "waiting", "reason"});
     view.lacks_image = waits == "ErrImagePull" || waits == "ImagePullBackOff";
   }
+  const auto reported = [&](std::string_view annotation) {
+    return reported_since(kube::annotation_of(object, annotation), view.started_at);
+  };
+  if (const auto error = reported(kSetupErrorAnnotation)) {
+    view.setup_error = without_secrets(*error);
+  }
+  view.stale_cache = reported(kStaleCacheAnnotation).has_value();
+  view.ready = view.ready && !view.stale_cache;  // the kubelet needs two probes to say so
   const std::string_view noted = kube::annotation_of(object, kStartedWithAnnotation);
   const std::string this_start = view.start() + " ";
   view.started_with = noted.starts_with(this_start) ? noted.substr(this_start.size()) : view.image;

@@ -25,10 +25,10 @@ bool is_back(const Observation& seen, const PodView& pod, bool must_follow) {
 }
 
 /// Whether a restart costs nothing. One question without an answer does not show that: the server
-/// of a Ready pod may be the one that the quorum depends on.
+/// of a Ready pod may be the one that the quorum depends on. So may one with a stale cache.
 bool serves_nobody(const Observation& seen, const PodView& pod) {
   const auto server = seen.servers.find(pod.ordinal);
-  return !pod.ready ||
+  return (!pod.ready && !pod.stale_cache) ||
          (server != seen.servers.end() && server->second.answered && server->second.sealed);
 }
 
@@ -45,7 +45,8 @@ RolloutDecision replace(const PodView& pod, const std::string& why) {
 std::optional<RolloutDecision> reason_to_wait(const Observation& seen, int next) {
   const StatefulSetView& set = *seen.stateful_set;
   const auto candidate = seen.pods.find(next);
-  const bool is_down = candidate != seen.pods.end() && serves_nobody(seen, candidate->second);
+  const bool is_down = candidate != seen.pods.end() &&
+                       (serves_nobody(seen, candidate->second) || nobody_can_lead(seen));
   for (int ordinal = is_down ? next + 1 : 0; ordinal < set.replicas; ++ordinal) {
     const auto found = seen.pods.find(ordinal);
     if (ordinal == next) {

@@ -63,6 +63,9 @@ std::string unsound(const Observation& seen, const Servers& servers) {
     const bool sound = pod != seen.pods.end() && pod->second.ready && servers.is_up(ordinal) &&
                        (peer != nullptr && peer->voter) &&
                        (peer->leader || seen.servers.at(ordinal).following);
+    if (const auto trouble = servers::cannot_lead(seen, ordinal)) {
+      return trouble->message + " It stays in the cluster, so the operator removes no server.";
+    }
     if (!sound) {
       return fmt::format(
           "{} stays in the cluster, and does not vote and follow the leader yet. The operator "

@@ -101,6 +101,29 @@ void add_sealed(const Observation& seen, std::vector<Trouble>& found) {
                    names.front())});
 }
 
+/// The first one speaks for all: as a rule they have the same cause.
+void add_cannot_lead(const Observation& seen, std::vector<Trouble>& found) {
+  std::optional<servers::Trouble> first;
+  for (const auto& [ordinal, pod] : seen.pods) {
+    first = first ? first : servers::failed_setup(seen, ordinal);
+  }
+  for (const auto& [ordinal, pod] : seen.pods) {
+    first = first ? first : servers::cannot_lead(seen, ordinal);
+  }
+  if (!first) {
+    return;
+  }
+  found.push_back(
+      {first->reason,
+       "setup",
+       fmt::format("{}{} Correct the cause in spec, or take the last change back. If the cause was "
+                   "elsewhere and is gone, delete pod {}.",
+                   nobody_can_lead(seen) ? "No server leads. " : "",
+                   first->message,
+                   seen.pods.at(first->ordinal).name),
+       true});
+}
+
 /// Ready, as its own probe says, and silent towards the operator: such a server may well lead.
 bool is_unheard(const Observation& seen, const PodView& pod) {
   const auto server = seen.servers.find(pod.ordinal);
@@ -272,8 +295,25 @@ std::string listed(const std::vector<std::string>& names) {
   return fmt::format("{}", fmt::join(names, ", "));
 }
 
+bool nobody_can_lead(const Observation& seen) {
+  int unable = 0;
+  for (const auto& [ordinal, pod] : seen.pods) {
+    const auto server = seen.servers.find(ordinal);
+    const bool unsealed =
+        server != seen.servers.end() && server->second.answered && !server->second.sealed;
+    if (servers::cannot_lead(seen, ordinal)) {
+      ++unable;
+    } else if (unsealed || pod.ready) {
+      return false;
+    }
+  }
+  // In a move one of the old servers leads.
+  return unable > 0 && active_pods(seen).empty() && !api::awaits_data(seen.cluster);
+}
+
 std::vector<Trouble> find_trouble(const Observation& seen) {
   std::vector<Trouble> found;
+  add_cannot_lead(seen, found);
   add_sealed(seen, found);
   add_lost_quorum(seen, found);
   add_missing_pods(seen, found);

@@ -17,6 +17,9 @@ namespace baokeeper::workload {
 /// How long a trouble lasts before it is one: elections, restarts and unsealing take less.
 inline constexpr std::chrono::seconds kTroublePatience{30};
 
+/// The same for a failed setup: an upgrade takes such a server back in less.
+inline constexpr std::chrono::seconds kSetupPatience{15};
+
 struct Trouble {
   std::string reason;
   std::string what;  // while this stays the same it is the same trouble
@@ -30,6 +33,9 @@ inline constexpr const char* kOldNames = "RaftKnowsOldNames";
 
 /// The most telling first. REQUIRES: the servers were asked.
 std::vector<Trouble> find_trouble(const Observation& seen);
+
+/// Some servers are unsealed, and each of them is known to be unable to lead.
+bool nobody_can_lead(const Observation& seen);
 
 /// Names of the pods that do not exist although the StatefulSet wants them, not even as ones that
 /// still go.

@@ -158,6 +158,8 @@ async::Task<void> step_membership(Pass& pass);
 async::Task<void> step_shrink(Pass& pass);
 /// Restarts for a changed template.
 async::Task<void> step_rollout(Pass& pass);
+/// Servers that caught up by a snapshot.
+async::Task<void> step_stale_cache(Pass& pass);
 /// Servers that never vote.
 async::Task<void> step_read_replicas(Pass& pass);
 /// Raft autopilot settings.

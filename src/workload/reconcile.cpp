@@ -108,6 +108,7 @@ async::Task<void> run_steps(Pass& pass) {
   co_await step_login_keys(pass);
   co_await step_sign_in(pass);
   co_await step_rollout(pass);
+  co_await step_stale_cache(pass);
   co_await step_read_replicas(pass);
   co_await step_storage(pass);
   co_await step_claims(pass);

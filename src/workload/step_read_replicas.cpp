@@ -44,7 +44,7 @@ async::Task<std::map<int, ServerView>> ask_replicas(Pass& pass, std::map<int, Po
   }
   Services& services = pass.services;
   const servers::Sources sources{services.context, services.clock, services.api, services.bao, {}};
-  co_return co_await servers::ask_servers(sources, std::move(endpoints));
+  co_return co_await servers::ask_non_voters(sources, std::move(endpoints));
 }
 
 /// After the servers have answered: one that was unsealed then, and is not listed now, is out.

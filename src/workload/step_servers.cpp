@@ -37,7 +37,8 @@ bool unsettled(const Pass& pass, const Observation& seen) {
     const auto server = seen.servers.find(ordinal);
     const bool known = server != seen.servers.end() && server->second.answered;
     labelled += pod.labelled_active ? 1 : 0;
-    if (!pod.ready || !known || pod.labelled_active != server->second.active) {
+    if (!pod.ready || !known || pod.labelled_active != server->second.active ||
+        server->second.lacks_setup) {
       return true;
     }
   }
@@ -61,16 +62,29 @@ ServerView with_memory(ServerView answer, const ServerView& before, WallTime now
 
 using ServerMemories = std::map<int, ServerMemory>;
 
+/// Servers are about to be restarted or removed, or none has led for a while. A settled cluster is
+/// spared the question: there the pods report a failed setup.
+bool needs_setup(const Pass& pass, const Observation& seen) {
+  const bool shrinks =
+      seen.stateful_set && seen.stateful_set->replicas > api::serving_colour(pass.cluster).replicas;
+  return shrinks || rollout_pending(seen) || pass.memory.lasting.contains("QuorumLost");
+}
+
 /// `kept`: of those of the pod's kind; a member of the cluster's memory.
-async::Task<void> ask(Pass& pass, PodView pod, ServerMemories& kept) {
+async::Task<void> ask(Pass& pass, PodView pod, ServerMemories& kept, bool about_setup) {
   ServerMemory& before = kept[pod.ordinal];
   if (before.start != pod.start()) {
     before = ServerMemory{};
     before.start = pod.start();
     pass.memory.waits = 0;
   }
+  about_setup = about_setup || before.view.lacks_setup;
   async::Clock& clock = pass.services.clock;
   auto answer = co_await servers::ask_server(clock, pass.services.bao, pass.endpoint(pod));
+  if (about_setup) {
+    answer = co_await servers::ask_about_setup(
+        clock, pass.services.bao, pass.endpoint(pod), std::move(answer));
+  }
   ServerMemory& server = kept[pod.ordinal];
   if (!answer.answered || answer.initialized) {
     server.uninitialized_since.reset();
@@ -104,11 +118,15 @@ std::vector<Trouble> lasting_trouble(Pass& pass) {
     std::erase_if(found, [](const Trouble& one) { return one.reason == "ServerSealed"; });
   }
   std::vector<Trouble> lasting;
-  for (const auto* reason : {"ServerSealed", kOldNames, "QuorumLost", "PodMissing"}) {
+  for (const auto* reason :
+       {servers::kCannotLead, "ServerSealed", kOldNames, "QuorumLost", "PodMissing"}) {
     const auto trouble = std::find_if(
         found.begin(), found.end(), [&](const Trouble& one) { return one.reason == reason; });
     const bool there = trouble != found.end();
-    if (pass.lasts(reason, there ? trouble->what : "", kTroublePatience)) {
+    // A server that cannot lead may be why nobody leads, so it is not reported later than that.
+    const bool of_setup = std::string_view(reason) == servers::kCannotLead;
+    if (pass.lasts(
+            reason, there ? trouble->what : "", of_setup ? kSetupPatience : kTroublePatience)) {
       lasting.push_back(*trouble);
     }
   }
@@ -135,6 +153,13 @@ async::Task<void> note_trouble(Pass& pass) {
   if (is_new) {
     co_await read_pods_again(pass);
     lasting = lasting_trouble(pass);
+  }
+  // That says why nobody leads, and neither the network nor a restore would help.
+  if (!lasting.empty() && lasting.front().reason == servers::kCannotLead &&
+      nobody_can_lead(pass.observe())) {
+    std::erase_if(lasting, [](const Trouble& one) { return one.reason == "QuorumLost"; });
+    pass.memory.lasting.erase("QuorumLost");
+    pass.facts.leaderless = true;
   }
   for (const Trouble& trouble : lasting) {
     pass.problem(trouble.reason, trouble.message, trouble.needs_person);
@@ -171,12 +196,13 @@ async::Task<void> step_servers(Pass& pass) {
     co_return;
   }
   const bool ask_all = unsettled(pass, seen);
+  const bool about_setup = needs_setup(pass, seen);
   bool waiting = false;
   if (ask_all) {
     for (const auto& [ordinal, pod] : seen.pods) {
       const bool starts_later = seen.named.contains(pod.name + std::string(kLaterMark));
       if (servers::may_answer(pod) && !starts_later) {
-        co_await ask(pass, pod, pass.memory.servers);
+        co_await ask(pass, pod, pass.memory.servers, about_setup);
         const ServerView& view = pass.memory.servers[ordinal].view;
         // Its readiness arrives by watch; only what no watch tells is worth asking again soon.
         waiting = waiting || !view.answered || !view.initialized;
@@ -187,7 +213,7 @@ async::Task<void> step_servers(Pass& pass) {
   if (ask_all && (labelled_active(seen.green.pods) > 0 || active_pods(pass.observe()).empty())) {
     for (const auto& [ordinal, pod] : seen.green.pods) {
       if (servers::may_answer(pod)) {
-        co_await ask(pass, pod, pass.memory.green_servers);
+        co_await ask(pass, pod, pass.memory.green_servers, false);
       }
     }
   }

@@ -75,6 +75,31 @@ std::string cause_of(const PodView& pod) {
       pod.memory_limit);
 }
 
+/// A server with the newest template cannot lead. One with an older template says nothing about
+/// it, and still counts for the quorum: so a restart that takes the change back can go on.
+std::optional<RolloutDecision> doubt_of_setup(const Observation& seen, int next) {
+  std::optional<RolloutDecision> doubt;
+  for (const auto& [ordinal, pod] : seen.pods) {
+    const auto trouble = servers::cannot_lead(seen, ordinal);
+    if (ordinal == next || !trouble || !has_newest(seen, pod)) {
+      continue;
+    }
+    const std::string message = trouble->message + " No other server gets the changed template.";
+    if (servers::failed_setup(seen, ordinal)) {
+      return wait(kTemplateFails, message + " Correct what was changed in spec, or take it back.");
+    }
+    doubt = wait("ServerNotBack", message);
+  }
+  return doubt;
+}
+
+/// A pod that is not Ready may have a server that can lead: its volume is full, say.
+bool may_lead(const Observation& seen, const PodView& pod) {
+  const auto server = seen.servers.find(pod.ordinal);
+  return pod.ready ||
+         (server != seen.servers.end() && server->second.answered && !server->second.sealed);
+}
+
 }  // namespace
 
 bool has_crashed(const PodView& pod) {
@@ -83,6 +108,9 @@ bool has_crashed(const PodView& pod) {
 }
 
 std::optional<RolloutDecision> doubt_of_template(const Observation& seen, int next) {
+  if (auto doubt = doubt_of_setup(seen, next)) {
+    return doubt;
+  }
   for (const auto& [ordinal, pod] : seen.pods) {
     // What waits for a node or for its name says nothing about the template.
     const bool waits = pod.waits_for_name || servers::waits_for_node(pod);
@@ -108,10 +136,21 @@ std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int nex
     return one.first == next || has_newest(seen, one.second);
   });
   const auto leader = active_pod(seen);
-  // One that does not serve gets what may cure it.
+  // One that is down gets what may cure it.
   if (seen.stateful_set->replicas <= 1 || !others_have_it || last == seen.pods.end() ||
-      !last->second.ready || !leader) {
+      !may_lead(seen, last->second)) {
     return std::nullopt;
+  }
+  if (!leader) {
+    const bool may_be_needed = seen.stateful_set->replicas > 2 &&
+                               !api::gets_other_seal(seen.cluster.status) &&
+                               !servers::failed_setup(seen, next);
+    if (!may_be_needed) {
+      return std::nullopt;
+    }
+    return wait("LeaderUnknown",
+                fmt::format("{} keeps the old template until a server leads with the changed one.",
+                            last->second.name));
   }
   std::optional<RolloutDecision> short_wait;
   for (const auto& [ordinal, pod] : seen.pods) {

@@ -16,8 +16,8 @@ inline constexpr const char* kTemplateFails = "TemplateFails";
 /// that its node caused does not count.
 bool has_crashed(const PodView& pod);
 
-/// A server has the newest template already and crashes, or may yet: no other one gets that
-/// template, whatever is wrong with it. `next` has its turn and is not asked.
+/// A server has the newest template already and crashes or cannot lead, or may yet: no other one
+/// gets that template, whatever is wrong with it. `next` has its turn and is not asked.
 std::optional<RolloutDecision> doubt_of_template(const Observation& seen, int next);
 
 /// `next` is the last server without the newest template, and no server with it has led for long

@@ -35,7 +35,12 @@ class Restore(RestoreStory):
         self.assertEqual(claim["digest"], self.store.manifest(key)["digest"])
         released = restoring.condition(vault, "undo", "RecoveryReleased")
         self.assertEqual((released["status"], released["reason"]), ("True", "Recovered"))
-        self.assertEqual(vault.identities(), before, "a server was restarted")
+        leader = vault.leader()
+        for name in set(before) - {leader}:  # they have the policies and mounts from before
+            restarted = lambda name=name: vault.identities().get(name, before[name]) != before[name]
+            until(f"{name} to be restarted", restarted, 180, last=vault.describe)
+        vault.wait_running_pods(len(before))
+        self.assertEqual(vault.identities()[leader], before[leader], "the leader was restarted")
         self.assertEqual(vault.cluster_ids(), identity)
         self.assertEqual(vault.condition("Restoring").get("status", "False"), "False")
         backing_up.ask(vault, "afterwards")

@@ -1,6 +1,7 @@
 # The world, shared with the fault tier, and the scenario tier.
 add_library(scenario STATIC script.cpp world.cpp reading.cpp stage.cpp stage_damage.cpp stage_look.cpp stage_kubernetes.cpp stage_groups.cpp invariants.cpp upgrade_commands.cpp backup_commands.cpp restore_commands.cpp drill_commands.cpp colour_commands.cpp watch_commands.cpp move_commands.cpp taken_over_commands.cpp hashed_names.cpp)
 target_sources(scenario PRIVATE people_commands.cpp velero.cpp)
+target_sources(scenario PRIVATE setup_commands.cpp)
 target_include_directories(scenario PUBLIC ${CMAKE_SOURCE_DIR}/test)
 target_link_libraries(scenario PUBLIC baokeeper_app sim_bao sim_kube sim_objectstore)
 
@@ -28,6 +29,8 @@ baokeeper_stories(stories_of_other_operators taken_over taken_over_paused taken_
 baokeeper_stories(stories_of_surroundings taken_over_on_1_30 status_refused gateway_not_accepted service_monitor_interval)
 baokeeper_stories(stories_of_plugins plugin_upgrade plugin_upgrade_conflict plugin_blue_green_conflict plugin_new_version
                   plugin_edit_conflict upgrade_namespace_locked seal_leaves_plugin move_in_plugins)
+baokeeper_stories(stories_of_leading setup_fails_restart setup_fails_as_leader setup_fails_everywhere upgrade_setup_fails
+                  upgrade_setup_fails_as_leader restore_setup_fails stale_cache stale_cache_quorum)
 baokeeper_stories(stories_of_logins login_keys login_keys_missed login_keys_not_followed nobody_signs_in upgrade_refused_right)
 baokeeper_stories(stories_of_keys seal_key_awaited seal_key_copies seal_key_named seal_refuses_keys seal_refuses_label
                   seal_refuses_self_init restored_elsewhere template_crashes pod_terminating secret_owners secrets_refuse_changes)

@@ -318,7 +318,13 @@ void Invariants::taken_down(const std::string& pod, const std::string& cluster, 
     voters += member.voter ? 1 : 0;
     left += member.voter && other != nullptr && other != server && group.follows(*other) ? 1 : 0;
   }
-  const bool up = server->participates();
+  const bool can_serve =
+      group.leader() != nullptr || std::ranges::any_of(members, [this](const auto& member) {
+        const auto* one = world_.fleet.find(member.server_key);
+        return one != nullptr && one->participates() && !sim::setup_failure(*one);
+      });
+  // Where no server can lead there is no service left to keep.
+  const bool up = server->participates() && can_serve;
   auto& down = down_[cluster];
   // Of two voters none can go without the quorum: a cluster that grows from one is left to itself.
   if (up && voters > 2 && left < voters / 2 + 1) {

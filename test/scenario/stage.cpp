@@ -3,6 +3,7 @@
 #include "scenario/hashed_names.hpp"
 #include "scenario/reading.hpp"
 #include "scenario/refusal.hpp"
+#include "scenario/setup_commands.hpp"
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
@@ -227,6 +228,7 @@ std::string Stage::perform(const std::string& line) {
     trace = trace ? trace : drills_.perform(name, arguments);
     trace = trace ? trace : colours_.perform(name, arguments);
     trace = trace ? trace : watches_.perform(name, arguments);
+    trace = trace ? trace : perform_setup_command(*this, name, arguments);
     trace = trace ? trace : people_.perform(name, arguments);
     trace = trace ? trace : moves_.perform(name, arguments);
     trace = trace ? trace : taken_over_.perform(name, arguments);

@@ -248,6 +248,9 @@ class Client {
   /// Whether a server that says that it is healthy serves clients, too: a question that needs no
   /// token and goes the way of theirs. ServerError: it does not, as when it can write no audit log.
   virtual async::Task<Result<Done>> serves(Endpoint at) = 0;
+  /// Whether an unsealed server of 2.6 or later has not completed its setup after unsealing: it
+  /// then answers no request itself. Needs no token and no leader, and is not audited.
+  virtual async::Task<Result<bool>> lacks_setup(Endpoint at) = 0;
   /// GET sys/host-info: the file systems on devices, of this very server. One of the network or in
   /// memory is not among them.
   virtual async::Task<Result<std::vector<FileSystem>>> file_systems(Endpoint at, Token token) = 0;

@@ -54,13 +54,21 @@ bao::Endpoint endpoint_of(const api::Cluster& cluster,
 
 /// Health, and of an unsealed server who leads and how far it has come.
 async::Task<ServerView> ask_server(async::Clock& clock, bao::Client& bao, bao::Endpoint at);
-/// Starts to ask each of them, all at once. REQUIRES: `into` outlives the tasks in `group`
+/// `view`, the answer of `at`, and of a standby whether it has completed its setup.
+async::Task<ServerView> ask_about_setup(async::Clock& clock,
+                                        bao::Client& bao,
+                                        bao::Endpoint at,
+                                        ServerView view);
+/// Starts to ask each of them both, all at once. REQUIRES: `into` outlives the tasks in `group`
 void ask_each(const Sources& sources,
               async::TaskGroup& group,
               Endpoints servers,
               std::map<int, ServerView>& into);
 /// The same, to its end.
 async::Task<std::map<int, ServerView>> ask_servers(const Sources& sources, Endpoints servers);
+
+/// ask_server() alone, of all at once: for servers that never lead.
+async::Task<std::map<int, ServerView>> ask_non_voters(const Sources& sources, Endpoints servers);
 
 /// The configuration that `pod` gave. Nothing where it does not name itself leader, and nobody
 /// else: without a quorum, or after it was put off, a server shows a copy of its own. `autopilot`:

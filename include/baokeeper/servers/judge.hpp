@@ -60,17 +60,34 @@ bool others_hold_quorum(const ServerSet& set,
 std::optional<Trouble> not_up(const ServerSet& set, int ordinal);
 /// Of a server that is up: its applied index has not passed a commit made after it started, or is
 /// more than `max_lag` entries behind the leader's, `front`.
+std::optional<Trouble> not_replicating(const ServerSet& set,
+                                       int ordinal,
+                                       std::uint64_t front,
+                                       std::uint64_t max_lag = kMaxLag);
+/// Of a server that is to take over from others: it cannot_lead(), or is not_replicating().
 std::optional<Trouble> not_following(const ServerSet& set,
                                      int ordinal,
                                      std::uint64_t front,
                                      std::uint64_t max_lag = kMaxLag);
+
+inline constexpr const char* kCannotLead = "ServerCannotLead";
+/// Its pod reports that its setup after unsealing failed. Such a server is Ready, replicates and
+/// votes, and gives up at once when it wins an election.
+std::optional<Trouble> failed_setup(const ServerSet& set, int ordinal);
+/// That, or its own answer shows that it has not completed the setup. The answer alone has no cause
+/// in it, and may be over in a second: a leader that steps down does its setup again.
+std::optional<Trouble> cannot_lead(const ServerSet& set, int ordinal);
+/// The same as a sentence; "" where nothing is known against it.
+std::string why_it_cannot_lead(const PodView& pod, const ServerView& server);
+
 /// True where the only thing missing is a commit to measure with.
 bool lacks_commit(const ServerSet& set, int ordinal);
 
 // Of servers that have a Raft cluster to themselves.
 std::optional<int> leader_of(const LedSet& set);
 Trouble leader_trouble(const LedSet& set);
-/// The server is up, a voter in the leader's configuration, and follows. Nothing: it is back.
+/// The server is up, a voter in the leader's configuration, and replicates. Nothing: it is
+/// back for the quorum, even if it cannot lead: a change that cures it must be able to go on.
 std::optional<Trouble> not_back(const LedSet& set, int ordinal);
 /// Voters of the leader's configuration; `replicas` where it was not read.
 int voters_of(const LedSet& set, int replicas);

@@ -90,6 +90,9 @@ struct PodView {
   /// Another operator made it. Its program kills the server as soon as the pod is to end, so that a
   /// leader has no time to hand over.
   bool of_another = false;
+  // What its program reports of the server that runs now; pods of earlier releases report nothing.
+  std::string setup_error{};  // why the setup after unsealing failed, without secrets
+  bool stale_cache = false;   // it caught up by a snapshot: not Ready, and still a voter
 
   /// Names one start of the container: what a server answered proves nothing after the next start.
   std::string start() const { return uid + "/" + std::to_string(restarts) + "/" + started_at; }
@@ -138,6 +141,7 @@ struct ServerView {
   std::optional<std::uint64_t> commit_after_start;
   bool changes_seal = false;  // opened with both seals, and none has led with the new one yet
   bool leads_between_seals = false;  // only sys/leader says so, because health fails
+  bool lacks_setup = false;  // a standby that has not completed its setup, where it was asked
 };
 
 /// A server as the leader's Raft configuration lists it.

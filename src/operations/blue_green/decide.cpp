@@ -164,6 +164,9 @@ Step decide_active(const Record& record, const Observation& seen) {
   }
   // Where there is only one direction left it goes on as soon as it can, whoever was told.
   const bool stands = status.failure && !(is_closed(status, seen) && !is_early(status, seen));
+  if (const auto back = stands ? std::nullopt : decide_green_cannot_lead(record, seen)) {
+    return *back;
+  }
   const Step step =
       stands
           ? Step{}

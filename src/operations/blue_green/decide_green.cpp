@@ -78,6 +78,9 @@ std::optional<Trouble> hopeless(const Mesh& mesh, const Observation& seen) {
   if (auto trouble = mesh.broken(Side::Green)) {
     return trouble;
   }
+  if (auto trouble = mesh.failed_setup(Side::Green)) {
+    return trouble;
+  }
   return wrong_version(mesh, seen);
 }
 

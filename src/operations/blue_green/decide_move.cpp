@@ -38,6 +38,20 @@ Step remove_workload(const BlueGreenStatus& status, const Observation& seen) {
 
 }  // namespace
 
+std::optional<Step> decide_green_cannot_lead(const Record& record, const Observation& seen) {
+  const BlueGreenStatus& status = *record.blue_green;
+  const Mesh mesh(status, seen);
+  const auto leader = mesh.leader();
+  const auto trouble = mesh.failed_setup(Side::Green);
+  const bool moves_votes =
+      status.phase == BlueGreenPhase::Promoting || status.phase == BlueGreenPhase::DemotingBlue;
+  if (!trouble || !moves_votes || !leader || leader->side != Side::Blue ||
+      is_closed(status, seen)) {
+    return std::nullopt;
+  }
+  return unwind_if(seen.wish.back_on_job_failure, record, seen, trouble->reason, trouble->message);
+}
+
 Step decide_promoting(const Record& record, const Observation& seen) {
   if (is_job_done(*record.blue_green, seen)) {
     return advance(BlueGreenPhase::DemotingBlue);

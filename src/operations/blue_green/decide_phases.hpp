@@ -20,6 +20,9 @@ Step decide_snapshot(const Record& record, const Observation& seen);
 Step decide_deploying(const Record& record, const Observation& seen);
 Step decide_joining(const Record& record, const Observation& seen);
 Step decide_syncing(const Record& record, const Observation& seen);
+/// Some failures of the setup show only when Blue hands over. Its leader then leads again, and the
+/// upgrade is rolled back at once: each further hand-over would cost ten seconds without a leader.
+std::optional<Step> decide_green_cannot_lead(const Record& record, const Observation& seen);
 Step decide_promoting(const Record& record, const Observation& seen);
 Step decide_demoting(const Record& record, const Observation& seen);
 Step decide_cleanup(const Record& record, const Observation& seen);

@@ -135,7 +135,10 @@ std::optional<Trouble> Mesh::not_caught_up(Node node) const {
         "NotInRaft", fmt::format("{} is not in the Raft configuration.", name(node)), node.ordinal};
   }
   const auto& front = view(lead->side).servers.at(lead->ordinal);
-  return not_following(view(node.side), node.ordinal, front.applied_index, kMaxLag);
+  // Of Blue only the votes are needed, and so it is of Green once one of its servers has led.
+  return node.side == Side::Green && lead->side == Side::Blue && !is_closed(status_, seen_)
+             ? not_following(view(node.side), node.ordinal, front.applied_index, kMaxLag)
+             : not_replicating(view(node.side), node.ordinal, front.applied_index, kMaxLag);
 }
 
 std::optional<Trouble> Mesh::any_not_up(Side side) const {
@@ -178,6 +181,15 @@ std::optional<Trouble> Mesh::broken(Side side) const {
     if (is_broken(view(side), ordinal)) {
       return Trouble{
           "GreenPodBroken", fmt::format("{} cannot start{}", pod.name, words_of(pod)), ordinal};
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<Trouble> Mesh::failed_setup(Side side) const {
+  for (const auto& [ordinal, pod] : view(side).pods) {
+    if (auto trouble = servers::failed_setup(view(side), ordinal)) {
+      return trouble;
     }
   }
   return std::nullopt;

@@ -63,6 +63,8 @@ class Mesh {
   std::optional<Node> lacking_commit(Side side) const;
   /// A pod of `side` that cannot start, and says so.
   std::optional<Trouble> broken(Side side) const;
+  /// A pod of `side` that reports why its server cannot lead.
+  std::optional<Trouble> failed_setup(Side side) const;
   bool has_pods(Side side) const { return !view(side).pods.empty(); }
 
  private:

@@ -89,6 +89,9 @@ Step decide_stuck(const api::Restore& restore, const Observation& seen, std::str
 Step decide_job(const api::Restore& restore, const Observation& seen) {
   switch (seen.job.kind) {
     case JobKind::Running:
+      if (!seen.cannot_lead.empty()) {
+        return report_cannot_lead(seen.cannot_lead);
+      }
       return wait("RestoreRunning",
                   fmt::format("Job {} runs.", restore.status.execution->job_name));
     case JobKind::NeverScheduled:

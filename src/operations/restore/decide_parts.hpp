@@ -50,6 +50,8 @@ Step decide_deletion(const api::Restore& restore, const Observation& seen);
 Step decide_login(const api::Restore& restore, const Observation& seen);
 /// What is only waited for, and told once it lasts.
 Step report(std::string reason, std::string message);
+/// The restored data is there, and a server's setup fails on it. `why`: servers/judge.hpp.
+Step report_cannot_lead(const std::string& why);
 Step refuse(const api::FieldProblem& problem);
 /// Its pod is deleted, and the StatefulSet makes another one.
 Step restart(const Server& server, std::string reason, std::string why);

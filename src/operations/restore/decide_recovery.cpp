@@ -4,6 +4,7 @@
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/restore_target.hpp"
+#include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
 
@@ -49,6 +50,10 @@ Step report(std::string reason, std::string message) {
   return made;
 }
 
+Step report_cannot_lead(const std::string& why) {
+  return report(servers::kCannotLead, "The snapshot was sent. " + why);
+}
+
 Step decide_login(const api::Restore& restore, const Observation& seen) {
   switch (seen.login) {
     case Login::Works:
@@ -85,6 +90,9 @@ Step decide_servers(const Observation& seen, bool restarts) {
     if (!server.is_there()) {
       return report("WaitingForPod", fmt::format("{} does not answer.", server.name));
     }
+  }
+  if (leaders(seen) == 0 && !seen.cannot_lead.empty()) {
+    return report_cannot_lead(seen.cannot_lead);
   }
   if (leaders(seen) != 1) {
     return report(

@@ -14,6 +14,7 @@
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/base/sentences.hpp"
+#include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
 
@@ -122,6 +123,10 @@ Step decide_restored_server(const api::Restore& restore, const Observation& seen
     return server.sealed_for >= kSealedForGood
                ? target_of_another_seal(restore, true)
                : report("VoterHealthUnavailable", fmt::format("{} is sealed.", server.name));
+  }
+  if (const auto why = servers::why_it_cannot_lead(server, server);
+      !server.setup_error.empty() && !why.empty()) {
+    return report(servers::kCannotLead, why);
   }
   if (!server.active) {
     return report("VoterHealthUnavailable", fmt::format("{} does not lead yet.", server.name));

@@ -6,6 +6,7 @@
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/sentences.hpp"
 #include "baokeeper/resources/restore_job.hpp"
+#include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
 
@@ -314,6 +315,9 @@ RestoreStatus next_status(const api::Restore& restore,
       observe(draft, step, seen);
       break;
     case Change::Report:
+      if (step.reason == servers::kCannotLead) {
+        status.message = step.message;
+      }
       draft.set(
           api::condition::kRecoveryReleased, ConditionStatus::False, step.reason, step.message);
       break;

@@ -76,6 +76,7 @@ struct Observation {
   std::chrono::seconds preparation{resources::kRestorePreparation};  // the time that it has
   std::optional<job::RestoreReport> report;
   Executors executors = Executors::Ended;
+  std::string cannot_lead{};  // why the server that got the snapshot does not lead; may be empty
   // Asked only after the end of the Job.
   std::vector<Server> servers;            // those that there should be, by ordinal
   Login login = Login::Unasked;           //

@@ -216,6 +216,13 @@ Observation observe(const kube::Store& store,
   seen.cluster = view_cluster(*cluster);
   seen.preparation = resources::restore_preparation(restore, *cluster);
   if (restore.status.execution) {
+    const auto& claim = restore.status.submission_claim;
+    for (const auto& [ordinal, pod] :
+         servers::pods_of(store, cluster->key, api::stateful_set_name(*cluster))) {
+      if (claim && pod.uid == claim->target_pod_uid) {
+        seen.cannot_lead = servers::why_it_cannot_lead(pod, {});
+      }
+    }
     const auto replicas = servers::read_replica_set(store, *cluster);
     // A pod that was to end long ago is on a node that is gone.
     seen.read_replicas_run = (replicas.stateful_set && replicas.stateful_set->replicas > 0) ||

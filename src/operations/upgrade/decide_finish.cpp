@@ -69,11 +69,16 @@ Step take_back(const Record& record, const Observation& seen, int ordinal) {
     return wait(upgrade.failure->reason,
                 fmt::format("{} is being taken back.", seen.pod_name(ordinal)));
   }
-  if (pod->second.revision == set->current_revision) {
+  // Once the last pod is Ready the StatefulSet forgets the old template, even if nobody leads. Then
+  // only its image can go back.
+  const bool forgotten = set->current_revision == set->update_revision;
+  if (forgotten ? may_stand_for(pod->second.image, upgrade.from_image)
+                : pod->second.revision == set->current_revision) {
     return act(Act::ReleaseLock);
   }
+  const bool in_place = forgotten || upgrade.mode == UpgradeMode::InPlace;
   Step step =
-      act_on(upgrade.mode == UpgradeMode::InPlace ? Act::PatchPodInPlace : Act::DeletePod,
+      act_on(in_place ? Act::PatchPodInPlace : Act::DeletePod,
              ordinal,
              fmt::format("{} goes back to {}.", seen.pod_name(ordinal), upgrade.from_version));
   step.image = upgrade.from_image;
@@ -103,9 +108,13 @@ Step stop(const Record& record, const Observation& seen, std::string reason, std
     return step;
   }
   const bool old_template_known = set && set->current_revision != set->update_revision;
-  if (old_template_known && upgrade.way_back == WayBack::Open && !is_revert(upgrade)) {
+  const bool can_go_back = old_template_known || (set && step.reason == servers::kCannotLead);
+  if (can_go_back && upgrade.way_back == WayBack::Open && !is_revert(upgrade)) {
     step.partition = upgrade.current_partition + 1;
-    step.message += fmt::format(" It is taken back to {}.", upgrade.from_version);
+    // The message may be about another server than the one in flight.
+    step.message += fmt::format(" {} is taken back to {}.",
+                                step.reason == servers::kCannotLead ? upgrade.current_pod : "It",
+                                upgrade.from_version);
   }
   return step;
 }

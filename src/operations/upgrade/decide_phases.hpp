@@ -22,6 +22,8 @@ Step decide_pull_image(const Record& record, const Observation& seen);
 Step decide_place_leader(const Record& record, const Observation& seen);
 Step decide_accept_template(const Record& record, const Observation& seen);
 Step decide_pods(const Record& record, const Observation& seen);
+/// The stop at a server that cannot lead with the target. Nothing: none is known.
+std::optional<Step> decide_failed_setup(const Record& record, const Observation& seen);
 Step decide_converge(const Record& record, const Observation& seen);
 
 /// What spec.upgrade.preUpgradeSnapshot asks for, where it is not there yet: not before an upgrade
@@ -44,6 +46,8 @@ Step advance_from(api::UpgradePhase phase, const Record& record, const Observati
 
 /// The ordinal of the pod being updated, or the next one; -1 when none is left.
 int target_of(const api::UpgradeStatus& upgrade);
+/// Its pod has the newest template and the target image. REQUIRES: seen.stateful_set
+bool is_updated(const Record& record, const Observation& seen, int ordinal);
 bool in_flight(const api::UpgradeStatus& upgrade);
 /// True when this upgrade leads back to what ran before it.
 bool is_revert(const api::UpgradeStatus& upgrade);

@@ -27,13 +27,6 @@ bool contains(const std::vector<int>& list, int value) {
   return std::find(list.begin(), list.end(), value) != list.end();
 }
 
-bool is_updated(const Record& record, const Observation& seen, int ordinal) {
-  const auto pod = seen.pods.find(ordinal);
-  return pod != seen.pods.end() && !pod->second.deleting &&
-         pod->second.revision == seen.stateful_set->update_revision &&
-         may_stand_for(pod->second.image, record.upgrade->target_image);
-}
-
 /// A new server leads, and standbys that are not upgraded yet cannot hand requests on to it.
 bool strands_standbys(const Record& record, const Observation& seen) {
   const auto leader = leader_of(seen);
@@ -42,6 +35,16 @@ bool strands_standbys(const Record& record, const Observation& seen) {
            return entry.second.answered &&
                   !can_forward(entry.second.version, seen.servers.at(*leader).version);
          });
+}
+
+/// A server that has the target also has to be able to lead. Of the others only the vote is needed,
+/// and so it is on the way back.
+std::optional<Trouble> not_ready_to_take_over(const Record& record,
+                                              const Observation& seen,
+                                              int ordinal) {
+  const auto trouble = not_back(seen, ordinal);
+  const bool has_target = is_updated(record, seen, ordinal) && !is_revert(*record.upgrade);
+  return trouble || !has_target ? trouble : cannot_lead(seen, ordinal);
 }
 
 /// May `target` be taken down? Nothing: yes.
@@ -65,7 +68,7 @@ std::optional<Step> guard(const Record& record, const Observation& seen, int tar
     if (lacks_commit(seen, ordinal)) {
       return act_on(Act::MakeCommit, ordinal);
     }
-    const auto trouble = not_back(seen, ordinal);
+    const auto trouble = not_ready_to_take_over(record, seen, ordinal);
     if (!trouble || (hurry && trouble->ordinal >= 0)) {
       continue;
     }
@@ -277,7 +280,7 @@ Step await_server(const Record& record, const Observation& seen, int target) {
     const Trouble trouble = leader_trouble(seen);
     return wait(trouble.reason, trouble.message);
   }
-  if (const auto trouble = not_back(seen, target)) {
+  if (const auto trouble = not_ready_to_take_over(record, seen, target)) {
     return lacks_commit(seen, target) ? act_on(Act::MakeCommit, target)
                                       : wait(trouble->reason, trouble->message);
   }
@@ -285,6 +288,13 @@ Step await_server(const Record& record, const Observation& seen, int target) {
 }
 
 }  // namespace
+
+bool is_updated(const Record& record, const Observation& seen, int ordinal) {
+  const auto pod = seen.pods.find(ordinal);
+  return pod != seen.pods.end() && !pod->second.deleting &&
+         pod->second.revision == seen.stateful_set->update_revision &&
+         may_stand_for(pod->second.image, record.upgrade->target_image);
+}
 
 bool must_hurry(const Record& record, const Observation& seen) {
   const auto& upgrade = *record.upgrade;
@@ -308,6 +318,9 @@ Step decide_pods(const Record& record, const Observation& seen) {
       set->partition < upgrade.current_partition) {
     return wait("TemplateNotRendered",
                 "The StatefulSet does not carry the target and its partition any more.");
+  }
+  if (const auto stopped = decide_failed_setup(record, seen)) {
+    return *stopped;
   }
   const int target = target_of(upgrade);
   if (target < 0) {

@@ -70,6 +70,9 @@ Server& Fleet::start(ServerSpec spec) {
   server.known_leader.clear();
   server.traffic_keys.clear();
   server.exit_message.clear();
+  server.setup_failures = &setup_failures_;
+  server.error_as_leader.clear();
+  server.stale_cache = false;
   std::erase_if(directories_, [](const auto& directory) { return directory.expired(); });
   directories_.push_back(server.spec.data);
 
@@ -330,6 +333,30 @@ void Fleet::seal(const std::string& key) {
     leave_group(*server, RaftGroup::Loss::Terminated);
     changed(*server);
   }
+}
+
+void Fleet::fail_setup(const std::string& what, std::optional<SetupFailure> failure) {
+  if (failure) {
+    setup_failures_[what] = std::move(*failure);
+  } else {
+    setup_failures_.erase(what);
+  }
+  for (const auto& [key, server] : servers_) {
+    if (server->participates() && !is_active(*server)) {
+      server->data().group->evaluate();
+      changed(*server);
+    }
+  }
+}
+
+bool Fleet::install_snapshot(const std::string& key) {
+  auto* server = find(key);
+  if (server == nullptr || !server->participates() || is_active(*server)) {
+    return false;
+  }
+  server->stale_cache = true;
+  changed(*server);
+  return true;
 }
 
 void Fleet::leave_group(Server& server, RaftGroup::Loss why) {

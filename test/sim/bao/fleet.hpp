@@ -74,6 +74,10 @@ class Fleet {
   void fail_version(const std::string& version, std::string words) {
     failing_versions_[version] = std::move(words);
   }
+  /// The setup of servers that `what` names (SetupFailures) fails from now on, or no longer.
+  void fail_setup(const std::string& what, std::optional<SetupFailure> failure);
+  /// It catches up by a snapshot from the leader. False: it is no standby.
+  bool install_snapshot(const std::string& key);
   /// Makes a group with `server` as its only voter and unseals it. Its writes so far are in
   /// `storage` up to the group's first index.
   std::shared_ptr<RaftGroup> initialize(Server& server);
@@ -116,6 +120,7 @@ class Fleet {
   std::set<std::string> refusing_;
   std::set<std::string> failing_paths_;
   std::map<std::string, std::string> failing_versions_;
+  SetupFailures setup_failures_;
   std::vector<Observer> change_observers_;
   std::vector<Observer> exit_observers_;
   unsigned tokens_ = 0;

@@ -6,6 +6,7 @@
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/quantity.hpp"
+#include "baokeeper/base/server_report.hpp"
 
 #include <fmt/format.h>
 
@@ -348,6 +349,7 @@ async::Task<void> PodWorker::attend(Server& server) {
     }
     auto next = fills ? std::min(full_at, probe(server)) : probe(server);
     co_await publish_labels(server);
+    co_await publish_report(server);
     co_await publish();
     next = kill_at ? std::min(next, *kill_at) : next;
     co_await wait_until(next);
@@ -386,7 +388,8 @@ async::TimePoint PodWorker::probe_readiness(const Server& server) {
   const auto& container = container_of(pod_, container_);
   auto& state = state_.container;
   const auto status = Fleet::health_status(server);
-  const bool healthy = status == 200 || (status == 429 && held_until_ <= now);
+  const bool healthy = status == 200 || (status == 429 && held_until_ <= now &&
+                                         (!server.stale_cache || kubelet_.earlier_release));
   if (healthy != healthy_) {
     healthy_ = healthy;
     healthy_since_ = now;
@@ -423,6 +426,7 @@ void PodWorker::record_exit(const Server& server) {
   ++container.restart_count;
   out_of_memory_ = false;
   labels_.clear();
+  reported_ = reported_.empty() ? "" : "of an earlier container";
 }
 
 // The first restart comes at once, later ones wait longer and longer; a calm run starts over.
@@ -568,6 +572,30 @@ async::Task<void> PodWorker::publish_labels(const Server& server) {
   const auto patched = co_await kubelet_.api_.merge_patch(ref(), patch, options);
   if (patched.ok()) {
     labels_ = std::move(labels);
+  }
+}
+
+// What `baokeeper pod run` notes, and `baokeeper pod probe` reports.
+async::Task<void> PodWorker::publish_report(const Server& server) {
+  const bool as_standby = fails_as_standby(server) && !Fleet::is_active(server);
+  const std::string error =
+      without_secrets(as_standby ? setup_failure(server)->error : server.error_as_leader);
+  const std::string news = (server.stale_cache ? "stale\n" : "") + error;
+  if (news == reported_ || kubelet_.earlier_release || gone_) {
+    co_return;
+  }
+  const auto value = [this](bool holds, std::string_view text) {
+    return holds ? json::value(server_report(kubelet_.clock_.wall_now(), text)) : json::value();
+  };
+  kube::Object patch;
+  auto& annotations = kube::make_at(patch, {"metadata", "annotations"});
+  annotations[kSetupErrorAnnotation] = value(!error.empty(), error);
+  annotations[kStaleCacheAnnotation] = value(server.stale_cache, "caught up by a snapshot");
+  kube::WriteOptions options;
+  options.field_manager = "openbao";
+  const auto patched = co_await kubelet_.api_.merge_patch(ref(), patch, options);
+  if (patched.ok()) {
+    reported_ = news;
   }
 }
 

@@ -58,6 +58,7 @@ class PodWorker {
   async::Task<void> finish();
   async::Task<void> publish();
   async::Task<void> publish_labels(const Server& server);
+  async::Task<void> publish_report(const Server& server);
   async::Task<void> wait_until(async::TimePoint deadline);
   async::Task<void> pause(async::Duration duration);
 
@@ -83,6 +84,7 @@ class PodWorker {
   PodState state_;
   kube::Object published_;
   kube::Object labels_;
+  std::string reported_;  // what publish_report() wrote last
   async::TimePoint container_started_{};
   async::TimePoint held_until_{};                     // a standby that was away is not Ready before
   std::optional<async::TimePoint> startup_probe_at_;  // once the server listens

@@ -334,6 +334,13 @@ void RaftGroup::elect() {
   };
   std::vector<Server*> candidates;
   std::ranges::copy_if(voters, std::back_inserter(candidates), electable);
+  // Each of them wins sooner or later, unless one that can lead comes first.
+  const bool able = std::ranges::any_of(candidates, [this](const Server* candidate) {
+    return candidate != excluded_ && !setup_failure(*candidate);
+  });
+  std::erase_if(candidates, [this, able](Server* candidate) {
+    return able ? setup_failure(*candidate).has_value() : fails_setup(*candidate);
+  });
   if (candidates.size() > 1) {
     std::erase(candidates, excluded_);
   }
@@ -358,6 +365,8 @@ void RaftGroup::elect() {
 void RaftGroup::activate(Server& winner) {
   truncate_to(winner);
   leader_ = &winner;
+  winner.error_as_leader.clear();
+  winner.stale_cache = false;
   excluded_ = nullptr;
   next_.clear();
   ++term_;
@@ -370,6 +379,16 @@ void RaftGroup::activate(Server& winner) {
   }
   context_.changed(winner);
   evaluate();
+}
+
+// It gives leadership up before it has become active.
+bool RaftGroup::fails_setup(Server& winner) {
+  const auto failure = setup_failure(winner);
+  if (failure && winner.error_as_leader.empty()) {
+    winner.error_as_leader = failure->error;
+    context_.changed(winner);
+  }
+  return failure.has_value();
 }
 
 // Once a minor version has led, an earlier one cannot become active on that data any more.
@@ -420,6 +439,10 @@ bool RaftGroup::replace(const std::map<std::string, boost::json::value>& values,
   traffic_keys_ = cluster_id_;
   if (!can_activate(*leader_)) {
     return false;
+  }
+  if (setup_failure(*leader_)) {
+    lose_leader(Loss::SteppedDown);
+    return true;
   }
   note_version();
   return true;

@@ -76,6 +76,8 @@ class RaftGroup {
   /// namespace, or by a file peers.json when all start.
   void readdress(const std::function<std::string(const Member&)>& address);
 
+  /// Something about its servers has changed: replicates, or elects a leader.
+  void evaluate();
   /// True when the leader can commit.
   bool has_quorum() const;
   /// Whether the leader replicates to `server` now (true for the leader itself).
@@ -113,12 +115,12 @@ class RaftGroup {
   Server* live(const Member& member) const;
   std::vector<Server*> live_voters() const;
   std::size_t majority() const;
-  void evaluate();
   void replicate();
   void lose_leader(Loss why);
   void schedule_election();
   void elect();
   void activate(Server& winner);
+  bool fails_setup(Server& winner);
   bool can_activate(const Server& server) const;
   void truncate_to(Server& winner);
   void note_version();

@@ -4,6 +4,7 @@
 
 #include "sim/bao/data_directory.hpp"
 #include "sim/bao/server_config.hpp"
+#include "sim/bao/setup.hpp"
 
 #include "baokeeper/async/clock.hpp"
 
@@ -65,6 +66,9 @@ struct Server {
   /// Keys for the traffic between servers, read when it first takes part after a start. Two servers
   /// with different ones refuse each other.
   std::string traffic_keys;
+  const SetupFailures* setup_failures = nullptr;  // the Fleet's
+  std::string error_as_leader;  // why it gave up when it won an election, since it started
+  bool stale_cache = false;     // it got a snapshot as a standby, and has not led since
   int exit_code = 0;
   std::string exit_message;
 

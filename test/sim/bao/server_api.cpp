@@ -105,6 +105,12 @@ async::Task<bao::Answer> ServerApi::answer(Call call) {
   if (!server->unsealed) {
     co_return error(503, "Vault is sealed");
   }
+  if (call.path == "sys/host-info" && fails_as_standby(*server) && !Fleet::is_active(*server)) {
+    co_return error(400, "cannot forward local-only request");
+  }
+  if (call.path == "sys/host-info" && !call.ns.empty()) {
+    co_return error(404, "namespace not found");
+  }
   const bool is_open = call.path == "sys/internal/ui/mounts";
   if (server->data().free_percent == 0 && (is_open || !is_forwarded(call))) {
     co_return error(500, "internal error");
