@@ -13,7 +13,7 @@ namespace baokeeper::workload {
 namespace {
 
 /// Nobody watches routes, so a new one is read again until its controller has had time to answer.
-constexpr std::chrono::seconds kTimeToAnswer{30};
+constexpr std::chrono::seconds kTimeForRouteStatus{30};
 constexpr std::chrono::seconds kAnswerPause{10};
 
 bool check_route_status(Pass& pass, const kube::Object& live) {
@@ -24,7 +24,7 @@ bool check_route_status(Pass& pass, const kube::Object& live) {
   }
   const auto created = parse_rfc3339(kube::text_at(live, {"metadata", "creationTimestamp"}));
   const bool is_new =
-      created && std::chrono::abs(pass.services.clock.wall_now() - *created) < kTimeToAnswer;
+      created && std::chrono::abs(pass.services.clock.wall_now() - *created) < kTimeForRouteStatus;
   if (is_new) {
     pass.wake_after(kAnswerPause);
   }
