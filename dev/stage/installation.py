@@ -42,9 +42,9 @@ def _run(*command):
     return done.stdout
 
 
-def helm(*words, fails=False):
+def helm(*words, fails=False, program="helm"):
     """What Helm says in the operator's namespace; it has to end as expected."""
-    command = [str(CLUSTER_CACHE / "helm"), *map(str, words), "--namespace", NAMESPACE]
+    command = [str(CLUSTER_CACHE / program), *map(str, words), "--namespace", NAMESPACE]
     done = subprocess.run(command, capture_output=True, text=True, check=False)
     if (done.returncode != 0) != fails:
         raise AssertionError(f"{' '.join(command)}\n{done.stdout}{done.stderr}")

@@ -45,9 +45,16 @@ class WithFlux(DeliveryStory):
     def test_it_installs_the_operator_and_a_cluster(self):
         self.without_the_operator()
         flux = self.start(Flux)
-        flux.apply(*self.from_the_manual("Flux"))
+        source, release = self.from_the_manual("Flux")
+        flux.apply(source, release)
         ready = lambda found: condition(found, "Ready").get("status") == "True"
         flux.wait("the operator's release", "HelmRelease", "baokeeper", ready)
+
+        # With this strategy Flux appends "+" and the commit to the chart's version.
+        release["spec"]["chart"]["spec"]["reconcileStrategy"] = "Revision"
+        flux.apply(release)
+        upgraded = lambda found: ready(found) and "+" in condition(found, "Ready")["message"]
+        flux.wait("the operator's release with a commit in its version", "HelmRelease", "baokeeper", upgraded)
 
         kustomization = flux_object(
             "kustomize.toolkit.fluxcd.io/v1", "Kustomization", sourceRef=SOURCE, path="vault", prune=True, wait=True, timeout="3m"

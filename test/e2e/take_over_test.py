@@ -13,8 +13,9 @@ sys.path[:0] = [str(ROOT / "dev"), str(ROOT / "test/live")]
 import other_operator
 from stage import NODE_ADDRESS, api, installation
 from stage.cluster import NEWER_VERSION, VERSION
+from stage.delivery_story import main
 from stage.installation import helm
-from stage.story import Story, main
+from stage.story import Story
 from stage.waiting import stays, until
 from stage.writer import Writer
 
@@ -23,10 +24,10 @@ ADMISSION = "/apis/admissionregistration.k8s.io/v1"
 POLICY = "openbao-operator-openbao-lock-managed-resource-mutations"
 
 
-def take_over():
+def take_over(program="helm"):
     repository, _, tag = installation.image().rpartition(":")
     values = f"takeOver=true,image.repository={repository},image.tag={tag}"
-    return helm("install", "baokeeper", ROOT / "helm/baokeeper", "--set", values, "--wait")
+    return helm("install", "baokeeper", ROOT / "helm/baokeeper", "--set", values, "--wait", program=program)
 
 
 def their_pods():
@@ -101,6 +102,14 @@ class TakeOver(Story):
             self.vault.wait_condition("Ready", "AsSpecified", "True", 120)
         self.assertEqual(writer.lost(), [])
 
+    def test_with_helm_4(self):
+        """Helm 3 installed the other operator, and Helm 4 forces no conflict."""
+        take_over("helm4")
+        helm("upgrade", "baokeeper", ROOT / "helm/baokeeper", "--reuse-values", "--wait", program="helm4")
+        self.assert_looked_after()
+        helm("uninstall", "baokeeper", program="helm4")
+        until("their operator to run again", lambda: their_pods() == 2, 60)
+
 
 if __name__ == "__main__":
-    main()
+    main("helm4")
