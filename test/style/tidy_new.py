@@ -39,23 +39,27 @@ def targets(build):
     return found
 
 
-def includes(source, header):
-    return any(header.as_posix().endswith("/" + name) for name in INCLUDED.findall(source.read_text()))
+def headers(options, sources):
+    """The headers of the tree that these sources include, also by way of others."""
+    directories = [Path(option[2:]) for option in options if option.startswith("-I")]
+    found, unread = set(), list(sources)
+    while unread:
+        file = unread.pop()
+        for name in INCLUDED.findall(file.read_text()):
+            places = (directory / name for directory in [file.parent, *directories])
+            header = next((place.resolve() for place in places if place.is_file()), None)
+            if header and header not in found:
+                found.add(header)
+                unread.append(header)
+    return found
 
 
 def units(build, files):
-    """The options and files of each unit, and the sources that no target builds."""
-    sources = targets(build)
+    """The options and files of each unit, and the files that no target builds."""
+    compiled = {target: {*inside, *headers(target[1], inside)} for target, inside in targets(build).items()}
     found, unbuilt = {}, []
-    for file in sorted(files, key=lambda file: (file.suffix, file)):
-        if file.suffix == ".cpp":
-            users = [target for target, inside in sources.items() if file in inside]
-        else:
-            users = [target for target, inside in sources.items() if any(includes(one, file) for one in inside)]
-            # One that only headers include goes with its neighbours.
-            users = users or [
-                target for target, inside in sources.items() if any(one.parent.name == file.parent.name for one in inside)
-            ]
+    for file in sorted(files, key=lambda file: (file.suffix, file)):  # headers join the units of sources
+        users = [target for target, inside in compiled.items() if file in inside]
         if users:
             found.setdefault(next((target for target in users if target in found), users[0]), []).append(file)
         else:
