@@ -1,0 +1,124 @@
+// The supervisor and the readiness probe together: a shell script logs and renames files as the
+// server does, and scripted servers answer for it and for the API server.
+#include "../../../src/pod/server_notes.hpp"
+
+#include "unit/pod/forked.hpp"
+#include "unit/pod/own_pod_test.hpp"
+
+#include "baokeeper/pod/probe.hpp"
+#include "baokeeper/pod/supervisor.hpp"
+
+#include <filesystem>
+#include <memory>
+
+namespace baokeeper::pod {
+namespace server_notes_test {
+
+constexpr int kLeads = 200;
+constexpr int kStandby = 429;
+constexpr int kSealed = 503;
+
+class ServerNotesTest : public OwnPodTest {
+ protected:
+  ServerNotesTest() {
+    std::signal(SIGPIPE, SIG_IGN);
+    std::filesystem::create_directory(path("data"));
+  }
+  /// Runs a server that does `script` in its data directory, and ends.
+  void serve(const std::string& script) {
+    const SupervisorOptions options{.command = {"sh", "-c", "cd " + path("data") + "; " + script},
+                                    .data_directory = path("data"),
+                                    .notes_directory = path("notes")};
+    ASSERT_EQ(Forked(path("log"), [options] { return supervise(options); }).wait(), 0);
+  }
+  /// `then`: the answer to the question about its setup.
+  bool is_ready(int health, int then = 400) {
+    const auto answer = [](int status) {
+      return "HTTP/1.1 " + std::to_string(status) + " X\r\nContent-Length: 2\r\n\r\n{}";
+    };
+    const ScriptedServer server({answer(health), answer(then)});
+    return ask({.address = server.url(), .notes_directory = path("notes"), .account = path("")})
+        .ok();
+  }
+  std::size_t patches() const { return api_server_->requests().size(); }
+  bool has_note(const std::string& name) { return std::filesystem::exists(path("notes/" + name)); }
+  void let_api_server_answer(const std::string& answer) { api_server_ = api(answer); }
+
+ private:
+  std::unique_ptr<ScriptedServer> api_server_ = api("HTTP/1.1 200 OK\r\n\r\n{}");
+};
+
+constexpr const char* kGetsSnapshot = "echo > new; mv new vault.db; ";
+constexpr const char* kFailsAsLeader =
+    "echo 'T [ERROR] core: post-unseal setup failed: error=no' >&2; ";
+
+TEST_F(ServerNotesTest, PassesTheWholeLogOn) {
+  serve("seq 100000 >&2");
+  EXPECT_EQ(std::filesystem::file_size(path("log")), 588895U);
+  EXPECT_TRUE(is_ready(kStandby));
+  EXPECT_EQ(patches(), 0U) << "a healthy server costs no request";
+}
+
+TEST_F(ServerNotesTest, AStandbyThatGotASnapshotIsNotReadyUntilItLeads) {
+  serve(kGetsSnapshot);
+  EXPECT_FALSE(is_ready(kStandby));
+  EXPECT_FALSE(is_ready(kStandby));
+  EXPECT_EQ(patches(), 1U);
+  EXPECT_TRUE(is_ready(kLeads));
+  EXPECT_TRUE(is_ready(kStandby));
+  EXPECT_EQ(patches(), 2U) << "the report is taken back";
+}
+
+TEST_F(ServerNotesTest, ARestartCuresIt) {
+  serve(kGetsSnapshot);
+  EXPECT_FALSE(is_ready(kStandby));
+  serve("echo > vault.db");
+  EXPECT_TRUE(is_ready(kStandby));
+}
+
+TEST_F(ServerNotesTest, AServerThatJoinsGetsItsSnapshotWhileItIsSealed) {
+  serve(kGetsSnapshot);
+  EXPECT_FALSE(is_ready(kSealed));
+  EXPECT_TRUE(is_ready(kStandby));
+  EXPECT_EQ(patches(), 0U);
+}
+
+TEST_F(ServerNotesTest, OnlyASetupAfterTheSnapshotDropsTheCaches) {
+  const auto starts = [](const std::string& year) {
+    return "echo '" + year + "-01-01T00:00:00.000Z [INFO]  core: post-unseal setup starting' >&2";
+  };
+  serve(kGetsSnapshot + starts("2001"));
+  EXPECT_FALSE(is_ready(kStandby));
+  const std::string noted = "until [ -e ../notes/snapshot ]; do sleep 0.01; done; ";
+  serve(kGetsSnapshot + noted + starts("2201"));
+  EXPECT_TRUE(is_ready(kStandby));
+}
+
+TEST_F(ServerNotesTest, AFailedSetupIsReportedOnceForEachContainer) {
+  serve(kFailsAsLeader);
+  EXPECT_TRUE(is_ready(kStandby)) << "it forwards requests, and its vote counts";
+  EXPECT_TRUE(is_ready(kStandby));
+  EXPECT_EQ(patches(), 1U);
+  serve(kFailsAsLeader);
+  EXPECT_TRUE(is_ready(kStandby));
+  EXPECT_EQ(patches(), 2U);
+}
+
+TEST_F(ServerNotesTest, AReportThatWasRefusedIsSentAgain) {
+  let_api_server_answer("HTTP/1.1 500 X\r\n\r\n{}");
+  serve(kFailsAsLeader);
+  EXPECT_TRUE(is_ready(kStandby));
+  EXPECT_TRUE(is_ready(kStandby));
+  EXPECT_EQ(patches(), 2U);
+}
+
+TEST_F(ServerNotesTest, AStandbysErrorIsForgottenWhenItsNextTryWorks) {
+  serve("echo 'T [ERROR] core: read-only post-unseal setup failed: error=no' >&2");
+  EXPECT_TRUE(is_ready(kStandby, 400));
+  EXPECT_TRUE(has_note("standby-error"));
+  EXPECT_TRUE(is_ready(kStandby, 404));
+  EXPECT_FALSE(has_note("standby-error"));
+}
+
+}  // namespace server_notes_test
+}  // namespace baokeeper::pod
