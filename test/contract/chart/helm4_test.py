@@ -98,7 +98,8 @@ class Helm4(unittest.TestCase):
 
     def test_after_kubectl_scale_it_takes_force_as_the_manual_says(self):
         self.upgrade()
-        self.kubectl("-n", NAMESPACE, "scale", "deployment/baokeeper", "--replicas=0")
+        # A scale to 0 leaves the field without an owner; any other number makes kubectl its owner.
+        self.kubectl("-n", NAMESPACE, "scale", "deployment/baokeeper", "--replicas=2")
         self.assertIn("conflict", self.upgrade(fails=True))
         self.upgrade("--force-conflicts")
         self.assertEqual(self.operator()[0], 1)
@@ -108,8 +109,8 @@ class Helm4(unittest.TestCase):
         planned = json.loads(self.helm("helm4", "install", "baokeeper", manifests.CHART, "--set", "takeOver=true",
                                        "--dry-run=server", "--output", "json"))
         hooks = [item for hook in planned["hooks"] for item in manifests.documents(hook["manifest"])]
+        self.upgrade("--set", "takeOver=true")  # Helm renders the release before its hooks run
         self.run_hook(hooks, "pre-install,pre-upgrade")
-        self.upgrade("--set", "takeOver=true")
         self.upgrade("--reuse-values")  # the first that has the ServiceAccount
         self.assertEqual(self.server.must("GET", ACCOUNT)["metadata"]["labels"]["app.kubernetes.io/instance"], "baokeeper")
 
