@@ -1,12 +1,14 @@
-"""A pod's volumes as directories of this machine. Files of ConfigMaps and Secrets are replaced when
-the object changes, never written in place."""
+"""A pod's volumes as directories of this machine. The files of a ConfigMap or Secret are replaced
+all at once when the object changes, as a kubelet does it."""
 
 import base64
 import os
 import re
 import shutil
 import subprocess
+import tempfile
 import time
+from pathlib import Path
 
 from stage import api
 
@@ -47,6 +49,28 @@ def _field(pod, path):
         parent, _, key = path[:-2].partition("['")
         return str(api.at(pod, *parent.split("."), key, default=""))
     return str(api.at(pod, *path.split("."), default=""))
+
+
+def fill(path: Path, files: dict[str, bytes]) -> None:
+    """Each name is a link into `..data`, which one rename points at a directory with all files."""
+    data = path / "..data"
+    before = data.resolve() if data.exists() else None
+    if before and {file.name: file.read_bytes() for file in before.iterdir()} == files:
+        return
+    fresh = Path(tempfile.mkdtemp(prefix="..", dir=path))
+    fresh.chmod(0o755)
+    for name, content in files.items():
+        (fresh / name).write_bytes(content)
+        (fresh / name).chmod(0o444)
+    (path / "..data_tmp").symlink_to(fresh.name)
+    (path / "..data_tmp").replace(data)
+    linked = {name for name in os.listdir(path) if not name.startswith("..")}
+    for name in files.keys() - linked:
+        (path / name).symlink_to(f"..data/{name}")
+    for name in linked - files.keys():
+        (path / name).unlink()
+    if before:
+        shutil.rmtree(before)
 
 
 def with_account(pod):
@@ -102,7 +126,7 @@ class Volumes:
         if "emptyDir" in volume:
             path.chmod(0o777)
             return path
-        self._fill(path, self._files(pod, volume))
+        fill(path, self._files(pod, volume))
         return path
 
     def _files(self, pod, volume):
@@ -139,17 +163,6 @@ class Volumes:
         data = _data(kind, namespace, wanted["name"], wanted.get("optional"))
         items = wanted.get("items")
         return {item["path"]: data[item["key"]] for item in items} if items else data
-
-    def _fill(self, path, files):
-        for old in set(os.listdir(path)) - set(files):
-            (path / old).unlink()
-        for name, content in files.items():
-            file = path / name
-            if not file.exists() or file.read_bytes() != content:
-                fresh = self._home / "fresh"
-                fresh.write_bytes(content)
-                fresh.chmod(0o444)
-                fresh.replace(file)
 
     def close(self):
         shutil.rmtree(self._home, ignore_errors=True)
