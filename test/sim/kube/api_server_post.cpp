@@ -1,6 +1,7 @@
-// Tokens and reviews: requests that change no object. Source: authentication.k8s.io/v1 and
-// authorization.k8s.io/v1.
+// Tokens, reviews and evictions: requests that create no object. Source: authentication.k8s.io/v1
+// and authorization.k8s.io/v1.
 #include "sim/kube/api_server.hpp"
+#include "sim/kube/eviction.hpp"
 
 #include "baokeeper/base/duration.hpp"
 
@@ -23,6 +24,23 @@ std::vector<std::string> texts(const json::array& array) {
 
 Reply ApiServer::post(const Request& request) {
   const auto& resource = request.ref.resource;
+  if (resource == kube::kPods && request.subresource == "eviction") {
+    if (auto refusal = eviction_refusal(*this, request)) {
+      return std::move(*refusal);
+    }
+    Request deletion{.verb = Verb::Remove, .ref = request.ref, .write = request.write};
+    const auto& options = kube::object_at(request.body, {"deleteOptions"});
+    deletion.remove.uid = kube::text_at(options, {"preconditions", "uid"});
+    if (options.contains("gracePeriodSeconds")) {
+      deletion.remove.grace_seconds = kube::number_at(options, {"gracePeriodSeconds"});
+    }
+    Reply reply = remove(deletion);
+    if (reply.ok()) {
+      reply.status = 201;
+      reply.body = {{"kind", "Status"}, {"apiVersion", "v1"}, {"status", "Success"}, {"code", 201}};
+    }
+    return reply;
+  }
   Object answer = request.body;
   auto& spec = kube::make_at(answer, {"spec"});
   if (resource == kube::kServiceAccounts && request.subresource == "token") {

@@ -252,6 +252,10 @@ std::variant<Route, Reply> route_of(const net::HttpRequest& http, const Resource
     }
     return route;
   }
+  if (http.method == "POST" && request.subresource == "eviction") {
+    request.verb = Verb::Post;
+    return route;
+  }
   if (http.method == "POST" && (!named || request.subresource == "token")) {
     request.verb = is_review(request) ? Verb::Post : Verb::Create;
     return route;

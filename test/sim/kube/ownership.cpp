@@ -172,6 +172,9 @@ ApplyOutcome server_side_apply(const json::object& live,
   std::erase_if(dropped, [&wanted](const FieldPath& path) { return covers(wanted, path); });
   remove_fields(merged, dropped, rules);
   set_fields(mine, wanted, now);
+  if (!changed.empty()) {
+    mine.time = now;
+  }
   if (!dropped.empty() || !changed.empty()) {
     disown(entries, without(nodes_of(live, rules), nodes_of(merged, rules)), now);
   }
@@ -209,6 +212,7 @@ void track_update(const json::object& live,
   if (!touched.empty()) {
     auto& mine = entry_for(entries, writer);
     set_fields(mine, united(mine.fields, touched), now);
+    mine.time = now;  // also for another value in a field that it had
   }
   put_entries(written, std::move(entries));
 }
