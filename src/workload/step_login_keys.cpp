@@ -16,6 +16,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 
 namespace baokeeper::workload {
 namespace {
@@ -37,9 +38,9 @@ std::string give_keys(const OidcIssuer& issuer) {
 }
 
 /// One line: conditions are read on a terminal.
-std::string give_policies() {
+std::string give_policies(std::vector<api::Policy> policies) {
   std::string commands;
-  for (auto& [name, text] : api::policies_to_replace()) {
+  for (auto& [name, text] : policies) {
     std::replace(text.begin(), text.end(), '\n', ' ');
     commands += fmt::format(
         "{}echo '{}' | bao policy write {} -", commands.empty() ? "" : " && ", text, name);
@@ -84,25 +85,65 @@ void note_refusal(Pass& pass, const Error& error) {
     pass.look_after(std::chrono::seconds{2});
     return;
   }
-  if (error.kind != ErrorKind::Forbidden) {
-    note_trouble(
-        pass,
-        "LoginKeysNotFollowed",
-        fmt::format("OpenBao did not take the API server's signing keys: {}. Once those that "
-                    "it has are out of use, the operator, backups, upgrades and restores "
-                    "cannot log in.",
-                    error.message));
-    return;
-  }
   note_trouble(
       pass,
       "LoginKeysNotFollowed",
-      fmt::format("The policies that OpenBao has for the operator lack rights: an earlier release "
-                  "or another operator wrote them. Upgrades from before 2.7 to 2.7 or later stop "
-                  "at their checks, and when the API server's signing keys change (on EKS every 7 "
-                  "days), the operator, backups, upgrades and restores can no longer log in. "
-                  "Replace them, with a token of your own: {}",
-                  give_policies()));
+      fmt::format("OpenBao did not take the API server's signing keys: {}. Once those that "
+                  "it has are out of use, the operator, backups, upgrades and restores "
+                  "cannot log in.",
+                  error.message));
+}
+
+/// What the checks before an upgrade to 2.7 read with the operator's token: path and capability.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 4> kRightsOfChecks{
+    {{"sys/plugins/catalog", "read"},
+     {"sys/namespaces", "scan"},
+     {"sys/mounts", "read"},
+     {"sys/auth", "read"}}};
+
+/// The operator may not pass the keys on. Asks what else its token lacks, and names only that.
+async::Task<void> note_lacking_rights(Pass& pass, PodView active, bao::Token token) {
+  std::vector<std::string> paths;
+  paths.reserve(kRightsOfChecks.size());
+  for (const auto& right : kRightsOfChecks) {
+    paths.emplace_back(right.first);
+  }
+  const auto granted = co_await pass.services.bao.capabilities(
+      pass.endpoint(active), std::move(token), std::move(paths));
+  if (!granted && is_transient(granted.error().kind)) {
+    pass.look_after(std::chrono::seconds{2});
+    co_return;
+  }
+  std::vector<std::string> lacking;
+  for (const auto& right : kRightsOfChecks) {
+    const auto has_it = [&right](const bao::Capabilities& at) {
+      return at.path == right.first && at.has(right.second);
+    };
+    if (granted && std::ranges::none_of(*granted, has_it)) {
+      lacking.push_back(fmt::format("{} on {}", right.second, right.first));
+    }
+  }
+  auto policies = api::policies_to_replace();
+  if (granted && lacking.empty()) {  // an earlier release's: those of the Jobs are as today
+    std::erase_if(policies, [](const auto& policy) { return policy.name != "openbao-operator"; });
+  }
+  const std::string more =
+      lacking.empty()
+          ? std::string()
+          : fmt::format(
+                " It also lacks {}, so upgrades from before 2.7 to 2.7 or later stop at "
+                "their checks.",
+                fmt::join(lacking, ", "));
+  note_trouble(pass,
+               "LoginKeysNotFollowed",
+               fmt::format("The operator's policy in OpenBao lacks update on auth/{}/config: an "
+                           "earlier release or another operator wrote it. When the API server's "
+                           "signing keys change (on EKS every 7 days), the operator, backups, "
+                           "upgrades and restores can no longer log in.{} Run this with a token of "
+                           "your own: {}",
+                           api::kLoginMount,
+                           more,
+                           give_policies(std::move(policies))));
 }
 
 /// Logs in, and gives OpenBao the keys. REQUIRES: `active` leads.
@@ -126,6 +167,8 @@ async::Task<void> send(Pass& pass, PodView active, OidcIssuer issuer) {
   if (sent) {
     pass.workload.login_keys = hash;
     pass.memory.login_trouble = {};
+  } else if (sent.is(ErrorKind::Forbidden)) {
+    co_await note_lacking_rights(pass, active, *token);
   } else {
     note_refusal(pass, sent.error());
   }
