@@ -25,24 +25,31 @@ void Pass::problem(std::string reason, std::string message, bool needs_person) {
 }
 
 bool Pass::lasts(const std::string& reason, std::string what, async::Duration patience) {
+  return lasts_as(reason, reason, std::move(what), patience);
+}
+
+bool Pass::lasts_as(const std::string& key,
+                    std::string_view reason,
+                    std::string what,
+                    async::Duration patience) {
   if (what.empty()) {
-    memory.lasting.erase(reason);
+    memory.lasting.erase(key);
     return false;
   }
   const async::TimePoint now = services.clock.now();
-  const auto known = memory.lasting.find(reason);
+  const auto known = memory.lasting.find(key);
   if (known == memory.lasting.end()) {
     // A new operator may name the same trouble in other words until it has asked everybody.
     constexpr std::chrono::minutes kTimeToLearn{1};
-    memory.lasting[reason] = has_told(reason)
-                                 ? Lasting{std::move(what), now - patience, now + kTimeToLearn}
-                                 : Lasting{std::move(what), now};
+    memory.lasting[key] = has_told(reason)
+                              ? Lasting{std::move(what), now - patience, now + kTimeToLearn}
+                              : Lasting{std::move(what), now};
   } else if (now < known->second.inherited_until) {
     known->second.what = std::move(what);
   } else if (known->second.what != what) {
     known->second = {std::move(what), now};
   }
-  const async::Duration lasted = now - memory.lasting[reason].since;
+  const async::Duration lasted = now - memory.lasting[key].since;
   if (lasted < patience) {
     wake_after(patience - lasted);
   }

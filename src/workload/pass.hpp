@@ -82,6 +82,11 @@ struct Pass {
   /// One that status already tells of under `reason` has lasted: an operator that comes new to it
   /// does not take it back first.
   bool lasts(const std::string& reason, std::string what, async::Duration patience);
+  /// The same for a timer whose `key` is not the `reason` that the problem is reported with.
+  bool lasts_as(const std::string& key,
+                std::string_view reason,
+                std::string what,
+                async::Duration patience);
   /// Notes a failed call; only the first counts. Conflicts and lost answers just make the pass run
   /// again.
   void failed(const Error& why, const std::string& what);
@@ -142,6 +147,8 @@ async::Task<void> step_green(Pass& pass);
 async::Task<void> step_named(Pass& pass);
 /// Asks the servers, when something depends on their answers.
 async::Task<void> step_servers(Pass& pass);
+/// Puts the label right by which Services find the leader.
+async::Task<void> step_active_label(Pass& pass);
 /// Opens servers that were started with two seals.
 async::Task<void> step_unseal(Pass& pass);
 /// Reminds the StatefulSet's controller of a pod that it has not made.

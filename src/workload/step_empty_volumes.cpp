@@ -94,7 +94,7 @@ async::Task<void> let_in(Pass& pass, int ordinal) {
   } else {
     const bool unread = decision.kind == EmptyVolumeKind::ReadPeers;
     const std::string reason = unread ? "JoinWaitsForLeader" : decision.reason;
-    if (pass.lasts("EmptyVolume", name + reason, kTroublePatience)) {
+    if (pass.lasts_as("EmptyVolume", reason, name + reason, kTroublePatience)) {
       pass.problem(reason,
                    unread ? fmt::format("The volume of {} is empty, and the operator cannot see "
                                         "whether the server may start on it: {}.",

@@ -54,7 +54,7 @@ async::Task<void> step_green(Pass& pass) {
   }
   const LiveSet live = live_set(pass, api::stateful_set_name(pass.cluster, green->revision));
   const std::string why = live.view ? std::string() : why_held(pass, pass.observe());
-  if (pass.lasts(kHeld, why, kTroublePatience)) {
+  if (pass.lasts_as(kHeld, "PrerequisitesMissing", why, kTroublePatience)) {
     pass.problem(
         "PrerequisitesMissing",
         fmt::format("The servers of the upgrade to {} do not start: {}", green->version, why));

@@ -207,7 +207,7 @@ async::Task<bool> step_key_rotation(Pass& pass) {
                      !wanted.empty() && wanted != pass.workload.seal_key_id &&
                      !pass.workload.seal_key.empty();
   const std::string why = asked ? why_no_restarts(pass.observe()) : std::string();
-  if (pass.lasts(kRotationWaits, why, kTroublePatience)) {
+  if (pass.lasts_as(kRotationWaits, "SealChanged", why, kTroublePatience)) {
     pass.problem("SealChanged",
                  fmt::format("spec.unseal.static.currentKeyID asks for the new unseal key {}. The "
                              "rotation waits: {}.",
