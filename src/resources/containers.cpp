@@ -225,6 +225,7 @@ Object server_container(const Inputs& inputs) {
   std::vector<std::string> args{"pod", "run"};
   if (cluster.tls_enabled()) {
     args.emplace_back("--watch-file=/etc/bao/tls/tls.crt");
+    args.emplace_back("--watch-file=/etc/bao/tls/tls.key");  // it may be replaced after the other
   }
   for (const auto* word : {"--", "bao", "server"}) {
     args.emplace_back(word);

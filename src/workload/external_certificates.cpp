@@ -9,6 +9,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace baokeeper::workload {
 namespace {
 
@@ -18,6 +20,7 @@ constexpr std::chrono::hours kRenewalNotice{24 * 30};
 struct Found {
   std::string chain;  // tls.crt
   std::string authority;
+  std::string own_authority;  // ca.crt beside tls.crt: probes and joining servers trust that one
   Sensitive<std::string> key;
 };
 
@@ -60,7 +63,7 @@ async::Task<std::optional<Found>> read_both(Pass& pass) {
                               : "ca.crt of the second"));
     co_return std::nullopt;
   }
-  co_return Found{chain->reveal(), trusted->reveal(), std::move(*key)};
+  co_return Found{chain->reveal(), trusted->reveal(), beside->reveal(), std::move(*key)};
 }
 
 /// The wanted names that the certificate is not taken for, up to three.
@@ -89,11 +92,61 @@ std::string unusable(const Found& found, const api::Cluster& cluster, WallTime n
     return fmt::format(
         "tls.crt cannot be verified with ca.crt of Secret {}: {}", api::tls_ca_name(cluster), why);
   }
+  if (found.own_authority != found.authority) {
+    if (std::string why = pki::why_refused(found.chain, found.own_authority, now); !why.empty()) {
+      return fmt::format("tls.crt cannot be verified with the ca.crt beside it: {}", why);
+    }
+  }
   const std::string own = api::tls_server_name(cluster);
   return pki::covers(certificate->names, own)
              ? std::string()
              : fmt::format("tls.crt lacks the name {}, which the servers use among themselves",
                            own);
+}
+
+/// The CA or intermediate that ends first, and the Secret whose ca.crt leads to it.
+struct EndingIssuer {
+  pki::Certificate certificate;
+  std::string secret;
+};
+
+/// Nothing where `certificate`, the servers' own, ends no later than any of them.
+std::optional<EndingIssuer> issuer_ending_before(const pki::Certificate& certificate,
+                                                 const Found& found,
+                                                 const api::Cluster& cluster) {
+  std::optional<EndingIssuer> first;
+  const auto consider = [&](const std::string& authority, std::string secret) {
+    auto issuer = pki::first_issuer_to_end(found.chain, authority);
+    if (issuer && issuer->not_after < (first ? first->certificate : certificate).not_after) {
+      first = EndingIssuer{std::move(*issuer), std::move(secret)};
+    }
+  };
+  consider(found.authority, api::tls_ca_name(cluster));
+  if (found.own_authority != found.authority) {
+    consider(found.own_authority, api::tls_server_secret_name(cluster));
+  }
+  return first;
+}
+
+void note_issuer_validity(Pass& pass, const EndingIssuer& issuer) {
+  const auto left = issuer.certificate.not_after - pass.services.clock.wall_now();
+  if (left >= kRenewalNotice) {
+    return;
+  }
+  const bool over = left <= WallTime::duration::zero();
+  say(pass,
+      over ? "TLSAuthorityExpired" : "TLSAuthorityExpiring",
+      fmt::format(
+          "The CA \"{}\", between tls.crt and ca.crt of Secret {}, {} at {}: {} the "
+          "servers. Put a chain that lives longer into Secrets {} and {}; the operator does "
+          "not renew it, because spec.tls.mode is External.",
+          issuer.certificate.subject,
+          issuer.secret,
+          over ? "expired" : "expires",
+          format_rfc3339(issuer.certificate.not_after),
+          over ? "clients refuse" : "from then on clients refuse",
+          api::tls_server_secret_name(pass.cluster),
+          api::tls_ca_name(pass.cluster)));
 }
 
 void note_validity(Pass& pass, const pki::Certificate& certificate) {
@@ -121,6 +174,7 @@ void note_validity(Pass& pass, const pki::Certificate& certificate) {
 
 async::Task<void> look_at_external(Pass& pass) {
   CertificateMemory& memory = pass.memory.certificates;
+  pass.tls_ready = false;
   const auto found = co_await read_both(pass);
   if (!found) {
     co_return;
@@ -130,16 +184,23 @@ async::Task<void> look_at_external(Pass& pass) {
     memory.ca_pem = std::make_shared<const std::string>(found->authority);
   }
   const WallTime now = pass.services.clock.wall_now();
-  if (const std::string why = unusable(*found, pass.cluster, now); !why.empty()) {
+  const auto certificate = pki::parse_certificate(found->chain);
+  const auto issuer =
+      certificate ? issuer_ending_before(certificate.value(), *found, pass.cluster) : std::nullopt;
+  const WallTime end = issuer        ? issuer->certificate.not_after
+                       : certificate ? certificate->not_after
+                                     : WallTime::max();
+  // A chain that has ended is judged as it was before: its end has a reason of its own.
+  const WallTime judged_at = std::min(now, end - std::chrono::seconds{1});
+  if (const std::string why = unusable(*found, pass.cluster, judged_at); !why.empty()) {
     say(pass,
         "TLSSecretInvalid",
-        fmt::format(
-            "Secret {} cannot be used: {}.", api::tls_server_secret_name(pass.cluster), why));
-    // What serves goes on with what it has loaded.
-    pass.tls_ready = pass.workload.initialized;
+        fmt::format("Secret {} cannot be used: {}. Servers that run go on; none is started or "
+                    "restarted.",
+                    api::tls_server_secret_name(pass.cluster),
+                    why));
     co_return;
   }
-  const auto certificate = pki::parse_certificate(found->chain);
   if (memory.ca_pem == nullptr || *memory.ca_pem != found->authority) {
     memory.ca_pem = std::make_shared<const std::string>(found->authority);
   }
@@ -150,16 +211,25 @@ async::Task<void> look_at_external(Pass& pass) {
                "The server certificate was changed. The servers load it within a minute.");
   }
   memory.serial = certificate->serial;
-  memory.not_after = format_rfc3339(certificate->not_after);
+  memory.not_after = format_rfc3339(end);
   memory.checked_names = hash_names(wanted_names(pass));
-  const WallTime notice = certificate->not_after - kRenewalNotice;
-  memory.rotation_due = now < notice ? notice : certificate->not_after;
-  pass.tls_ready = true;
+  const WallTime notice = end - kRenewalNotice;
+  memory.rotation_due = now < notice ? notice : end;
+  pass.tls_ready = now < end;
   const auto& key = pass.cluster.key;
-  pass.services.metrics.set(
-      "openbao_tls_cert_expiry_timestamp",
-      {key.namespace_, key.name, "External"},
-      static_cast<double>(std::chrono::system_clock::to_time_t(certificate->not_after)));
+  pass.services.metrics.set("openbao_tls_cert_expiry_timestamp",
+                            {key.namespace_, key.name, "External"},
+                            static_cast<double>(std::chrono::system_clock::to_time_t(end)));
+  const auto note_ends = [&] {
+    if (issuer) {
+      note_issuer_validity(pass, *issuer);
+    }
+    note_validity(pass, certificate.value());
+  };
+  if (!pass.tls_ready) {
+    note_ends();  // the first reason is that of condition TLSReady
+    co_return;
+  }
   if (const std::string names = missing_names(certificate.value(), pass.cluster); !names.empty()) {
     say(pass,
         "TLSNamesMissing",
@@ -169,7 +239,7 @@ async::Task<void> look_at_external(Pass& pass) {
             api::tls_server_secret_name(pass.cluster),
             names));
   }
-  note_validity(pass, certificate.value());
+  note_ends();
 }
 
 }  // namespace baokeeper::workload

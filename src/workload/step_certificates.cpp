@@ -329,7 +329,10 @@ async::Task<void> look_at_server_certificate(Pass& pass, pki::KeyPair authority)
     }
   }
   if (!can_issue) {
-    pass.tls_ready = !missing;  // what is there may still serve
+    // What is there may still serve.
+    const auto certificate = secret_value(read.object, "tls.crt");
+    const auto key = secret_value(read.object, "tls.key");
+    pass.tls_ready = certificate && key && pki::key_belongs_to(certificate->reveal(), *key);
     co_return;
   }
   co_await issue(pass, std::move(authority), names, missing, std::move(why));
@@ -382,7 +385,10 @@ async::Task<void> step_certificates(Pass& pass) {
   const bool known = memory.ca_pem != nullptr && memory.trouble_reason.empty() &&
                      memory.checked_names == hash_names(wanted_names(pass)) &&
                      pass.services.clock.wall_now() < memory.rotation_due;
-  if (known && !pass.reads_secrets) {
+  // An edit may restart servers, and those start with what people have put there by now.
+  const bool edited = pass.cluster.tls_mode() == api::TlsMode::External &&
+                      pass.memory.seen_generation != pass.cluster.generation;
+  if (known && !edited && !pass.reads_secrets) {
     pass.tls_ready = true;
     pass.facts.tls_valid_until = memory.not_after;
     wake_for_rotation(pass);
@@ -398,6 +404,9 @@ async::Task<void> step_certificates(Pass& pass) {
   pass.facts.tls_valid_until = memory.not_after;
   if (is_notice(memory.trouble_reason)) {
     pass.look_after(std::chrono::minutes{5});  // clients are served as before
+    if (pass.services.clock.wall_now() < memory.rotation_due) {
+      wake_for_rotation(pass);
+    }
   } else if (!memory.trouble_reason.empty()) {
     pass.facts.tls_reason = memory.trouble_reason;
     pass.facts.tls_message = memory.trouble_message;

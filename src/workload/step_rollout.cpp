@@ -2,6 +2,7 @@
 // decide_rollout.hpp.
 #include "decide_rollout.hpp"
 #include "following.hpp"
+#include "live_set.hpp"
 #include "pass.hpp"
 #include "restart_pod.hpp"
 #include "step_down.hpp"
@@ -92,6 +93,13 @@ async::Task<void> step_rollout(Pass& pass) {
                         !waits_for_restarts(pass.cluster);
   if (occupied || !rollout_pending(pass.observe())) {
     note_waiting(pass, {});
+    co_return;
+  }
+  if (pass.workload.initialized && !prerequisites_met(pass)) {
+    note_waiting(pass, {});  // the step that reads those Secrets reports what is wrong
+    pass.facts.restarting =
+        progress_of(pass, pass.observe()) +
+        " The next one waits until the Secrets that it starts with can be used.";
     co_return;
   }
   if (pass.workload.initialized) {

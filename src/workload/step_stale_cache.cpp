@@ -3,6 +3,7 @@
 // pod that is not Ready; for the same reason they take no other server down meanwhile.
 #include "active_server.hpp"
 #include "decide_stale_cache.hpp"
+#include "live_set.hpp"
 #include "pass.hpp"
 #include "read_peers.hpp"
 #include "restart_pod.hpp"
@@ -155,7 +156,7 @@ async::Task<void> step_stale_cache(Pass& pass) {
   }
   pass.look_after(std::chrono::seconds{2});
   const auto pod = co_await choose_stale_pod(pass, std::move(seen));
-  if (!pod) {
+  if (!pod || !prerequisites_met(pass)) {
     co_return;
   }
   co_await restart_pod(

@@ -2,6 +2,7 @@
 // cannot: its claim templates are immutable. Volumes never shrink, and what the storage class
 // cannot do is said with the API server's words.
 #include "decide_storage.hpp"
+#include "live_set.hpp"
 #include "pass.hpp"
 #include "read_again.hpp"
 #include "restart_pod.hpp"
@@ -169,7 +170,7 @@ async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, s
       co_await resize(pass, std::move(changing), std::move(decision), field);
     } else if (decision.kind == StorageDecisionKind::MakeAnew && of_voters) {
       co_await make_anew(pass, std::move(changing));  // read replicas begin anew in their own step
-    } else if (decision.kind == StorageDecisionKind::Remount) {
+    } else if (decision.kind == StorageDecisionKind::Remount && prerequisites_met(pass)) {
       co_await restart_pod(pass, pod->second, std::move(decision.message));
     } else if (decision.kind == StorageDecisionKind::Report) {
       bool outdated = false;
