@@ -38,6 +38,11 @@ Object members_map(const Inputs& inputs) {
   if (!inputs.join.empty()) {
     object["data"].as_object()[api::kJoinKey] = inputs.join;
   }
+  // For clients. It is here and not in an object of its own, which would cost each creation a
+  // write.
+  if (!inputs.authority.empty()) {
+    object["data"].as_object()["ca.crt"] = inputs.authority;
+  }
   return object;
 }
 

@@ -1,6 +1,7 @@
 // Renders every object and writes the ones that differ; removes the ones that must not exist. One
 // object in the way (somebody else's, or refused by the API server) is noted and never keeps the
 // others from being repaired.
+#include "client_authority.hpp"
 #include "decide_initialization.hpp"
 #include "decide_members.hpp"
 #include "decide_rollout.hpp"
@@ -176,6 +177,11 @@ async::Task<void> step_objects(Pass& pass) {
   if (!joins_known) {
     co_return;
   }
+  auto authority = co_await authority_for_clients(pass);
+  if (!authority) {
+    co_return;
+  }
+  inputs.authority = std::move(*authority);
   const bool may_initialize = co_await has_init_values(pass);
   for (const std::string& name : seen.named) {
     const std::string pod = name.substr(0, name.find(kLaterMark));

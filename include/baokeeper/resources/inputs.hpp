@@ -88,6 +88,8 @@ struct Inputs {
   /// The pods and the StatefulSet are those of the read replicas.
   bool read_replicas = false;
   std::string cluster_domain{api::kUsualDomain};
+  /// The certificates that clients are to trust, as PEM and without any key; "" without TLS.
+  std::string authority{};
 };
 
 }  // namespace baokeeper::resources

@@ -167,7 +167,7 @@ Step decide_demoting(const MoveInStatus& status, const Observation& seen) {
           seen.wish.tls ? "https" : "http",
           seen.cluster,
           seen.namespace_,
-          seen.wish.tls ? fmt::format(", with the CA in Secret {}-tls-ca", seen.cluster)
+          seen.wish.tls ? fmt::format(", with the CA in ConfigMap {}-members", seen.cluster)
                         : std::string(),
           status.way_back == api::WayBack::Open ? " Until then requests.rollback goes back." : ""));
 }
