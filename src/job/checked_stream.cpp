@@ -12,9 +12,19 @@ constexpr std::string_view kAlgorithm = "sha256:";
 
 Trouble doubt(const snapshot::Verdict& verdict) {
   const bool helps = verdict.doubt != snapshot::Doubt::TooLarge;
+  std::string advice = helps ? " Take it again." : "";
+  if (verdict.doubt == snapshot::Doubt::Truncated) {
+    // The server seals the checksums last. When it cannot, it just ends the stream, and logs
+    // nothing.
+    advice =
+        " If the seal is a KMS, the likely cause is that the server cannot use it: the KMS is "
+        "away, "
+        "or the credentials that the server started with are no longer valid. Otherwise take it "
+        "again.";
+  }
   return {SnapshotFailure::Verification,
           std::string(snapshot::to_string(*verdict.doubt)),
-          verdict.message + (helps ? " Take it again." : "")};
+          verdict.message + advice};
 }
 
 Trouble broken(const Error& error) {

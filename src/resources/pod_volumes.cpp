@@ -13,9 +13,10 @@ namespace baokeeper::resources {
 namespace {
 
 constexpr int kOwnerAndGroupRead = 0440;
-/// OpenBao reads the token once. This exact number is the one that Kubernetes makes valid for a
-/// year (legacy clients ask for it); any other ends after an hour, and then a server that comes to
-/// lead cannot label its pod at once, so that `-active` has nobody.
+/// OpenBao reads the token again only after the API server has refused it, and labels its pod up to
+/// six seconds late then. This exact number is the one that Kubernetes extends to a year, and EKS
+/// to 90 days; any other ends after an hour. For older servers the operator sets the label
+/// (workload/step_active_label.cpp).
 constexpr int kPodTokenSeconds = 3607;
 
 Object secret_volume(std::string_view name, const std::string& secret) {

@@ -271,7 +271,17 @@ array seal_variables(const Inputs& inputs) {
   for_each_seal(inputs.cluster, inputs.seal_credentials, [&](const Seal& seal) {
     add_variables(variables, seal);
   });
-  return variables;
+  // Two seals of one type may set the same variable. A container has it once: the new seal's.
+  array unique;
+  for (auto* entry = variables.begin(); entry != variables.end(); ++entry) {
+    const bool set_again = std::any_of(entry + 1, variables.end(), [entry](const auto& later) {
+      return later.at("name") == entry->at("name");
+    });
+    if (!set_again) {
+      unique.push_back(*entry);
+    }
+  }
+  return unique;
 }
 
 array seal_egress(const api::Cluster& cluster) {

@@ -39,6 +39,14 @@ WorkloadStatus parse_workload_status(const kube::Object& status) {
   parsed.self_init_message = text({"workload", "selfInit", "message"});
   parsed.self_init_applied = applied_of(status);
   parsed.seal = text({"workload", "seal"});
+  parsed.seal_key_location = text({"workload", "sealKeyLocation"});
+  for (const auto& entry : kube::array_at(status, {"workload", "startupSecrets"})) {
+    if (const auto* secret = entry.if_object()) {
+      parsed.startup_secrets.push_back({std::string(kube::text_at(*secret, {"name"})),
+                                        std::string(kube::text_at(*secret, {"digest"})),
+                                        std::string(kube::text_at(*secret, {"changedAt"}))});
+    }
+  }
   parsed.seal_change = api::seal_change(status);
   parsed.key_rotation = api::key_rotation(status);
   parsed.seal_plugin = text({"workload", "sealPlugin"});
@@ -73,6 +81,16 @@ kube::Object to_json(const WorkloadStatus& status) {
   put(workload, "autopilotHash", status.autopilot_hash);
   put(workload, "loginKeysHash", status.login_keys);
   put(workload, "seal", status.seal);
+  put(workload, "sealKeyLocation", status.seal_key_location);
+  if (!status.startup_secrets.empty()) {
+    kube::json::array secrets;
+    for (const StartupSecret& secret : status.startup_secrets) {
+      kube::Object entry{{"name", secret.name}, {"digest", secret.digest}};
+      put(entry, "changedAt", secret.changed_at);
+      secrets.emplace_back(std::move(entry));
+    }
+    workload["startupSecrets"] = std::move(secrets);
+  }
   if (status.seal_change) {
     workload["sealChange"] = api::to_json(*status.seal_change);
   }

@@ -1,6 +1,7 @@
 #include "brought_keys.hpp"
 
 #include "secrets.hpp"
+#include "startup_secrets.hpp"
 
 #include "baokeeper/base/base64.hpp"
 
@@ -10,6 +11,7 @@ namespace baokeeper::workload {
 namespace {
 
 constexpr std::chrono::seconds kNextLook{10};
+constexpr std::string_view kPreviousKeyField = "spec.unseal.static.previousKeySecretRef";
 
 std::optional<std::string> from_hex(std::string_view text) {
   const auto digit = [](char c) {
@@ -57,6 +59,8 @@ async::Task<std::optional<Sensitive<std::string>>> read_key(Pass& pass,
   auto text = found ? secret_value(*found, "key") : std::nullopt;
   if (!text) {
     note_no_key(pass, field, name, found ? "that has no \"key\"" : "there is none of that name");
+  } else if (field == kPreviousKeyField && parse_seal_key(*text)) {
+    note_startup_secret(pass, describe_startup_secret(*found));  // the servers mount this one
   }
   co_return text;
 }
@@ -103,16 +107,18 @@ async::Task<std::optional<Sensitive<std::string>>> key_to_take(Pass& pass) {
 }
 
 async::Task<bool> has_named_previous(Pass& pass) {
-  constexpr std::string_view kField = "spec.unseal.static.previousKeySecretRef";
   const std::string name(
       kube::text_at(pass.cluster.spec, {"unseal", "static", "previousKeySecretRef", "name"}));
   if (name.empty() || (pass.memory.seen_previous == name && !pass.reads_secrets)) {
     co_return true;
   }
-  const auto text = co_await read_key(pass, kField, name);
+  const auto text = co_await read_key(pass, kPreviousKeyField, name);
   const bool sound = text && parse_seal_key(*text);
   if (text && !sound) {
-    note_no_key(pass, kField, name, "what it has there is no such key, or ends with a line break");
+    note_no_key(pass,
+                kPreviousKeyField,
+                name,
+                "what it has there is no such key, or ends with a line break");
   }
   pass.memory.seen_previous = sound ? name : std::string();
   co_return sound;

@@ -3,6 +3,7 @@
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/seal.hpp"
+#include "baokeeper/api/seal_location.hpp"
 #include "baokeeper/base/image_reference.hpp"
 #include "baokeeper/base/version.hpp"
 
@@ -131,7 +132,12 @@ std::optional<kube::Object> unseal_of_return(const api::Cluster& cluster,
     return std::nullopt;
   }
   const api::Cluster sealed = api::with_seal(cluster, *workload.returning->unseal);
-  if (api::seal_name(sealed) == api::seal_name(cluster)) {
+  const std::string has = api::seal_key_location(sealed);
+  const std::string wanted = api::seal_key_location(cluster);
+  // Another key would not open the data. During a move, another address is that of the old seal.
+  const bool same_key =
+      has == wanted || (!workload.seal_change && api::differ_in_address_only(has, wanted));
+  if (api::seal_name(sealed) == api::seal_name(cluster) && same_key) {
     return std::nullopt;  // with today's address and credentials
   }
   return api::has_static_seal(sealed) ? kube::Object() : *workload.returning->unseal;

@@ -2,11 +2,13 @@
 
 #include "active_server.hpp"
 #include "decide_rollout.hpp"
+#include "decide_trouble.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/seal.hpp"
+#include "baokeeper/api/seal_location.hpp"
 #include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
@@ -18,8 +20,75 @@ namespace {
 
 constexpr const char* kStatic = "static";
 
-std::string seal_named_by(const api::Cluster& cluster, const kube::Object& unseal) {
-  return api::seal_name(api::with_seal(cluster, unseal));
+/// Whether the data is sealed as `cluster` says. While status has no location, the name decides:
+/// no move starts on a guess.
+bool data_has_seal_of(const api::Cluster& cluster, const status::WorkloadStatus& status) {
+  return seal_of_data(cluster, status) == api::seal_name(cluster) &&
+         (status.seal_key_location.empty() ||
+          status.seal_key_location == api::seal_key_location(cluster));
+}
+
+bool only_address_changes(const api::Cluster& cluster, const status::WorkloadStatus& status) {
+  return seal_of_data(cluster, status) == api::seal_name(cluster) &&
+         api::differ_in_address_only(status.seal_key_location, api::seal_key_location(cluster));
+}
+
+bool is_declared_same_key(const api::Cluster& cluster) {
+  const std::string_view said = cluster.annotation(api::kSameSealKeyAnnotation);
+  const std::string location = api::seal_key_location(cluster);
+  return !said.empty() &&
+         said.substr(0, said.find_last_not_of('/') + 1) == api::seal_address(location);
+}
+
+/// A server is down because it cannot use its seal.
+bool seal_keeps_server_down(const Observation& seen) {
+  return std::ranges::any_of(seen.pods, [](const auto& entry) {
+    return !entry.second.ready && cannot_unseal(entry.second);
+  });
+}
+
+/// The name of the seal of `cluster`, with its location where the name alone would not tell it from
+/// the seal called `other`.
+std::string seal_beside(const api::Cluster& cluster, const std::string& other) {
+  const std::string name = api::seal_name(cluster);
+  return name == other ? api::describe_seal(name, api::seal_key_location(cluster)) : name;
+}
+
+/// Every server that is Ready still has the template from before the move, so none can lead and
+/// seal the data with the new key.
+bool none_opened_with_both(const Observation& seen) {
+  return seen.stateful_set && seen.stateful_set->status_is_current &&
+         std::ranges::none_of(seen.pods, [&seen](const auto& entry) {
+           const PodView& pod = entry.second;
+           return pod.ready && (pod.revision != seen.stateful_set->current_revision ||
+                                pod.revision == seen.stateful_set->update_revision);
+         });
+}
+
+SealDecision decide_during_move(const Observation& seen,
+                                const status::WorkloadStatus& status,
+                                const api::SealChange& change) {
+  using Kind = SealDecision::Kind;
+  const api::Cluster next = api::with_seal(seen.cluster, change.after);
+  const api::Cluster former = api::with_seal(seen.cluster, change.before);
+  const bool not_moved = change.both && data_has_seal_of(former, status);
+  if (is_same_seal(seen.cluster, next)) {
+    const bool same_key = not_moved && only_address_changes(seen.cluster, status) &&
+                          is_declared_same_key(seen.cluster);
+    return {same_key ? Kind::SameKey : Kind::Keep, {}};
+  }
+  if (not_moved && is_same_seal(seen.cluster, former)) {
+    return {Kind::TakeBack, {}};
+  }
+  if (not_moved && api::seal_name(seen.cluster) == api::seal_name(next) &&
+      none_opened_with_both(seen)) {
+    return {Kind::Correct, {}};
+  }
+  return {Kind::Wait,
+          fmt::format("spec.unseal asks for the seal {}. The servers are on their way to {}, and "
+                      "finish that first.",
+                      seal_beside(seen.cluster, api::seal_name(next)),
+                      seal_beside(next, api::seal_name(seen.cluster)))};
 }
 
 }  // namespace
@@ -48,37 +117,62 @@ std::string seal_of_data(const api::Cluster& cluster, const status::WorkloadStat
 
 SealDecision decide_seal_change(const Observation& seen, const status::WorkloadStatus& status) {
   using Kind = SealDecision::Kind;
-  const std::string wanted = api::seal_name(seen.cluster);
-  const std::string has = seal_of_data(seen.cluster, status);
   if (!status.initialized) {
     return {};
   }
-  if (const auto& change = status.seal_change) {
-    const std::string next = seal_named_by(seen.cluster, change->after);
-    if (wanted == next) {
-      return {};
-    }
-    if (change->both && wanted == has) {
-      return {Kind::TakeBack, {}};
-    }
-    return {Kind::Wait,
-            fmt::format("spec.unseal asks for the seal {}. The servers are on their way to {}, and "
-                        "finish that first.",
-                        wanted,
-                        next)};
+  if (status.seal_change) {
+    return decide_during_move(seen, status, *status.seal_change);
   }
-  if (has == wanted) {
+  if (data_has_seal_of(seen.cluster, status)) {
+    return {};
+  }
+  // A move needs the old address. Where that keeps a server down, the new one is tried on it.
+  const bool new_address = only_address_changes(seen.cluster, status);
+  if (new_address && (is_declared_same_key(seen.cluster) || seal_keeps_server_down(seen))) {
     return {};
   }
   const std::string why =
       status.key_rotation ? "the servers get another key first" : why_no_restarts(seen);
-  return why.empty() ? SealDecision{Kind::Begin, {}}
-                     : SealDecision{Kind::Wait,
-                                    fmt::format("The data is sealed with {}, and spec.unseal asks "
-                                                "for {}. The move waits: {}.",
-                                                has,
-                                                wanted,
-                                                why)};
+  if (why.empty()) {
+    return {Kind::Begin, {}};
+  }
+  const std::string has = seal_of_data(seen.cluster, status);
+  const bool same_name = has == api::seal_name(seen.cluster);
+  return {
+      Kind::Wait,
+      fmt::format("The data is sealed with {}, and spec.unseal asks for {}. The move waits: {}.{}",
+                  same_name ? api::describe_seal(has, status.seal_key_location) : has,
+                  seal_beside(seen.cluster, has),
+                  why,
+                  new_address ? same_key_advice(seen.cluster, status.seal_key_location) : "")};
+}
+
+bool is_same_seal(const api::Cluster& one, const api::Cluster& other) {
+  return api::seal_name(one) == api::seal_name(other) &&
+         api::seal_key_location(one) == api::seal_key_location(other);
+}
+
+bool newest_template_unseals(const Observation& seen) {
+  return seen.stateful_set && seen.stateful_set->status_is_current &&
+         std::ranges::any_of(seen.pods, [&seen](const auto& entry) {
+           const PodView& pod = entry.second;
+           return pod.ready && pod.revision == seen.stateful_set->update_revision &&
+                  !runs_other_configuration(pod);
+         });
+}
+
+std::string same_key_advice(const api::Cluster& cluster, std::string_view from) {
+  const std::string location = api::seal_key_location(cluster);
+  if (!api::differ_in_address_only(from, location)) {
+    return {};
+  }
+  return fmt::format(
+      " If the new address reaches the same key, the data need not move: kubectl -n {} annotate "
+      "--overwrite openbaocluster {} {}={}",
+      cluster.key.namespace_,
+      cluster.key.name,
+      api::kSameSealKeyAnnotation,
+      api::seal_address(location));
 }
 
 bool data_has_new_seal(const Observation& seen) {

@@ -16,6 +16,8 @@ struct SealDecision {
     Keep,      // spec names the seal that the data has, or gets
     Begin,     // note both seals in status, then restart the servers with them
     TakeBack,  // spec names the old seal again, and the data still has it: the new one goes
+    Correct,   // the new seal has opened no server yet, and spec names another key of it
+    SameKey,   // a person says that the new address has the same key: the move is dropped
     Wait,      // spec.unseal counts later; `message`
   };
   Kind kind = Kind::Keep;
@@ -28,6 +30,17 @@ std::string seal_of_data(const api::Cluster& cluster, const status::WorkloadStat
 
 /// `seen.cluster` has spec as a person wrote it.
 SealDecision decide_seal_change(const Observation& seen, const status::WorkloadStatus& status);
+
+/// Whether both specs name the same seal, with the same key at the same address.
+bool is_same_seal(const api::Cluster& one, const api::Cluster& other);
+
+/// A server with the StatefulSet's newest template is Ready, so that template's seal opens the
+/// data.
+bool newest_template_unseals(const Observation& seen);
+
+/// What a person can do where spec.unseal has only another address than `from`, a location. Empty
+/// where it differs in more, or not at all.
+std::string same_key_advice(const api::Cluster& cluster, std::string_view from);
 
 /// Why no server may restart for another seal or key now; "" when they may.
 std::string why_no_restarts(const Observation& seen);

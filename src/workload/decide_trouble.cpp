@@ -8,6 +8,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_change.hpp"
+#include "baokeeper/api/seal_location.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/sentences.hpp"
 #include "baokeeper/servers/judge.hpp"
@@ -75,6 +76,18 @@ void add_sealed(const Observation& seen, std::vector<Trouble>& found) {
     return;
   }
   const std::string list = listed(names);
+  const auto location = kube::text_at(seen.cluster.status, {"workload", "sealKeyLocation"});
+  if (!location.empty() && location != api::seal_key_location(seen.cluster)) {
+    found.push_back(
+        {"ServerSealed",
+         list,
+         fmt::format("Sealed: {}. The data is sealed with the key at \"{}\", and "
+                     "spec.unseal names another one. Set spec.unseal back; nothing is "
+                     "lost. Once every server is Ready, the data can move to another key.",
+                     list,
+                     location)});
+    return;
+  }
   if (!api::has_static_seal(seen.cluster)) {
     found.push_back(
         {"ServerSealed",

@@ -5,6 +5,7 @@
 #include "measure.hpp"
 #include "pass.hpp"
 #include "secrets.hpp"
+#include "startup_secrets.hpp"
 #include "step_audit.hpp"
 
 #include "baokeeper/api/backup.hpp"
@@ -88,6 +89,7 @@ async::Task<void> run_steps(Pass& pass) {
   }
   co_await step_named(pass);
   co_await step_servers(pass);
+  co_await step_active_label(pass);
   co_await step_unseal(pass);
   co_await step_missing_pods(pass);
   co_await step_empty_volumes(pass);
@@ -116,6 +118,7 @@ async::Task<void> run_steps(Pass& pass) {
   co_await step_gateway(pass);
   co_await step_service_monitor(pass);
   co_await step_acme(pass);
+  step_startup_secrets(pass);
 }
 
 }  // namespace

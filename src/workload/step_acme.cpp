@@ -3,6 +3,7 @@
 // leader, before a client has to wait for it.
 #include "active_server.hpp"
 #include "pass.hpp"
+#include "startup_secrets.hpp"
 
 #include "baokeeper/api/acme.hpp"
 #include "baokeeper/async/deadline.hpp"
@@ -23,6 +24,14 @@ bool has_certificate(const Result<bao::Health>& answer) {
   return answer.ok() || answer.error().reason == "CertificateRefused";
 }
 
+/// A Secret that is missing or unreadable is left to the pods, which say that they wait for it.
+async::Task<void> note_directory_authority(Pass& pass, std::string name) {
+  const auto secret = co_await pass.services.api.get(pass.ref(kube::kSecrets, std::move(name)));
+  if (secret) {
+    note_startup_secret(pass, describe_startup_secret(*secret));
+  }
+}
+
 }  // namespace
 
 async::Task<void> step_acme(Pass& pass) {
@@ -32,6 +41,10 @@ async::Task<void> step_acme(Pass& pass) {
     pass.memory.acme_leader.clear();
     pass.lasts(kMissing, {}, {});
     co_return;
+  }
+  // Not at rest: only for a new leader, one without a certificate, or when a person asks.
+  if (!acme->ca_secret.empty() && (pass.memory.acme_leader != leader->start() || pass.asked)) {
+    co_await note_directory_authority(pass, acme->ca_secret);
   }
   if (pass.memory.acme_leader != leader->start() || pass.full) {
     bao::Endpoint at = pass.endpoint(*leader);

@@ -15,10 +15,13 @@
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/seal.hpp"
+#include "baokeeper/api/seal_location.hpp"
 #include "baokeeper/resources/accepted.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
+
+#include <algorithm>
 
 namespace baokeeper::workload {
 namespace {
@@ -60,6 +63,13 @@ async::Task<void> begin_change(Pass& pass) {
   // Until status has both seals, the servers keep the one that they have.
   pass.cluster = former;
   pass.look_after(kLookAgain);
+  const auto overwrites = co_await overwrites_credentials(pass, former, wanted);
+  if (overwrites == true) {
+    go_on_with(pass, before, kNeedsOwnSecret);
+  }
+  if (overwrites != false) {
+    co_return;
+  }
   const CredentialsLook next = co_await look_at_credentials(pass, wanted);
   const CredentialsLook now = co_await look_at_credentials(pass, former);
   if (next.unread || now.unread) {
@@ -71,7 +81,8 @@ async::Task<void> begin_change(Pass& pass) {
   }
   const auto can_open = co_await has_recovery_key(pass);
   if (can_open == false) {
-    go_on_with(pass, before, kNeedsRecoveryKey);
+    go_on_with(
+        pass, before, kNeedsRecoveryKey + same_key_advice(wanted, pass.workload.seal_key_location));
   }
   if (can_open != true) {
     co_return;
@@ -86,7 +97,12 @@ async::Task<void> begin_change(Pass& pass) {
   }
   pass.cluster = api::with_seal(pass.cluster, after);
   pass.memory.unseal_before.reset();
-  const std::string from = api::seal_name(former), to = api::seal_name(pass.cluster);
+  std::string from = api::seal_name(former);
+  std::string to = api::seal_name(pass.cluster);
+  if (from == to) {
+    from = api::describe_seal(from, api::seal_key_location(former));
+    to = api::describe_seal(to, api::seal_key_location(pass.cluster));
+  }
   telemetry::audit("SealChangeBegun",
                    pass.cluster.key.namespace_,
                    pass.cluster.key.name,
@@ -105,6 +121,87 @@ async::Task<bool> take_back(Pass& pass) {
   std::swap(change.before, change.after);
   change.both = false;
   co_return co_await persist(pass);
+}
+
+/// The move goes on towards what spec names now.
+async::Task<bool> correct_change(Pass& pass) {
+  pass.workload.seal_change->after =
+      api::without_credentials(kube::object_at(pass.cluster.spec, {"unseal"}));
+  co_return co_await persist(pass);
+}
+
+async::Task<bool> drop_change(Pass& pass) {
+  pass.workload.seal_change.reset();
+  const bool persisted = co_await persist(pass);
+  if (persisted) {
+    pass.event(false,
+               "SealChangeDropped",
+               "Reconcile",
+               fmt::format("Annotation {} says that the seal's new address reaches the same key. "
+                           "The data does not move, and the servers restart with that address.",
+                           api::kSameSealKeyAnnotation));
+  }
+  co_return persisted;
+}
+
+/// A server with both seals starts only while both addresses answer.
+void report_failing_address(Pass& pass) {
+  const auto& change = pass.workload.seal_change;
+  if (!change || !change->both) {
+    return;
+  }
+  const std::string advice = same_key_advice(pass.cluster, pass.workload.seal_key_location);
+  const Observation seen = pass.observe();
+  const bool fails = std::ranges::any_of(seen.pods, [](const auto& entry) {
+    return !entry.second.ready && cannot_unseal(entry.second);
+  });
+  if (fails && !advice.empty()) {
+    pass.problem(kSealChanged,
+                 "The data moves to the seal's new address, and a server starts only while the old "
+                 "and the new address both work." +
+                     advice);
+  }
+}
+
+/// An earlier release recorded only the seal's name. The location is taken from the spec that
+/// running servers were rendered from, never from today's, which may have been edited since. False:
+/// the API server gave no answer.
+async::Task<bool> learn_key_location(Pass& pass) {
+  if (!pass.workload.initialized || pass.workload.seal_change ||
+      !pass.workload.seal_key_location.empty() || api::seal_key_location(pass.cluster).empty()) {
+    co_return true;
+  }
+  const Observation seen = pass.observe();
+  if (!newest_template_unseals(seen)) {
+    co_return true;
+  }
+  const auto map = co_await pass.services.api.get(
+      pass.ref(kube::kConfigMaps,
+               api::accepted_map_name(pass.cluster, api::serving_revision(pass.cluster))));
+  if (!map && !map.is(ErrorKind::NotFound)) {
+    pass.failed(map.error(), "The seal that the servers have could not be read");
+    co_return false;
+  }
+  const auto accepted = map ? resources::parse_accepted(*map) : std::nullopt;
+  if (!accepted || resources::template_hash(accepted->pods) != seen.stateful_set->template_hash) {
+    co_return true;
+  }
+  const kube::Object spec = resources::accepted_spec(*map);
+  const api::Cluster running = api::with_seal(pass.cluster, kube::object_at(spec, {"unseal"}));
+  if (api::seal_name(running) != seal_of_data(pass.cluster, pass.workload)) {
+    co_return true;
+  }
+  pass.workload.seal_key_location = api::seal_key_location(running);
+  co_return true;
+}
+
+/// Outside of a move, a server that is Ready with today's settings proves which seal the data has.
+void note_proven_seal(Pass& pass) {
+  if (pass.workload.initialized && !api::has_static_seal(pass.cluster) &&
+      newest_template_unseals(pass.observe())) {
+    pass.workload.seal = api::seal_name(pass.cluster);
+    pass.workload.seal_key_location = api::seal_key_location(pass.cluster);
+  }
 }
 
 /// The recovery key of a cluster that the operator initialised; nothing where people have it.
@@ -165,7 +262,9 @@ async::Task<void> open_server(Pass& pass, PodView pod) {
   if (pass.error) {
     co_return;
   }
-  if (key && seal->progress == 0) {
+  // The kept key is a whole one. Where it takes several, people have made new keys, and the old one
+  // would spoil the shares that they give.
+  if (key && seal->progress == 0 && seal->threshold <= 1) {
     const auto opened =
         co_await pass.services.bao.unseal(pass.endpoint(pod), std::move(*key), seal->migration);
     const bool refuses =
@@ -213,26 +312,50 @@ async::Task<std::optional<bool>> has_recovery_key(Pass& pass) {
 
 async::Task<bool> step_seal_change(Pass& pass) {
   using Kind = SealDecision::Kind;
+  const bool learned = co_await learn_key_location(pass);
+  if (!learned) {
+    co_return false;
+  }
   const SealDecision decision = decide_seal_change(pass.observe(), pass.workload);
   if (decision.kind == Kind::Keep) {
     pass.lasts(kSealChanged, {}, {});
     pass.memory.unseal_before.reset();
-    co_return true;
-  }
-  if (pass.workload.seal_change && decision.kind == Kind::Wait) {
-    go_on_with(pass, pass.workload.seal_change->after, decision.message);
+    report_failing_address(pass);
     co_return true;
   }
   if (decision.kind == Kind::TakeBack) {
-    const bool taken_back = co_await take_back(pass);
-    co_return taken_back;
+    co_return co_await take_back(pass);
+  }
+  if (decision.kind == Kind::Correct) {
+    co_return co_await correct_change(pass);
+  }
+  if (decision.kind == Kind::SameKey) {
+    co_return co_await drop_change(pass);
+  }
+  const auto& change = pass.workload.seal_change;
+  if (change &&
+      api::seal_name(api::with_seal(pass.cluster, change->after)) != api::seal_name(pass.cluster)) {
+    go_on_with(pass, change->after, decision.message);
+    co_return true;
   }
   const bool known = co_await read_unseal_before(pass);
   if (!known) {
     co_return false;
   }
+  // The servers have been given this seal already: as a new address of the same key, or by an
+  // earlier release, which did not note in status what was corrected during a move.
+  if (is_same_seal(api::with_seal(pass.cluster, *pass.memory.unseal_before), pass.cluster)) {
+    pass.memory.unseal_before.reset();
+    if (change) {
+      co_return co_await correct_change(pass);
+    }
+    co_return true;
+  }
   if (decision.kind == Kind::Begin) {
     co_await begin_change(pass);
+  } else if (change) {
+    pass.memory.unseal_before.reset();  // the move changes it
+    go_on_with(pass, change->after, decision.message);
   } else {
     go_on_with(pass, *pass.memory.unseal_before, decision.message);
   }
@@ -258,10 +381,12 @@ void note_seal_of_data(Pass& pass) {
     return;
   }
   const Observation seen = pass.observe();
-  const std::string name = api::seal_name(api::with_seal(pass.cluster, change->after));
+  const api::Cluster next = api::with_seal(pass.cluster, change->after);
+  const std::string name = api::seal_name(next);
   if (change->both && data_has_new_seal(seen)) {
     const bool is_static = name == "static";
     pass.workload.seal = is_static ? std::string() : name;
+    pass.workload.seal_key_location = api::seal_key_location(next);
     if (is_static && pass.memory.seal_key_known) {
       pass.workload.seal_key = seal_key_fingerprint(pass.cluster, pass.memory.seal_key);
     }
@@ -270,7 +395,11 @@ void note_seal_of_data(Pass& pass) {
 
 void note_seal_change(Pass& pass) {
   auto& change = pass.workload.seal_change;
-  if (!change || !pass.settings_in_place) {
+  if (!pass.settings_in_place) {
+    return;
+  }
+  if (!change) {
+    note_proven_seal(pass);
     return;
   }
   const Observation seen = pass.observe();

@@ -5,7 +5,9 @@
 // depends on.
 #include "seal_credentials.hpp"
 #include "secrets.hpp"
+#include "startup_secrets.hpp"
 
+#include "baokeeper/api/names.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/base/hash.hpp"
 
@@ -98,6 +100,28 @@ async::Task<bool> keep_written_credentials(Pass& pass, api::Cluster cluster) {
 
 }  // namespace
 
+async::Task<std::optional<bool>> overwrites_credentials(Pass& pass,
+                                                        api::Cluster former,
+                                                        api::Cluster wanted) {
+  const auto written = api::written_credentials(wanted);
+  const std::string name = api::seal_credentials_name(former);
+  if (written.empty() || api::seal_secret_name(former) != name) {
+    co_return false;
+  }
+  const auto kept = co_await read_secret(pass, name);
+  if (kept.state == SecretRead::State::Failed) {
+    co_return std::nullopt;
+  }
+  for (const std::string& key : keys_of(kept.object)) {
+    const auto value = secret_value(kept.object, key);
+    const auto next = written.find(key);
+    if (next == written.end() || !value || next->second.reveal() != value->reveal()) {
+      co_return true;
+    }
+  }
+  co_return false;
+}
+
 async::Task<CredentialsLook> look_at_credentials(Pass& pass, api::Cluster cluster) {
   CredentialsLook look;
   const std::string name = api::seal_secret_name(cluster);
@@ -125,6 +149,7 @@ async::Task<CredentialsLook> look_at_credentials(Pass& pass, api::Cluster cluste
         trouble);
   } else {
     look.keys = keys_of(*found);
+    look.found = describe_startup_secret(*found);
   }
   co_return look;
 }
@@ -136,8 +161,8 @@ async::Task<void> step_seal_credentials(Pass& pass) {
   if (!pass.workload.initialized && !(returning && returning->unseal)) {
     pass.workload.seal = api::seal_name(pass.cluster);
   }
-  const bool edited = memory.seen_generation != pass.cluster.generation &&
-                      !api::written_credentials(pass.cluster).empty();
+  // An edit may restart servers, and those start with the Secret as it is now.
+  const bool edited = memory.seen_generation != pass.cluster.generation;
   const bool known = memory.seal_credentials && memory.seal_credentials->secret == name && !edited;
   if (known && (name.empty() || !pass.reads_secrets)) {
     pass.seal_ready = true;
@@ -152,6 +177,9 @@ async::Task<void> step_seal_credentials(Pass& pass) {
     pass.problem("SealCredentialsInvalid", look.trouble, true);
     pass.look_after(kNextLook);
     co_return;
+  }
+  if (!name.empty()) {
+    note_startup_secret(pass, std::move(look.found));
   }
   memory.seal_credentials = SealCredentials{name, std::move(look.keys)};
   pass.seal_ready = true;

@@ -2,6 +2,7 @@
 add_library(scenario STATIC script.cpp world.cpp reading.cpp stage.cpp stage_damage.cpp stage_look.cpp stage_kubernetes.cpp stage_groups.cpp invariants.cpp upgrade_commands.cpp backup_commands.cpp restore_commands.cpp drill_commands.cpp colour_commands.cpp watch_commands.cpp move_commands.cpp taken_over_commands.cpp hashed_names.cpp)
 target_sources(scenario PRIVATE people_commands.cpp velero.cpp)
 target_sources(scenario PRIVATE setup_commands.cpp)
+target_sources(scenario PRIVATE change_commands.cpp)
 target_include_directories(scenario PUBLIC ${CMAKE_SOURCE_DIR}/test)
 target_link_libraries(scenario PUBLIC baokeeper_app sim_bao sim_kube sim_objectstore)
 
@@ -34,6 +35,11 @@ baokeeper_stories(stories_of_leading setup_fails_restart setup_fails_as_leader s
 baokeeper_stories(stories_of_logins login_keys login_keys_missed login_keys_not_followed nobody_signs_in upgrade_refused_right)
 baokeeper_stories(stories_of_keys seal_key_awaited seal_key_copies seal_key_named seal_refuses_keys seal_refuses_label
                   seal_refuses_self_init restored_elsewhere template_crashes pod_terminating secret_owners secrets_refuse_changes)
+baokeeper_stories(stories_of_changes seal_other_key seal_other_key_one_server seal_other_key_taken_back seal_other_key_on_return seal_key_location_unknown seal_address_gone
+                  seal_address_of_another seal_move_mistyped seal_other_key_inline_token seal_move_with_shares
+                  seal_token_changed external_ca_ends external_certificate_holds_restart external_certificate_holds_upgrade
+                  active_label clients_ca key_rotation_waits_new_operator empty_volume_waits_new_operator
+                  login_keys_earlier_release)
 baokeeper_stories(stories_of_operations backup_really restore_really upgrade_in_place upgrade_replace upgrade_revert
                   upgrade_refused_mounts upgrade_one_server upgrade_lock_lost upgrade_asked_about upgrade_pending
                   upgrade_image_missing upgrade_snapshot_taken upgrade_revert_late upgrade_from_2_5 upgrade_costs

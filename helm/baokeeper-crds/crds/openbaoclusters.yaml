@@ -7475,6 +7475,26 @@ spec:
                       leaderless:
                         description: true when no server has led for minutes; a corrected spec then applies directly.
                         type: boolean
+                  sealKeyLocation:
+                    description: Which key of the KMS the data is sealed with, and at which address. When spec.unseal names another, the data moves there.
+                    type: string
+                  startupSecrets:
+                    description: Secrets that a server reads only when it starts.
+                    type: array
+                    items:
+                      description: One such Secret.
+                      type: object
+                      properties:
+                        name:
+                          description: Name of the Secret.
+                          type: string
+                        digest:
+                          description: Salted hash of its data, to notice a change.
+                          type: string
+                        changedAt:
+                          description: When its data last changed. Servers that started earlier use the old data.
+                          type: string
+                          format: date-time
                   sealPlugin:
                     description: Plugin for the seal that every server was started with.
                     type: string

@@ -29,6 +29,14 @@ struct LastError {
   bool operator==(const LastError&) const = default;
 };
 
+/// A Secret that a server reads once, when it starts (workload/startup_secrets.hpp).
+struct StartupSecret {
+  std::string name;
+  std::string digest;      // of its data
+  std::string changed_at;  // RFC 3339; empty until the operator has seen it change
+  bool operator==(const StartupSecret&) const = default;
+};
+
 struct WorkloadStatus {
   bool initialized = false;
   bool self_initialized = false;
@@ -44,6 +52,9 @@ struct WorkloadStatus {
   std::string self_init_message;
   std::optional<api::SelfInitRecord> self_init_applied;  // set when the cluster was made
   std::string seal;  // that the data is sealed with, where it is not the static one
+  std::string
+      seal_key_location;  // of that seal's key (api/seal_location.hpp); "" = none or unknown
+  std::vector<StartupSecret> startup_secrets;
   std::optional<api::SealChange> seal_change;    // the data moves to another seal
   std::optional<api::KeyRotation> key_rotation;  // the static seal gets another key
   std::string seal_plugin;                       // that every server was started with

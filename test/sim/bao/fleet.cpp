@@ -103,6 +103,14 @@ Server& Fleet::start(ServerSpec spec) {
       return server;
     }
   }
+  for (const std::string& address : server.config.seal_addresses) {
+    if (unreachable_seals.contains(address)) {  // also that of the disabled seal
+      fail_start(
+          server,
+          fmt::format("Error configuring seal \"transit\": Put \"{}\": no such host", address));
+      return server;
+    }
+  }
   later(server, milliseconds{is_2_7(server) ? 250 : 350}, &Fleet::listen);
   return server;
 }
@@ -310,7 +318,8 @@ void Fleet::unseal(Server& server) {
 bool Fleet::fits_seal(const Server& server) {
   const auto& data = server.data();
   return data.seal_key != kKeyOfNobody && server.config.seal_type == data.seal_type &&
-         (data.seal_type != "static" || has_seal_key(server, data.seal_key));
+         ((data.seal_type != "static" && data.seal_type != "transit") ||
+          has_seal_key(server, data.seal_key));
 }
 
 void Fleet::open_with_keys(Server& server) {

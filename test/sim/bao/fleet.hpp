@@ -90,6 +90,8 @@ class Fleet {
   Timeline& timeline() { return timeline_; }
   async::Task<void> stop();
 
+  /// Addresses of transit seals at which nobody answers: no server starts that names one.
+  std::set<std::string> unreachable_seals;
   /// What the API server says to a server that asks for the signing keys of tokens (PEM).
   std::function<std::vector<std::string>()> signing_keys;
 

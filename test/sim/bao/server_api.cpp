@@ -184,7 +184,7 @@ async::Task<bao::Answer> ServerApi::answer(Call call) {
 static bool migrates(const Server& server) {
   const auto& data = server.data();
   const std::string& disabled = server.config.disabled_seal;
-  return (!disabled.empty() && data.seal_type == disabled) ||
+  return (!disabled.empty() && data.seal_type == disabled && !Fleet::fits_seal(server)) ||
          (data.needs_people && server.config.seal_type != kShamir);
 }
 
@@ -195,6 +195,14 @@ static bool is_between_seals(const Server& server) {
   const std::string& own = server.config.seal_type;
   return server.unsealed && held != own &&
          (!server.config.disabled_seal.empty() || held == kShamir || own == kShamir);
+}
+
+/// How many recovery keys it takes: none before there are any, one until people make new ones.
+static int recovery_threshold(const Server& server) {
+  const auto& data = server.data();
+  const auto kept = data.group ? data.group->storage().get("core/recovery-key", data.applied_index)
+                               : std::nullopt;
+  return !kept ? 0 : kept->is_int64() ? static_cast<int>(kept->get_int64()) : 1;
 }
 
 /// One that joins answers the last key once it is in, and with wrong keys never.
@@ -241,6 +249,10 @@ bao::Answer ServerApi::unseal(Server& server, const Call& call) {
   const auto* word = call.body.if_contains("migrate");
   if ((word != nullptr && word->is_bool() && word->get_bool()) != migrates(server)) {
     return error(500, "invalid key: failed to verify recovery key");
+  }
+  if (recovery_threshold(server) > 1) {  // a share is judged only together with the last one
+    server.keys.insert(member_text(call.body, "key"));
+    return seal_answer(server);
   }
   if (server.data().half_moved) {
     return error(400,
@@ -311,13 +323,8 @@ bao::Answer ServerApi::seal_status(const Server& server) const {
 
 bao::Answer ServerApi::seal_answer(const Server& server) const {
   const auto status = Fleet::health_status(server);
-  const auto* group = server.data().group.get();
   const bool by_people = server.challenged || server.data().needs_people;
-  const int keys =
-      by_people ? static_cast<int>(kUnsealThreshold)
-      : group != nullptr && group->storage().get("core/recovery-key", server.data().applied_index)
-          ? 1
-          : 0;
+  const int keys = by_people ? static_cast<int>(kUnsealThreshold) : recovery_threshold(server);
   return reply(200,
                json::object{{"type", server.config.seal_type},
                             {"initialized", status != 501},
@@ -572,7 +579,7 @@ bao::Answer ServerApi::capabilities(const Server& server, const Call& call) cons
   const auto* paths = call.body.if_contains("paths");
   for (const auto& path : paths && paths->is_array() ? paths->get_array() : json::array()) {
     json::array all;
-    for (const auto* capability : {"read", "update", "list", "sudo"}) {
+    for (const auto* capability : {"read", "update", "list", "scan", "sudo"}) {
       if (allows(data.group->storage(),
                  data.applied_index,
                  policies,

@@ -27,6 +27,7 @@ void read_storage(const HclBody& raft, ServerConfig& config) {
 }
 
 void read_seal(const HclBlock& seal, ServerConfig& config) {
+  config.seal_addresses.push_back(seal.body.text("address"));
   if (seal.body.text("disabled") == "true") {
     config.disabled_seal = seal.labels.empty() ? "shamir" : seal.labels.front();
     return;
@@ -34,6 +35,12 @@ void read_seal(const HclBlock& seal, ServerConfig& config) {
   config.seal_type = seal.labels.empty() ? "shamir" : seal.labels.front();
   config.current_key_file = seal.body.text("current_key");
   config.current_key_id = seal.body.text("current_key_id");
+  if (config.seal_type == "transit") {
+    // It decrypts with the key that it is configured with. Addresses that begin with the same name
+    // ("https://keys.a.svc", "https://keys.b.svc") are one server.
+    const std::string address = seal.body.text("address");
+    config.current_key_id = address.substr(0, address.find('.')) + " " + seal.body.text("key_name");
+  }
   config.previous_key_file = seal.body.text("previous_key");
   config.previous_key_id = seal.body.text("previous_key_id");
 }

@@ -45,8 +45,9 @@ struct ServerConfig {
   std::vector<RetryJoin> retry_join;
 
   std::string seal_type = "shamir";
-  std::string disabled_seal;     // type of the one that the data is to leave; "" for none
-  std::string current_key_file;  // "" when the seal names none
+  std::string disabled_seal;  // type of the one that the data is to leave; "" for none
+  std::vector<std::string> seal_addresses;  // of both seals
+  std::string current_key_file;             // "" when the seal names none
   std::string current_key_id;
   std::string previous_key_file;
   std::string previous_key_id;
