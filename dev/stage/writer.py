@@ -11,8 +11,9 @@ KEYS = 50
 class Writer:
     """Writes from __enter__ to __exit__. REQUIRES: kv/ is mounted."""
 
-    def __init__(self, cluster, suffix="-active"):
+    def __init__(self, cluster, suffix="-active", period=PERIOD_SECONDS):
         cluster.enable_store()
+        self._period = period
         self._endpoint, self._token = cluster.service(suffix), cluster.token()
         self.succeeded, self.failed = [], []
         self._acknowledged = {}  # key -> number of the last write that succeeded
@@ -33,7 +34,7 @@ class Writer:
             if status == 204:
                 self._acknowledged[key] = count
             (self.succeeded if status == 204 else self.failed).append(time.monotonic())
-            time.sleep(max(0.0, PERIOD_SECONDS - (time.monotonic() - began)))
+            time.sleep(max(0.0, self._period - (time.monotonic() - began)))
 
     def go_to(self, cluster, suffix="-active"):
         """From now on it writes to another address of the same data."""

@@ -22,6 +22,7 @@ from stage.waiting import until
 from stage.writer import Writer
 
 ROLLOUT_SECONDS = 420
+WRITE_SECONDS = 0.3  # at the usual pace the writes take more CPU time than the edits
 BACKUP_POLICY = 'path "sys/storage/raft/snapshot" { capabilities = ["read"] }'
 
 
@@ -35,7 +36,7 @@ class Edits(LiveStory):
         self.applied = filled(group.spec("removed"), self.values)
         self.vault.create(3, **self.applied).wait_running().wait_voters(3)
         self.vault.wait_following()
-        with Writer(self.vault) as writer:
+        with Writer(self.vault, period=WRITE_SECONDS) as writer:
             for step in ("first", "second", "removed", "first"):
                 self.timed(writer, step, lambda step=step: self.edit(step))
             self.timed(writer, "election", self.elect)
