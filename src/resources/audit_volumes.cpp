@@ -1,6 +1,7 @@
 #include "audit_volumes.hpp"
 
 #include "audit_device.hpp"
+#include "log_directories.hpp"
 
 #include "baokeeper/api/audit_storage.hpp"
 #include "baokeeper/base/audit_files.hpp"
@@ -8,6 +9,8 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+
+#include <algorithm>
 
 namespace baokeeper::resources {
 namespace {
@@ -30,6 +33,22 @@ std::string header_volume(std::size_t index) { return fmt::format("audit-header-
 
 void append_to(kube::Object& container, std::string_view list, kube::Object entry) {
   container[list].as_array().push_back(std::move(entry));
+}
+
+/// What `pod run` makes before the server starts. The server's own log and PID file may lie in a
+/// directory below a volume, too, and it ends if that is missing.
+std::set<std::string> files_to_prepare(const api::Cluster& cluster) {
+  std::set<std::string> files = audit_files(cluster);
+  const std::vector<std::string> mounted = log_directories(cluster);
+  for (const auto* field : {"file", "pidFile"}) {
+    const auto file = kube::text_at(cluster.spec, {"configuration", "logging", field});
+    const std::string directory(file.substr(0, file.rfind('/')));
+    if (!directory.empty() && directory != "/tmp" && directory != "/bao/data" &&
+        std::ranges::find(mounted, directory) == mounted.end()) {
+      files.insert(directory + "/");
+    }
+  }
+  return files;
 }
 
 }  // namespace
@@ -77,7 +96,7 @@ void add_audit_to_server(kube::Object& container, const api::Cluster& cluster) {
               "volumeMounts",
               {{"name", header_volume(index++)}, {"mountPath", directory}, {"readOnly", true}});
   }
-  if (const auto files = audit_files(cluster); !files.empty()) {
+  if (const auto files = files_to_prepare(cluster); !files.empty()) {
     append_to(
         container,
         "env",

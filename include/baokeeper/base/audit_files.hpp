@@ -3,8 +3,8 @@
 
 namespace baokeeper {
 
-/// For `pod run`: the files that audit devices may open, one on each line. A directory ends with a
-/// slash.
+/// For `pod run`: the files that audit devices may open, and the directories of other logs, one on
+/// each line. A directory ends with a slash.
 inline constexpr const char* kAuditFilesVariable = "BAOKEEPER_AUDIT_FILES";
 /// For `pod render`: where the shared audit volume is mounted whole.
 inline constexpr const char* kAuditVolumeVariable = "BAOKEEPER_AUDIT_VOLUME";
