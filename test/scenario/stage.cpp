@@ -199,6 +199,7 @@ std::string Stage::perform(const std::string& line) {
       {"claim", &Stage::claim},
       {"show", &Stage::show},
       {"servers", &Stage::servers},
+      {"audit-devices", &Stage::audit_devices},
       {"writes", &Stage::writes},
       {"quiet", &Stage::quiet},
       {"cost", &Stage::cost},

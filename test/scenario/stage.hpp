@@ -88,6 +88,7 @@ class Stage {
   std::string claim(Arguments& arguments);
   std::string show(Arguments& arguments);
   std::string servers(Arguments& arguments);
+  std::string audit_devices(Arguments& arguments);
   std::string writes(Arguments& arguments);
   std::string quiet(Arguments& arguments);
   std::string cost(Arguments& arguments);

@@ -55,6 +55,28 @@ std::string Stage::servers(Arguments& arguments) {
   return text;
 }
 
+/// audit-devices NAME: those in the data of its leader, and the servers that could not lead.
+std::string Stage::audit_devices(Arguments& arguments) {
+  std::string name;
+  arguments >> name;
+  std::string text;
+  for (const auto* server : world_.fleet.servers(std::string(World::kNamespace) + "/" + name)) {
+    if (sim::Fleet::is_active(*server)) {
+      text += server->spec.key + " leads\n";
+      const auto& storage = server->data().group->storage();
+      const sim::Index index = server->data().applied_index;
+      for (const auto& path : storage.list("sys/audit/", index)) {
+        const auto device = storage.get("sys/audit/" + path, index).value_or(kube::Object());
+        text += fmt::format(
+            "  {} {}\n", path, kube::text_at(device.as_object(), {"options", "file_path"}));
+      }
+    } else if (const auto failure = server->unsealed ? sim::setup_failure(*server) : std::nullopt) {
+      text += fmt::format("{} cannot lead: {}\n", server->spec.key, failure->error);
+    }
+  }
+  return text.empty() ? "no leader\n" : text;
+}
+
 /// writes: what the operator wrote since the last time, status and Events aside; then forgets it.
 std::string Stage::writes(Arguments&) {
   std::string text;

@@ -1,5 +1,6 @@
 #include "sim/bao/pod_worker.hpp"
 
+#include "sim/bao/audit.hpp"
 #include "sim/bao/probe_schedule.hpp"
 #include "sim/kube/job_controller.hpp"
 
@@ -290,7 +291,7 @@ Server& PodWorker::start(const std::string& image) {
   }
   spec.version = kubelet_.version_of(image);
   spec.data = data_;
-  spec.config = config_text();
+  spec.config = config_text() + directories_line(container_of(pod_, container_));
   const auto config = read_server_config(spec.config);
   if (config.ok()) {
     spec.seal_key = file_of(config->current_key_file);

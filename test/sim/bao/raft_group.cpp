@@ -1,5 +1,6 @@
 #include "sim/bao/raft_group.hpp"
 
+#include "sim/bao/audit.hpp"
 #include "sim/bao/plugin_catalog.hpp"
 
 #include "baokeeper/base/version.hpp"
@@ -456,6 +457,7 @@ void RaftGroup::note_version() {
       storage.put(path, boost::json::object{{"index", index}}, index);
     }
     register_declared({leader_->spec.version, leader_->spec.config, true}, storage, index);
+    store_declared_audit(*leader_, storage, index);
   });
 }
 

@@ -1,5 +1,6 @@
 #include "sim/bao/setup.hpp"
 
+#include "sim/bao/audit.hpp"
 #include "sim/bao/server.hpp"
 
 #include <array>
@@ -25,6 +26,7 @@ using SetupCause = std::optional<SetupFailure> (*)(const Server&);
 /// In the order of OpenBao's setup: plugins, then audit devices.
 constexpr std::array kSetupCauses{
     SetupCause{failure_of_story},
+    SetupCause{audit_failure},
 };
 
 }  // namespace
