@@ -31,7 +31,8 @@ class Edits(LiveStory):
         self.group, self.elsewhere = group, f"{self.vault.namespace}-drill"
         drilling.make_namespace(self.elsewhere, self.vault.namespace)
         self.store = self.enterContext(backing_up.ObjectStore())
-        self.store.credentials(self.vault.namespace)
+        for namespace in (self.vault.namespace, self.elsewhere):
+            self.store.credentials(namespace)
         self.values = group.prepare(self)
         self.applied = filled(group.spec("removed"), self.values)
         self.vault.create(3, **self.applied).wait_running().wait_voters(3)
