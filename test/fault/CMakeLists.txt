@@ -24,6 +24,19 @@ foreach(story ${stories})
                        ENVIRONMENT_MODIFICATION GTEST_OUTPUT=string_append:fault_${name}.xml)
 endforeach()
 
+# People act once in each phase of each operation, whatever the day's sample has.
+if(NOT BAOKEEPER_SANITIZE)
+  foreach(operation move_in key_rotation seal_change rolling_upgrade blue_green restore restore_test)
+    add_test(NAME people_in_${operation} COMMAND fault_test --gtest_brief=1 --gtest_filter=Operations/EveryPhase.*/${operation} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+    set_tests_properties(people_in_${operation} PROPERTIES LABELS fault COST 100
+                         ENVIRONMENT_MODIFICATION GTEST_OUTPUT=string_append:people_in_${operation}.xml)
+  endforeach()
+  # One act of each kind, and the proof that the oracle sees lost writes.
+  add_test(NAME people_sample COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/People.*/people_restore:Oracle.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+  set_tests_properties(people_sample PROPERTIES LABELS fault TIMEOUT 300 ENVIRONMENT BAOKEEPER_FAULT_SAMPLE=story
+                       ENVIRONMENT_MODIFICATION GTEST_OUTPUT=string_append:people_sample.xml)
+endif()
+
 # It plays every story whole and has no sample, so it runs with the stories; in halves, side by side.
 if(NOT BAOKEEPER_SANITIZE)
   foreach(half 0 1)

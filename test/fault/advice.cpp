@@ -26,7 +26,7 @@ constexpr int kMostRepeats = 6;
 
 /// The message says that spec does not fit the data or the operation, and which value does.
 const std::set<std::string> kCorrectSpec = {
-    "FieldNotSupported", "InvalidField", "MoveFromRemoved", "SealChanged"};
+    "FieldNotSupported", "InvalidField", "MoveFromRemoved", "NoLeaderAfterReturn", "SealChanged"};
 
 }  // namespace
 
@@ -80,6 +80,14 @@ bool Advice::follow_until(const std::function<bool()>& done) {
 }
 
 bool Advice::follow() {
+  for (const auto& restore : desk_.restores()) {
+    const auto said = api::parse_conditions(kube::at(*restore, {"status", "conditions"}));
+    const auto* ready = api::find(said, condition::kReady);
+    if (ready != nullptr && ready->reason == "AlreadyRestored" && !kube::is_deleting(*restore)) {
+      desk_.perform("delete OpenBaoRestore " + kube::key_of(*restore).name);  // a tool created it
+      return true;
+    }
+  }
   for (const auto type : {condition::kPaused,
                           condition::kRestoring,
                           condition::kDegraded,
@@ -97,6 +105,11 @@ bool Advice::follow() {
 
 void Advice::request(const char* what) {
   desk_.perform(fmt::format("ask {} {} {}", desk_.name(), what, desk_.new_token()));
+}
+
+void Advice::annotate(std::string_view name, std::string_view json) {
+  desk_.perform(fmt::format(
+      R"(edit {} {{"metadata": {{"annotations": {{"{}": {}}}}}}})", desk_.name(), name, json));
 }
 
 void Advice::give_recovery_keys() {
@@ -127,9 +140,9 @@ bool Advice::follow_reason(const std::string& reason) {
       }
     }
   } else if (reason == "RestoreHoldOrphaned") {
-    desk_.perform(fmt::format(R"(edit {} {{"metadata": {{"annotations": {{"{}": null}}}}}})",
-                              desk_.name(),
-                              api::kRestoreHoldAnnotation));
+    annotate(api::kRestoreHoldAnnotation, "null");
+  } else if (reason == "DeletionDuringMove") {
+    annotate("openbao.org/delete-during-move", R"("true")");
   } else if (kCorrectSpec.contains(reason) &&
              !kube::same(kube::object_at(cluster, {"spec"}), latest_)) {
     desk_.apply(latest_);
@@ -155,7 +168,9 @@ bool Advice::follow_stopped_upgrade(const std::string& reason) {
     return true;
   }
   std::string_view version = text_at(status, {"currentVersion"});
-  if (no_way_back) {
+  if (reason == "DowngradeBlocked") {
+    version = text_at(status, {"release", "version"});
+  } else if (no_way_back) {
     const bool reverts = text_at(upgrade, {"targetVersion"}) == text_at(upgrade, {"fromVersion"});
     version = reverts ? text_at(latest_, {"version"}) : text_at(upgrade, {"targetVersion"});
   }

@@ -7,6 +7,7 @@
 #include <functional>
 #include <map>
 #include <string>
+#include <string_view>
 #include <utility>
 
 namespace baokeeper::fault {
@@ -24,6 +25,7 @@ class Advice {
   bool follow_reason(const std::string& reason);
   bool follow_stopped_upgrade(const std::string& reason);
   void request(const char* what);
+  void annotate(std::string_view name, std::string_view json);
   void give_recovery_keys();
 
   Desk& desk_;

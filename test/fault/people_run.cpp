@@ -15,8 +15,8 @@ namespace {
 
 class PeopleRun {
  public:
-  PeopleRun(std::function<bool(const Chance&)> chosen, std::size_t most)
-      : chosen_(std::move(chosen)), most_(most) {
+  PeopleRun(std::function<bool(const Chance&)> chosen, std::size_t most, Excuses excuses)
+      : chosen_(std::move(chosen)), most_(most), excuses_(excuses) {
     stage_.between = [this] { after_step(); };
   }
 
@@ -28,6 +28,8 @@ class PeopleRun {
       counts_ = !command.starts_with("cluster ");  // the story `create` is about that
       person_.note(command);
       stage_.perform(command);
+      // The operator's first write already ends the phase Pending.
+      wrote_ = wrote_ || command.starts_with("ask-restore ");
     }
     return std::move(acts_);
   }
@@ -57,7 +59,7 @@ class PeopleRun {
         continue;
       }
       Act& act = acts_.emplace_back(Act{chance, act_in_copy(chance.spoil), {}});
-      if (act.verdict.complaints.empty()) {
+      if (act.verdict.complaints.empty() || excuses_ == Excuses::None) {
         continue;
       }
       if (!without_act) {
@@ -93,6 +95,7 @@ class PeopleRun {
 
   std::function<bool(const Chance&)> chosen_;
   std::size_t most_;
+  Excuses excuses_;
   std::vector<Act> acts_;
   std::size_t point_ = 0;
   bool wrote_ = false;
@@ -110,14 +113,15 @@ std::vector<Chance> chances_of(const std::vector<std::string>& commands) {
     chances.push_back(chance);
     return false;
   };
-  play_with_people(commands, note, std::numeric_limits<std::size_t>::max());
+  play_with_people(commands, note, std::numeric_limits<std::size_t>::max(), Excuses::None);
   return chances;
 }
 
 std::vector<Act> play_with_people(const std::vector<std::string>& commands,
                                   const std::function<bool(const Chance&)>& chosen,
-                                  std::size_t most) {
-  return PeopleRun(chosen, most).play(commands);
+                                  std::size_t most,
+                                  Excuses excuses) {
+  return PeopleRun(chosen, most, excuses).play(commands);
 }
 
 }  // namespace baokeeper::fault

@@ -27,12 +27,16 @@ struct Act {
   Complaints excused;
 };
 
+/// Whether a point that fails is played again without the act, to find what is excused.
+enum class Excuses { None, Sought };
+
 /// Plays the story without any act, and lists what people could have done.
 std::vector<Chance> chances_of(const std::vector<std::string>& commands);
 
 /// Plays the story, and the acts that `chosen` says yes to. It ends early after `most` acts.
 std::vector<Act> play_with_people(const std::vector<std::string>& commands,
                                   const std::function<bool(const Chance&)>& chosen,
-                                  std::size_t most);
+                                  std::size_t most,
+                                  Excuses excuses);
 
 }  // namespace baokeeper::fault

@@ -36,13 +36,14 @@ std::string kind_of(const Chance& chance) { return text_of({chance.spoil.kind, 0
 
 /// Plays one of the chances of each group; the seed decides which. `group_of` gives "" for none.
 std::vector<Act> play_one_of_each(const std::string& story,
+                                  Excuses excuses,
                                   const std::function<std::string(const Chance&)>& group_of) {
   const auto commands = commands_of_story(story);
   const Sample sample = sample_from_environment();
   std::map<std::string, std::vector<std::string>> groups;
   for (const Chance& chance : chances_of(commands)) {
     const std::string group = group_of(chance);
-    if (!group.empty() && kind_of(chance).find(sample.words) != std::string::npos) {
+    if (!group.empty() && sample.has_kind(chance.spoil.kind)) {
       groups[group].push_back(text_of(chance.spoil));
     }
   }
@@ -53,7 +54,7 @@ std::vector<Act> play_one_of_each(const std::string& story,
   const auto is_chosen = [&chosen](const Chance& one) {
     return chosen.contains(text_of(one.spoil));
   };
-  auto acts = play_with_people(commands, is_chosen, chosen.size());
+  auto acts = play_with_people(commands, is_chosen, chosen.size(), excuses);
   EXPECT_EQ(acts.size(), chosen.size()) << story << " went another way the second time";
   return acts;
 }
@@ -70,8 +71,8 @@ std::string listed(const Complaints& complaints) {
   return text;
 }
 
-/// Fails for each complaint. The number of excused acts.
-std::size_t report(const std::string& story, const std::vector<Act>& acts) {
+/// Fails for each complaint.
+void report(const std::string& story, const std::vector<Act>& acts) {
   std::size_t excused = 0;
   for (const Act& act : acts) {
     const std::string point = text_of(act.chance.spoil);
@@ -94,7 +95,6 @@ std::size_t report(const std::string& story, const std::vector<Act>& acts) {
   }
   std::cout << fmt::format("{}: {} acts of people, {} excused\n", story, acts.size(), excused)
             << std::flush;
-  return excused;
 }
 
 class People : public testing::TestWithParam<std::string> {};
@@ -106,14 +106,15 @@ TEST_P(People, LoseNothing) {
   std::vector<Act> acts;
   if (const Spoil single = point_from_environment(); single.kind != Spoil::Kind::Nothing) {
     const auto is_it = [&](const Chance& one) { return text_of(one.spoil) == text_of(single); };
-    acts = play_with_people(commands_of_story(story), is_it, 1);
+    acts = play_with_people(commands_of_story(story), is_it, 1, Excuses::None);
     ASSERT_EQ(acts.size(), 1U) << "the point was never reached";
     std::cout << acts[0].verdict.log;
   } else if (by == "phase") {
-    acts = play_one_of_each(story, phase_and_kind);
+    acts = play_one_of_each(story, Excuses::Sought, phase_and_kind);
   } else if (by == "story") {
-    acts = play_one_of_each(
-        story, [](const Chance& one) { return one.phase.empty() ? "" : kind_of(one); });
+    acts = play_one_of_each(story, Excuses::Sought, [](const Chance& one) {
+      return one.phase.empty() ? "" : kind_of(one);
+    });
   } else {
     ASSERT_EQ(by, "") << "BAOKEEPER_FAULT_SAMPLE is phase or story";
     const Sample sample = sample_from_environment();
@@ -122,8 +123,10 @@ TEST_P(People, LoseNothing) {
       ++points;
       return sample.has(story, one.spoil);
     };
-    acts = play_with_people(
-        commands_of_story(story), is_sampled, std::numeric_limits<std::size_t>::max());
+    acts = play_with_people(commands_of_story(story),
+                            is_sampled,
+                            std::numeric_limits<std::size_t>::max(),
+                            Excuses::Sought);
     RecordProperty("all_points", std::to_string(points));
   }
   RecordProperty("points", std::to_string(acts.size()));
@@ -152,19 +155,19 @@ TEST_P(EveryPhase, IsHitByEachKind) {
   for (const std::string& phase : all_phases()) {
     for (const auto& one : kinds()) {
       if (one.place == Place::Person && phase.starts_with(GetParam().name + ": ") &&
-          one.words.find(sample_from_environment().words) != std::string::npos) {
+          sample_from_environment().has_kind(one.kind)) {
         missing.insert(phase_and_kind({{one.kind, 0}, phase, 0}));
       }
     }
   }
   for (const std::string& story : GetParam().stories) {
-    const auto acts = play_one_of_each(story, [&missing](const Chance& chance) {
+    const auto acts = play_one_of_each(story, Excuses::None, [&missing](const Chance& chance) {
       if (chance.phase.starts_with(GetParam().name + ": ")) {
         EXPECT_THAT(all_phases(), testing::Contains(chance.phase));
       }
       return missing.contains(phase_and_kind(chance)) ? phase_and_kind(chance) : "";
     });
-    EXPECT_EQ(report(story, acts), 0U) << "these stories destroy nothing";
+    report(story, acts);
     for (const Act& act : acts) {
       EXPECT_GT(act.chance.acknowledged, 0U) << text_of(act.chance.spoil);
       missing.erase(phase_and_kind(act.chance));

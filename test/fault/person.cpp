@@ -49,7 +49,9 @@ void delete_and_apply(Desk& desk,
     complaints.emplace("deletion", "it does not end: " + why_unsettled(desk));
     return;
   }
-  const kube::Object patch{{"spec", patch_between(last_spec, spec)}};
+  kube::Object patch{{"spec", patch_between(last_spec, spec)}};
+  // Advice may have added this one, and no manifest has it.
+  kube::make_at(patch, {"metadata", "annotations"})["openbao.org/delete-during-move"] = nullptr;
   desk.perform(fmt::format("apply-again {} {}", desk.name(), kube::canonical_text(patch)));
   for (const auto& restore : restores) {
     desk.perform("apply-again OpenBaoRestore " + kube::key_of(*restore).name);
@@ -137,9 +139,8 @@ Verdict Person::act(const Spoil& spoil) {
     desk.perform(repair);
   }
   Complaints complaints;
-  const bool even = spoil.point % 2 == 0;
-  // Longer than the timeout of any phase, or just long enough to be noticed.
-  const std::string how_long = even ? "16m" : "10s";
+  // Just long enough to be noticed, or longer than most timeouts, which costs more.
+  const std::string how_long = spoil.point % 5 == 0 ? "16m" : "10s";
   switch (spoil.kind) {
     case Spoil::Kind::AppliedAgain:
       delete_and_apply(desk, advice, spec, desk.restores(), complaints);
@@ -148,7 +149,7 @@ Verdict Person::act(const Spoil& spoil) {
       delete_and_apply(desk, advice, restore_.empty() ? *spec_before_ : spec, {}, complaints);
       break;
     case Spoil::Kind::Velero:
-      if (even) {
+      if (spoil.point % 2 == 0) {
         desk.perform("stop-operator");
       }
       desk.perform("velero");

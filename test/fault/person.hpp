@@ -30,7 +30,7 @@ class Person {
   /// Whether there is something to do it to.
   bool can(Spoil::Kind kind) const;
   /// Repairs what the story has broken, does it, and judges what follows. Kind Nothing only repairs
-  /// and judges. The story cannot go on afterwards. Even and odd points differ in a detail.
+  /// and judges. The story cannot go on afterwards. The number of the point varies details.
   Verdict act(const Spoil& spoil);
 
  private:

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdlib>
+#include <sstream>
 
 namespace baokeeper::fault {
 namespace {
@@ -63,11 +64,22 @@ Spoil spoil_of(std::string_view text) {
   return {};
 }
 
+bool Sample::has_kind(Spoil::Kind kind) const {
+  const std::string text = text_of({kind, 0});
+  std::istringstream alternatives(words);
+  for (std::string one; std::getline(alternatives, one, '|');) {
+    if (text.find(one) != std::string::npos) {
+      return true;
+    }
+  }
+  return words.empty();
+}
+
 bool Sample::has(std::string_view story, const Spoil& spoil) const {
   // Each story and kind begins somewhere else, so that short stories get their share.
   const std::string kind = text_of({spoil.kind, 0});
   const std::uint64_t first = fnv1a(kind, fnv1a(story)) >> 16U;
-  return (first + seed + spoil.point) % stride == 0 && kind.find(words) != std::string::npos;
+  return (first + seed + spoil.point) % stride == 0 && has_kind(spoil.kind);
 }
 
 Sample sample_from_environment() {

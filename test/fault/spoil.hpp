@@ -66,8 +66,9 @@ Spoil spoil_of(std::string_view text);
 struct Sample {
   std::size_t stride = 1;
   std::uint64_t seed = 0;
-  std::string words{};  // only kinds whose words contain these
+  std::string words{};  // only kinds whose words contain these; "|" separates alternatives
 
+  bool has_kind(Spoil::Kind kind) const;
   bool has(std::string_view story, const Spoil& spoil) const;
 };
 
