@@ -5,6 +5,7 @@
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/returning.hpp"
+#include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
 
@@ -24,11 +25,22 @@ bool is_back(const Observation& seen, const PodView& pod, bool must_follow) {
          !server->second.sealed && (!must_follow || server->second.following);
 }
 
+/// When all servers start at once, they elect a leader some seconds before their pods are Ready.
+bool votes_before_ready(const Observation& seen, const PodView& pod) {
+  const auto server = seen.servers.find(pod.ordinal);
+  const auto leads = [](const auto& entry) { return entry.second.answered && entry.second.active; };
+  const auto is_ready = [](const auto& entry) { return entry.second.ready; };
+  const int replicas = seen.stateful_set->replicas;
+  return replicas > 2 && server != seen.servers.end() && server->second.answered &&
+         !servers::cannot_lead(seen, pod.ordinal) && std::ranges::any_of(seen.servers, leads) &&
+         2 * std::ranges::count_if(seen.pods, is_ready) <= replicas;
+}
+
 /// Whether a restart costs nothing. One question without an answer does not show that: the server
 /// of a Ready pod may be the one that the quorum depends on. So may one with a stale cache.
 bool serves_nobody(const Observation& seen, const PodView& pod) {
   const auto server = seen.servers.find(pod.ordinal);
-  return (!pod.ready && !pod.stale_cache) ||
+  return (!pod.ready && !pod.stale_cache && !votes_before_ready(seen, pod)) ||
          (server != seen.servers.end() && server->second.answered && server->second.sealed);
 }
 
@@ -112,7 +124,8 @@ const PodView* left_behind(const Observation& seen) {
   const StatefulSetView& set = *seen.stateful_set;
   for (auto pod = seen.pods.rbegin(); pod != seen.pods.rend(); ++pod) {
     if (!set.on_delete && pod->first >= set.partition && !pod->second.deleting &&
-        !pod->second.ready && pod->second.revision != set.update_revision) {
+        !pod->second.ready && pod->second.revision != set.update_revision &&
+        !votes_before_ready(seen, pod->second)) {
       return &pod->second;
     }
   }
