@@ -17,7 +17,11 @@ bool is_workload_of(const kube::Object& set,
                     const api::Cluster& cluster,
                     const std::string& revision) {
   const auto& selector = kube::object_at(set, {"spec", "selector", "matchLabels"});
-  return kube::controller_uid_of(set) == cluster.uid &&
+  // Velero drops the owner, and nobody adopts a StatefulSet that is about to be removed.
+  const bool restored = kube::controller_uid_of(set).empty() &&
+                        !kube::label_of(set, "velero.io/restore-name").empty() &&
+                        kube::label_of(set, api::kManagedByLabel) == api::kManagedByValue;
+  return (kube::controller_uid_of(set) == cluster.uid || restored) &&
          kube::label_of(set, api::kClusterLabel) == cluster.key.name &&
          kube::text_at(selector, {api::kRevisionLabel}) == revision;
 }

@@ -54,7 +54,7 @@ baokeeper_stories(stories_of_returns move_in_deleted_before_login move_in_delete
                   return_in_seal_change return_in_blue_green return_in_restore return_own_login velero_version_ahead velero_in_upgrade velero_cluster_first)
 baokeeper_stories(stories_of_backups backup_schedule_changed backup_restore_unknown backup_secret_missing backup_missed
                   backup_killed backup_manual backup_scheduled backup_never_good drill_bad_input drill_damaged)
-baokeeper_stories(stories_of_people people_bring_back backup_field_refused move_in_from_removed)
+baokeeper_stories(stories_of_people people_bring_back backup_field_refused move_in_from_removed move_in_returns_edited velero_in_restart velero_in_move_back)
 baokeeper_stories(stories_of_restores restore_object_missing restore_job_refused restore_killed_before restore_killed_after
                   restore_unverified restore_operator_restarts restore_bad_input restore_refused restore_well restore_answer_lost
                   restore_two restore_not_restored restore_fresh_taken restore_fresh_deleted restore_fresh_disposable)
