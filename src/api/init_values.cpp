@@ -1,5 +1,7 @@
 #include "baokeeper/api/init_values.hpp"
 
+#include "baokeeper/api/returning.hpp"
+
 namespace baokeeper::api {
 
 std::string init_value_directory(std::string_view secret) {
@@ -8,7 +10,7 @@ std::string init_value_directory(std::string_view secret) {
 
 std::map<std::string, std::set<std::string>> init_value_secrets(const Cluster& cluster) {
   std::map<std::string, std::set<std::string>> secrets;
-  if (cluster.initialized() || !cluster.self_init()) {
+  if (cluster.initialized() || is_returning(cluster) || !cluster.self_init()) {
     return secrets;
   }
   for (const auto& element : kube::array_at(cluster.spec, {"selfInit", "requests"})) {

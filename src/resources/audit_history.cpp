@@ -3,6 +3,7 @@
 #include "audit_device.hpp"
 
 #include "baokeeper/api/audit_storage.hpp"
+#include "baokeeper/api/returning.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/version.hpp"
 
@@ -57,7 +58,7 @@ bool is_nested(const AuditHistory& history, const std::string& name) {
 /// and removed ones, which servers before 2.6 leave in the data.
 bool may_hold_other_devices(const api::Cluster& cluster) {
   const auto release = cluster.release();
-  return cluster.initialized() &&
+  return (cluster.initialized() || api::is_returning(cluster)) &&
          (kube::flag_at(cluster.spec, {"configuration", "unsafeAllowAPIAuditCreation"}) ||
           !kube::object_at(cluster.status, {"moveIn"}).empty() ||
           (release && is_newer("2.6.0", release->version)));

@@ -243,6 +243,20 @@ TEST(Summary, WhatWasNotAskedIsNotUnsaid) {
   EXPECT_EQ(kube::text_at(status, {"activeLeader"}), "c-0");
 }
 
+TEST(Summary, AClusterBecomesAvailableOnlyWithALeader) {
+  Facts leaderless = running();
+  leaderless.active.clear();
+  EXPECT_EQ(condition(summarize(cluster(), leaderless, kNow), "Available").reason, "NoLeader");
+
+  const api::Cluster available =
+      cluster(kube::canonical_text(summarize(cluster(), running(), kNow)));
+  EXPECT_EQ(condition(summarize(available, leaderless, kNow), "Available").reason,
+            "AllReplicasReady")
+      << "an election is no outage";
+  leaderless.leaderless = true;
+  EXPECT_EQ(condition(summarize(available, leaderless, kNow), "Available").reason, "NoLeader");
+}
+
 TEST(Summary, ARestartThatStandsStillIsSaidOfAReadyCluster) {
   Facts facts = running();
   facts.restarting = "2 servers say that they are active; a restart waits for exactly one.";
