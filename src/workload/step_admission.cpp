@@ -200,8 +200,11 @@ void note_restore(Pass& pass) {
   }
   using State = status::Restoring::State;
   pass.facts.restoring = restore_facts(pass.cluster, restores);
-  if (pass.facts.restoring.state == State::Orphaned && !pass.cluster.initialized()) {
-    pass.facts.restoring = {};  // nobody can check the data of a returning cluster without servers
+  const State state = pass.facts.restoring.state;
+  const bool returns =
+      !pass.cluster.initialized() && (!pass.cluster.release() || pass.workload.returning);
+  if (returns && (state == State::Orphaned || state == State::Unknown)) {
+    pass.facts.restoring = {};  // a person is to check the data, and needs servers for that
   }
   pass.held = pass.facts.restoring.state != State::None;
   if (pass.held) {

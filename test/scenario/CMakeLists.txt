@@ -52,7 +52,7 @@ baokeeper_stories(stories_of_moves taken_over_twice move_in move_in_refused move
 baokeeper_stories(stories_of_returns move_in_deleted_before_login move_in_deleted move_in_deleted_at_once delete_without_status never_lived
                   two_volumes_lost return_older_manifest return_newer_manifest return_without_record return_in_upgrade return_in_key_rotation
                   return_in_seal_change return_in_blue_green return_in_restore return_own_login
-                  return_without_init_values velero_version_ahead velero_in_upgrade velero_cluster_first)
+                  return_without_init_values velero_version_ahead velero_in_upgrade velero_in_restore velero_cluster_first)
 baokeeper_stories(stories_of_backups backup_schedule_changed backup_restore_unknown backup_secret_missing backup_missed
                   backup_killed backup_manual backup_scheduled backup_never_good drill_bad_input drill_damaged)
 baokeeper_stories(stories_of_people people_bring_back backup_field_refused move_in_from_removed move_in_returns_edited velero_in_restart velero_in_move_back)
