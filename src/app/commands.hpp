@@ -19,6 +19,8 @@ void add_operator_command(CLI::App& root, Chosen& chosen);
 /// `baokeeper pod render|run|probe`. `after_dashes`: the arguments after "--", which are another
 /// program's.
 void add_pod_commands(CLI::App& root, Chosen& chosen, std::vector<std::string> after_dashes);
+/// Adds to the command `pod`.
+void add_pod_tool_commands(CLI::App& pod, Chosen& chosen, std::vector<std::string> after_dashes);
 /// `baokeeper job ACTION`
 void add_job_commands(CLI::App& root, Chosen& chosen);
 /// `baokeeper crds apply|print`

@@ -94,12 +94,13 @@ void add_probe(CLI::App& pod, Chosen& chosen) {
 }  // namespace
 
 void add_pod_commands(CLI::App& root, Chosen& chosen, std::vector<std::string> after_dashes) {
-  auto* pod = root.add_subcommand("pod", "Inside OpenBao's pods: render, copy, run, probe");
+  auto* pod = root.add_subcommand("pod", "Inside OpenBao's pods: their start, probes and tools");
   pod->require_subcommand(1);
   add_render(*pod, chosen);
   add_copy(*pod, chosen);
-  add_run(*pod, chosen, std::move(after_dashes));
+  add_run(*pod, chosen, after_dashes);
   add_probe(*pod, chosen);
+  add_pod_tool_commands(*pod, chosen, std::move(after_dashes));
 }
 
 void add_version_command(CLI::App& root, Chosen& chosen) {
