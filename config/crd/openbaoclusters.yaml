@@ -637,6 +637,24 @@ spec:
                       true gives pods and Jobs the AppArmor profile RuntimeDefault; absent leaves AppArmor to the
                       node.
                     type: boolean
+              jobPodMetadata:
+                description: >-
+                  Further labels and annotations of the short-lived pods: backups, restores, upgrades and hooks.
+                  They replace the defaults that keep out mesh sidecars and node autoscalers.
+                type: object
+                properties:
+                  labels:
+                    description: Labels added to these pods; labels that the operator selects them by win.
+                    type: object
+                    additionalProperties:
+                      description: Value of this key.
+                      type: string
+                  annotations:
+                    description: Annotations added to these pods; those under openbao.org are refused.
+                    type: object
+                    additionalProperties:
+                      description: Value of this key.
+                      type: string
               jobResources:
                 description: >-
                   Requests and limits of the short-lived pods: backups, restores, upgrades and hooks. Each
@@ -3862,6 +3880,36 @@ spec:
                             additionalProperties:
                               description: Value of this key.
                               type: string
+                      isolation:
+                        description: >-
+                          A restored copy revokes leases and rotates passwords of the original if it can reach their
+                          systems. So a Disposable cluster gets no snapshot until its pod has shown that it is isolated.
+                        type: object
+                        properties:
+                          acceptRisk:
+                            description: >-
+                              true restores without that proof. The copy may then drop database users and change
+                              passwords that the original still uses.
+                            type: boolean
+                          kmsCIDRs:
+                            description: >-
+                              Networks that the copy may reach where its seal would open a port to every address, for
+                              example 10.0.8.0/28 for a private KMS endpoint. Such a seal needs them.
+                            type: array
+                            maxItems: 64
+                            items:
+                              description: An address, or a network of /8 or smaller.
+                              type: string
+                              maxLength: 43
+                      scratchVolume:
+                        description: >-
+                          The Job keeps the snapshot on a PVC of the size that it needs, which is deleted with its
+                          pod; absent uses the node's ephemeral storage.
+                        type: object
+                        properties:
+                          storageClassName:
+                            description: StorageClass of that PVC, for example standard; absent means the default class.
+                            type: string
                       cleanupAfterSeconds:
                         description: >-
                           Seconds the new cluster is kept for inspection after a good test, at most 86400; absent

@@ -7,6 +7,7 @@ from stage import CLUSTER_CACHE
 from . import DATA
 
 OPENBAO = ("docker.io/openbao/openbao", "quay.io/openbao/openbao")
+DISTROLESS = "docker.io/openbao/openbao-distroless"  # has nothing but the server
 OURS = "docker.io/baokeeper/baokeeper"
 # Programs that are not static find their libraries where they do on this machine.
 LIBRARIES = ["--ro-bind", "/usr/lib", "/usr/lib", "--symlink", "usr/lib", "/lib"]
@@ -34,6 +35,8 @@ class Images:
         if name in made_from_scratch:
             return [*LIBRARIES, *made_from_scratch[name]]
         server = CLUSTER_CACHE / f"openbao-{tag}" / "bao"
+        if name == DISTROLESS and server.exists():
+            return [*LIBRARIES, "--ro-bind", str(server), "/usr/bin/bao"]
         if name not in (*OPENBAO, *made_from_openbao) or not server.exists():
             return None
         folders = [part for path in ("plugins", "logs") for part in ("--dir", f"/openbao/{path}")]

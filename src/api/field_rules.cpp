@@ -197,6 +197,8 @@ void check_pod_metadata(const Object& metadata, const std::string& path, Problem
 
 void check_pods(const Cluster& cluster, Problems& problems) {
   check_pod_metadata(kube::object_at(cluster.spec, {"podMetadata"}), "spec.podMetadata", problems);
+  check_pod_metadata(
+      kube::object_at(cluster.spec, {"jobPodMetadata"}), "spec.jobPodMetadata", problems);
   if (!kube::flag_at(cluster.spec, {"initContainer", "enabled"}, true)) {
     not_supported(problems,
                   "spec.initContainer.enabled",

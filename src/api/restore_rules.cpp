@@ -61,6 +61,11 @@ std::vector<FieldRow> make_restore_rows() {
       {.path = "tokenSecretRef", .shape = Shape::Object},
       {.path = "tokenSecretRef.name", .check = check_dns_subdomain},
       {.path = "tokenSecretRef.namespace"},
+      {.path = "scratchVolume", .shape = Shape::Object},
+      {.path = "scratchVolume.storageClassName", .check = check_dns_subdomain},
+      {.path = "isolation", .shape = Shape::Object},
+      {.path = "isolation.acceptRisk", .shape = Shape::Flag},
+      {.path = "isolation.kmsCIDRs", .shape = Shape::Texts, .check = check_narrow_networks},
       {.path = "image", .check = check_program_image},
       // Its members are those of a cluster; see restore_target.hpp.
       {.path = "clusterTemplate", .shape = Shape::Tree},
@@ -96,6 +101,9 @@ void check_target(const Restore& restore, Problems& problems) {
     invalid(problems,
             "spec.targetLifecycle",
             "needs clusterTemplate; remove it for a restore into an existing cluster");
+  }
+  if (!object_at(restore.spec, {"isolation"}).empty() && !restore.disposable()) {
+    invalid(problems, "spec.isolation", "needs clusterTemplate and targetLifecycle: Disposable");
   }
   if (restore.cleanup_after() > std::chrono::seconds{0} && !restore.disposable()) {
     invalid(problems,

@@ -1,8 +1,10 @@
 #include "baokeeper/api/restore_target.hpp"
 
 #include "field_rules.hpp"
+#include "value_checks.hpp"
 
 #include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/mesh.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/store_target.hpp"
 
@@ -77,6 +79,10 @@ std::string plain_version(std::string_view version) {
   return std::string(tagged ? version.substr(1) : version);
 }
 
+bool needs_isolation(const Restore& restore) {
+  return restore.disposable() && !kube::flag_at(restore.spec, {"isolation", "acceptRisk"});
+}
+
 Cluster restore_target(const Restore& restore) {
   Cluster cluster;
   cluster.key = restore.cluster();
@@ -85,10 +91,17 @@ Cluster restore_target(const Restore& restore) {
   if (const int port = store_port(endpoint); port != store_port({})) {
     cluster.annotations[std::string(kStorePortAnnotation)] = std::to_string(port);
   }
+  for (const auto& network : kube::array_at(restore.spec, {"isolation", "kmsCIDRs"})) {
+    auto& networks = cluster.annotations[std::string(kKmsNetworksAnnotation)];
+    networks += (networks.empty() ? "" : ",") + std::string(text_of(network));
+  }
   // From the start, so that also a deletion in its first moment leaves nothing.
   cluster.finalizers.emplace_back(kClusterFinalizer);
   cluster.spec = object_at(restore.spec, {"clusterTemplate"});
   write_size_as_text(cluster.spec);
+  if (needs_isolation(restore)) {
+    opt_out_of_meshes(kube::make_at(cluster.spec, {"podMetadata"}));  // no proxy could work there
+  }
   cluster.spec["profile"] = "Development";
   cluster.spec["replicas"] = 1;
   cluster.spec["deletionPolicy"] = restore.disposable() ? "DeleteAll" : "Retain";

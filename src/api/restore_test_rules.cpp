@@ -86,6 +86,13 @@ void add_restore_test_rows(std::vector<FieldRow>& rows) {
        {.path = "backup.restoreTest.maxSnapshotSizeBytes",
         .shape = Shape::Integer,
         .check = check_snapshot_size},
+       {.path = "backup.restoreTest.scratchVolume", .shape = Shape::Object},
+       {.path = "backup.restoreTest.scratchVolume.storageClassName", .check = check_dns_subdomain},
+       {.path = "backup.restoreTest.isolation", .shape = Shape::Object},
+       {.path = "backup.restoreTest.isolation.acceptRisk", .shape = Shape::Flag},
+       {.path = "backup.restoreTest.isolation.kmsCIDRs",
+        .shape = Shape::Texts,
+        .check = check_narrow_networks},
        {.path = "backup.restoreTest.clusterTemplate", .shape = Shape::Tree}});
 }
 

@@ -240,6 +240,18 @@ std::string check_networks(const kube::json::value& value) {
   return {};
 }
 
+std::string check_narrow_networks(const kube::json::value& value) {
+  for (const auto& element : value.get_array()) {
+    const auto text = text_of(element);
+    const bool wide = is_cidr(text) && text[text.size() - 2] == '/' && text.back() < '8';
+    if (wide) {
+      return "must hold the networks of the KMS alone, each /8 or smaller; \"" + std::string(text) +
+             "\" is larger";
+    }
+  }
+  return check_networks(value);
+}
+
 std::string check_ip_families(const kube::json::value& value) {
   const auto& families = value.get_array();
   const bool known = std::all_of(families.begin(), families.end(), [](const auto& family) {

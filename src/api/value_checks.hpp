@@ -18,7 +18,9 @@ std::string check_not_negative(const kube::json::value& value);
 std::string check_cidr(const kube::json::value& value);
 std::string check_ip_addresses(const kube::json::value& value);  // list
 std::string check_networks(const kube::json::value& value);      // list of addresses or CIDRs
-std::string check_ip_families(const kube::json::value& value);   // list: IPv4, IPv6, each once
+/// The same, and none so wide that it stands for everything.
+std::string check_narrow_networks(const kube::json::value& value);
+std::string check_ip_families(const kube::json::value& value);  // list: IPv4, IPv6, each once
 std::string check_startup_patience(const kube::json::value& value);
 std::string check_subject_names(const kube::json::value& value);  // list of DNS names (one leading
                                                                   // "*." allowed) or IP addresses

@@ -3,6 +3,7 @@
 #include "follow.hpp"
 #include "run.hpp"
 
+#include "baokeeper/api/names.hpp"
 #include "baokeeper/base/duration.hpp"
 
 #include <ostream>
@@ -49,6 +50,37 @@ std::string leader_of(World& world, const Request& request, const Object& cluste
   return answer.ok() && first.starts_with(kKind)
              ? first.substr(kKind.size())
              : std::string(text_at(cluster, {"status", "activeLeader"}));
+}
+
+/// A pod keeps the program of the release that started it, and earlier ones have no `pod env`.
+bool has_our_tools(World& world, const std::string& pod) {
+  const std::string program(api::kPodProgram);
+  return world.kubectl
+      .run({"exec", "--container=openbao", pod, "--", program, "pod", "cat", "/dev/null"})
+      .ok();
+}
+
+/// What stands before a command so that it finds the server. The token comes through stdin: the
+/// words of a command are in the API server's audit log, and what is typed to it is not.
+std::vector<std::string> environment_words(bool our_tools, bool tls, bool with_token) {
+  std::vector<std::string> words{"env"};
+  if (our_tools) {
+    words = {std::string(api::kPodProgram), "pod", "env"};
+  }
+  words.push_back(std::string("BAO_ADDR=") + (tls ? "https" : "http") + "://127.0.0.1:8200");
+  if (tls) {
+    words.emplace_back("BAO_CACERT=/etc/bao/tls/ca.crt");
+  }
+  if (our_tools) {
+    if (with_token) {
+      words.emplace_back("--from-stdin=BAO_TOKEN");
+    }
+    words.emplace_back("--");
+  } else if (with_token) {
+    words.insert(words.end(),
+                 {"sh", "-c", "IFS= read -r BAO_TOKEN; export BAO_TOKEN; exec \"$@\"", "sh"});
+  }
+  return words;
 }
 
 }  // namespace
@@ -105,16 +137,9 @@ int run_exec(World& world, const Request& request) {
   if (world.terminal && token.empty()) {
     words.emplace_back("--tty");
   }
-  words.insert(
-      words.end(),
-      {"--", "env", std::string("BAO_ADDR=") + (tls ? "https" : "http") + "://127.0.0.1:8200"});
-  if (tls) {
-    words.emplace_back("BAO_CACERT=/etc/bao/tls/ca.crt");
-  }
-  if (!token.empty()) {
-    // Words of a command are in the API server's audit log; what is typed to it is not.
-    words.insert(words.end(),
-                 {"sh", "-c", "IFS= read -r BAO_TOKEN; export BAO_TOKEN; exec \"$@\"", "sh"});
+  words.emplace_back("--");
+  for (auto& word : environment_words(has_our_tools(world, leader), tls, !token.empty())) {
+    words.push_back(std::move(word));
   }
   words.insert(words.end(), request.rest.begin(), request.rest.end());
   return world.kubectl.hand_over(words, token.empty() ? "" : token + "\n");

@@ -26,7 +26,7 @@ constexpr std::string_view kNotOfPods[] = {
     "service",           "ingress",        "gateway",      "network",
     "maintenance",       "deletionPolicy", "runtime",      "profile",
     "breakGlassAck",     "readReplicas",   "recoveryKeys", "selfInit",
-    "reconcilePolicies", "moveFrom",       "jobResources"};
+    "reconcilePolicies", "moveFrom",       "jobResources", "jobPodMetadata"};
 
 std::string short_hash(const Object& object) {
   return sha256_hex(kube::canonical_text(object)).substr(0, 16);

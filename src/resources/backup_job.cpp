@@ -5,6 +5,7 @@
 #include "store_job.hpp"
 
 #include "baokeeper/api/image_verification.hpp"
+#include "baokeeper/api/job_containers.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/audit_files.hpp"
@@ -79,7 +80,7 @@ Desired snapshot_job(const Inputs& inputs,
   const auto& cluster = inputs.cluster;
   StoreJob job;
   job.name = order.job;
-  job.container = "backup";
+  job.container = api::kBackupContainer;
   job.service_account = api::backup_service_account_name(cluster);
   job.image = api::as_verified(cluster, api::backup_image(cluster, inputs.operator_image));
   job.labels = labels(cluster, order.type);

@@ -2,6 +2,7 @@
 #include "metadata.hpp"
 
 #include "baokeeper/api/image_verification.hpp"
+#include "baokeeper/api/job_containers.hpp"
 #include "baokeeper/api/names.hpp"
 
 namespace baokeeper::resources {
@@ -92,7 +93,7 @@ Desired step_down_job(const Inputs& inputs,
 Desired executor_job(const Inputs& inputs, const Attempt& attempt, ExecutorJob job) {
   const auto& cluster = inputs.cluster;
   Object container{
-      {"name", "upgrade-executor"},
+      {"name", api::kExecutorContainer},
       {"image", api::as_verified(cluster, api::executor_image(cluster, inputs.operator_image))},
       {"command", array{"/baokeeper"}},
       {"args", arguments(inputs, attempt, job)},
@@ -125,7 +126,8 @@ Desired executor_job(const Inputs& inputs, const Attempt& attempt, ExecutorJob j
       {"ttlSecondsAfterFinished", kExecutorKeepSeconds},
       {"template",
        {{"metadata",
-         {{"labels", upgrade_labels(cluster)}, {"annotations", std::move(annotations)}}},
+         short_lived_metadata(
+             cluster, api::kExecutorContainer, upgrade_labels(cluster), std::move(annotations))},
         {"spec", std::move(spec)}}}};
   return sealed(kube::kJobs, std::move(object));
 }

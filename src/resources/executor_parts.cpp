@@ -3,6 +3,7 @@
 #include "canonical_quantity.hpp"
 
 #include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/mesh.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/quantity.hpp"
@@ -69,6 +70,25 @@ Object restricted_container() {
 Object small_resources() {
   return {{"requests", {{"cpu", "10m"}, {"memory", "32Mi"}}},
           {"limits", {{"cpu", "500m"}, {"memory", "256Mi"}}}};
+}
+
+Object short_lived_metadata(const api::Cluster& cluster,
+                            std::string_view container,
+                            Object labels,
+                            Object annotations) {
+  for (const auto& label : kube::object_at(cluster.spec, {"jobPodMetadata", "labels"})) {
+    labels.emplace(label.key(), label.value());
+  }
+  for (const auto& entry : kube::object_at(cluster.spec, {"jobPodMetadata", "annotations"})) {
+    annotations.emplace(entry.key(), entry.value());
+  }
+  annotations.emplace("kubectl.kubernetes.io/default-container", container);
+  // No second pod takes up the work of an evicted one, and no PodDisruptionBudget covers it.
+  annotations.emplace("karpenter.sh/do-not-disrupt", "true");
+  annotations.emplace("cluster-autoscaler.kubernetes.io/safe-to-evict", "false");
+  Object metadata{{"labels", std::move(labels)}, {"annotations", std::move(annotations)}};
+  api::opt_out_of_meshes(metadata);
+  return metadata;
 }
 
 Object job_resources(const api::Cluster& cluster, Object usual) {

@@ -34,6 +34,14 @@ Object restricted_pod(const Inputs& inputs, int user);
 Object restricted_container();
 /// Small fixed requests and limits, so that quotas that ask for them are met.
 Object small_resources();
+/// Labels and annotations of a short-lived pod whose own container is `container`: `labels` and
+/// `annotations`, then spec.jobPodMetadata, then the defaults that keep out the sidecars of Istio
+/// and Linkerd and keep node autoscalers from evicting it. The first to name a key wins.
+Object short_lived_metadata(const api::Cluster& cluster,
+                            std::string_view container,
+                            Object labels,
+                            Object annotations);
+
 /// Of a container of a Job or a pull pod: `usual`, with each amount of spec.jobResources in its
 /// place. A usual amount gives way where a request would be above its limit.
 Object job_resources(const api::Cluster& cluster, Object usual);

@@ -4,7 +4,9 @@
 #include "metadata.hpp"
 #include "store_job.hpp"
 
+#include "baokeeper/api/backup.hpp"
 #include "baokeeper/api/image_verification.hpp"
+#include "baokeeper/api/job_containers.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/audit_files.hpp"
@@ -60,14 +62,54 @@ std::uint64_t scratch_mebibytes(std::uint64_t largest) {
   return (largest / 10 * 11 + kMebibyte - 1) / kMebibyte;
 }
 
-Object resources_of(const api::StoreTarget& target, std::uint64_t largest) {
-  Object made = store_job_resources(target);
-  // Asked for only as far as small snapshots need it: a node with less room than the largest
-  // snapshot still restores a small one.
-  kube::make_at(made, {"requests"})["ephemeral-storage"] = fmt::format("{}Mi", kOtherMebibytes);
-  kube::make_at(made, {"limits"})["ephemeral-storage"] =
-      fmt::format("{}Mi", scratch_mebibytes(largest) + kOtherMebibytes);
+/// In bytes; 0 where it is not known.
+std::uint64_t known_size(const api::Restore& restore, const api::Cluster& cluster) {
+  const auto source = restore.source();
+  const auto backup = api::backup_status(cluster);
+  const std::int64_t of_last = source.key == backup.last_backup_name ? backup.last_backup_size : 0;
+  return static_cast<std::uint64_t>(
+      std::max<std::int64_t>(0, source.expected_size > 0 ? source.expected_size : of_last));
+}
+
+bool has_scratch_volume(const api::Restore& restore) {
+  return kube::at(restore.spec, {"scratchVolume"}).is_object();
+}
+
+/// GKE Autopilot lowers the limit of ephemeral storage to the request, so the request must cover
+/// the snapshot. Where its size is only a guess, the limit stays that of the largest one.
+Object resources_of(const api::Restore& restore, const api::Cluster& cluster) {
+  const std::uint64_t largest = largest_restored(restore, cluster);
+  const std::uint64_t known = known_size(restore, cluster);
+  const auto last = std::max<std::int64_t>(0, api::backup_status(cluster).last_backup_size);
+  const std::uint64_t guess = std::min(largest, 2 * static_cast<std::uint64_t>(last));
+  const auto amount = [&restore](std::uint64_t bytes) {
+    const std::uint64_t scratch = has_scratch_volume(restore) ? 0 : scratch_mebibytes(bytes);
+    return fmt::format("{}Mi", scratch + kOtherMebibytes);
+  };
+  Object made = store_job_resources(restore.source().target);
+  kube::make_at(made, {"requests"})["ephemeral-storage"] = amount(known > 0 ? known : guess);
+  kube::make_at(made, {"limits"})["ephemeral-storage"] = amount(known > 0 ? known : largest);
   return made;
+}
+
+/// Where the Job keeps the snapshot: the node's disk, or a PVC that is deleted with the pod.
+Object scratch_volume(const api::Restore& restore, const api::Cluster& cluster) {
+  const std::uint64_t largest = largest_restored(restore, cluster);
+  if (!has_scratch_volume(restore)) {
+    return {{"emptyDir", {{"sizeLimit", fmt::format("{}Mi", scratch_mebibytes(largest))}}}};
+  }
+  constexpr std::uint64_t kGibibyte = 1024;  // most providers have no smaller step
+  const std::uint64_t known = known_size(restore, cluster);
+  const std::uint64_t size = scratch_mebibytes(known > 0 ? known : largest) / kGibibyte + 1;
+  Object claim{{"accessModes", array{"ReadWriteOnce"}}};
+  kube::make_at(claim, {"resources", "requests"})["storage"] = fmt::format("{}Gi", size);
+  const auto storage_class = kube::text_at(restore.spec, {"scratchVolume", "storageClassName"});
+  if (!storage_class.empty()) {
+    claim["storageClassName"] = storage_class;
+  }
+  Object volume;
+  kube::make_at(volume, {"ephemeral", "volumeClaimTemplate"})["spec"] = std::move(claim);
+  return volume;
 }
 
 std::vector<std::string> arguments(const Inputs& inputs,
@@ -183,7 +225,7 @@ Desired restore_job(const Inputs& inputs, const api::Restore& restore) {
   const auto largest = largest_restored(restore, cluster);
   StoreJob job;
   job.name = restore_job_name(restore);
-  job.container = "restore";
+  job.container = api::kRestoreContainer;
   job.service_account = account_of(cluster, restore);
   job.image =
       api::as_verified(cluster, api::restore_image(restore, cluster, inputs.operator_image));
@@ -207,11 +249,8 @@ Desired restore_job(const Inputs& inputs, const api::Restore& restore) {
   job.token_secret = api::restore_token_secret(restore, cluster);
   job.mounts.push_back({"claim-api", std::string(kApiAccess), short_api_access()});
   job.mounts.push_back(
-      {"restore-scratch",
-       std::string(kScratch),
-       {{"emptyDir", {{"sizeLimit", fmt::format("{}Mi", scratch_mebibytes(largest))}}}},
-       false});
-  job.resources = resources_of(source.target, largest);
+      {"restore-scratch", std::string(kScratch), scratch_volume(restore, cluster), false});
+  job.resources = resources_of(restore, cluster);
   job.deadline_seconds = static_cast<int>(transfer_time(largest).count()) + kRestoreStartSeconds;
   return sealed(kube::kJobs, store_job(inputs, source.target, std::move(job)));
 }

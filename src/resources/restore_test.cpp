@@ -89,6 +89,12 @@ Desired restore_test(const api::Cluster& cluster,
   if (spec.cleanup_after.count() > 0) {
     wanted["cleanupAfterSeconds"] = spec.cleanup_after.count();
   }
+  for (const auto* member : {"isolation", "scratchVolume"}) {
+    if (const auto& value = kube::at(cluster.spec, {"backup", "restoreTest", member});
+        value.is_object()) {
+      wanted[member] = value;
+    }
+  }
   if (const auto image = api::backup_image(cluster, ""); !image.empty()) {
     wanted["image"] = image;
   }

@@ -246,8 +246,8 @@ Object store_job(const Inputs& inputs, const api::StoreTarget& target, StoreJob 
   Object& metadata = kube::make_at(object, {"metadata"});
   metadata["labels"] = job.labels;
   metadata["annotations"] = job.annotations;
-  Object template_metadata{{"labels", pod_labels(target, job.labels)},
-                           {"annotations", std::move(job.annotations)}};
+  Object template_metadata = short_lived_metadata(
+      cluster, job.container, pod_labels(target, job.labels), std::move(job.annotations));
   Object spec{{"backoffLimit", 0}, {"activeDeadlineSeconds", job.deadline_seconds}};
   if (job.kept_seconds_after) {
     spec["ttlSecondsAfterFinished"] = *job.kept_seconds_after;

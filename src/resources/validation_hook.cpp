@@ -4,6 +4,7 @@
 #include "metadata.hpp"
 
 #include "baokeeper/api/image_verification.hpp"
+#include "baokeeper/api/job_containers.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/hash.hpp"
@@ -33,7 +34,7 @@ Object security_of(const Inputs& inputs) {
 Object container_of(const api::Cluster& cluster, const ValidationHook& hook) {
   const Object usual{{"requests", {{"cpu", "100m"}, {"memory", "128Mi"}}},
                      {"limits", {{"cpu", "500m"}, {"memory", "512Mi"}}}};
-  Object container{{"name", "validation"},
+  Object container{{"name", api::kHookContainer},
                    {"image", api::as_verified(cluster, hook.image)},
                    {"resources", job_resources(cluster, usual)},
                    {"securityContext", restricted_container()}};
@@ -103,7 +104,9 @@ Desired validation_hook_job(const Inputs& inputs,
       {"backoffLimit", 0},
       {"activeDeadlineSeconds", hook.timeout_seconds},
       {"template",
-       {{"metadata", {{"labels", labels_of(cluster)}, {"annotations", std::move(annotations)}}},
+       {{"metadata",
+         short_lived_metadata(
+             cluster, api::kHookContainer, labels_of(cluster), std::move(annotations))},
         {"spec", std::move(pod)}}}};
   return sealed(kube::kJobs, std::move(object));
 }

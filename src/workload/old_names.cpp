@@ -35,7 +35,8 @@ std::string way_out(const Observation& seen) {
                                 api::kClusterPort));
   }
   return fmt::format(
-      "for pod in {0}; do echo '[{1}]' | kubectl -n {2} exec -i $pod -c {3} -- tee {4}; done; "
+      "for pod in {0}; do echo '[{1}]' | kubectl -n {2} exec -i $pod -c {3} -- "
+      "/utils/baokeeper pod copy --from=/dev/stdin --to={4}; done; "
       "kubectl -n {2} delete pod {0}",
       fmt::join(pods, " "),
       fmt::join(peers, ","),

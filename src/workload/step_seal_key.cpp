@@ -61,8 +61,9 @@ std::string way_to_key(const Pass& pass, const std::string& name) {
   }
   return fmt::format(
       "The servers that run keep working, but none can start again without it: "
-      "restart nothing. Put the key back from your backup, or from a pod that runs: "
-      "kubectl -n {} exec {} -c {} -- cat {} > key && {}",
+      "restart nothing. Put the key back from your backup, or from a pod that runs (one of an "
+      "earlier release has only the image's cat): "
+      "kubectl -n {} exec {} -c {} -- /utils/baokeeper pod cat {} > key && {}",
       pass.cluster.key.namespace_,
       pod,
       api::kServerContainer,
@@ -106,7 +107,7 @@ void note_changed(Pass& pass, const std::string& name, const std::string& finger
                 name)
           : fmt::format(
                 "Put the key of before back: a pod that runs has it (kubectl -n {} exec {} "
-                "-c {} -- cat {}).",
+                "-c {} -- /utils/baokeeper pod cat {}; in a pod of an earlier release only cat).",
                 pass.cluster.key.namespace_,
                 pod_with_key(pass).empty() ? api::pod_name(pass.cluster, 0) : pod_with_key(pass),
                 api::kServerContainer,

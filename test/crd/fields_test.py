@@ -27,6 +27,8 @@ EITHER = 'x-kubernetes-int-or-string'
 EQUAL_BLOCKS = (
     ('OpenBaoCluster.spec.backup.target', 'OpenBaoRestore.spec.source.target'),
     ('OpenBaoCluster.spec.backup.restoreTest.clusterTemplate', 'OpenBaoRestore.spec.clusterTemplate'),
+    ('OpenBaoCluster.spec.backup.restoreTest.isolation', 'OpenBaoRestore.spec.isolation'),
+    ('OpenBaoCluster.spec.backup.restoreTest.scratchVolume', 'OpenBaoRestore.spec.scratchVolume'),
     ('OpenBaoCluster.spec.imageVerification', 'OpenBaoCluster.spec.operatorImageVerification'),
     ('OpenBaoCluster.spec.tls', 'OpenBaoRestore.spec.clusterTemplate.tls'),
     ('OpenBaoCluster.spec.unseal', 'OpenBaoRestore.spec.clusterTemplate.unseal'),

@@ -50,7 +50,7 @@ class Renamed(LiveStory):
         # The commands of the message: there is no kubectl here.
         peers = re.search(r"echo '(\[.*?\])'", found["message"])[1]
         self.assertEqual(len(json.loads(peers)), 3)
-        self.assertIn("tee /bao/data/raft/peers.json", found["message"])
+        self.assertIn("pod copy --from=/dev/stdin --to=/bao/data/raft/peers.json", found["message"])
         for claim in restored.claims().values():
             raft = CLAIMS / claim["metadata"]["uid"] / "raft"
             (raft / "peers.json").write_text(peers)

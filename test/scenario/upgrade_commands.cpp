@@ -3,6 +3,7 @@
 #include "scenario/reading.hpp"
 #include "scenario/stage.hpp"
 #include "sim/bao/plugin_catalog.hpp"
+#include "sim/kube/sidecar.hpp"
 
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/base/duration.hpp"
@@ -32,11 +33,8 @@ bool is_number(const std::string& text) {
 }
 
 std::string image_of(const kube::Object& pod) {
-  for (const auto& entry : kube::array_at(pod, {"spec", "containers"})) {
-    const std::string image(text_at(entry.as_object(), {"image"}));
-    return image.substr(image.rfind('/') + 1);
-  }
-  return {};
+  const std::string image(text_at(sim::main_container(pod), {"image"}));
+  return image.substr(image.rfind('/') + 1);
 }
 
 std::string numbers(const json::array& list) {

@@ -1698,6 +1698,36 @@ spec:
                   confirmed; needed with clusterTemplate.
                 type: string
                 enum: [Retain, Disposable]
+              isolation:
+                description: >-
+                  A restored copy revokes leases and rotates passwords of the original if it can reach their
+                  systems. So a Disposable cluster gets no snapshot until its pod has shown that it is isolated.
+                type: object
+                properties:
+                  acceptRisk:
+                    description: >-
+                      true restores without that proof. The copy may then drop database users and change
+                      passwords that the original still uses.
+                    type: boolean
+                  kmsCIDRs:
+                    description: >-
+                      Networks that the copy may reach where its seal would open a port to every address, for
+                      example 10.0.8.0/28 for a private KMS endpoint. Such a seal needs them.
+                    type: array
+                    maxItems: 64
+                    items:
+                      description: An address, or a network of /8 or smaller.
+                      type: string
+                      maxLength: 43
+              scratchVolume:
+                description: >-
+                  The Job keeps the snapshot on a PVC of the size that it needs, which is deleted with its
+                  pod; absent uses the node's ephemeral storage.
+                type: object
+                properties:
+                  storageClassName:
+                    description: StorageClass of that PVC, for example standard; absent means the default class.
+                    type: string
               cleanupAfterSeconds:
                 description: >-
                   Seconds a Disposable cluster is kept for inspection, at most 86400; absent deletes it at once.

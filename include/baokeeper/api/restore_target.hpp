@@ -15,6 +15,15 @@ inline constexpr std::string_view kRestoreTargetAnnotation = "openbao.org/restor
 /// the usual one. Its network policy lets the restore's Job through.
 inline constexpr std::string_view kStorePortAnnotation = "openbao.org/restore-store-port";
 
+/// On such a cluster: the address of the canary with which its pod checks that it is isolated.
+inline constexpr std::string_view kCanaryAnnotation = "openbao.org/restore-canary";
+/// On such a cluster: spec.isolation.kmsCIDRs of the restore, separated by commas.
+inline constexpr std::string_view kKmsNetworksAnnotation = "openbao.org/restore-kms-cidrs";
+
+/// Whether the new cluster must show that it is isolated before it gets the snapshot: it is a copy
+/// beside the original, and nobody has accepted the risk.
+bool needs_isolation(const Restore& restore);
+
 /// What is to be made: profile Development, because the template has no more than that needs; one
 /// server; deletionPolicy DeleteAll where it is Disposable, so that its end leaves nothing, else
 /// Retain. Without what the API server gives it. REQUIRES: restore.fresh()

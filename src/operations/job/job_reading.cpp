@@ -172,7 +172,7 @@ JobReading read_finished(const ExpectedJob& expected,
                          const Condition& condition,
                          const kube::Object* pod,
                          const kube::Object& ended) {
-  if (condition.complete) {
+  if (condition.complete || (!condition.failed && kube::number_at(ended, {"exitCode"}, -1) == 0)) {
     return reading(JobReadingKind::Succeeded,
                    expected,
                    "it succeeded, but its result cannot be read any more");
@@ -242,7 +242,9 @@ JobReading read_job(const ExpectedJob& expected,
       return *made;
     }
   }
-  if (condition.complete || condition.failed) {
+  // With a sidecar the Job gets no condition before its deadline, although our container has ended.
+  const bool only_sidecar_runs = !ended.empty() && text_at(*pod, {"status", "phase"}) == "Running";
+  if (condition.complete || condition.failed || only_sidecar_runs) {
     return read_finished(expected, condition, pod, ended);
   }
   if (kube::is_deleting(*job)) {

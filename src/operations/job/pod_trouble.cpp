@@ -1,9 +1,11 @@
 #include "pod_trouble.hpp"
 
+#include "baokeeper/api/job_containers.hpp"
 #include "baokeeper/servers/judge.hpp"
 
 #include <algorithm>
 #include <array>
+#include <vector>
 
 namespace baokeeper::operations {
 namespace {
@@ -47,32 +49,53 @@ std::optional<PodTrouble> unscheduled(const kube::Object& pod) {
   return std::nullopt;
 }
 
-std::optional<PodTrouble> waiting(const kube::Object& pod) {
-  for (const auto* list : {"initContainerStatuses", "containerStatuses"}) {
-    for (const auto& entry : kube::array_at(pod, {"status", list})) {
-      const auto* container = entry.if_object();
-      const auto reason = container == nullptr
-                              ? std::string_view()
-                              : text_at(*container, {"state", "waiting", "reason"});
-      if (reason.empty() || one_of(reason, kOnItsWay)) {
-        continue;
-      }
-      const auto message = text_at(*container, {"state", "waiting", "message"});
-      const bool by_node = servers::node_is_to_blame(reason, message);
-      return one_of(reason, kPullReasons) && !by_node
-                 ? PodTrouble{PodTroubleKind::CannotPull,
-                              with_words("its image " +
-                                             std::string(text_at(*container, {"image"})) +
-                                             " cannot be pulled (" + std::string(reason) + ")",
-                                         "",
-                                         message)}
-                 : PodTrouble{
-                       PodTroubleKind::CannotStart,
-                       with_words("its container cannot be started (" + std::string(reason) + ")",
-                                  "",
-                                  message),
-                       by_node};
+/// The status of our container; null while the kubelet has written none.
+const kube::Object* own_container(const kube::Object& pod) {
+  const auto& containers = kube::array_at(pod, {"status", "containerStatuses"});
+  for (const auto& entry : containers) {
+    const auto* container = entry.if_object();
+    if (container != nullptr &&
+        (containers.size() == 1 || one_of(text_at(*container, {"name"}), api::kJobContainers))) {
+      return container;
     }
+  }
+  return nullptr;
+}
+
+/// Ours, and the init containers, which keep it from starting. A sidecar's failures are its own.
+std::vector<const kube::Object*> deciding_containers(const kube::Object& pod) {
+  std::vector<const kube::Object*> containers;
+  const auto* own = own_container(pod);
+  if (own == nullptr || kube::object_at(*own, {"state", "running"}).empty()) {
+    for (const auto& entry : kube::array_at(pod, {"status", "initContainerStatuses"})) {
+      containers.push_back(entry.if_object());
+    }
+  }
+  containers.push_back(own);
+  std::erase(containers, nullptr);
+  return containers;
+}
+
+std::optional<PodTrouble> waiting(const kube::Object& pod) {
+  for (const auto* container : deciding_containers(pod)) {
+    const auto reason = text_at(*container, {"state", "waiting", "reason"});
+    if (reason.empty() || one_of(reason, kOnItsWay)) {
+      continue;
+    }
+    const auto message = text_at(*container, {"state", "waiting", "message"});
+    const bool by_node = servers::node_is_to_blame(reason, message);
+    return one_of(reason, kPullReasons) && !by_node
+               ? PodTrouble{PodTroubleKind::CannotPull,
+                            with_words("its image " + std::string(text_at(*container, {"image"})) +
+                                           " cannot be pulled (" + std::string(reason) + ")",
+                                       "",
+                                       message)}
+               : PodTrouble{
+                     PodTroubleKind::CannotStart,
+                     with_words("its container cannot be started (" + std::string(reason) + ")",
+                                "",
+                                message),
+                     by_node};
   }
   return std::nullopt;
 }
@@ -101,9 +124,26 @@ std::optional<PodTrouble> trouble_of(const kube::Object& pod) {
 
 const kube::Object& termination_of(const kube::Object& pod) {
   static const kube::Object kNone;
-  const auto& containers = kube::array_at(pod, {"status", "containerStatuses"});
-  const auto* first = containers.empty() ? nullptr : containers.front().if_object();
-  return first == nullptr ? kNone : kube::object_at(*first, {"state", "terminated"});
+  const auto* own = own_container(pod);
+  return own == nullptr ? kNone : kube::object_at(*own, {"state", "terminated"});
+}
+
+bool work_has_ended(const kube::Object& pod) {
+  const auto phase = text_at(pod, {"status", "phase"});
+  return phase == "Succeeded" || phase == "Failed" || !termination_of(pod).empty();
+}
+
+std::string failure_before_start(const kube::Object& pod) {
+  for (const auto& entry : kube::array_at(pod, {"status", "initContainerStatuses"})) {
+    const auto* container = entry.if_object();
+    const auto code =
+        container == nullptr ? 0 : kube::number_at(*container, {"state", "terminated", "exitCode"});
+    if (code != 0 && text_at(pod, {"status", "phase"}) == "Failed") {
+      return "its init container " + std::string(text_at(*container, {"name"})) +
+             " ended with exit code " + std::to_string(code);
+    }
+  }
+  return {};
 }
 
 }  // namespace baokeeper::operations

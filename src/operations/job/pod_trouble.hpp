@@ -19,7 +19,11 @@ struct PodTrouble {
 /// Nothing for a pod that is on its way, runs or has ended by itself.
 std::optional<PodTrouble> trouble_of(const kube::Object& pod);
 
-/// The end of the pod's first container, or an empty object while it has none.
+/// The end of our container in the pod, or an empty object while it has none.
 const kube::Object& termination_of(const kube::Object& pod);
+/// Whether our container can do nothing more. A sidecar may keep the pod running for good.
+bool work_has_ended(const kube::Object& pod);
+/// Which init container made the pod fail, as the end of a sentence; "" if none did.
+std::string failure_before_start(const kube::Object& pod);
 
 }  // namespace baokeeper::operations

@@ -79,6 +79,9 @@ PullReading read_pull(const ExpectedPull& expected, const kube::Object* pod) {
   if (!ended.empty() && !put_out) {
     return read_end(expected, ended, std::move(where));
   }
+  if (const auto failure = failure_before_start(*pod); !trouble && !failure.empty()) {
+    return {PullReadingKind::NoRoom, where + failure, {}};  // says nothing about the image
+  }
   if (trouble && trouble->of_node) {
     return {PullReadingKind::Running, where + trouble->sentence, {}};
   }

@@ -50,6 +50,9 @@ spec:
     supplementalGroups:
     - 1
     - 2
+  jobPodMetadata:
+    labels: {sidecar.istio.io/inject: "true"}
+    annotations: {karpenter.sh/do-not-disrupt: "false"}
   jobResources:
     requests: {cpu: 100m}
     limits: {cpu: 1}
@@ -195,6 +198,8 @@ spec:
     restoreTest:
       everySuccessfulBackups: 7
       namespace: drill
+      isolation: {acceptRisk: false, kmsCIDRs: [10.0.8.0/28]}
+      scratchVolume: {storageClassName: standard}
       cleanupAfterSeconds: 300
       credentialsSecretRef:
         name: store

@@ -16,6 +16,7 @@ spec:
     expectedDigest: sha256:0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a0a
     expectedSize: 1000
   force: true
+  scratchVolume: {storageClassName: standard}
   clusterTemplate:
     version: 2.7.2
     storage:

@@ -1,5 +1,7 @@
 #include "sim/bao/program.hpp"
 
+#include "sim/kube/sidecar.hpp"
+
 #include "baokeeper/job/peer_action.hpp"
 #include "baokeeper/job/restore.hpp"
 #include "baokeeper/job/snapshot.hpp"
@@ -166,8 +168,7 @@ async::Task<ProgramEnd> change_peers(Machine machine,
 
 /// The value of a variable of the first container; "" without.
 std::string variable(const kube::Object& pod, std::string_view name) {
-  const auto& containers = kube::array_at(pod, {"spec", "containers"});
-  for (const auto& entry : kube::array_at(containers.at(0).as_object(), {"env"})) {
+  for (const auto& entry : kube::array_at(main_container(pod), {"env"})) {
     if (kube::text_at(entry.as_object(), {"name"}) == name) {
       return std::string(kube::text_at(entry.as_object(), {"value"}));
     }
@@ -303,13 +304,30 @@ async::Task<ProgramEnd> restore(Machine machine,
   co_return end_of(action.report());
 }
 
+/// An image with "distroless" in its name has nothing but `bao`. Our program is there only where an
+/// init container has copied it.
+bool lacks_program(const kube::Object& pod, const std::string& program) {
+  const auto copies_it = [&program](const json::value& container) {
+    return flag(words(container.as_object()), "copy-to") == program;
+  };
+  const auto image = kube::text_at(main_container(pod), {"image"});
+  return image.find("distroless") != std::string_view::npos && program != "bao" &&
+         std::ranges::none_of(kube::array_at(pod, {"spec", "initContainers"}), copies_it);
+}
+
 }  // namespace
 
 async::Task<ProgramEnd> run_program(Machine machine, kube::Object pod, PodFiles files) {
-  const auto& containers = kube::array_at(pod, {"spec", "containers"});
-  const auto line =
-      containers.empty() ? std::vector<std::string>() : words(containers.front().as_object());
+  const auto line = words(main_container(pod));
   co_await machine.clock.sleep_for(kProgramStart);
+  if (!line.empty() && lacks_program(pod, line.front())) {
+    co_return ProgramEnd{
+        .exit_code = 128,
+        .message = fmt::format("exec: \"{}\": executable file not found in $PATH", line.front())};
+  }
+  if (has(line, "pod") && has(line, "canary")) {
+    co_await machine.clock.sleep_until(async::TimePoint::max());
+  }
   if (has(line, "job") && has(line, "step-down")) {
     auto running = step_down(machine, std::move(pod), std::move(files), step_down_flags(line));
     co_return co_await std::move(running);
@@ -331,7 +349,9 @@ async::Task<ProgramEnd> run_program(Machine machine, kube::Object pod, PodFiles 
     auto running = restore(machine, std::move(pod), std::move(files), std::move(flags));
     co_return co_await std::move(running);
   }
-  if (!line.empty() && line.back().find("bao version") != std::string::npos) {
+  const bool told_version =
+      has(line, "bao") && has(line, "version") && flag(line, "output") == "/dev/termination-log";
+  if (told_version || (!line.empty() && line.back().find("bao version") != std::string::npos)) {
     co_return ProgramEnd{.exit_code = 0,
                          .message = fmt::format("OpenBao v{} (simulated)\n", machine.version)};
   }

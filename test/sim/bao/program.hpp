@@ -32,9 +32,9 @@ struct Machine {
   objectstore::Store* objects;  // every bucket of the world; null: none is reachable
 };
 
-/// Runs the first container of `pod` to its end: an action of `baokeeper job`, or a shell that runs
-/// `bao version`; `/bin/sleep` SECONDS. Anything else does nothing for a second, which /bin/false
-/// calls a failure.
+/// Runs the main container of `pod` to its end: an action of `baokeeper job`, `bao version` into
+/// the termination message, `/bin/sleep` SECONDS. A canary never ends. Anything else does nothing
+/// for a second, which /bin/false calls a failure. An image named "distroless" has no shell.
 async::Task<ProgramEnd> run_program(Machine machine, kube::Object pod, PodFiles files);
 
 }  // namespace baokeeper::sim

@@ -2,6 +2,7 @@
 // store unless nothing changed.
 #include "sim/kube/kinds.hpp"
 #include "sim/kube/schema_rules_check.hpp"
+#include "sim/kube/sidecar.hpp"
 #include "sim/kube/write.hpp"
 
 #include <fmt/format.h>
@@ -236,6 +237,9 @@ std::vector<std::string> ApiServer::complete(Write& write) {
     }
   } else {
     after = without_nulls(std::move(after));
+    if (resource == kube::kPods && write.before.empty()) {
+      inject_sidecar(after);
+    }
     set_defaults(resource, after);
   }
   if (!write.owners_tracked && !untracked.contains(write.request.write.field_manager)) {

@@ -1,5 +1,7 @@
 #include "sim/kube/job_controller.hpp"
 
+#include "sim/kube/sidecar.hpp"
+
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
 
@@ -187,6 +189,7 @@ async::Task<void> JobController::play_pod(Ref pod, JobOutcome ends) {
         auto& status = kube::make_at(object, {"status"});
         status["phase"] = ends.succeeded ? "Succeeded" : "Failed";
         status["containerStatuses"] = std::move(containers);
+        add_sidecar_status(object, status);
       },
       "status",
       "kubelet");

@@ -341,5 +341,24 @@ TEST_F(HookReadingTest, OfOtherContentIsNotOurs) {
   expect(read_hook(), JobReadingKind::NotOurs, "did not create it");
 }
 
+TEST_F(JobReadingTest, ASidecarNeitherHidesTheEndNorCountsAsTrouble) {
+  const auto add_sidecar = [this](const json::object& state) {
+    auto& status = kube::make_at(pod, {"status"});
+    status["phase"] = "Running";
+    auto& containers = status["containerStatuses"].as_array();
+    containers.insert(containers.begin(), json::object{{"name", "istio-proxy"}, {"state", state}});
+  };
+  const json::object running{{"running", json::object{{"startedAt", "2026-11-23T08:00:00Z"}}}};
+  set_state("Running", running);
+  add_sidecar({{"waiting", json::object{{"reason", "CrashLoopBackOff"}}}});
+  expect(read_with_pod(), JobReadingKind::Running, "it runs");
+  end_with(job::Outcome::Succeeded, job::Reason{}, 0);
+  add_sidecar(running);
+  expect(read_with_pod(), JobReadingKind::Succeeded, "words");
+  end(137, "", "OOMKilled");
+  add_sidecar(running);
+  expect(read_with_pod(), JobReadingKind::Failed, "exit code 137");
+}
+
 }  // namespace job_reading_test
 }  // namespace baokeeper::operations

@@ -231,6 +231,7 @@ TEST_F(PluginCommands, RestartTakesTheOlderSpellingAway) {
 TEST_F(PluginCommands, ExecKeepsTheTokenOutOfTheCommandLine) {
   there_is(ready_cluster());
   stage.kubectl.answer("get pods --selector=openbao-active=true", Answer{0, "pod/vault-1\n", {}});
+  stage.kubectl.answer("pod cat /dev/null", Answer{106, {}, {}});  // a pod of an earlier release
   stage.kubectl.answer("exec vault-1", Answer{7, {}, {}});
   stage.environment["BAO_TOKEN"] = "s.secret";
   EXPECT_EQ(stage.run({"exec", "vault", "--", "bao", "token", "lookup"}), 7);
@@ -238,6 +239,21 @@ TEST_F(PluginCommands, ExecKeepsTheTokenOutOfTheCommandLine) {
   EXPECT_EQ(line.find("s.secret"), std::string::npos);
   EXPECT_NE(line.find("BAO_ADDR=https://127.0.0.1:8200 BAO_CACERT=/etc/bao/tls/ca.crt"),
             std::string::npos);
+  EXPECT_EQ(stage.kubectl.inputs, "s.secret\n");
+}
+
+TEST_F(PluginCommands, ExecNeedsNoShellInAPodThatHasOurTools) {
+  there_is(ready_cluster());
+  stage.kubectl.answer("get pods --selector=openbao-active=true", Answer{0, "pod/vault-1\n", {}});
+  stage.kubectl.answer("pod cat /dev/null", Answer{0, {}, {}});
+  stage.kubectl.answer("exec vault-1", Answer{0, {}, {}});
+  stage.environment["BAO_TOKEN"] = "s.secret";
+  EXPECT_EQ(stage.run({"exec", "vault", "--", "bao", "status"}), 0);
+  const auto line = stage.kubectl.asked("exec vault-1");
+  EXPECT_NE(line.find("-- /utils/baokeeper pod env BAO_ADDR=https://127.0.0.1:8200 "
+                      "BAO_CACERT=/etc/bao/tls/ca.crt --from-stdin=BAO_TOKEN -- bao status"),
+            std::string::npos)
+      << line;
   EXPECT_EQ(stage.kubectl.inputs, "s.secret\n");
 }
 

@@ -238,5 +238,42 @@ TEST(ValidationHookJob, IsGivenNothing) {
   EXPECT_EQ(text_at(labels, {api::kComponentLabel}), "validation-hook");
 }
 
+TEST(Executor, PullsWithAShellOnlyWhereSpecPinsAnotherReleaseOfOurProgram) {
+  auto golden_case = default_case();
+  const auto program = [&golden_case](const char* image) {
+    const auto pod = pull_pod(golden_case.inputs(), {"1a2b3c4d", 1}, "node-1", image).body;
+    const auto& container = kube::array_at(pod, {"spec", "containers"}).at(0).as_object();
+    return std::string(kube::array_at(container, {"command"}).at(0).as_string());
+  };
+  EXPECT_EQ(program("openbao/openbao:2.7.2"), "/utils/baokeeper");
+  kube::make_at(golden_case.cluster.spec, {"initContainer"})["image"] = "mirror/baokeeper:earlier";
+  EXPECT_EQ(program("openbao/openbao:2.7.2"), "sh");
+  EXPECT_EQ(program("openbao/openbao-distroless:2.7.2"), "/utils/baokeeper");
+}
+
+TEST(Executor, KeepsOutMeshesAndAutoscalersUnlessSpecSaysOtherwise) {
+  auto golden_case = default_case();
+  const auto metadata = [&golden_case] {
+    const auto inputs = golden_case.inputs();
+    const auto job = step_down_job(inputs, {"1a2b3c4d", 1}, "demo-0").body;
+    const auto pod = pull_pod(inputs, {"1a2b3c4d", 1}, "node-1", "openbao/openbao:2.7.2").body;
+    return std::vector<kube::Object>{kube::object_at(job, {"spec", "template", "metadata"}),
+                                     kube::object_at(pod, {"metadata"})};
+  };
+  for (const auto& pod : metadata()) {
+    EXPECT_EQ(text_at(pod, {"labels", "sidecar.istio.io/inject"}), "false");
+    EXPECT_EQ(text_at(pod, {"annotations", "linkerd.io/inject"}), "disabled");
+    EXPECT_EQ(text_at(pod, {"annotations", "karpenter.sh/do-not-disrupt"}), "true");
+    EXPECT_EQ(text_at(pod, {"annotations", "cluster-autoscaler.kubernetes.io/safe-to-evict"}),
+              "false");
+  }
+  kube::make_at(golden_case.cluster.spec, {"jobPodMetadata"})["annotations"] =
+      kube::Object{{"sidecar.istio.io/inject", "true"}, {"linkerd.io/inject", "enabled"}};
+  for (const auto& pod : metadata()) {
+    EXPECT_EQ(text_at(pod, {"labels", "sidecar.istio.io/inject"}), "");
+    EXPECT_EQ(text_at(pod, {"annotations", "linkerd.io/inject"}), "enabled");
+  }
+}
+
 }  // namespace executor_test
 }  // namespace baokeeper::resources

@@ -136,6 +136,34 @@ TEST_F(RestoreJob, HasRoomForTheLargestSnapshotAndAsksForNoneOfIt) {
   EXPECT_EQ(text_at(container(made), {"resources", "requests", "ephemeral-storage"}), "128Mi");
 }
 
+TEST_F(RestoreJob, RequestsTheDiskThatTheSnapshotNeeds) {
+  const auto disk = [this](const char* part) {
+    return std::string(text_at(container(job()), {"resources", part, "ephemeral-storage"}));
+  };
+  kube::Object& backup = kube::make_at(given.cluster.status, {"backup"});
+  backup["lastBackupName"] = "a/other.snap";
+  backup["lastBackupSize"] = 500 << 20;
+  EXPECT_EQ(disk("requests"), "1228Mi") << "twice the last backup, and the margins";
+  EXPECT_EQ(disk("limits"), "9140Mi") << "an older snapshot may be larger";
+  backup["lastBackupName"] = "a/b.snap";
+  EXPECT_EQ(disk("requests"), "678Mi");
+  EXPECT_EQ(disk("limits"), "678Mi");
+  kube::make_at(restore.spec, {"source"})["expectedSize"] = 1000 << 20;
+  EXPECT_EQ(disk("requests"), "1228Mi");
+  EXPECT_EQ(disk("limits"), "1228Mi");
+}
+
+TEST_F(RestoreJob, KeepsTheSnapshotOnAVolumeWhereSpecAsksForOne) {
+  kube::make_at(restore.spec, {"source"})["expectedSize"] = std::int64_t{20} << 30;
+  kube::make_at(restore.spec, {"scratchVolume"})["storageClassName"] = "fast";
+  const auto made = job();
+  const auto& volume = array_at(made, {"spec", "template", "spec", "volumes"}).back().as_object();
+  const auto& claim = object_at(volume, {"ephemeral", "volumeClaimTemplate", "spec"});
+  EXPECT_EQ(text_at(claim, {"storageClassName"}), "fast");
+  EXPECT_EQ(text_at(claim, {"resources", "requests", "storage"}), "23Gi");
+  EXPECT_EQ(text_at(container(made), {"resources", "limits", "ephemeral-storage"}), "128Mi");
+}
+
 TEST_F(RestoreJob, HasANameOfItsOwn) {
   const auto name = restore_job_name(restore);
   restore.uid = "another";

@@ -338,5 +338,19 @@ CORO_TEST_F(ProgramTest, APullPodBringsTheImageToItsNodeAndPrintsItsVersion) {
   co_await finish();
 }
 
+CORO_TEST_F(ProgramTest, AnImageWithNothingButBaoStartsNoShell) {
+  co_await begin();
+  json::array containers{json::object{{"name", "pull"},
+                                      {"image", "openbao/openbao-distroless:2.7.2"},
+                                      {"command", json::array{"sh", "-c", "exec bao version"}}}};
+  json::object spec{
+      {"nodeName", "node-2"}, {"restartPolicy", "Never"}, {"containers", std::move(containers)}};
+  const kube::Ref pod{kube::kPods, {"a", "upgrade-c-pull-0-1a2b3c4d-1"}};
+  server.add(pod, {{"spec", std::move(spec)}});
+  co_await wait(seconds{5});
+  EXPECT_EQ(kube::text_at(server.object(pod), {"status", "phase"}), "Failed");
+  co_await finish();
+}
+
 }  // namespace bao_program_test
 }  // namespace baokeeper::sim
