@@ -1,6 +1,6 @@
 """Restore tests as a person sees them: a namespace that takes them, and what status says of them."""
 
-from . import api, backing_up, installation
+from . import api, backing_up, installation, isolation
 from .cluster import VERSION
 from .waiting import until
 
@@ -26,6 +26,7 @@ def spec(namespace, every=1, **more):
         "everySuccessfulBackups": every,
         "namespace": namespace,
         "clusterTemplate": template,
+        **isolation.spec(),
         **more,
     }
 

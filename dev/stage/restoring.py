@@ -2,7 +2,7 @@
 
 import contextlib
 
-from . import api, audit
+from . import api, audit, isolation
 from .cluster import CLUSTER_LABEL
 from .waiting import until
 
@@ -49,6 +49,7 @@ def create_fresh(cluster, name, store, key, lifecycle, **more):
                     "tls": {"enabled": True},
                     "unseal": {"type": "static"},
                 },
+                **(isolation.spec() if lifecycle == "Disposable" else {}),
                 **more,
             },
         }

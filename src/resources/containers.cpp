@@ -12,6 +12,7 @@
 #include "baokeeper/api/acme.hpp"
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/resources/isolation.hpp"
 
 #include <fmt/format.h>
 
@@ -216,6 +217,9 @@ kube::json::array init_containers(const Inputs& inputs) {
   kube::json::array containers{render_container(inputs)};
   for (const PulledPlugin& pulled : pulled_plugins(inputs)) {
     containers.push_back(plugin_container(inputs, pulled, containers.size() - 1));
+  }
+  if (auto check = isolation_container(inputs)) {
+    containers.push_back(std::move(*check));
   }
   return containers;
 }

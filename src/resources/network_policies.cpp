@@ -1,12 +1,9 @@
 // Who may talk to whom. Everything that is not listed is refused, in both directions; spec.network
 // adds rules, it takes none away.
 
-#include "acme.hpp"
 #include "address_range.hpp"
 #include "builders.hpp"
 #include "metadata.hpp"
-#include "plugin_directory.hpp"
-#include "seal.hpp"
 #include "server_proxy.hpp"
 
 #include "baokeeper/api/acme.hpp"
@@ -16,6 +13,7 @@
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/api/store_target.hpp"
 #include "baokeeper/resources/identity_egress.hpp"
+#include "baokeeper/resources/isolation.hpp"
 #include "baokeeper/resources/old_servers.hpp"
 
 #include <set>
@@ -180,9 +178,7 @@ Object network_policy(const Inputs& inputs) {
   array egress = common_egress(inputs);
   egress.push_back(Object{{"to", array{cluster_pods(cluster)}},
                           {"ports", array{tcp(api::kApiPort), tcp(api::kClusterPort)}}});
-  append(egress, acme_egress(cluster));
-  append(egress, seal_egress(cluster));
-  add_plugin_egress(egress, cluster);
+  append(egress, outside_egress(cluster));
   append(egress, proxy_egress(cluster));
   append(egress, old_servers_egress(cluster));
   append(egress, array_at(cluster.spec, {"network", "egressRules"}));

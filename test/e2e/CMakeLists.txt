@@ -12,7 +12,7 @@ e2e_program(stage_up 2400 ${CMAKE_SOURCE_DIR}/dev/stage up)
 set_tests_properties(e2e_stage_up PROPERTIES FIXTURES_SETUP stage)
 
 # Two of these side by side: each has a namespace of its own, and mostly waits.
-set(side_by_side access upgrade upgrade_disturbed restore refusal drill backup upgrade_stops backup_trouble
+set(side_by_side access upgrade upgrade_disturbed restore refusal drill isolation distroless backup upgrade_stops backup_trouble
     neighbours quorum_lost upgrade_pending lost_volume leader_loss rotation seals config_change drift
     backup_load services self_init growth pause deletion upgrade_snapshot
     blue_green blue_green_rollback blue_green_switch blue_green_trouble blue_green_by_hand own_certificates samples waiting_tools

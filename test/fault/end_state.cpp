@@ -130,6 +130,7 @@ void forget_noise(kube::json::value& value) {
       "openbao.org/restore-target-of",  // a UID
       "openbao.org/restore-seen-as",    // a UID
       "openbao.org/restore-history",    // UIDs
+      "openbao.org/restore-canary",     // a pod's address
       "openbao.org/restore-again",      // a UID
       "openbao.org/rendered-hash",      // hashes the owner's UID, too
       "controller-revision-hash",

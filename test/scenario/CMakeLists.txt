@@ -61,6 +61,11 @@ baokeeper_stories(stories_of_restores restore_object_missing restore_job_refused
                   restore_two restore_not_restored restore_fresh_taken restore_fresh_deleted restore_fresh_disposable)
 baokeeper_stories(stories_of_restores_that_return restore_comes_back restore_comes_back_earlier restore_comes_back_running
                   restore_from_git_again restore_tried_again restore_fresh_comes_back)
+baokeeper_stories(stories_of_isolated_copies drill_not_enforced restore_fresh_other_policy restore_fresh_cloud_seal)
+baokeeper_stories(stories_without_a_shell upgrade_distroless)
+# The same stories, where every pod gets a sidecar that never ends.
+baokeeper_stories(stories_with_sidecars restore_really restore_well restore_killed_after upgrade_distroless blue_green_promote drill_once)
+set_tests_properties(stories_with_sidecars PROPERTIES ENVIRONMENT "BAOKEEPER_SIDECAR=1")
 # The API's other group: the same stories, with another answer to one question.
 baokeeper_stories(stories_of_other_group create drift delete_volumes upgrade_in_place backup_scheduled restore_well)
 baokeeper_more_stories(more_of_other_group self_init grow leader_lost seal_key_copies upgrade_replace blue_green_promote

@@ -79,6 +79,7 @@ std::optional<std::string> RestoreCommands::perform(const std::string& name,
       {"acknowledge", &RestoreCommands::say},
       {"return-restore", &RestoreCommands::return_restore},
       {"confirm-restore", &RestoreCommands::confirm},
+      {"network-policy", &RestoreCommands::network_policy},
       {"restores", &RestoreCommands::show},
       {"submissions", &RestoreCommands::submissions},
       {"unstore", &RestoreCommands::unstore},
@@ -305,6 +306,17 @@ std::string RestoreCommands::confirm(Arguments& arguments) {
       },
       "",
       "somebody");
+  return {};
+}
+
+/// network-policy NAME JSON: somebody creates one; JSON is the object without its name.
+std::string RestoreCommands::network_policy(Arguments& arguments) {
+  std::string name, body;
+  arguments >> name;
+  std::getline(arguments >> std::ws, body);
+  world().server.add({kube::kNetworkPolicies, {World::kNamespace, name}},
+                     kube::parse_or_null(body).as_object(),
+                     "somebody");
   return {};
 }
 

@@ -47,6 +47,7 @@ class RestoreCommands {
   std::string say(Arguments& arguments);
   std::string return_restore(Arguments& arguments);
   std::string confirm(Arguments& arguments);
+  std::string network_policy(Arguments& arguments);
   std::string show(Arguments& arguments);
   std::string submissions(Arguments& arguments);
   std::string unstore(Arguments& arguments);

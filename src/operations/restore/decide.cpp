@@ -94,11 +94,12 @@ bool holds(const api::Restore& restore, const Observation& seen) {
 }
 
 Step decide(const api::Restore& restore, const Observation& seen) {
+  // Also one that is deleted at once must first learn that the copy is its own.
+  if (seen.came_back && (!restore.deleting || left_its_copy(restore, seen))) {
+    return decide_return(restore, seen);
+  }
   if (restore.deleting) {
     return decide_deletion(restore, seen);
-  }
-  if (seen.came_back) {
-    return decide_return(restore, seen);
   }
   const auto& status = restore.status;
   const bool lacks_finalizer = !restore.has_finalizer(api::kRestoreFinalizer);
@@ -151,6 +152,10 @@ std::string_view to_string(Act act) {
       return "None";
     case Act::AddFinalizer:
       return "AddFinalizer";
+    case Act::CreateCanary:
+      return "CreateCanary";
+    case Act::DeleteCanary:
+      return "DeleteCanary";
     case Act::CreateTarget:
       return "CreateTarget";
     case Act::TakeLock:

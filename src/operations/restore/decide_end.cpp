@@ -45,6 +45,9 @@ Step decide_release(const api::Restore& restore, const Observation& seen) {
   if (runs(seen.job)) {
     return act(Act::DeleteJob);
   }
+  if (seen.isolation.canary_exists || seen.isolation.canary_policy_exists) {
+    return act(Act::DeleteCanary);
+  }
   return decide_cleanup(restore, seen).value_or(wait());
 }
 

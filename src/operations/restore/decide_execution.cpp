@@ -3,6 +3,7 @@
 // become stored beside a claim, and a Job cannot claim after that was stored.
 #include "decide_parts.hpp"
 
+#include "baokeeper/base/sentences.hpp"
 #include "baokeeper/resources/restore_job.hpp"
 
 #include <fmt/format.h>
@@ -112,6 +113,15 @@ Step decide_job(const api::Restore& restore, const Observation& seen) {
   if (seen.executors == Executors::MayRun) {
     return wait("RestoreRunning",
                 "The Job has ended or is gone, and a pod of it has not ended yet.");
+  }
+  if (!seen.out_of_disk.empty() && !claimed(restore)) {
+    return nothing_sent(
+        "ScratchEvicted",
+        fmt::format("The node evicted the Job's pod: {} Create the restore again with the "
+                    "snapshot's size in spec.source.expectedSize, so that the pod requests as much "
+                    "ephemeral storage, or with spec.scratchVolume for a PVC instead. A restore "
+                    "test takes spec.backup.restoreTest.scratchVolume.",
+                    as_sentence(seen.out_of_disk)));
   }
   if (seen.report) {
     return decide_report(restore, *seen.report);

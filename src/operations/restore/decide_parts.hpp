@@ -19,6 +19,12 @@ std::string as_told(std::string_view words);
 /// With clusterTemplate, before the Job: the new cluster is made, and awaited. Nothing: it is
 /// there.
 std::optional<Step> decide_target(const api::Restore& restore, const Observation& seen);
+/// Before a Disposable cluster is reserved: would its own NetworkPolicy isolate it? Nothing: yes.
+std::optional<Step> decide_own_policy(const api::Restore& restore, const Observation& seen);
+/// Before it is made: until its canary runs. Nothing: it does, or none is needed.
+std::optional<Step> decide_canary(const api::Restore& restore, const Observation& seen);
+/// Once it is up: has it shown that it is isolated? Nothing: yes, or it need not.
+std::optional<Step> decide_isolation(const api::Restore& restore, const Observation& seen);
 /// The new cluster's seal is not that of the snapshot: it refused it, or took it and stays sealed.
 Step target_of_another_seal(const api::Restore& restore, bool took_it);
 /// With clusterTemplate, after the Job: until the new cluster serves what was restored.

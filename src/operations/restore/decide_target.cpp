@@ -43,12 +43,12 @@ Step decide_reservation(const api::Restore& restore, const Observation& seen) {
       return refuse(*problem);
     }
   }
-  return change(Change::Reserve);
+  return decide_own_policy(restore, seen).value_or(change(Change::Reserve));
 }
 
 Step decide_creation(const api::Restore& restore, const Observation& seen) {
   if (!seen.cluster) {
-    return act(Act::CreateTarget, Change::NoteTarget);
+    return decide_canary(restore, seen).value_or(act(Act::CreateTarget, Change::NoteTarget));
   }
   return made_by(restore, seen.cluster) ? change(Change::NoteTarget) : name_taken(restore);
 }
@@ -101,7 +101,7 @@ Step decide_bootstrap(const api::Restore& restore, const Observation& seen) {
                               "the restore again with another name in spec.cluster.",
                               server->cluster_id));
   }
-  return change(Change::NoteBootstrap);
+  return decide_isolation(restore, seen).value_or(change(Change::NoteBootstrap));
 }
 
 Step target_gone() {

@@ -237,6 +237,8 @@ Step came_to(const Step& step, const Outcome& outcome) {
     return fmt::format("The API server refused {}: {}", what, as_sentence(outcome.message));
   };
   switch (step.act) {
+    case Act::CreateCanary:
+      return change(Change::Fail, "TargetRefused", refused("the canary of the isolation check"));
     case Act::CreateTarget:
       return change(Change::Fail, "TargetRefused", refused("the new cluster"));
     case Act::GrantAccess:

@@ -53,6 +53,20 @@ struct ClusterView {
   bool operator==(const ClusterView&) const = default;
 };
 
+/// Whether a Disposable cluster is isolated: isolation.hpp.
+struct IsolationView {
+  enum class Finding { None, Blocked, Open, NoCanary };
+
+  bool required = false;
+  std::optional<int> port_open_to_all;  // by its own NetworkPolicy
+  bool canary_exists = false;           // and is not being deleted
+  bool canary_policy_exists = false;
+  std::string canary_address;       // while it runs
+  std::string canary_trouble;       // why it does not, as the end of a sentence; may be empty
+  Finding finding = Finding::None;  // of the server's pod
+  std::vector<std::string> other_policies;  // that let the server out; asked before they count
+};
+
 struct Observation {
   WallTime now{};
   std::optional<ClusterView> cluster;
@@ -69,12 +83,14 @@ struct Observation {
   // Of the cluster that it makes, with clusterTemplate.
   std::optional<api::FieldProblem> in_the_way;  // asked only before it is reserved
   std::optional<servers::ClaimView> claim;      // of its first volume
+  IsolationView isolation;
   bool read_replicas_run = false;  // the workload pass stops them once the cluster is held
   // Of the Job.
   JobReading job;
   std::string job_uid;
   std::chrono::seconds preparation{resources::kRestorePreparation};  // the time that it has
   std::optional<job::RestoreReport> report;
+  std::string out_of_disk;  // the kubelet's words, where it evicted the pod for that
   Executors executors = Executors::Ended;
   std::string cannot_lead{};  // why the server that got the snapshot does not lead; may be empty
   // Asked only after the end of the Job.

@@ -1,5 +1,7 @@
 #include "observe.hpp"
 
+#include "../job/pod_trouble.hpp"
+#include "isolation.hpp"
 #include "volume_history.hpp"
 
 #include "baokeeper/api/labels.hpp"
@@ -22,9 +24,17 @@ constexpr std::chrono::seconds kServingProof{45};
 
 /// A pod of some restore's Job that has not ended. One whose Job is gone is one, too.
 bool is_running_executor(const kube::Object& pod) {
-  const auto phase = text_at(pod, {"status", "phase"});
   return kube::annotation_of(pod, api::kUpgradeActionAnnotation) == resources::kRestoreAction &&
-         phase != "Succeeded" && phase != "Failed";
+         !work_has_ended(pod);
+}
+
+/// The kubelet's words for an eviction because the pod used more disk than it may or the node has.
+/// Source: pkg/kubelet/eviction/helpers.go.
+std::string eviction_for_storage(const kube::Object& pod) {
+  const auto words = text_at(pod, {"status", "message"});
+  const bool for_storage = words.find("ephemeral") != std::string_view::npos ||
+                           words.find("EmptyDir") != std::string_view::npos;
+  return text_at(pod, {"status", "reason"}) == "Evicted" && for_storage ? std::string(words) : "";
 }
 
 bool may_run(const api::Restore& restore, const kube::Object& pod) {
@@ -188,6 +198,12 @@ void read_restore_job(const api::Restore& restore,
   const bool running = std::any_of(pods.begin(), pods.end(), [&restore](const kube::Object& pod) {
     return may_run(restore, pod);
   });
+  seen.out_of_disk.clear();
+  for (const auto& pod : pods) {
+    if (!seen.job_uid.empty() && kube::controller_uid_of(pod) == seen.job_uid) {
+      seen.out_of_disk = eviction_for_storage(pod);
+    }
+  }
   seen.executors = running ? Executors::MayRun : Executors::Ended;
 }
 
@@ -200,6 +216,7 @@ Observation observe(const kube::Store& store,
   seen.now = now;
   observe_history(store, restore, seen);
   if (restore.fresh()) {
+    seen.isolation = observe_isolation(store, restore);
     const auto target = api::restore_target(restore);
     const auto* cached = store.find(kube::kPersistentVolumeClaims,
                                     {target.key.namespace_, api::volume_claim_name(target, 0)});

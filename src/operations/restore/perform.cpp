@@ -3,6 +3,7 @@
 #include "../job/make_once.hpp"
 #include "../job/meet_quota.hpp"
 #include "decide.hpp"
+#include "isolation.hpp"
 #include "perform_target.hpp"
 #include "volume_history.hpp"
 
@@ -55,7 +56,9 @@ kube::Object with_finalizer(const api::Restore& restore, bool ours) {
   kube::make_at(body, {"metadata"})["finalizers"] = std::move(finalizers);
   if (ours) {
     kube::make_at(body, {"metadata", "annotations"})[kMarkAnnotation] = mark_of(restore);
-    // A backup has no use for it: it would only come back as a record.
+  }
+  // A backup has no use for a record, except that a Disposable one deletes its copy.
+  if (ours && !restore.disposable()) {
     kube::make_at(body, {"metadata", "labels"})[kVeleroExcludeLabel] = "true";
   }
   return body;
@@ -208,8 +211,14 @@ async::Task<Outcome> perform(const Services& services,
     case Act::RemoveFinalizer:
       outcome = co_await set_finalizer(services, std::move(restore), step.act == Act::AddFinalizer);
       break;
+    case Act::CreateCanary:
+      outcome = co_await create_canary(services, std::move(restore));
+      break;
+    case Act::DeleteCanary:
+      outcome = co_await delete_canary(services, std::move(restore));
+      break;
     case Act::CreateTarget:
-      outcome = co_await create_target(services, std::move(restore));
+      outcome = co_await create_target(services, std::move(restore), seen.isolation.canary_address);
       break;
     case Act::DeleteTarget:
       outcome = co_await delete_target(services, std::move(restore));

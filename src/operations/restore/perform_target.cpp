@@ -50,13 +50,18 @@ async::Task<Outcome> confirm(const Services& services, RestorePtr restore) {
 
 }  // namespace
 
-async::Task<Outcome> create_target(const Services& services, RestorePtr restore) {
+async::Task<Outcome> create_target(const Services& services,
+                                   RestorePtr restore,
+                                   std::string canary) {
   auto confirming = confirm(services, restore);
   auto confirmed = co_await std::move(confirming);
   if (confirmed.kind != Outcome::Kind::Done) {
     co_return confirmed;
   }
   auto desired = resources::restore_target(*restore);
+  if (!canary.empty()) {
+    kube::make_at(desired.body, {"metadata", "annotations"})[api::kCanaryAnnotation] = canary;
+  }
   kube::WriteOptions options = as_operations(false);
   auto made =
       co_await services.api.create(desired.ref, std::move(desired.body), std::move(options));

@@ -8,8 +8,10 @@ namespace baokeeper::operations::restore {
 
 /// Creates it. One of its name that is there already is read into the store, where the next
 /// decision finds whose it is.
+/// `canary`: the address that its pod checks its isolation with; "" = it does not.
 async::Task<Outcome> create_target(const Services& services,
-                                   std::shared_ptr<const api::Restore> restore);
+                                   std::shared_ptr<const api::Restore> restore,
+                                   std::string canary);
 
 /// Deletes the OpenBaoCluster with the UID that was noted, and no other.
 async::Task<Outcome> delete_target(const Services& services,

@@ -15,6 +15,8 @@ using api::WallTime;
 enum class Act {
   None,
   AddFinalizer,  // with the mark of history.hpp
+  CreateCanary,  // pod and NetworkPolicy, for the check that the new cluster is isolated
+  DeleteCanary,
   CreateTarget,  // the cluster of spec.clusterTemplate, unless it is there
   TakeLock,      // on a live read of it
   Hold,          // the annotation that stops everything else

@@ -2,6 +2,7 @@
 
 #include "../known_cluster.hpp"
 #include "decide.hpp"
+#include "isolation.hpp"
 #include "observe.hpp"
 #include "perform.hpp"
 #include "questions.hpp"
@@ -44,6 +45,13 @@ bool awaits_target(const api::Restore& restore, const Observation& seen) {
   const auto& target = restore.status.target;
   return restore.fresh() && target && target->uid == seen.cluster->uid &&
          target->bootstrap_cluster_id.empty() && seen.cluster->initialized;
+}
+
+/// The new cluster is up, and the step says whether it gets the snapshot.
+bool judges_isolation(const api::Restore& restore, const Step& step, const Observation& seen) {
+  const bool leads = std::ranges::any_of(seen.servers, &Server::active);
+  return seen.isolation.required && !restore.status.execution && leads &&
+         (step.change == Change::NoteBootstrap || step.change == Change::Fail);
 }
 
 /// Whether servers are looked at: a Job has ended, and what it did is known, or a person said to go
@@ -126,6 +134,14 @@ async::Task<Result<Done>> RestoreTurn::look() {
     co_await look_at_servers();
   }
   step_ = decide(*restore_, seen_);
+  if (judges_isolation(*restore_, step_, seen_)) {
+    auto asked = co_await ask_isolation(services_.api, restore_, seen_);
+    if (!asked) {
+      co_return asked.error();
+    }
+    seen_ = std::move(asked).value();
+    step_ = decide(*restore_, seen_);
+  }
   if (step_.change == Change::Reserve || concludes_of_cluster(*restore_, step_)) {
     const auto looked = co_await look_at_cluster();
     if (!looked) {

@@ -330,6 +330,29 @@ CONTRACT(ADisruptionBudgetGoesUnderItsUid) {
   CO_ASSERT_OK(gone);
 }
 
+/// The isolation check reads the policies of everybody, and makes one of its own for a while.
+CONTRACT(PoliciesOfAnyOwnerAreListedUntilTheyAreDeleted) {
+  const Ref policy{kube::kNetworkPolicies, {world.ns, "somebody"}};
+  const Object body =
+      kube::parse_or_null(
+          R"({"spec": {"podSelector": {}, "policyTypes": ["Egress"], "egress": [{}]}})")
+          .as_object();
+  co_await must_create(world, policy, body);
+  const kube::ListOptions all;
+  const auto listed = co_await world.api.list(kube::kNetworkPolicies, world.ns, all);
+  CO_ASSERT_OK(listed);
+  EXPECT_EQ(listed->items.size(), 1U);
+  for (const auto& item : listed->items) {
+    EXPECT_EQ(kube::array_at(item, {"spec", "egress"}).size(), 1U) << "the rule that allows all";
+  }
+  const kube::DeleteOptions options;
+  const auto gone = co_await world.api.remove(policy, options);
+  CO_ASSERT_OK(gone);
+  const auto after = co_await world.api.list(kube::kNetworkPolicies, world.ns, all);
+  CO_ASSERT_OK(after);
+  EXPECT_TRUE(after->items.empty());
+}
+
 CONTRACT(EveryKindThatTheOperatorFollowsIsListedAndWatched) {
   for (const auto& resource : {kube::kOpenBaoClusters,
                                kube::kStatefulSets,

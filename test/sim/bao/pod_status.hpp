@@ -41,6 +41,7 @@ struct PodState {
   bool initialized = false;
   bool waits_for_name = false;  // `baokeeper pod render` ended once and runs again
   RenderReport report;          // what `baokeeper pod render` leaves behind
+  std::string isolation;        // what `baokeeper pod check-isolation` does; "" = it has not run
   ContainerState container;
 };
 

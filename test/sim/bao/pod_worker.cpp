@@ -1,8 +1,10 @@
 #include "sim/bao/pod_worker.hpp"
 
 #include "sim/bao/audit.hpp"
+#include "sim/bao/isolation.hpp"
 #include "sim/bao/probe_schedule.hpp"
 #include "sim/kube/job_controller.hpp"
+#include "sim/kube/sidecar.hpp"
 
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
@@ -55,7 +57,7 @@ PodWorker::PodWorker(Kubelet& kubelet, kube::Object pod)
   const auto& containers = kube::array_at(pod_, {"spec", "containers"});
   container_ = !container_of(pod_, kServerContainer).empty() || containers.empty()
                    ? std::string(kServerContainer)
-                   : std::string(kube::text_at(containers[0].as_object(), {"name"}));
+                   : std::string(kube::text_at(main_container(pod_), {"name"}));
 }
 
 void PodWorker::update(kube::Object pod) {
@@ -174,6 +176,7 @@ async::Task<void> PodWorker::mount() {
       if (stopping()) {
         co_return;
       }
+      state_.isolation = co_await check_isolation(kubelet_.api_, pod_);
       state_.initialized = true;
       state_.report.data_directory_empty = !data_->used;
       state_.report.tells_room = !kubelet_.earlier_release;
@@ -536,6 +539,8 @@ async::Task<void> PodWorker::finish() {
 
 async::Task<void> PodWorker::publish() {
   auto status = pod_status(state_, container_);
+  add_isolation_status(state_.isolation, status);
+  add_sidecar_status(pod_, status);
   if (gone_ || status == published_) {
     co_return;
   }

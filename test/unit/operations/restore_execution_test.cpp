@@ -217,5 +217,23 @@ TEST_F(RestoreExecution, AStageThatIsNotKnownIsADoubt) {
   EXPECT_EQ(decided().change, Change::Doubt);
 }
 
+TEST_F(RestoreExecution, AnEvictionForStorageNamesTheFieldsToSet) {
+  create();
+  api::Cluster cluster;
+  cluster.uid = words::kClusterUid;
+  kube::Object job;
+  kube::make_at(job, {"metadata"})["uid"] = "job";
+  const kube::Object pod = kube::parse_or_null(R"({
+    "metadata": {"ownerReferences": [{"uid": "job", "controller": true}]},
+    "status": {"phase": "Failed", "reason": "Evicted", "message":
+      "Pod ephemeral local storage usage exceeds the total limit of containers 128Mi. "}})")
+                               .as_object();
+  read_restore_job(restore, cluster, true, &job, {pod}, seen);
+  job_is(JobKind::Evicted);
+  expect_failed("ScratchEvicted");
+  EXPECT_THAT(restore.status.message, testing::HasSubstr("spec.source.expectedSize"));
+  EXPECT_THAT(restore.status.message, testing::HasSubstr("spec.scratchVolume"));
+}
+
 }  // namespace restore_execution_test
 }  // namespace baokeeper::operations::restore

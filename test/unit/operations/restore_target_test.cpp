@@ -2,6 +2,7 @@
 // to its end. restore_target_model_test.cpp shows all orders of events.
 #include "baokeeper/api/restore_target.hpp"
 
+#include "../../../src/operations/restore/history.hpp"
 #include "restore_fixture.hpp"
 
 namespace baokeeper::operations::restore {
@@ -440,6 +441,49 @@ TEST_F(RestoreTarget, DeletingTheRestoreLeavesARetainedOne) {
   make();
   restore.deleting = true;
   EXPECT_EQ(decided().act, Act::RemoveFinalizer);
+}
+
+TEST_F(RestoreTarget, GoesAlsoWithARestoreThatCameBackAndIsDeletedAtOnce) {
+  api::Restore former = restore;
+  former.uid = "former";
+  restore.annotations[std::string(kMarkAnnotation)] = mark_of(former);
+  restore.deleting = true;
+  seen.came_back = came_back(restore, false);
+  exists(kTarget, former.uid);
+  EXPECT_EQ(go().reason, kCameBack);
+  seen.came_back = came_back(restore, false);
+  EXPECT_EQ(decided().act, Act::DeleteTarget);
+}
+
+TEST_F(RestoreTarget, IsNotMadeWithoutItsCanary) {
+  seen.isolation.required = true;
+  reserve();
+  EXPECT_EQ(decided().act, Act::CreateCanary);
+  seen.isolation.canary_exists = true;
+  seen.isolation.canary_trouble = "no node takes its pod";
+  EXPECT_TRUE(decided().wait);
+  seen.now += kStartPatience;
+  EXPECT_EQ(go().reason, "IsolationNotProven");
+  EXPECT_THAT(restore.status.message, HasSubstr("no node takes its pod"));
+  EXPECT_EQ(decided().act, Act::DeleteCanary);
+}
+
+TEST_F(RestoreTarget, GetsTheSnapshotOnlyAfterAForbiddenConnectionHasFailed) {
+  using Finding = IsolationView::Finding;
+  make();
+  seen.cluster->initialized = true;
+  seen.claim = claim_of_uid(kClaim);
+  seen.servers = {server(0, true)};
+  seen.servers.front().cluster_id = "empty";
+  seen.servers.front().version = "2.6.2";
+  seen.isolation.required = true;
+  EXPECT_EQ(decided().reason, "IsolationNotProven") << "a pod without the check";
+  seen.isolation.finding = Finding::NoCanary;
+  EXPECT_EQ(decided().reason, "IsolationNotProven");
+  seen.isolation.finding = Finding::Open;
+  EXPECT_EQ(decided().reason, "NetworkPolicyNotEnforced");
+  seen.isolation.finding = Finding::Blocked;
+  EXPECT_EQ(decided().change, Change::NoteBootstrap);
 }
 
 }  // namespace restore_target_test

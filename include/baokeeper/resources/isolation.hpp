@@ -1,0 +1,35 @@
+// What keeps a Disposable cluster from acting as the original, and what checks it: the canary of
+// base/isolation_report.hpp, and the egress rules that no canary can vouch for. Pure.
+#pragma once
+
+#include "baokeeper/api/restore.hpp"
+#include "baokeeper/resources/catalog.hpp"
+#include "baokeeper/resources/inputs.hpp"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace baokeeper::resources {
+
+/// Of the canary's pod and of its NetworkPolicy.
+std::string canary_name(const api::Restore& restore);
+
+/// The NetworkPolicy that lets the copy reach both ports as far as ingress goes, then the pod. Both
+/// belong to the restore. `inputs` are those of the cluster that it will make.
+std::vector<Desired> canary_objects(const Inputs& inputs, const api::Restore& restore);
+
+/// The init container of a copy that has a canary; nothing for every other cluster.
+std::optional<Object> isolation_container(const Inputs& inputs);
+
+/// The servers' egress rules for the ACME directory, the seal and the registries of plugins. In a
+/// copy, its KMS networks take the place of "every address".
+kube::json::array outside_egress(const api::Cluster& cluster);
+
+/// A port that those rules open to every address, if there is one.
+std::optional<int> port_open_to_all(const api::Cluster& cluster);
+
+/// Whether NetworkPolicy `policy` lets a pod with `labels` reach anything but DNS.
+bool allows_egress(const Object& policy, const Object& labels);
+
+}  // namespace baokeeper::resources

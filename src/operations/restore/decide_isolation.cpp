@@ -1,0 +1,103 @@
+// A restored copy has the original's credentials, and within seconds it revokes leases and rotates
+// passwords with them. Nothing in OpenBao stops that, so a Disposable cluster gets its snapshot
+// only when three things hold: its own NetworkPolicy opens no port to every address, no other
+// policy lets its pod out, and that pod has seen a forbidden connection fail.
+#include "decide_parts.hpp"
+
+#include "baokeeper/api/restore_test.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::operations::restore {
+namespace {
+
+/// A restore test's fields stand in its cluster's spec.
+std::string isolation_field(const api::Restore& restore, std::string_view member) {
+  const bool of_test = restore.annotations.contains(std::string(api::kRestoreTestOfAnnotation));
+  return fmt::format("spec.{}isolation.{}", of_test ? "backup.restoreTest." : "", member);
+}
+
+Step not_isolated(const api::Restore& restore, std::string reason, const std::string& why) {
+  return change(Change::Fail,
+                std::move(reason),
+                fmt::format("{} No snapshot was restored, because a copy that is not isolated can "
+                            "drop database users and change passwords that the original uses. To "
+                            "accept that risk, set {} to true.",
+                            why,
+                            isolation_field(restore, "acceptRisk")));
+}
+
+}  // namespace
+
+std::optional<Step> decide_own_policy(const api::Restore& restore, const Observation& seen) {
+  const auto& port = seen.isolation.port_open_to_all;
+  if (!seen.isolation.required || !port) {
+    return std::nullopt;
+  }
+  return not_isolated(restore,
+                      "KMSNetworksMissing",
+                      fmt::format("The copy's seal, plugins or ACME directory need port {} "
+                                  "open to every address. List their networks in {}.",
+                                  *port,
+                                  isolation_field(restore, "kmsCIDRs")));
+}
+
+std::optional<Step> decide_canary(const api::Restore& restore, const Observation& seen) {
+  const auto& isolation = seen.isolation;
+  if (!isolation.required || !isolation.canary_address.empty()) {
+    return std::nullopt;
+  }
+  const WallTime end = restore.status.target->reserved_at + kStartPatience;
+  if (seen.now >= end) {
+    return not_isolated(
+        restore,
+        "IsolationNotProven",
+        fmt::format("The canary pod, which the isolation check connects to, did not run within {} "
+                    "minutes{}{}.",
+                    kStartPatience.count(),
+                    isolation.canary_trouble.empty() ? "" : ": ",
+                    isolation.canary_trouble));
+  }
+  if (!isolation.canary_exists) {
+    return act(Act::CreateCanary);
+  }
+  Step waiting = wait("CanaryStarting", "The canary pod starts.");
+  // An operator that selects clusters by label hears nothing of a pod whose cluster is not there.
+  waiting.until = seen.now + std::chrono::seconds{1};
+  return waiting;
+}
+
+std::optional<Step> decide_isolation(const api::Restore& restore, const Observation& seen) {
+  using Finding = IsolationView::Finding;
+  const auto& isolation = seen.isolation;
+  if (!isolation.required) {
+    return std::nullopt;
+  }
+  if (!isolation.other_policies.empty()) {
+    return not_isolated(
+        restore,
+        "OtherPolicyAllowsEgress",
+        fmt::format("NetworkPolicy {} in namespace {} allows egress for the copy's pod, and "
+                    "policies add up. Exclude pods with the label "
+                    "openbao.org/component=openbaocluster there, or use another namespace.",
+                    fmt::join(isolation.other_policies, ", "),
+                    restore.key.namespace_));
+  }
+  if (isolation.finding == Finding::Open) {
+    return not_isolated(restore,
+                        "NetworkPolicyNotEnforced",
+                        "The copy's pod made a connection that its NetworkPolicy forbids. Use a "
+                        "network plugin that enforces egress rules, and check for policies of "
+                        "that plugin which allow more.");
+  }
+  if (isolation.finding != Finding::Blocked) {
+    return not_isolated(restore,
+                        "IsolationNotProven",
+                        "The copy's pod did not reach the canary pod on the port that is allowed, "
+                        "so a failed connection proves nothing. Check what blocks traffic between "
+                        "pods of that namespace, and try again.");
+  }
+  return std::nullopt;
+}
+
+}  // namespace baokeeper::operations::restore
