@@ -95,6 +95,16 @@ bool may_start_without_program(const Cluster& cluster, const PluginSet& plugins)
          });
 }
 
+void let_node_pull_plugins(Cluster& copy) {
+  const PluginSet plugins = plugin_set(copy, copy.version());
+  const bool downloads = std::ranges::any_of(plugins.entries, [](const DeclaredPlugin& plugin) {
+    return plugin.is_for_catalog() && plugin.source == PluginSource::Download;
+  });
+  if (downloads && kube::at(copy.spec, {"configuration", "plugin", "autoDownload"}).is_null()) {
+    kube::make_at(copy.spec, {"configuration", "plugin"})["autoDownload"] = false;
+  }
+}
+
 std::string plugin_mode(const Cluster& cluster, std::string_view version) {
   const PluginSet plugins = plugin_set(cluster, version);
   std::string mode;

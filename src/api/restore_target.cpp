@@ -6,6 +6,7 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/mesh.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/plugins.hpp"
 #include "baokeeper/api/store_target.hpp"
 
 namespace baokeeper::api {
@@ -105,6 +106,9 @@ Cluster restore_target(const Restore& restore) {
   cluster.spec["profile"] = "Development";
   cluster.spec["replicas"] = 1;
   cluster.spec["deletionPolicy"] = restore.disposable() ? "DeleteAll" : "Retain";
+  if (restore.disposable()) {
+    let_node_pull_plugins(cluster);
+  }
   return cluster;
 }
 

@@ -86,15 +86,18 @@ async::Task<std::optional<bao::Endpoint>> find_plugins_leader(Pass& pass) {
   co_await servers::read_authority(sources, cluster, access);
   servers::Endpoints endpoints;
   const Observation seen = pass.observe();
-  for (const auto& [ordinal, pod] : seen.pods) {
-    if (servers::may_answer(pod)) {
-      endpoints.emplace(ordinal, servers::endpoint_of(*cluster, pod, access.ca_pem));
+  for (const auto* pods : {&seen.pods, &seen.green.pods}) {
+    for (const auto& [ordinal, pod] : *pods) {
+      if (servers::may_answer(pod)) {
+        endpoints.emplace(static_cast<int>(endpoints.size()),
+                          servers::endpoint_of(*cluster, pod, access.ca_pem));
+      }
     }
   }
   const auto answers = co_await servers::ask_servers(sources, endpoints);
-  for (const auto& [ordinal, server] : answers) {
+  for (const auto& [number, server] : answers) {
     if (server.active) {
-      co_return endpoints.at(ordinal);
+      co_return endpoints.at(number);
     }
   }
   co_return std::nullopt;

@@ -66,6 +66,10 @@ const Object& plugin_entry(const Cluster& cluster, const DeclaredPlugin& plugin)
 /// and then cannot lead, because it cannot register the plugin.
 bool may_start_without_program(const Cluster& cluster, const PluginSet& plugins);
 
+/// For a copy of the data, whose pod must reach no registry: where its spec leaves that open and
+/// has a plugin for the catalog from an image, the node pulls the plugins.
+void let_node_pull_plugins(Cluster& copy);
+
 /// What of a pod's plugin settings depends on its server's version; "" where nothing does. An
 /// upgrade keeps the configuration that runs only while this stays the same, see
 /// kPluginsAnnotation.

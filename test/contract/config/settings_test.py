@@ -134,7 +134,7 @@ class Settings(unittest.TestCase):
 
     def test_a_version_that_is_none_keeps_a_server_from_leading(self):
         def act(version):
-            server = self.started(version, self.with_registry("plugins_downloaded").replace("v0.2.0", "latest"))
+            server = self.started(version, self.with_registry("plugins_downloaded").replace("v0.2.0", "stable"))
             server.call("PUT", "sys/init", {"recovery_shares": 0}, timeout=90)
             self.assertNotEqual(server.wait_for(200, 3), 200)
             self.assertIn("unexpected error parsing version from plugin catalog", server.log())

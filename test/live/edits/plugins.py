@@ -10,7 +10,7 @@ from stage import NODE_ADDRESS
 from .table import Edit, Group, line, nested, setting
 
 PULLED = "registry.example.com/example"
-REGISTERED = {"first": ["v1.0.0"], "second": ["v1.0.0", "v2.0.0"]}
+REGISTERED = {"first": ["v1.0.0"], "second": ["v1.0.0", "v2.0.0"], "removed": []}
 
 
 def prepare(story):
@@ -29,13 +29,11 @@ def plugins(*entries, **loader):
 
 
 def in_catalog(story, step):
-    # Without the field a server of 2.6 does not look at its catalog, so it deletes nothing either.
-    wanted = REGISTERED["second" if step == "removed" else step]
     _status, answer = story.vault.leader_endpoint().call(
         "GET", "sys/plugins/catalog", token=story.vault.token()
     )
     own = [one["version"] for one in answer["data"]["detailed"] if not one["builtin"]]
-    story.assertEqual(own, wanted)
+    story.assertEqual(own, REGISTERED[step])
 
 
 DOWNLOADED = plugins(
@@ -57,6 +55,8 @@ GROUP = Group(
         setting("configuration.raft.maxEntrySize", "max_entry_size", 4 << 20, 2 << 20),
         Edit(nested("configuration.listener.proxyProtocolBehavior", "use_always"), {}, ((EVERYBODY,), ())),
     ),
-    copy=plugins(entry("v1.0.0", PULLED), autoDownload=False),
+    # Without it a server of 2.6 would leave the plugins that are removed in its catalog.
+    base={"configuration": {"plugin": {"autoRegister": True}}},
+    copy=plugins(entry("v1.0.0", PULLED)),  # the node pulls for a copy, unasked
     prepare=prepare,
 )

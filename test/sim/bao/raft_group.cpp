@@ -394,8 +394,7 @@ bool RaftGroup::fails_setup(Server& winner) {
 
 // Once a minor version has led, an earlier one cannot become active on that data any more.
 bool RaftGroup::can_activate(const Server& server) const {
-  const PluginHost host{server.spec.version, server.spec.config, true};
-  if (server.cannot_lead || !plugin_setup_error(host, storage_, server.data().last_index).empty()) {
+  if (server.cannot_lead) {
     return false;
   }
   const auto own = parse_version(server.spec.version);

@@ -1,6 +1,8 @@
 #include "sim/bao/setup.hpp"
 
 #include "sim/bao/audit.hpp"
+#include "sim/bao/plugin_catalog.hpp"
+#include "sim/bao/raft_group.hpp"
 #include "sim/bao/server.hpp"
 
 #include <array>
@@ -21,11 +23,27 @@ std::optional<SetupFailure> failure_of_story(const Server& server) {
   return std::nullopt;
 }
 
+std::optional<SetupFailure> failure_of_plugins(const Server& server) {
+  const auto& data = server.data();
+  if (data.group == nullptr) {
+    return std::nullopt;
+  }
+  for (const bool leads : {false, true}) {
+    std::string error = plugin_setup_error(
+        {server.spec.version, server.spec.config, leads}, data.group->storage(), data.last_index);
+    if (!error.empty()) {
+      return SetupFailure{std::move(error), leads};
+    }
+  }
+  return std::nullopt;
+}
+
 using SetupCause = std::optional<SetupFailure> (*)(const Server&);
 
 /// In the order of OpenBao's setup: plugins, then audit devices.
 constexpr std::array kSetupCauses{
     SetupCause{failure_of_story},
+    SetupCause{failure_of_plugins},
     SetupCause{audit_failure},
 };
 

@@ -130,6 +130,19 @@ TEST(PluginRules, AnOptionalDownloadOfARegisteredPluginIsWarnedOf) {
   EXPECT_TRUE(notices(cluster_with("{version: 2.6.2, " + spec + "}")).empty());
 }
 
+TEST(PluginRules, TheNodePullsThePluginsOfACopyUnlessItsTemplateSaysOtherwise) {
+  const auto source_of = [](std::string_view type, std::string_view more) {
+    Cluster copy = cluster_with(fmt::format(
+        "{{plugins: [{{type: {}, name: a, image: 'a:v1.0.0@sha256:SUM'}}], {}}}", type, more));
+    let_node_pull_plugins(copy);
+    return plugin_set(copy, copy.version()).entries.at(0).source;
+  };
+  EXPECT_EQ(source_of("auth", ""), PluginSource::Node);
+  EXPECT_EQ(source_of("auth", "configuration: {plugin: {autoDownload: true}}"),
+            PluginSource::Download);
+  EXPECT_EQ(source_of("kms", ""), PluginSource::Download);
+}
+
 constexpr const char* kHttpAudit =
     "audit: [{path: p, type: http, httpOptions: {uri: 'https://a'}}]";
 
