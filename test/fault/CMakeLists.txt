@@ -35,6 +35,7 @@ if(NOT BAOKEEPER_SANITIZE)
   add_test(NAME people_sample COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/People.*/people_restore:Oracle.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   set_tests_properties(people_sample PROPERTIES LABELS fault TIMEOUT 300 ENVIRONMENT BAOKEEPER_FAULT_SAMPLE=story
                        ENVIRONMENT_MODIFICATION GTEST_OUTPUT=string_append:people_sample.xml)
+  baokeeper_in_gate(fault_test people_sample)
 endif()
 
 # It plays every story whole and has no sample, so it runs with the stories; in halves, side by side.
