@@ -115,15 +115,23 @@ class CanLead(LiveStory):
         upgrading.wait_at(self.vault, VERSION)
 
     def test_an_upgrade_that_only_an_election_shows(self) -> None:
+        """2.7 rewrites a policy before it comes to the audit devices, so only the way forward is left."""
         self.begin()
         with Writer(self.vault) as writer:
             self.vault.change(version=NEWER_VERSION, audit=[NEW_DEVICE])
             failure = upgrading.wait_failed(self.vault, CANNOT_LEAD, 300)
             self.assertIn("failed to create new audit device", failure["message"])
-            until("the last server to lead again", lambda: self.vault.leader() == "vault-0", 90)
-            self.wait_healed(self.vault.change(version=VERSION, audit=None))
+            template = lambda: self.vault.stateful_set()["status"]["updateRevision"]
+            faulty = template()
+            self.vault.change(audit=None)
+            until("the corrected template", lambda: template() != faulty, last=self.vault.describe)
+            for name in ("vault-1", "vault-2"):
+                api.delete("Pod", self.vault.namespace, name)
+            until("a leader", self.vault.leader, 120, last=self.vault.describe)
+            upgrading.retry(self.vault)
+            upgrading.wait_at(self.vault, NEWER_VERSION)
         self.assertEqual(writer.lost(), [])
-        self.assertEqual(set(upgrading.versions(self.vault).values()), {VERSION})
+        self.assertEqual(set(upgrading.versions(self.vault).values()), {NEWER_VERSION})
 
     def test_green_is_never_promoted(self) -> None:
         self_init.make_account(self.vault.namespace)
