@@ -5,6 +5,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/other_operator.hpp"
+#include "baokeeper/servers/judge.hpp"
 
 namespace baokeeper::workload {
 namespace {
@@ -70,6 +71,15 @@ std::string_view plugin_mode_of(const kube::Object& stateful_set) {
 
 }  // namespace
 
+/// The upgrade has stopped at a server that cannot lead, and spec still asks for its target. The
+/// cause may be in the settings, so corrected ones reach the servers that were upgraded, and a
+/// retry.
+static bool awaits_correction(const api::Cluster& cluster) {
+  const auto upgrade = api::upgrade_status(cluster);
+  return upgrade && upgrade->failure && upgrade->failure->reason == servers::kCannotLead &&
+         !api::operation_lock(cluster) && cluster.version() == upgrade->target_version;
+}
+
 bool keeps_template(const api::Cluster& cluster,
                     const LiveSet& live,
                     const kube::Object& desired,
@@ -95,7 +105,7 @@ bool keeps_template(const api::Cluster& cluster,
   }
   // Only its own change may reach the pods while an upgrade walks through them.
   const bool walking = api::upgrade_status(cluster) && server_image(live.object) == image;
-  return walking || is_frozen(cluster);
+  return (walking && !awaits_correction(cluster)) || is_frozen(cluster);
 }
 
 async::Task<std::optional<Accepted>> accept_running(Pass& pass, resources::Inputs inputs) {

@@ -121,12 +121,7 @@ class CanLead(LiveStory):
             self.vault.change(version=NEWER_VERSION, audit=[NEW_DEVICE])
             failure = upgrading.wait_failed(self.vault, CANNOT_LEAD, 300)
             self.assertIn("failed to create new audit device", failure["message"])
-            template = lambda: self.vault.stateful_set()["status"]["updateRevision"]
-            faulty = template()
             self.vault.change(audit=None)
-            until("the corrected template", lambda: template() != faulty, last=self.vault.describe)
-            for name in ("vault-1", "vault-2"):
-                api.delete("Pod", self.vault.namespace, name)
             until("a leader", self.vault.leader, 120, last=self.vault.describe)
             upgrading.retry(self.vault)
             upgrading.wait_at(self.vault, NEWER_VERSION)
