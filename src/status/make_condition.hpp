@@ -14,6 +14,12 @@ api::Condition make_condition(std::string_view type,
                               std::string reason,
                               std::string message);
 
+/// Unknown, because the cluster is paused.
+api::Condition paused(std::string_view type, std::string message);
+
+/// Whether clients are served.
+api::Condition available(const api::Cluster& cluster, const Facts& facts);
+
 /// Of a new cluster whose spec is refused: nothing was made, and there is nobody to ask.
 bool has_no_servers(const Facts& facts);
 

@@ -26,89 +26,16 @@ Condition make_condition(std::string_view type,
   return made;
 }
 
+Condition paused(std::string_view type, std::string message) {
+  return make_condition(type, ConditionStatus::Unknown, "Paused", std::move(message));
+}
+
 bool has_no_servers(const Facts& facts) { return facts.refused && !facts.initialized; }
 
 namespace {
 
 bool has_served(std::string_view phase) {
   return phase == "Running" || phase == "Upgrading" || phase == "BackingUp";
-}
-
-Condition paused(std::string_view type, std::string message) {
-  return make_condition(type, ConditionStatus::Unknown, "Paused", std::move(message));
-}
-
-/// Servers are Ready without a leader, too. A cluster becomes available only with one, and stays so
-/// through an election, until `leaderless` says that it lasts.
-bool awaits_leader(const api::Cluster& cluster, const Facts& facts) {
-  const auto conditions = api::parse_conditions(kube::at(cluster.status, {"conditions"}));
-  const auto* before = api::find(conditions, condition::kAvailable);
-  const bool was_available = before != nullptr && before->status == ConditionStatus::True;
-  const bool none_leads = facts.servers_known && !facts.versions.empty() && facts.active.empty();
-  if (facts.moving.state == MovingIn::State::Running) {  // an old server may lead
-    return none_leads &&
-           kube::text_at(cluster.status, {"moveIn", "waitingReason"}) == "LeaderUnknown";
-  }
-  return none_leads && !was_available;
-}
-
-Condition available(const api::Cluster& cluster, const Facts& facts) {
-  if (cluster.profile() == api::Profile::Unset) {
-    return make_condition(
-        condition::kAvailable,
-        ConditionStatus::False,
-        "ProfileNotSet",
-        "spec.profile is empty, so the operator does nothing. Set it to Development or "
-        "Hardened.");
-  }
-  if (facts.paused) {
-    return paused(condition::kAvailable,
-                  "spec.paused is true, so the operator does nothing. Set it to false to go on.");
-  }
-  if (!facts.unserved.empty()) {
-    return make_condition(
-        condition::kAvailable, ConditionStatus::False, "LeaderCannotServe", facts.unserved);
-  }
-  const std::string count = fmt::format("{} of {} servers are ready.", facts.ready, facts.replicas);
-  if (facts.leaderless && facts.ready > 0) {
-    return make_condition(
-        condition::kAvailable,
-        ConditionStatus::False,
-        "NoLeader",
-        count +
-            " None of them leads, so nothing can be read or written. What to do: see "
-            "condition Degraded.");
-  }
-  if (facts.replicas > 0 && facts.ready >= facts.replicas) {
-    if (awaits_leader(cluster, facts)) {
-      return make_condition(condition::kAvailable,
-                            ConditionStatus::False,
-                            "NoLeader",
-                            count + " None of them leads yet.");
-    }
-    const bool told = facts.restart_blocked && !facts.restarting.empty();
-    return make_condition(condition::kAvailable,
-                          ConditionStatus::True,
-                          "AllReplicasReady",
-                          told ? count + " A restart waits: " + facts.restarting : count);
-  }
-  std::string message = count;
-  if (facts.initialized && facts.ready > 0 && facts.joining > 0) {
-    message += fmt::format(
-        " {} of the others {} new and joining.", facts.joining, facts.joining == 1 ? "is" : "are");
-  }
-  for (const auto& more : {facts.progress, facts.restarting}) {
-    message += more.empty() ? "" : " " + more;
-  }
-  if (!facts.problems.empty()) {
-    message += " Condition Degraded says what to do.";
-  } else if (facts.progress.empty() && facts.restarting.empty()) {
-    message += " If this lasts, look at the pods that are not ready: kubectl describe pod NAME.";
-  }
-  return make_condition(condition::kAvailable,
-                        ConditionStatus::False,
-                        facts.ready == 0 ? "NoReplicasReady" : "NotReady",
-                        message);
 }
 
 Condition degraded(const Facts& facts) {

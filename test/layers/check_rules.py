@@ -19,8 +19,9 @@ BAD_FILE = re.compile(r"(^|_)(utils?|helpers?|manager|common|handle|process|misc
 LIMIT = 500
 
 # Where a rule's subject is at home.
-# The last two run without a reactor.
-CLOCKS = {"src/async/clock.cpp", "src/telemetry/log.cpp", "src/pod/hold.cpp", "src/plugin/clock.cpp"}
+# The last three run without a reactor.
+CLOCKS = {"src/async/clock.cpp", "src/telemetry/log.cpp", "src/pod/hold.cpp", "src/pod/server_notes.cpp",
+          "src/plugin/clock.cpp"}
 SPAWNS = {"src/async/task_group.cpp"}
 
 
