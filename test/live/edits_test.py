@@ -10,6 +10,7 @@ import base64
 import re
 import sys
 import time
+from pathlib import Path
 
 from live_story import LiveStory, main
 
@@ -53,7 +54,7 @@ class Edits(LiveStory):
         took, (gap, _failed) = time.monotonic() - began, writer.gap_since(began)
         print(f"  {self.group.name}: {name}: {took:.0f} s, {gap:.1f} s without a write", flush=True)
         # Whatever the machine's load, no server may have failed to take the lead or a setting.
-        for log in installation.operator_log.parent.glob(f"{self.vault.namespace}_vault-?_*.log"):
+        for log in Path(installation.operator_log).parent.glob(f"{self.vault.namespace}_vault-?_*.log"):
             text = log.read_text(errors="replace")
             pattern = r".*(?:unknown or unsupported field|failed to .* audit device).*"
             self.assertEqual(re.findall(pattern, text)[:3], [], log.name)

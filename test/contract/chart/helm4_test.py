@@ -30,6 +30,8 @@ PROGRAMS = ROOT / "build/dev"
 
 
 class Helm4(unittest.TestCase):
+    server: ApiServer
+
     @classmethod
     def setUpClass(cls):
         cls.server = cls.enterClassContext(ApiServer())

@@ -5,8 +5,8 @@ import base64
 from stage import api
 from stage.waiting import until
 
-from . import collector
-from .table import Edit, Group, line
+from edits import collector
+from edits.table import Edit, Group, line
 
 
 def prepare(story):

@@ -7,7 +7,7 @@ from plugin_registry import CHECKSUM, FILE, PROGRAM, Registry
 from sandbox import DATA, images
 from stage import NODE_ADDRESS
 
-from .table import Edit, Group, line, nested, setting
+from edits.table import Edit, Group, line, nested, setting
 
 PULLED = "registry.example.com/example"
 REGISTERED = {"first": ["v1.0.0"], "second": ["v1.0.0", "v2.0.0"], "removed": []}

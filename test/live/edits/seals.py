@@ -3,7 +3,7 @@
 from stage import api
 from stage.key_store import KEY, NAME, SECRET, KeyStore
 
-from .table import Edit, Group, line
+from edits.table import Edit, Group, line
 
 CA_FILE = "/etc/bao/seal-creds/ca.crt"
 

@@ -3,8 +3,8 @@
 from stage.cluster import NEWER_VERSION
 from stage.waiting import until
 
-from . import collector
-from .table import Edit, Group, line, nested, setting
+from edits import collector
+from edits.table import Edit, Group, line, nested, setting
 
 FLAGS = {
     "disableCache": "disable_cache",
