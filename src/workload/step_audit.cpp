@@ -8,6 +8,7 @@
 #include "baokeeper/resources/audit_history.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace baokeeper::workload {
 namespace {
@@ -65,8 +66,12 @@ async::Task<bool> step_audit(Pass& pass) {
   }
   AuditHistory history = resources::audit_history(pass.cluster);
   if (history == AuditHistory{}) {
+    // What an earlier step was refused must not keep the cluster from being repaired.
+    const bool refused_before = std::exchange(pass.forbidden, false);
     history = co_await first_audit_history(pass);
-    if (pass.error || pass.forbidden) {
+    const bool refused = pass.forbidden;
+    pass.forbidden = refused || refused_before;
+    if (pass.error || refused) {
       co_return false;
     }
   }
