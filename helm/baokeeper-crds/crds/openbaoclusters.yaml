@@ -1,9 +1,10 @@
-# OpenBaoCluster. This file is the source: descriptions are what `kubectl explain` shows, rules are what a person reads when
-# the API server refuses a manifest. test/crd/paths.txt lists every field; README.md says what to do when one is added.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   name: openbaoclusters.openbao.org
+  annotations:
+    openbao.org/schema-version: "0.1.0"
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
 spec:
   group: openbao.org
   scope: Namespaced

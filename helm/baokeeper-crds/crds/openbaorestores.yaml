@@ -1,9 +1,10 @@
-# OpenBaoRestore. This file is the source; see README.md. Blocks that OpenBaoCluster has too (object store, cluster template) are
-# equal there and here, which test/crd/fields_test.py checks.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   name: openbaorestores.openbao.org
+  annotations:
+    openbao.org/schema-version: "0.1.0"
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
 spec:
   group: openbao.org
   scope: Namespaced

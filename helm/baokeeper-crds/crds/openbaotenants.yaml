@@ -1,8 +1,10 @@
-# OpenBaoTenant. This file is the source; see README.md.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
   name: openbaotenants.openbao.org
+  annotations:
+    openbao.org/schema-version: "0.1.0"
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
 spec:
   group: openbao.org
   scope: Namespaced

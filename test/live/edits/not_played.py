@@ -6,7 +6,7 @@ An entry stands for the field and all below it; one that ends with * for every f
 # The servers' configuration file has nothing of these.
 NOT_IN_CONFIGURATION = """
     backup breakGlassAck controllerJWTMode deletionPolicy gateway image imagePullSecrets
-    imageVerification ingress initContainer jobResources maintenance moveFrom network
+    imageVerification ingress initContainer jobPodMetadata jobResources maintenance moveFrom network
     operatorImageVerification paused podMetadata probes profile readReplicas reconcilePolicies
     recoveryKeys replicas resources restore runtime securityContext service serviceAccount storage
     upgrade version workloadHardening

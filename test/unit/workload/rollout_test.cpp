@@ -349,6 +349,8 @@ TEST(OtherConfiguration, ABrokenPodIsReplacedWhateverTheOthersDo) {
   Observation seen = with_other_configuration(1);
   seen.pods.at(1).ready = false;
   seen.pods.at(2).ready = false;
+  EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::Wait) << "it may vote for the leader";
+  seen.servers.at(1).answered = false;
   EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::Delete);
   EXPECT_EQ(decide_rollout(seen).ordinal, 1);
   seen.pods.at(1).created_at = seen.now;
