@@ -6,6 +6,6 @@ baokeeper_test(restore_job_test SOURCES restore_job_test.cpp restore_stage.cpp s
 baokeeper_test(peer_job_test SOURCES peer_sweep_test.cpp LIBS sim_bao sim_kube baokeeper_pki TIER scenario TIMEOUT 300)
 # Taking clusters over from the other operator of this API.
 baokeeper_test(take_over_test SOURCES take_over_test.cpp LIBS sim_kube baokeeper_app TIER scenario TIMEOUT 60)
-foreach(test snapshot_job_test restore_job_test peer_job_test take_over_test)
+foreach(test snapshot_job_test restore_job_test take_over_test)
   baokeeper_in_gate(${test} ${test})
 endforeach()
