@@ -7543,6 +7543,11 @@ spec:
                           description: When its data last changed. Servers that started earlier use the old data.
                           type: string
                           format: date-time
+                  auditDevices:
+                    description: >-
+                      Hash of the devices of spec.audit that every server was started with; "restarting" while they change. A
+                      rolling upgrade waits for it.
+                    type: string
                   sealPlugin:
                     description: Plugin for the seal that every server was started with.
                     type: string

@@ -194,6 +194,19 @@ std::vector<DeclaredAudit> declared_audit(const api::Cluster& cluster) {
   return devices;
 }
 
+std::string audit_devices_hash(const api::Cluster& cluster) {
+  kube::Object devices;
+  for (const DeclaredAudit& device : devices_in_spec(cluster)) {
+    devices[device.name] = device.fingerprint;
+  }
+  return devices.empty() ? std::string()
+                         : sha256_hex(kube::canonical_text(devices)).substr(0, kFingerprintDigits);
+}
+
+bool audit_restart_pending(const api::Cluster& cluster) {
+  return kube::text_at(cluster.status, {"workload", "auditDevices"}) != audit_devices_hash(cluster);
+}
+
 std::set<std::string> audit_files(const api::Cluster& cluster) {
   return with_spec(audit_history(cluster), cluster).files;
 }

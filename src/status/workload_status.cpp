@@ -50,6 +50,7 @@ WorkloadStatus parse_workload_status(const kube::Object& status) {
   parsed.seal_change = api::seal_change(status);
   parsed.key_rotation = api::key_rotation(status);
   parsed.seal_plugin = text({"workload", "sealPlugin"});
+  parsed.audit_devices = text({"workload", "auditDevices"});
   parsed.seal_key = text({"workload", "sealKeyFingerprint"});
   parsed.seal_key_id = text({"workload", "sealKeyID"});
   parsed.previous_key_id = text({"workload", "previousKeyID"});
@@ -98,6 +99,7 @@ kube::Object to_json(const WorkloadStatus& status) {
     workload["keyRotation"] = api::to_json(*status.key_rotation);
   }
   put(workload, "sealPlugin", status.seal_plugin);
+  put(workload, "auditDevices", status.audit_devices);
   put(workload, "sealKeyFingerprint", status.seal_key);
   // Before anything can be sealed with it, its Secret says enough.
   if (status.initialized || !status.initialization_started_at.empty() || !status.seal_key.empty()) {

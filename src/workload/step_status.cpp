@@ -14,6 +14,7 @@
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/resources/audit_history.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
@@ -331,6 +332,20 @@ void note_seal_plugin(Pass& pass) {
   }
 }
 
+/// A rolling upgrade waits for this. Only a leader opens a new device, and a 2.7 that fails there
+/// has already changed the data so that 2.6 cannot lead.
+void note_audit_devices(Pass& pass) {
+  std::string wanted = resources::audit_devices_hash(pass.cluster);
+  if (!pass.rendered || wanted == pass.workload.audit_devices) {
+    return;
+  }
+  const Observation seen = pass.observe();
+  const bool settled = pass.settings_in_place && seen.stateful_set &&
+                       seen.stateful_set->status_is_current && !rollout_pending(seen);
+  // Devices that are taken back also have to leave the servers that got them.
+  pass.workload.audit_devices = settled ? std::move(wanted) : "restarting";
+}
+
 /// An upgrade that begins tells it itself, and takes one server after the other away for a moment:
 /// what lasts longer is told.
 bool is_upgrade_at_work(Pass& pass, const kube::Object& after) {
@@ -421,6 +436,7 @@ async::Task<void> step_status(Pass& pass) {
   const bool undecided = pass.facts.images.asking && pass.as_accepted;
   pass.facts.observed = (pass.rendered && !undecided) || pass.facts.refused || pass.facts.paused;
   note_seal_plugin(pass);
+  note_audit_devices(pass);
   note_seal_change(pass);
   note_key_rotation(pass);
   pass.facts.seal_changes = pass.workload.seal_change || pass.workload.key_rotation;

@@ -114,16 +114,15 @@ class CanLead(LiveStory):
         self.wait_healed(self.vault.change(version=VERSION, configuration=back))
         upgrading.wait_at(self.vault, VERSION)
 
-    def test_an_upgrade_that_only_an_election_shows(self) -> None:
-        """2.7 rewrites a policy before it comes to the audit devices, so only the way forward is left."""
+    def test_a_new_device_is_tried_before_the_upgrade(self) -> None:
+        """A 2.7 that failed at the device would have rewritten a policy, and 2.6 could not lead."""
         self.begin()
         with Writer(self.vault) as writer:
             self.vault.change(version=NEWER_VERSION, audit=[NEW_DEVICE])
-            failure = upgrading.wait_failed(self.vault, CANNOT_LEAD, 300)
-            self.assertIn("failed to create new audit device", failure["message"])
+            self.wait_reported("failed to create new audit device")
+            until("the last server to lead", lambda: self.vault.leader() == "vault-0", 60)
+            self.assertEqual(set(upgrading.versions(self.vault).values()), {VERSION})
             self.vault.change(audit=None)
-            until("a leader", self.vault.leader, 120, last=self.vault.describe)
-            upgrading.retry(self.vault)
             upgrading.wait_at(self.vault, NEWER_VERSION)
         self.assertEqual(writer.lost(), [])
         self.assertEqual(set(upgrading.versions(self.vault).values()), {NEWER_VERSION})

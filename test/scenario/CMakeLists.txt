@@ -31,7 +31,7 @@ baokeeper_stories(stories_of_surroundings taken_over_on_1_30 status_refused gate
 baokeeper_stories(stories_of_plugins plugin_upgrade plugin_upgrade_conflict plugin_blue_green_conflict plugin_new_version
                   plugin_edit_conflict upgrade_namespace_locked seal_leaves_plugin move_in_plugins)
 baokeeper_stories(stories_of_leading setup_fails_restart setup_fails_as_leader setup_fails_everywhere upgrade_setup_fails
-                  upgrade_setup_fails_as_leader upgrade_setup_corrected restore_setup_fails stale_cache stale_cache_quorum)
+                  upgrade_setup_fails_as_leader upgrade_setup_corrected upgrade_audit_first restore_setup_fails stale_cache stale_cache_quorum)
 baokeeper_stories(stories_of_audit_devices audit_edits audit_earlier_release audit_applied_again audit_restores audit_restore_fresh move_in_audit)
 baokeeper_stories(stories_of_logins login_keys login_keys_missed login_keys_not_followed nobody_signs_in upgrade_refused_right)
 baokeeper_stories(stories_of_keys seal_key_awaited seal_key_copies seal_key_named seal_refuses_keys seal_refuses_label

@@ -52,6 +52,11 @@ struct DeclaredAudit {
 
 std::vector<DeclaredAudit> declared_audit(const api::Cluster& cluster);
 
+/// A hash of spec.audit, for status.workload.auditDevices; "" without devices.
+std::string audit_devices_hash(const api::Cluster& cluster);
+/// Whether status does not say yet that every server was started with the devices of spec.audit.
+bool audit_restart_pending(const api::Cluster& cluster);
+
 /// Every file that the cluster's servers are prepared to open for an audit device.
 std::set<std::string> audit_files(const api::Cluster& cluster);
 

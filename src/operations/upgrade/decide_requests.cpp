@@ -109,6 +109,10 @@ Step decide_idle(const Record& record, const Observation& seen) {
                     "the upgrade begins.",
                     seen.wish.version));
   }
+  if (seen.wish.audit_first) {
+    return wait("RestartInProgress",
+                "The servers restart with the changed spec.audit before the upgrade begins.");
+  }
   const auto claim = claim_of(record, seen);
   const auto decision = lock::acquire(record.lock, claim, seen.lock_holder, seen.now);
   if (decision.kind == lock::Decision::Kind::Held) {

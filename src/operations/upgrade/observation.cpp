@@ -2,6 +2,7 @@
 
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/seal.hpp"
+#include "baokeeper/resources/audit_history.hpp"
 
 namespace baokeeper::operations::upgrade {
 
@@ -33,6 +34,7 @@ Wish wish_of(const api::Cluster& cluster, std::string_view repository) {
   wish.replicas = static_cast<int>(cluster.replicas());
   wish.paused = cluster.paused();
   wish.plugin_first = api::lacks_seal_plugin(cluster);
+  wish.audit_first = resources::audit_restart_pending(cluster);
   wish.seal_changes = api::gets_other_seal(cluster.status);
   wish.rolling = kube::text_at(upgrade, {"strategy"}) != "BlueGreen";
   wish.snapshot_first = kube::flag_at(upgrade, {"preUpgradeSnapshot"});

@@ -40,6 +40,7 @@ struct Wish {
   bool paused = false;
   bool rolling = true;        // spec.upgrade.strategy
   bool plugin_first = false;  // servers of `version` need a plugin that those of today lack
+  bool audit_first = false;   // not every server runs with the devices of spec.audit yet
   bool seal_changes = false;  // servers restart several times for another seal, or key of it
   bool snapshot_first = false;
   PodUpdate pod_update = PodUpdate::InPlaceIfPossible;
