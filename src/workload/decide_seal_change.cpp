@@ -54,15 +54,34 @@ std::string seal_beside(const api::Cluster& cluster, const std::string& other) {
   return name == other ? api::describe_seal(name, api::seal_key_location(cluster)) : name;
 }
 
-/// Every server that is Ready still has the template from before the move, so none can lead and
-/// seal the data with the new key.
+/// REQUIRES: the StatefulSet's status is current.
+bool has_template_from_before(const Observation& seen, const PodView& pod) {
+  return pod.revision == seen.stateful_set->current_revision &&
+         pod.revision != seen.stateful_set->update_revision;
+}
+
+/// Every server that is unsealed still has the template from before the move, so none can lead and
+/// seal the data with the new key. A server is unsealed some seconds before its pod is Ready.
 bool none_opened_with_both(const Observation& seen) {
   return seen.stateful_set && seen.stateful_set->status_is_current &&
          std::ranges::none_of(seen.pods, [&seen](const auto& entry) {
-           const PodView& pod = entry.second;
-           return pod.ready && (pod.revision != seen.stateful_set->current_revision ||
-                                pod.revision == seen.stateful_set->update_revision);
+           const auto server = seen.servers.find(entry.first);
+           const bool unsealed =
+               server != seen.servers.end() && server->second.answered && !server->second.sealed;
+           return (entry.second.ready || unsealed) && !has_template_from_before(seen, entry.second);
          });
+}
+
+/// Whether the new seal can be dropped. A server that was unsealed with both seals moves the data
+/// as soon as it is elected, and status learns that only afterwards. So such a move is finished
+/// first, unless it cannot be: a seal keeps a server down, and the former leader stays.
+bool can_drop_new_seal(const Observation& seen) {
+  if (none_opened_with_both(seen)) {
+    return true;
+  }
+  const auto leader = active_pod(seen);
+  return seal_keeps_server_down(seen) && leader && !leader->deleting && seen.stateful_set &&
+         seen.stateful_set->status_is_current && has_template_from_before(seen, *leader);
 }
 
 SealDecision decide_during_move(const Observation& seen,
@@ -77,7 +96,7 @@ SealDecision decide_during_move(const Observation& seen,
                           is_declared_same_key(seen.cluster);
     return {same_key ? Kind::SameKey : Kind::Keep, {}};
   }
-  if (not_moved && is_same_seal(seen.cluster, former)) {
+  if (not_moved && is_same_seal(seen.cluster, former) && can_drop_new_seal(seen)) {
     return {Kind::TakeBack, {}};
   }
   if (not_moved && api::seal_name(seen.cluster) == api::seal_name(next) &&
@@ -89,6 +108,18 @@ SealDecision decide_during_move(const Observation& seen,
                       "finish that first.",
                       seal_beside(seen.cluster, api::seal_name(next)),
                       seal_beside(next, api::seal_name(seen.cluster)))};
+}
+
+/// A cluster that returns in the middle of a move starts with the seals that its volumes name,
+/// whatever spec says. Where those let no server start, only spec can help.
+SealDecision decide_on_return(const Observation& seen, const status::WorkloadStatus& status) {
+  using Kind = SealDecision::Kind;
+  if (!status.seal_change || !seal_keeps_server_down(seen) || !none_opened_with_both(seen)) {
+    return {};
+  }
+  SealDecision decision = decide_during_move(seen, status, *status.seal_change);
+  const bool helps = decision.kind == Kind::TakeBack || decision.kind == Kind::Correct;
+  return helps ? decision : SealDecision{};
 }
 
 }  // namespace
@@ -117,6 +148,9 @@ std::string seal_of_data(const api::Cluster& cluster, const status::WorkloadStat
 
 SealDecision decide_seal_change(const Observation& seen, const status::WorkloadStatus& status) {
   using Kind = SealDecision::Kind;
+  if (status.returning) {
+    return decide_on_return(seen, status);
+  }
   if (!status.initialized) {
     return {};
   }

@@ -15,7 +15,7 @@ struct SealDecision {
   enum class Kind {
     Keep,      // spec names the seal that the data has, or gets
     Begin,     // note both seals in status, then restart the servers with them
-    TakeBack,  // spec names the old seal again, and the data still has it: the new one goes
+    TakeBack,  // spec names the old seal again, and the data will keep it: the new one goes
     Correct,   // the new seal has opened no server yet, and spec names another key of it
     SameKey,   // a person says that the new address has the same key: the move is dropped
     Wait,      // spec.unseal counts later; `message`

@@ -18,6 +18,7 @@
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/base/image_reference.hpp"
+#include "baokeeper/base/version.hpp"
 #include "baokeeper/resources/accepted.hpp"
 
 #include <fmt/format.h>
@@ -103,7 +104,10 @@ bool may_choose_again(const Pass& pass, const api::Release& running, const api::
   // Servers of a move have data long before the cluster is initialized, also while none runs.
   const auto move = api::move_in_status(pass.cluster);
   const bool joined = move && move->phase > api::BlueGreenPhase::DeployingGreen;
-  if (!differs || is_paced(pass.cluster) || joined) {
+  // The checks of a move have passed for one version. Only its image may still be corrected.
+  const bool unchecked = move && move->phase == api::BlueGreenPhase::DeployingGreen &&
+                         !move->version.empty() && !same_version(move->version, wanted.version);
+  if (!differs || is_paced(pass.cluster) || joined || unchecked) {
     return false;
   }
   const Observation seen = pass.observe();
@@ -323,9 +327,6 @@ async::Task<bool> step_admission(Pass& pass) {
   const bool release = co_await ensure_release(pass);
   if (!release) {
     co_return false;
-  }
-  if (const auto unseal = unseal_of_return(pass.cluster, pass.workload)) {
-    pass.cluster = api::with_seal(pass.cluster, *unseal);
   }
   const bool seal_known = co_await step_seal_change(pass);
   if (!seal_known) {

@@ -4,6 +4,7 @@
 // between, a server that was started with both seals is opened with the recovery key that the
 // operator keeps, or by people who have one.
 #include "active_server.hpp"
+#include "decide_return.hpp"
 #include "decide_seal_change.hpp"
 #include "decide_trouble.hpp"
 #include "pass.hpp"
@@ -116,18 +117,27 @@ async::Task<void> begin_change(Pass& pass) {
                          to));
 }
 
+/// Servers that return start with the seal that the move now leads to.
+async::Task<bool> persist_change(Pass& pass) {
+  if (pass.workload.returning) {
+    const kube::Object& after = pass.workload.seal_change->after;
+    pass.workload.returning->unseal = after.empty() ? kube::Object{{"type", "static"}} : after;
+  }
+  co_return co_await persist(pass);
+}
+
 async::Task<bool> take_back(Pass& pass) {
   api::SealChange& change = *pass.workload.seal_change;
   std::swap(change.before, change.after);
   change.both = false;
-  co_return co_await persist(pass);
+  co_return co_await persist_change(pass);
 }
 
 /// The move goes on towards what spec names now.
 async::Task<bool> correct_change(Pass& pass) {
   pass.workload.seal_change->after =
       api::without_credentials(kube::object_at(pass.cluster.spec, {"unseal"}));
-  co_return co_await persist(pass);
+  co_return co_await persist_change(pass);
 }
 
 async::Task<bool> drop_change(Pass& pass) {
@@ -318,6 +328,9 @@ async::Task<bool> step_seal_change(Pass& pass) {
   }
   const SealDecision decision = decide_seal_change(pass.observe(), pass.workload);
   if (decision.kind == Kind::Keep) {
+    if (const auto unseal = unseal_of_return(pass.cluster, pass.workload)) {
+      pass.cluster = api::with_seal(pass.cluster, *unseal);
+    }
     pass.lasts(kSealChanged, {}, {});
     pass.memory.unseal_before.reset();
     report_failing_address(pass);
