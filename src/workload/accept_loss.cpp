@@ -3,6 +3,7 @@
 #include "decide_trouble.hpp"
 #include "secrets.hpp"
 
+#include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/resources/unowned.hpp"
@@ -19,6 +20,11 @@ namespace baokeeper::workload {
 namespace {
 
 constexpr const char* kDataLost = "DataLost";
+
+/// A backup may have caught the volumes of a move before they had their record.
+bool would_move_in(const api::Cluster& cluster) {
+  return api::move_from(cluster) && !api::move_in_status(cluster);
+}
 
 std::string random_word() {
   std::array<unsigned char, 4> bytes{};
@@ -95,7 +101,9 @@ async::Task<void> begin_anew(Pass& pass) {
   pass.event(true,
              "DataLossAccepted",
              "Initialize",
-             "A person accepted the loss of all data, so an empty cluster starts now.");
+             would_move_in(pass.cluster)
+                 ? "A person accepted that the volumes are empty, so the move begins now."
+                 : "A person accepted the loss of all data, so an empty cluster starts now.");
   pass.again = true;
 }
 
@@ -119,13 +127,15 @@ async::Task<void> ask_about_loss(Pass& pass, bool lost) {
       kDataLost,
       fmt::format("{}Every {} found its volume empty, so the operator starts nothing. If the "
                   "disks are only not mounted, mount them and delete the pods. If the data is "
-                  "lost, restore a snapshot into a new cluster. To start again with an empty "
-                  "cluster instead: kubectl -n {} annotate --overwrite openbaocluster {} {}={}",
+                  "lost, restore a snapshot into a new cluster. To {} instead: kubectl -n {} "
+                  "annotate --overwrite openbaocluster {} {}={}",
                   copies ? "The read replicas may hold the last copy of the data: save a snapshot "
                            "from one of them first (bao operator raft snapshot save), because an "
                            "empty cluster deletes their volumes. "
                          : "",
                   copies ? "voter" : "server",
+                  would_move_in(pass.cluster) ? "move in from the servers in spec.moveFrom"
+                                              : "start again with an empty cluster",
                   pass.cluster.key.namespace_,
                   pass.cluster.key.name,
                   api::kAcknowledgeLossAnnotation,

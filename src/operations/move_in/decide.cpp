@@ -22,6 +22,7 @@ using api::MoveInStatus;
 
 constexpr std::string_view kPromotion = "AwaitingPromotion";
 constexpr std::string_view kRelease = "AwaitingRelease";
+constexpr std::string_view kVersionsDiffer = "VersionsDiffer";
 /// Fewer than for a restart: whoever gets a vote holds up every commit until it has them.
 constexpr std::uint64_t kMostBehind = 100;
 
@@ -73,12 +74,14 @@ std::optional<Step> decide_versions(const MoveInStatus& status, const Observatio
   for (const auto& [ordinal, server] : seen.ours.servers) {
     if (server.answered && !server.version.empty() && !status.version.empty() &&
         !same_version(server.version, status.version)) {
-      return wait("VersionsDiffer",
-                  fmt::format("{0} runs version {1}, and the old servers run {2}. Set spec.version "
-                              "to {2}; upgrade once the move is over.",
-                              seen.ours.pod_name(ordinal),
-                              server.version,
-                              status.version));
+      return wait(
+          std::string(kVersionsDiffer),
+          fmt::format("{0} runs version {1}, and the old servers run {2}. Set spec.version "
+                      "to {2} and spec.upgrade.requests.rollback to a new value, then begin "
+                      "again with requests.retry. Upgrade once the move is over.",
+                      seen.ours.pod_name(ordinal),
+                      server.version,
+                      status.version));
     }
   }
   return std::nullopt;
@@ -298,7 +301,8 @@ Step within_deadline(Step step, const MoveInStatus& status, const Observation& s
   const bool checked = std::ranges::any_of(
       step.checks, [](const auto& check) { return check.verdict == api::CheckVerdict::Refused; });
   const bool late = api::counted_time(status, status.phase_started_at, seen.now) >= row.deadline;
-  if (told || (!checked && !needs_other_keys(step) && !late)) {
+  const bool needs_edit = needs_other_keys(step) || step.reason == kVersionsDiffer;
+  if (told || (!checked && !needs_edit && !late)) {
     return step;
   }
   Step overdue = note(Note::Overdue, why);
