@@ -200,10 +200,13 @@ async::Task<std::optional<Remains>> find_remains(Pass& pass, std::vector<kube::O
   co_return remains;
 }
 
+bool is_restored(const kube::Object& object) {
+  return !kube::label_of(object, kVeleroRestoreLabel).empty();
+}
+
 bool is_restored_object(const Pass& pass) {
   const auto* cached = pass.services.store.find(kube::kOpenBaoClusters, pass.cluster.key);
-  return cached != nullptr &&
-         !kube::label_of(kube::Store::parse(*cached), kVeleroRestoreLabel).empty();
+  return cached != nullptr && is_restored(kube::Store::parse(*cached));
 }
 
 async::Task<bool> awaits_restored_objects(Pass& pass, std::vector<kube::Object> claims) {

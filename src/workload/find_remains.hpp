@@ -13,6 +13,8 @@ namespace baokeeper::workload {
 /// known which of them served, or a request failed, which is noted.
 async::Task<std::optional<Remains>> find_remains(Pass& pass, std::vector<kube::Object> claims);
 
+/// Velero has made this object.
+bool is_restored(const kube::Object& object);
 /// Velero has made this OpenBaoCluster.
 bool is_restored_object(const Pass& pass);
 

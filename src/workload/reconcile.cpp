@@ -7,6 +7,7 @@
 #include "secrets.hpp"
 #include "startup_secrets.hpp"
 #include "step_audit.hpp"
+#include "step_restored_servers.hpp"
 
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/base/hash.hpp"
@@ -84,6 +85,7 @@ async::Task<void> run_steps(Pass& pass) {
   }
   co_await step_cilium_policy(pass);
   co_await step_green(pass);
+  co_await step_restored_servers(pass);
   if (pass.error) {
     co_return;
   }
