@@ -25,6 +25,15 @@ int labelled_active(const std::map<int, PodView>& pods) {
       pods.begin(), pods.end(), [](const auto& entry) { return entry.second.labelled_active; }));
 }
 
+/// A Green server has won the lead since it was last asked.
+bool green_leader_changed(const Observation& seen) {
+  return std::ranges::any_of(seen.green.pods, [&seen](const auto& entry) {
+    const auto server = seen.green.servers.find(entry.first);
+    return entry.second.labelled_active &&
+           (server == seen.green.servers.end() || !server->second.active);
+  });
+}
+
 /// Something about the servers is unknown or on its way.
 bool unsettled(const Pass& pass, const Observation& seen) {
   const int replicas = api::serving_colour(pass.cluster).replicas;
@@ -44,7 +53,7 @@ bool unsettled(const Pass& pass, const Observation& seen) {
   }
   const bool restarting =
       seen.stateful_set && (!seen.stateful_set->status_is_current || rollout_pending(seen));
-  return labelled != 1 || restarting;
+  return labelled != 1 || restarting || green_leader_changed(seen);
 }
 
 /// `answer`, with what is known of the server from before it.
