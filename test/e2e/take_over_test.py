@@ -39,6 +39,7 @@ class TakeOver(Story):
         super().setUp()
         self.addCleanup(installation.install)
         installation.uninstall()
+        self.addCleanup(api.delete, "ServiceAccount", installation.NAMESPACE, THEIR_CONTROLLER, missing_ok=True)
         self.addCleanup(helm, "uninstall", "openbao-operator", "--ignore-not-found")
         self.addCleanup(installation.uninstall)
         # Their policy names the API server by its Service, which this network does not see.
@@ -109,6 +110,13 @@ class TakeOver(Story):
         self.assert_looked_after()
         helm("uninstall", "baokeeper", program="helm4")
         until("their operator to run again", lambda: their_pods() == 2, 60)
+
+        # Their release still keeps its ServiceAccount, so a later installation finds it.
+        helm("uninstall", "openbao-operator")
+        refusal = helm("install", "baokeeper", ROOT / "helm/baokeeper", fails=True)
+        self.assertIn(f"is gone and has left ServiceAccount {THEIR_CONTROLLER} behind", refusal)
+        take_over("helm4")
+        self.assert_looked_after()
 
 
 if __name__ == "__main__":

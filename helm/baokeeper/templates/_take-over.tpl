@@ -23,6 +23,9 @@ true
 {{- else if not .Values.takeOver -}}
 {{- $account := lookup "v1" "ServiceAccount" .Release.Namespace .Values.serviceAccount.name -}}
 {{- if hasPrefix "openbao-operator-" (get ($account.metadata.labels | default dict) "helm.sh/chart" | default "") -}}
+{{- if and (ne $owner "-") (not (include "baokeeper.otherRecord" .)) -}}
+{{- fail (printf "takeOver: release %s of another operator is gone and has left ServiceAccount %s behind, which the clusters admit; set takeOver=true to use it, or delete it first. More: %s" $owner .Values.serviceAccount.name (include "baokeeper.page" (list . "docs/takeover.md"))) -}}
+{{- end -}}
 {{- fail (printf "takeOver: another operator is installed here as release %s, and the clusters admit its ServiceAccount %s; set takeOver=true to take them over, or uninstall that release first. More: %s" $owner .Values.serviceAccount.name (include "baokeeper.page" (list . "docs/takeover.md"))) -}}
 {{- end -}}
 true
