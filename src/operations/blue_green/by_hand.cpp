@@ -26,6 +26,15 @@ class Steps {
   std::vector<std::string> all_;
 };
 
+/// Pods that an earlier release started have no `pod env`, so the image's own `env` comes first.
+std::string bao_with_token(std::string_view image) {
+  constexpr std::string_view kVariables =
+      "BAO_ADDR=https://127.0.0.1:8200 BAO_CACERT=/etc/bao/tls/ca.crt BAO_TOKEN=$TOKEN";
+  return image.find("distroless") == std::string_view::npos
+             ? fmt::format("env {} bao", kVariables)
+             : fmt::format("{} pod env {} -- bao", api::kPodProgram, kVariables);
+}
+
 }  // namespace
 
 std::string mend_login(const Observation& seen) {
@@ -51,11 +60,10 @@ std::vector<std::string> human_steps(const Record& record, const Observation& se
   const api::BlueGreenStatus& status = *record.blue_green;
   const Mesh mesh(status, seen);
   const std::string kubectl = fmt::format("kubectl -n {}", seen.namespace_);
-  const std::string in_pod = fmt::format(
-      "{} exec -i {} -c openbao -- env BAO_ADDR=https://127.0.0.1:8200 "
-      "BAO_CACERT=/etc/bao/tls/ca.crt BAO_TOKEN=$TOKEN bao",
-      kubectl,
-      mesh.name({Side::Blue, 0}));
+  const std::string in_pod = fmt::format("{} exec -i {} -c openbao -- {}",
+                                         kubectl,
+                                         mesh.name({Side::Blue, 0}),
+                                         bao_with_token(status.blue.image));
   const auto bao = [&](const std::string& words) { return in_pod + " " + words; };
   Steps steps;
   if (!status.last_job_failure.empty()) {
