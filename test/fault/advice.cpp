@@ -24,9 +24,16 @@ constexpr std::chrono::minutes kLongestSilence{11};
 /// Advice that has not helped after so many times never will. Five servers each need their keys.
 constexpr int kMostRepeats = 6;
 
-/// The message says that spec does not fit the data or the operation, and which value does.
-const std::set<std::string> kCorrectSpec = {
-    "FieldNotSupported", "InvalidField", "MoveFromRemoved", "NoLeaderAfterReturn", "SealChanged"};
+/// The message says that spec, or a Secret that it names, does not fit the data or the operation.
+const std::set<std::string> kCorrectSpec = {"AuditDevicesDiffer",
+                                            "FieldNotSupported",
+                                            "InvalidField",
+                                            "MoveFromRemoved",
+                                            "NoLeaderAfterReturn",
+                                            "SealChanged",
+                                            "SealUnavailable",
+                                            "TLSSecretInvalid",
+                                            "VersionsDiffer"};
 
 }  // namespace
 
@@ -143,12 +150,31 @@ bool Advice::follow_reason(const std::string& reason) {
     annotate(api::kRestoreHoldAnnotation, "null");
   } else if (reason == "DeletionDuringMove") {
     annotate("openbao.org/delete-during-move", R"("true")");
-  } else if (kCorrectSpec.contains(reason) &&
-             !kube::same(kube::object_at(cluster, {"spec"}), latest_)) {
-    desk_.apply(latest_);
-  } else {
+  } else if (reason == "DataLost" && kube::at(cluster, {"spec", "moveFrom"}).is_object()) {
+    desk_.perform("accept-loss " + desk_.name());  // the old servers have the data
+  } else if (!kCorrectSpec.contains(reason) || !correct_spec()) {
     return follow_stopped_upgrade(reason);
   }
+  return true;
+}
+
+/// The story's last spec comes first. If that is the one with the mistake, its next edit does.
+bool Advice::correct_spec() {
+  if (!kube::same(kube::object_at(desk_.cluster(), {"spec"}), latest_)) {
+    desk_.apply(latest_);
+    return true;
+  }
+  const auto next = std::ranges::find_if(later_, [this](const std::string& command) {
+    return command.starts_with(fmt::format("edit {} ", desk_.name())) ||
+           command.starts_with(fmt::format("bring-certificate {} ", desk_.name()));
+  });
+  if (next == later_.end()) {
+    return false;
+  }
+  desk_.perform(*next);
+  later_ = {std::next(next), later_.end()};
+  latest_ = kube::object_at(desk_.cluster(), {"spec"});
+  desk_.perform("run 1m");  // a server that crashes is replaced only after a while
   return true;
 }
 

@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <map>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -15,7 +16,9 @@ namespace baokeeper::fault {
 class Advice {
  public:
   /// `latest`: the spec that the story applied last, for advice that says to put a field back.
-  Advice(Desk& desk, kube::Object latest) : desk_(desk), latest_(std::move(latest)) {}
+  /// `later`: the story's commands that are still to come. They correct its own mistakes.
+  Advice(Desk& desk, kube::Object latest, std::span<const std::string> later = {})
+      : desk_(desk), latest_(std::move(latest)), later_(later) {}
 
   /// Follows advice until `done`. False when that takes too long, or no advice is left to follow.
   bool follow_until(const std::function<bool()>& done);
@@ -23,6 +26,7 @@ class Advice {
  private:
   bool follow();
   bool follow_reason(const std::string& reason);
+  bool correct_spec();
   bool follow_stopped_upgrade(const std::string& reason);
   void request(const char* what);
   void annotate(std::string_view name, std::string_view json);
@@ -30,6 +34,7 @@ class Advice {
 
   Desk& desk_;
   kube::Object latest_;
+  std::span<const std::string> later_;
   std::map<std::string, int> followed_;  // by reason
 };
 

@@ -8,6 +8,7 @@
 #include <exception>
 #include <limits>
 #include <optional>
+#include <span>
 #include <utility>
 
 namespace baokeeper::fault {
@@ -21,10 +22,12 @@ class PeopleRun {
   }
 
   std::vector<Act> play(const std::vector<std::string>& commands) {
+    later_ = commands;
     for (const auto& command : commands) {
       if (acts_.size() >= most_) {
         break;
       }
+      later_ = later_.subspan(1);
       counts_ = !command.starts_with("cluster ");  // the story `create` is about that
       person_.note(command);
       stage_.perform(command);
@@ -77,7 +80,7 @@ class PeopleRun {
       counts_ = false;
       Verdict verdict;
       try {
-        verdict = person_.act(spoil);
+        verdict = person_.act(spoil, later_);
       } catch (const std::exception& error) {  // this process must never go on with the story
         verdict.complaints.emplace("exception", error.what());
       }
@@ -97,6 +100,7 @@ class PeopleRun {
   std::size_t most_;
   Excuses excuses_;
   std::vector<Act> acts_;
+  std::span<const std::string> later_;  // of the story that is being played
   std::size_t point_ = 0;
   bool wrote_ = false;
   bool counts_ = false;

@@ -128,13 +128,13 @@ void Person::take_back(Desk& desk) const {
   }
 }
 
-Verdict Person::act(const Spoil& spoil) {
+Verdict Person::act(const Spoil& spoil, std::span<const std::string> later) {
   acts_ = true;
   client_.expect_no_more_restores();
   Desk desk(stage_, client_, cluster_);
   const kube::Object spec = kube::object_at(desk.cluster(), {"spec"});
   const std::string phase = phase_of(desk.world(), cluster_);
-  Advice advice(desk, spec);
+  Advice advice(desk, spec, later);
   for (const auto& repair : troubles_.repairs()) {
     desk.perform(repair);
   }

@@ -9,6 +9,7 @@
 
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 
 namespace baokeeper::fault {
@@ -31,7 +32,8 @@ class Person {
   bool can(Spoil::Kind kind) const;
   /// Repairs what the story has broken, does it, and judges what follows. Kind Nothing only repairs
   /// and judges. The story cannot go on afterwards. The number of the point varies details.
-  Verdict act(const Spoil& spoil);
+  /// `later`: the commands that the story has not performed yet.
+  Verdict act(const Spoil& spoil, std::span<const std::string> later);
 
  private:
   void see(const sim::Change& change);

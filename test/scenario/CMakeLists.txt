@@ -37,7 +37,7 @@ baokeeper_stories(stories_of_logins login_keys login_keys_missed login_keys_not_
 baokeeper_stories(stories_of_keys seal_key_awaited seal_key_copies seal_key_named seal_refuses_keys seal_refuses_label
                   seal_refuses_self_init restored_elsewhere template_crashes pod_terminating secret_owners secrets_refuse_changes)
 baokeeper_stories(stories_of_changes seal_other_key seal_other_key_one_server seal_other_key_taken_back seal_other_key_on_return seal_key_location_unknown seal_address_gone
-                  seal_address_of_another seal_move_mistyped seal_other_key_inline_token seal_move_with_shares
+                  seal_address_of_another seal_move_mistyped seal_move_taken_back_late seal_move_cannot_finish seal_other_key_inline_token seal_move_with_shares
                   seal_token_changed external_ca_ends external_certificate_holds_restart external_certificate_holds_upgrade
                   active_label clients_ca key_rotation_waits_new_operator empty_volume_waits_new_operator
                   login_keys_earlier_release)
@@ -55,7 +55,8 @@ baokeeper_stories(stories_of_returns move_in_deleted_before_login move_in_delete
                   return_without_init_values velero_version_ahead velero_in_upgrade velero_in_restore velero_cluster_first)
 baokeeper_stories(stories_of_backups backup_schedule_changed backup_restore_unknown backup_secret_missing backup_missed
                   backup_killed backup_manual backup_scheduled backup_never_good drill_bad_input drill_damaged)
-baokeeper_stories(stories_of_people people_bring_back backup_field_refused move_in_from_removed move_in_returns_edited velero_in_restart velero_in_move_back)
+baokeeper_stories(stories_of_people people_bring_back backup_field_refused move_in_from_removed move_in_returns_edited velero_in_restart velero_in_move_back
+                  velero_in_cleanup velero_after_cleanup return_seal_corrected return_seal_taken_back move_in_version_edited)
 baokeeper_stories(stories_of_restores restore_object_missing restore_job_refused restore_killed_before restore_killed_after
                   restore_unverified restore_operator_restarts restore_bad_input restore_refused restore_well restore_answer_lost
                   restore_two restore_not_restored restore_fresh_taken restore_fresh_deleted restore_fresh_disposable)
