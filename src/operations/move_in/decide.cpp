@@ -8,7 +8,6 @@
 
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/sentences.hpp"
-#include "baokeeper/base/version.hpp"
 
 #include <fmt/format.h>
 
@@ -22,7 +21,6 @@ using api::MoveInStatus;
 
 constexpr std::string_view kPromotion = "AwaitingPromotion";
 constexpr std::string_view kRelease = "AwaitingRelease";
-constexpr std::string_view kVersionsDiffer = "VersionsDiffer";
 /// Fewer than for a restart: whoever gets a vote holds up every commit until it has them.
 constexpr std::uint64_t kMostBehind = 100;
 
@@ -64,24 +62,6 @@ std::optional<Step> decide_behind(const Observation& seen) {
                               "not reach the old servers by the names that Raft has for them, on "
                               "port 8201, and would never get a vote.",
                               id));
-    }
-  }
-  return std::nullopt;
-}
-
-/// A newer version of ours that leads once would keep the old servers from leading ever again.
-std::optional<Step> decide_versions(const MoveInStatus& status, const Observation& seen) {
-  for (const auto& [ordinal, server] : seen.ours.servers) {
-    if (server.answered && !server.version.empty() && !status.version.empty() &&
-        !same_version(server.version, status.version)) {
-      return wait(
-          std::string(kVersionsDiffer),
-          fmt::format("{0} runs version {1}, and the old servers run {2}. Set spec.version "
-                      "to {2} and spec.upgrade.requests.rollback to a new value, then begin "
-                      "again with requests.retry. Upgrade once the move is over.",
-                      seen.ours.pod_name(ordinal),
-                      server.version,
-                      status.version));
     }
   }
   return std::nullopt;

@@ -1,5 +1,7 @@
 #include "decide_joining.hpp"
 
+#include "baokeeper/base/version.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -148,6 +150,23 @@ Step decide_joining(const MoveInStatus& status, const Observation& seen) {
   }
   const auto seal = decide_own_seal(status, seen);
   return seal ? *seal : advance(BlueGreenPhase::Syncing);
+}
+
+std::optional<Step> decide_versions(const api::MoveInStatus& status, const Observation& seen) {
+  for (const auto& [ordinal, server] : seen.ours.servers) {
+    if (server.answered && !server.version.empty() && !status.version.empty() &&
+        !same_version(server.version, status.version)) {
+      return wait(
+          std::string(kVersionsDiffer),
+          fmt::format("{0} runs version {1}, and the old servers run {2}. Set spec.version "
+                      "to {2} and spec.upgrade.requests.rollback to a new value, then begin "
+                      "again with requests.retry. Upgrade once the move is over.",
+                      seen.ours.pod_name(ordinal),
+                      server.version,
+                      status.version));
+    }
+  }
+  return std::nullopt;
 }
 
 }  // namespace baokeeper::operations::move_in
