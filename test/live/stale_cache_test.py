@@ -11,18 +11,19 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 from live_story import LiveStory, main
+from sandbox import DATA
 from stage import api
 from stage.cluster import NEWER_VERSION, VERSION, is_ready
 from stage.openbao import send
 from stage.waiting import stays, until
 from stage.writer import Writer
 
-# Raft keeps 10,240 entries behind a snapshot, and spec has no field for that.
-MISSED_WRITES = 11_200
+# Raft keeps 10,240 entries, and 2.7 drops older ones only every few minutes. spec has no fields for that.
+SHORT_LOG = 'trailing_logs = "100"\nsnapshot_threshold = "100"\nsnapshot_interval = "100ms"\n'
+MISSED_WRITES = 1280
 # More than waits in the socket of a stopped server.
 IN_FLIGHT = 640
 WRITERS = 32
-BEHIND = ("vault-2", "vault-read-0")
 
 
 def server_process(namespace: str, pod: str) -> int:
@@ -50,7 +51,18 @@ class StaleCache(LiveStory):
 
         with ThreadPoolExecutor(WRITERS) as pool:
             list(pool.map(write, range(WRITERS)))
-        self.assertTrue(leader.snapshot(token))  # which shortens the log
+
+    def shorten_logs(self) -> None:
+        """A container that restarts in the same pod reads the changed file."""
+        voters = [self.vault.pod(ordinal) for ordinal in range(3)]
+        for pod in voters:
+            config = DATA / "pods" / pod["metadata"]["uid"] / "volumes/config-rendered/config.hcl"
+            stanza = 'storage "raft" {\n'
+            config.write_text(config.read_text().replace(stanza, stanza + SHORT_LOG))
+            os.kill(server_process(self.vault.namespace, pod["metadata"]["name"]), signal.SIGTERM)
+        for pod in voters:
+            self.vault.wait_restarted(pod)
+        until("a leader", self.vault.leader)
 
     def value_at(self, name: str) -> str | None:
         server = self.vault.servers().get(name)
@@ -64,12 +76,15 @@ class StaleCache(LiveStory):
         vault = self.vault
         vault.create(3, version=version, readReplicas={"replicas": 1}, configuration={"logLevel": level})
         vault.wait_running_pods(4)
+        until("three voters", lambda: sum(vault.peers().values()) == 3, every=0.2)
+        self.shorten_logs()
         vault.wait_following()
+        behind = ("vault-1" if vault.leader() == "vault-2" else "vault-2", "vault-read-0")
         self.assertTrue(vault.write(vault.leader_endpoint(), "kept", "old"))
-        until("the value to be cached", lambda: all(self.value_at(name) == "old" for name in BEHIND))
+        until("the value to be cached", lambda: all(self.value_at(name) == "old" for name in behind))
         before, leader = vault.identities(), vault.leader()
-        pods = [api.get("Pod", vault.namespace, name) for name in BEHIND]
-        stopped = [server_process(vault.namespace, name) for name in BEHIND]
+        pods = [api.get("Pod", vault.namespace, name) for name in behind]
+        stopped = [server_process(vault.namespace, name) for name in behind]
         for process in stopped:
             os.kill(process, signal.SIGSTOP)
         try:
@@ -84,16 +99,16 @@ class StaleCache(LiveStory):
         with Writer(vault) as writer:
             for pod in pods:
                 vault.wait_restarted(pod, 240)
-        self.assertEqual([self.value_at(name) for name in BEHIND], ["new", "new"])
+        self.assertEqual([self.value_at(name) for name in behind], ["new", "new"])
         self.assertEqual(writer.lost(), [])
         self.assertEqual(vault.leader(), leader)
         after = vault.identities()
-        self.assertEqual({name for name in after if after[name] != before[name]}, set(BEHIND))
+        self.assertEqual({name for name in after if after[name] != before[name]}, set(behind))
 
         vault.change(readReplicas={"replicas": 2})
         vault.wait_running_pods(5)
         self.assertEqual(self.value_at("vault-read-1"), "new")
-        stays("no further restart", lambda: self.restarts_for_caches() == list(BEHIND), 10)
+        stays("no further restart", lambda: self.restarts_for_caches() == list(behind), 10)
 
     def test_on_2_6(self) -> None:
         self.catch_up_by_snapshot(VERSION, "info")

@@ -56,6 +56,8 @@ TEST(SealChange, AThirdKeyCountsOnlyWhileNoServerHasOpenedWithTheSecond) {
   seen.stateful_set->update_revision = "edited since";
   EXPECT_EQ(decide_seal_change(seen, status).kind, Kind::Wait);
   seen.pods.at(2).ready = false;
+  EXPECT_EQ(decide_seal_change(seen, status).kind, Kind::Wait) << "it is unsealed all the same";
+  seen.servers.at(2).sealed = true;
   EXPECT_EQ(decide_seal_change(seen, status).kind, Kind::Correct);
   seen.stateful_set->status_is_current = false;
   EXPECT_EQ(decide_seal_change(seen, status).kind, Kind::Wait) << "the revisions are not known";
