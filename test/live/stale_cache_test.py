@@ -19,7 +19,7 @@ from stage.waiting import stays, until
 from stage.writer import Writer
 
 # Raft keeps 10,240 entries, and 2.7 drops older ones only every few minutes. spec has no fields for that.
-SHORT_LOG = 'trailing_logs = "100"\nsnapshot_threshold = "100"\nsnapshot_interval = "100ms"\n'
+SHORT_LOG = 'trailing_logs = "400"\nsnapshot_threshold = "100"\nsnapshot_interval = "100ms"\n'
 MISSED_WRITES = 1280
 # More than waits in the socket of a stopped server.
 IN_FLIGHT = 640
@@ -96,7 +96,7 @@ class StaleCache(LiveStory):
             for process in stopped:
                 os.kill(process, signal.SIGCONT)
 
-        with Writer(vault) as writer:
+        with Writer(vault, period=0.3) as writer:  # a restart must not miss the whole log again
             for pod in pods:
                 vault.wait_restarted(pod, 240)
         self.assertEqual([self.value_at(name) for name in behind], ["new", "new"])
