@@ -20,12 +20,21 @@ using kube::json::array;
 
 std::vector<api::ServerAddress> old_addresses(const api::Cluster& cluster) {
   std::vector<api::ServerAddress> found;
-  const auto from = api::move_from(cluster);
-  if (from && api::reaches_old_servers(cluster)) {
-    for (const std::string& text : from->addresses) {
-      if (auto address = api::parse_server_address(text)) {
-        found.push_back(std::move(*address));
-      }
+  if (!api::reaches_old_servers(cluster)) {
+    return found;
+  }
+  std::vector<std::string> texts;
+  if (auto from = api::move_from(cluster)) {
+    texts = std::move(from->addresses);
+  } else if (const auto move = api::move_in_status(cluster)) {
+    // spec.moveFrom was removed too early. Closing the network now could cost the quorum.
+    for (const api::OldServer& server : move->old_servers) {
+      texts.push_back(server.address);
+    }
+  }
+  for (const std::string& text : texts) {
+    if (auto address = api::parse_server_address(text)) {
+      found.push_back(std::move(*address));
     }
   }
   return found;

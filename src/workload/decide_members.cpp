@@ -76,8 +76,10 @@ std::string decide_members(const Observation& seen,
     add_range(names, cluster, seen.stateful_set ? running : replicas, replicas);
   } else if (api::awaits_data(cluster)) {
     // One that has a vote and lost its volume must not start: see decide_empty_volume.hpp.
-    for (int ordinal = 0; ordinal < std::max(running, replicas) && !api::are_votes_moving(cluster);
-         ++ordinal) {
+    // A server reads the old servers' addresses once, so it also waits until they are given.
+    const bool may_join = !api::are_votes_moving(cluster) && api::move_from(cluster) &&
+                          api::may_have_servers(cluster);
+    for (int ordinal = 0; may_join && ordinal < std::max(running, replicas); ++ordinal) {
       names.insert(api::pod_name(cluster, ordinal) + std::string(kNonVoterMark));
     }
   } else if (!seen.lived_before) {

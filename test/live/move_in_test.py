@@ -2,7 +2,7 @@
 
 from live_story import LiveStory, main
 from sandbox import world
-from stage import move_story, secrecy
+from stage import move_story, moving_in, secrecy
 
 
 class MoveIn(LiveStory, move_story.MoveStory):
@@ -24,6 +24,17 @@ class MoveIn(LiveStory, move_story.MoveStory):
 
     def test_people_unseal_the_old_servers_and_the_operator_is_killed(self):
         self.kill_in_each_phase("shamir")
+
+    def test_people_unseal_the_old_servers_and_all_new_voters_restart(self):
+        """Three of six voters are sealed then, so nobody leads until the operator unseals them."""
+        old = self.begin("shamir")
+        self.ask_to_move(old)
+        self.promote("AwaitingPromotion")
+        moving_in.wait_phase(self.vault, "DemotingBlue")
+        for pod in self.vault.pods():
+            self.vault.kill_pod(pod)
+        self.promote("AwaitingRelease")
+        self.finish(old)
 
     def test_the_operator_is_killed_in_each_phase(self):
         self.kill_in_each_phase("static")

@@ -33,7 +33,7 @@ baokeeper_stories(stories_of_changes seal_other_key_one_server seal_move_taken_b
 baokeeper_stories(stories_of_operations backup_really restore_really upgrade_in_place upgrade_revert upgrade_one_server upgrade_revert_late
                   upgrade_costs)
 baokeeper_stories(stories_of_two_colours blue_green_back_too_late blue_green_last_copy blue_green_promote blue_green_cleanup_lasts)
-baokeeper_stories(stories_of_moves move_in move_in_refused move_in_shamir move_in_deleted_before_login move_in_deleted)
+baokeeper_stories(stories_of_moves move_in move_in_refused move_in_shamir_voters_restart move_in_deleted_before_login move_in_deleted)
 baokeeper_stories(stories_of_returns delete_without_status never_lived two_volumes_lost return_older_manifest return_without_record
                   return_in_upgrade return_in_key_rotation return_seal_taken_back velero_version_ahead velero_in_restore)
 baokeeper_stories(stories_of_backups backup_scheduled backup_killed backup_field_refused drill_once drill_damaged drill_not_enforced)

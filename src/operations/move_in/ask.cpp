@@ -258,6 +258,13 @@ async::Task<Observation> observe(const Services& services,
   std::map<int, ServerView> ours, old;
   async::TaskGroup group(services.context);
   co_await group.close_after(ask_both(services, group, servers, ours, old));
+  for (auto& [ordinal, server] : ours) {
+    if (server.answered && server.sealed && record.move_in && record.move_in->own_seal_since &&
+        record.move_in->phase >= api::BlueGreenPhase::Promoting) {
+      const auto seal = co_await services.bao.seal_status(servers.ours.at(ordinal));
+      server.changes_seal = seal && seal->migration;
+    }
+  }
   Observation seen = glance(services, *cluster, memory);
   seen.ours.servers = std::move(ours);
   memory.measure(seen.ours);

@@ -234,7 +234,8 @@ Step decide_removal(const MoveInStatus& status, const Observation& seen) {
 Step decide_phase(const MoveInStatus& status, const Observation& seen) {
   const bool joined =
       status.phase >= BlueGreenPhase::JoiningMesh && status.phase < BlueGreenPhase::Cleanup;
-  if (const auto step = joined ? decide_keys(status, seen) : std::nullopt) {
+  const bool needs_their_votes = status.phase == BlueGreenPhase::RollingBack && !leader_in(seen);
+  if (const auto step = joined || needs_their_votes ? decide_keys(status, seen) : std::nullopt) {
     return *step;
   }
   switch (status.phase) {

@@ -91,15 +91,15 @@ Step decide_deploying(const Observation& seen) {
   return advance(BlueGreenPhase::JoiningMesh);
 }
 
-/// Nobody but people can open a new server before one of them has led.
+/// Nobody but people can open a new server before one of them has led. Once new servers vote, there
+/// may be no leader until they are unsealed.
 std::optional<Step> decide_keys(const MoveInStatus& status, const Observation& seen) {
-  const auto leader = leader_in(seen);
-  if (status.seal != api::kShamir || !seen.raft || !leader || leader->ours) {
+  if (status.seal != api::kShamir || (leader_in(seen) && !seen.raft)) {
     return std::nullopt;
   }
   for (const auto& [ordinal, taken] : seen.keys_taken) {
     const std::string id = seen.ours.pod_name(ordinal);
-    if (taken == KeysTaken::Stuck && peer_of(seen, id) == nullptr) {
+    if (taken == KeysTaken::Stuck && seen.raft && peer_of(seen, id) == nullptr) {
       std::string words =
           fmt::format("{} does not get in with these unseal keys, and starts again.", id);
       if (seen.ours.pods.at(ordinal).deleting) {

@@ -63,12 +63,16 @@ std::uint64_t front(const Observation& seen) {
 }
 
 std::vector<int> sealed_of_ours(const Observation& seen) {
+  // Unless an old server leads, the data may have our seal, which needs nobody's keys.
+  const auto leader = leader_in(seen);
+  const bool old_leads = leader && !leader->ours;
   std::vector<int> sealed;
   for (const auto& [ordinal, server] : seen.ours.servers) {
     const auto taken = seen.keys_taken.find(ordinal);
     const bool waits = taken == seen.keys_taken.end() || taken->second == KeysTaken::Refused ||
                        taken->second == KeysTaken::Unsure;
-    if (server.answered && server.initialized && server.sealed && waits) {
+    if (server.answered && server.initialized && server.sealed && waits &&
+        (old_leads || server.changes_seal)) {
       sealed.push_back(ordinal);
     }
   }

@@ -204,7 +204,20 @@ Finding check_names(const Observation& seen) {
   return {};
 }
 
+/// A move that was deleted or backed up in its first second has left volumes without a record.
+/// Their pods have found them empty, and wait.
+bool has_only_empty_volumes(const ServerSet& ours) {
+  return ours.stateful_set && ours.stateful_set->ours && !ours.claims.empty() &&
+         std::ranges::all_of(ours.claims, [&ours](const auto& claim) {
+           const auto pod = ours.pods.find(claim.first);
+           return pod != ours.pods.end() && pod->second.waits_for_name;
+         });
+}
+
 Finding check_free(const Observation& seen) {
+  if (has_only_empty_volumes(seen.ours)) {
+    return {};
+  }
   if (!seen.ours.pods.empty() || seen.ours.stateful_set) {
     return {Refused,
             fmt::format("Pods or a StatefulSet of the name {} exist already.", seen.cluster)};
