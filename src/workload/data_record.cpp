@@ -139,18 +139,37 @@ kube::Object recorded_unseal(const api::Cluster& cluster,
              : api::without_credentials(std::move(unseal));
 }
 
-/// Until a server leads nothing is known that the record does not know, except that a person has
-/// let a later version start.
-std::optional<DataRecord> record_while_returning(const api::Cluster& cluster,
-                                                 const api::Release& release,
-                                                 std::optional<DataRecord> record) {
-  if (record && is_newer(release.version, kube::text_at(record->status, {"release", "version"}))) {
-    if (record->earlier_release.empty()) {
-      record->earlier_release = kube::object_at(record->status, {"release"});
+kube::Object recorded_move(const api::Cluster& cluster) {
+  kube::Object kept;
+  copy_members(kept, kube::object_at(cluster.status, {"moveIn"}), kMoveMembers);
+  return kept;
+}
+
+/// Until a server leads, the record changes only where a person has let a later version start or
+/// has corrected a seal change, or where a move has gone on under an old server.
+DataRecord record_while_returning(const api::Cluster& cluster,
+                                  const status::WorkloadStatus& workload,
+                                  const api::Release& release,
+                                  const DataRecord& before) {
+  DataRecord record = before;
+  if (is_newer(release.version, kube::text_at(record.status, {"release", "version"}))) {
+    if (record.earlier_release.empty()) {
+      record.earlier_release = kube::object_at(record.status, {"release"});
     }
-    record->status["release"] = api::to_json(release);
-    record->uids = uids_of_data(cluster, record->uids);
-    ++record->serial;
+    record.status["release"] = api::to_json(release);
+  }
+  if (api::is_moving_in(cluster)) {
+    record.status["moveIn"] = recorded_move(cluster);
+  }
+  if (workload.seal_change) {
+    kube::make_at(record.status, {"workload"})["sealChange"] = api::to_json(*workload.seal_change);
+    record.unseal = recorded_unseal(cluster, workload, before);
+  } else if (api::seal_change(record.status)) {
+    kube::make_at(record.status, {"workload"}).erase("sealChange");
+  }
+  if (record != before) {
+    record.uids = uids_of_data(cluster, record.uids);
+    ++record.serial;
   }
   return record;
 }
@@ -219,7 +238,8 @@ std::optional<DataRecord> wanted_record(const api::Cluster& cluster,
                                         const std::optional<DataRecord>& before) {
   const auto release = cluster.release();
   if (release && workload.returning) {
-    return record_while_returning(cluster, *release, before);
+    return before ? std::optional(record_while_returning(cluster, workload, *release, *before))
+                  : std::nullopt;
   }
   const auto move = api::move_in_status(cluster);
   const bool moves = move && move->phase >= api::BlueGreenPhase::DeployingGreen;
@@ -242,9 +262,7 @@ std::optional<DataRecord> wanted_record(const api::Cluster& cluster,
   }
   record.status["workload"] = std::move(kept);
   if (moves) {
-    copy_members(kube::make_at(record.status, {"moveIn"}),
-                 kube::object_at(cluster.status, {"moveIn"}),
-                 kMoveMembers);
+    record.status["moveIn"] = recorded_move(cluster);
   }
   if (kube::Object colours = recorded_colours(cluster); !colours.empty()) {
     record.status["blueGreen"] = std::move(colours);

@@ -3,6 +3,7 @@
 #include "active_server.hpp"
 #include "decide_rollout.hpp"
 #include "decide_trouble.hpp"
+#include "template_doubt.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
@@ -54,10 +55,18 @@ std::string seal_beside(const api::Cluster& cluster, const std::string& other) {
   return name == other ? api::describe_seal(name, api::seal_key_location(cluster)) : name;
 }
 
+/// A restored StatefulSet has forgotten that revision, but server 0 is the last to give it up.
 /// REQUIRES: the StatefulSet's status is current.
 bool has_template_from_before(const Observation& seen, const PodView& pod) {
-  return pod.revision == seen.stateful_set->current_revision &&
-         pod.revision != seen.stateful_set->update_revision;
+  const auto server = seen.servers.find(pod.ordinal);
+  const auto first = seen.pods.find(0);
+  const bool answered = server != seen.servers.end() && server->second.answered;
+  if (pod.revision == seen.stateful_set->update_revision ||
+      (answered && server->second.changes_seal)) {
+    return false;
+  }
+  return pod.revision == seen.stateful_set->current_revision ||
+         (answered && first != seen.pods.end() && pod.revision == first->second.revision);
 }
 
 /// Every server that is unsealed still has the template from before the move, so none can lead and
@@ -103,6 +112,10 @@ SealDecision decide_during_move(const Observation& seen,
       none_opened_with_both(seen)) {
     return {Kind::Correct, {}};
   }
+  // One seal is left. As outside of a move, a new address is tried on a server that is down.
+  if (!change.both && only_address_changes(seen.cluster, status) && seal_keeps_server_down(seen)) {
+    return {Kind::Correct, {}};
+  }
   return {Kind::Wait,
           fmt::format("spec.unseal asks for the seal {}. The servers are on their way to {}, and "
                       "finish that first.",
@@ -110,16 +123,35 @@ SealDecision decide_during_move(const Observation& seen,
                       seal_beside(next, api::seal_name(seen.cluster)))};
 }
 
+/// With another key a server stays sealed, and with another type of seal it exits.
+bool all_stay_sealed(const Observation& seen) {
+  return !seen.pods.empty() && std::ranges::all_of(seen.pods, [&seen](const auto& entry) {
+    const auto server = seen.servers.find(entry.first);
+    const bool answered = server != seen.servers.end() && server->second.answered;
+    return answered ? server->second.sealed : has_crashed(entry.second);
+  });
+}
+
 /// A cluster that returns in the middle of a move starts with the seals that its volumes name,
 /// whatever spec says. Where those let no server start, only spec can help.
 SealDecision decide_on_return(const Observation& seen, const status::WorkloadStatus& status) {
   using Kind = SealDecision::Kind;
-  if (!status.seal_change || !seal_keeps_server_down(seen) || !none_opened_with_both(seen)) {
+  if (!status.seal_change) {
     return {};
   }
-  SealDecision decision = decide_during_move(seen, status, *status.seal_change);
-  const bool helps = decision.kind == Kind::TakeBack || decision.kind == Kind::Correct;
-  return helps ? decision : SealDecision{};
+  const api::SealChange& change = *status.seal_change;
+  // The data may have moved just after the last record, so a take-back must not be final.
+  if (!change.both && status.returning->leaderless && all_stay_sealed(seen) &&
+      !seal_keeps_server_down(seen) &&
+      is_same_seal(seen.cluster, api::with_seal(seen.cluster, change.before)) &&
+      !is_same_seal(seen.cluster, api::with_seal(seen.cluster, change.after))) {
+    return {Kind::Resume, {}};
+  }
+  if (!seal_keeps_server_down(seen) || !none_opened_with_both(seen)) {
+    return {};
+  }
+  SealDecision decision = decide_during_move(seen, status, change);
+  return decision.kind == Kind::Wait ? SealDecision{} : decision;
 }
 
 }  // namespace

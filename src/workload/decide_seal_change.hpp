@@ -16,6 +16,7 @@ struct SealDecision {
     Keep,      // spec names the seal that the data has, or gets
     Begin,     // note both seals in status, then restart the servers with them
     TakeBack,  // spec names the old seal again, and the data will keep it: the new one goes
+    Resume,    // the seal that was left unseals no server, and spec names the other: both again
     Correct,   // the new seal has opened no server yet, and spec names another key of it
     SameKey,   // a person says that the new address has the same key: the move is dropped
     Wait,      // spec.unseal counts later; `message`

@@ -126,10 +126,10 @@ async::Task<bool> persist_change(Pass& pass) {
   co_return co_await persist(pass);
 }
 
-async::Task<bool> take_back(Pass& pass) {
+async::Task<bool> reverse_change(Pass& pass, bool both_seals) {
   api::SealChange& change = *pass.workload.seal_change;
   std::swap(change.before, change.after);
-  change.both = false;
+  change.both = both_seals;
   co_return co_await persist_change(pass);
 }
 
@@ -336,8 +336,8 @@ async::Task<bool> step_seal_change(Pass& pass) {
     report_failing_address(pass);
     co_return true;
   }
-  if (decision.kind == Kind::TakeBack) {
-    co_return co_await take_back(pass);
+  if (decision.kind == Kind::TakeBack || decision.kind == Kind::Resume) {
+    co_return co_await reverse_change(pass, decision.kind == Kind::Resume);
   }
   if (decision.kind == Kind::Correct) {
     co_return co_await correct_change(pass);

@@ -26,11 +26,16 @@ std::string new_recovery_keys(World& world, std::istringstream& arguments) {
   return {};
 }
 
-/// kms-gone ADDRESS: from now on nobody answers at this address of a transit seal.
+/// kms-gone ADDRESS [no]: from now on nobody answers at this address of a transit seal.
 std::string kms_gone(World& world, std::istringstream& arguments) {
   std::string address;
-  arguments >> address;
-  world.fleet.unreachable_seals.insert(address);
+  std::string word;
+  arguments >> address >> word;
+  if (word == "no") {
+    world.fleet.unreachable_seals.erase(address);
+  } else {
+    world.fleet.unreachable_seals.insert(address);
+  }
   return {};
 }
 

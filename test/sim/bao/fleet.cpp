@@ -452,7 +452,8 @@ void Fleet::rewrap(Server& active) {
       if (!data || data->group != group) {
         continue;
       }
-      if (data->tears_in_move && data->seal_type != active.config.seal_type) {
+      if (data->tears_in_move && &*data != &active.data() &&
+          data->seal_type != active.config.seal_type) {
         data->half_moved = true;
       } else {
         data->seal_key = current;
