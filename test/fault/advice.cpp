@@ -23,6 +23,8 @@ constexpr std::chrono::minutes kLongestStall{7};
 constexpr std::chrono::minutes kLongestSilence{11};
 /// Advice that has not helped after so many times never will. Five servers each need their keys.
 constexpr int kMostRepeats = 6;
+/// Restored servers without a leader are replaced only after three minutes.
+constexpr const char* kTimeToTakeEffect = "run 4m";
 
 /// The message says that spec, or a Secret that it names, does not fit the data or the operation.
 const std::set<std::string> kCorrectSpec = {"AuditDevicesDiffer",
@@ -30,8 +32,11 @@ const std::set<std::string> kCorrectSpec = {"AuditDevicesDiffer",
                                             "InvalidField",
                                             "MoveFromRemoved",
                                             "NoLeaderAfterReturn",
+                                            "PluginsDiffer",
                                             "SealChanged",
                                             "SealUnavailable",
+                                            "ServerCannotLead",
+                                            "ServerSealed",
                                             "TLSSecretInvalid",
                                             "VersionsDiffer"};
 
@@ -119,11 +124,11 @@ void Advice::annotate(std::string_view name, std::string_view json) {
       R"(edit {} {{"metadata": {{"annotations": {{"{}": {}}}}}}})", desk_.name(), name, json));
 }
 
-void Advice::give_recovery_keys() {
+void Advice::for_sealed_servers(const std::string& command) {
   const std::string cluster = fmt::format("{}/{}", scenario::World::kNamespace, desk_.name());
   for (const sim::Server* server : desk_.world().fleet.servers(cluster)) {
     if (server->serving() && !server->unsealed) {
-      desk_.perform("give-recovery-key " + server->spec.key.substr(server->spec.key.find('/') + 1));
+      desk_.perform(command + " " + server->spec.key.substr(server->spec.key.find('/') + 1));
     }
   }
 }
@@ -139,7 +144,10 @@ bool Advice::follow_reason(const std::string& reason) {
   } else if (reason == "BreakGlassRequired") {
     desk_.perform("break-glass " + desk_.name());
   } else if (reason == "SealKeysAwaited") {
-    give_recovery_keys();
+    for_sealed_servers("give-recovery-key");
+  } else if (reason == "ServerSealed" && followed_[reason] == 0) {
+    for_sealed_servers("delete Pod");
+    desk_.perform("run 1m");
   } else if (reason == "RestoreUnknown") {
     for (const auto& restore : desk_.restores()) {
       if (text_at(*restore, {"status", "phase"}) == "Unknown") {
@@ -150,7 +158,8 @@ bool Advice::follow_reason(const std::string& reason) {
     annotate(api::kRestoreHoldAnnotation, "null");
   } else if (reason == "DeletionDuringMove") {
     annotate("openbao.org/delete-during-move", R"("true")");
-  } else if (reason == "DataLost" && kube::at(cluster, {"spec", "moveFrom"}).is_object()) {
+  } else if (reason == "DataLost" && latest_.contains("moveFrom")) {
+    desk_.apply(latest_);
     desk_.perform("accept-loss " + desk_.name());  // the old servers have the data
   } else if (!kCorrectSpec.contains(reason) || !correct_spec()) {
     return follow_stopped_upgrade(reason);
@@ -158,23 +167,28 @@ bool Advice::follow_reason(const std::string& reason) {
   return true;
 }
 
-/// The story's last spec comes first. If that is the one with the mistake, its next edit does.
+/// The story's last spec comes first. If that is the one with the mistake, its next edit does,
+/// or else the edit is taken back.
 bool Advice::correct_spec() {
   if (!kube::same(kube::object_at(desk_.cluster(), {"spec"}), latest_)) {
     desk_.apply(latest_);
+    desk_.perform(kTimeToTakeEffect);
     return true;
   }
   const auto next = std::ranges::find_if(later_, [this](const std::string& command) {
     return command.starts_with(fmt::format("edit {} ", desk_.name())) ||
            command.starts_with(fmt::format("bring-certificate {} ", desk_.name()));
   });
-  if (next == later_.end()) {
+  if (next != later_.end()) {
+    desk_.perform(*next);
+    later_ = {std::next(next), later_.end()};
+  } else if (!earlier_.empty()) {
+    desk_.apply(std::exchange(earlier_, {}));
+  } else {
     return false;
   }
-  desk_.perform(*next);
-  later_ = {std::next(next), later_.end()};
   latest_ = kube::object_at(desk_.cluster(), {"spec"});
-  desk_.perform("run 1m");  // a server that crashes is replaced only after a while
+  desk_.perform(kTimeToTakeEffect);
   return true;
 }
 

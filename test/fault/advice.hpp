@@ -17,8 +17,12 @@ class Advice {
  public:
   /// `latest`: the spec that the story applied last, for advice that says to put a field back.
   /// `later`: the story's commands that are still to come. They correct its own mistakes.
-  Advice(Desk& desk, kube::Object latest, std::span<const std::string> later = {})
-      : desk_(desk), latest_(std::move(latest)), later_(later) {}
+  /// `earlier`: the spec before the story's last edit.
+  Advice(Desk& desk,
+         kube::Object latest,
+         std::span<const std::string> later = {},
+         kube::Object earlier = {})
+      : desk_(desk), latest_(std::move(latest)), later_(later), earlier_(std::move(earlier)) {}
 
   /// Follows advice until `done`. False when that takes too long, or no advice is left to follow.
   bool follow_until(const std::function<bool()>& done);
@@ -30,11 +34,12 @@ class Advice {
   bool follow_stopped_upgrade(const std::string& reason);
   void request(const char* what);
   void annotate(std::string_view name, std::string_view json);
-  void give_recovery_keys();
+  void for_sealed_servers(const std::string& command);
 
   Desk& desk_;
   kube::Object latest_;
   std::span<const std::string> later_;
+  kube::Object earlier_;
   std::map<std::string, int> followed_;  // by reason
 };
 

@@ -134,7 +134,7 @@ Verdict Person::act(const Spoil& spoil, std::span<const std::string> later) {
   Desk desk(stage_, client_, cluster_);
   const kube::Object spec = kube::object_at(desk.cluster(), {"spec"});
   const std::string phase = phase_of(desk.world(), cluster_);
-  Advice advice(desk, spec, later);
+  Advice advice(desk, spec, later, spec_before_.value_or(kube::Object()));
   for (const auto& repair : troubles_.repairs()) {
     desk.perform(repair);
   }
