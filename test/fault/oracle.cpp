@@ -51,8 +51,12 @@ void check_backups_go_on(Desk& desk, Complaints& complaints) {
     desk.perform("snapshot-jobs well");
     desk.edit(scenario::parse_object(kAnyBackup));
   }
-  if (!backup_follows(desk, false)) {
-    complain_of_backup(desk, complaints);
+  // A story may have told the store to refuse its next three requests.
+  for (int refusals = 0; !backup_follows(desk, false); ++refusals) {
+    if (refusals == 3 || desk.condition(api::condition::kBackingUp).reason != "BackupFailed") {
+      complain_of_backup(desk, complaints);
+      return;
+    }
   }
 }
 
