@@ -148,6 +148,10 @@ bool Advice::follow_reason(const std::string& reason) {
   } else if (reason == "ServerSealed" && followed_[reason] == 0) {
     for_sealed_servers("delete Pod");
     desk_.perform("run 1m");
+  } else if (reason == "TLSSecretInvalid" &&
+             text_at(cluster, {"spec", "tls", "mode"}) != "External") {
+    desk_.perform(fmt::format("delete Secret {}-tls-ca", desk_.name()));
+    desk_.perform("run 6m");  // no watch reports Secrets
   } else if (reason == "RestoreUnknown") {
     for (const auto& restore : desk_.restores()) {
       if (text_at(*restore, {"status", "phase"}) == "Unknown") {
