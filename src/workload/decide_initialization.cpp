@@ -7,7 +7,6 @@
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/seal.hpp"
-#include "baokeeper/api/seal_change.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -89,13 +88,7 @@ InitializationDecision decide_on_old_volumes(const Observation& seen) {
   std::string message =
       "An earlier cluster of this name left its volumes. Its servers start again with their data "
       "and wait for a leader.";
-  if (const auto change = api::seal_change(seen.cluster.status);
-      !sealed.empty() && change && !change->both) {
-    message += fmt::format(
-        " Sealed: {}. If that lasts, the data has the other seal of its last move: set spec.unseal "
-        "to status.workload.sealChange.before.",
-        fmt::join(sealed, ", "));
-  } else if (!sealed.empty()) {
+  if (!sealed.empty()) {
     message += fmt::format(
         " Sealed: {}. If that lasts, Secret {} does not have the key that sealed the volumes: put "
         "the right key back and delete the pods.",

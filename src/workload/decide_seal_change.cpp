@@ -3,7 +3,6 @@
 #include "active_server.hpp"
 #include "decide_rollout.hpp"
 #include "decide_trouble.hpp"
-#include "template_doubt.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
@@ -128,7 +127,7 @@ bool all_stay_sealed(const Observation& seen) {
   return !seen.pods.empty() && std::ranges::all_of(seen.pods, [&seen](const auto& entry) {
     const auto server = seen.servers.find(entry.first);
     const bool answered = server != seen.servers.end() && server->second.answered;
-    return answered ? server->second.sealed : has_crashed(entry.second);
+    return answered ? server->second.sealed : !entry.second.ready && entry.second.restarts > 0;
   });
 }
 
@@ -140,9 +139,7 @@ SealDecision decide_on_return(const Observation& seen, const status::WorkloadSta
     return {};
   }
   const api::SealChange& change = *status.seal_change;
-  // The data may have moved just after the last record, so a take-back must not be final.
-  if (!change.both && status.returning->leaderless && all_stay_sealed(seen) &&
-      !seal_keeps_server_down(seen) &&
+  if (needs_dropped_seal(seen, status) &&
       is_same_seal(seen.cluster, api::with_seal(seen.cluster, change.before)) &&
       !is_same_seal(seen.cluster, api::with_seal(seen.cluster, change.after))) {
     return {Kind::Resume, {}};
@@ -155,6 +152,11 @@ SealDecision decide_on_return(const Observation& seen, const status::WorkloadSta
 }
 
 }  // namespace
+
+bool needs_dropped_seal(const Observation& seen, const status::WorkloadStatus& status) {
+  return status.returning && status.returning->leaderless && status.seal_change &&
+         !status.seal_change->both && all_stay_sealed(seen) && !seal_keeps_server_down(seen);
+}
 
 std::string why_no_restarts(const Observation& seen) {
   if (const auto lock = api::operation_lock(seen.cluster)) {

@@ -61,4 +61,8 @@ MembershipDecision decide_half_moved(const Observation& seen, const PodView& pod
 /// Every server runs with the newest template and serves.
 bool all_serve_with_newest(const Observation& seen);
 
+/// A returning cluster has dropped one of two seals, and the other unseals no server. The data may
+/// have moved just after its last record.
+bool needs_dropped_seal(const Observation& seen, const status::WorkloadStatus& status);
+
 }  // namespace baokeeper::workload

@@ -173,6 +173,18 @@ void report_failing_address(Pass& pass) {
   }
 }
 
+void report_dropped_seal(Pass& pass) {
+  if (pass.workload.returning && needs_dropped_seal(pass.observe(), pass.workload)) {
+    const api::Cluster other = api::with_seal(pass.cluster, pass.workload.seal_change->before);
+    pass.problem(
+        kSealChanged,
+        fmt::format("No server is unsealed, so the data may have the other seal of its "
+                    "last move: {}. Set spec.unseal to that seal; nothing is lost.",
+                    api::describe_seal(api::seal_name(other), api::seal_key_location(other))),
+        true);
+  }
+}
+
 /// An earlier release recorded only the seal's name. The location is taken from the spec that
 /// running servers were rendered from, never from today's, which may have been edited since. False:
 /// the API server gave no answer.
@@ -334,6 +346,7 @@ async::Task<bool> step_seal_change(Pass& pass) {
     pass.lasts(kSealChanged, {}, {});
     pass.memory.unseal_before.reset();
     report_failing_address(pass);
+    report_dropped_seal(pass);
     co_return true;
   }
   if (decision.kind == Kind::TakeBack || decision.kind == Kind::Resume) {

@@ -162,9 +162,10 @@ bool Advice::follow_reason(const std::string& reason) {
     annotate(api::kRestoreHoldAnnotation, "null");
   } else if (reason == "DeletionDuringMove") {
     annotate("openbao.org/delete-during-move", R"("true")");
-  } else if (reason == "DataLost" && latest_.contains("moveFrom")) {
-    desk_.apply(latest_);
+  } else if (reason == "DataLost" && kube::at(cluster, {"spec", "moveFrom"}).is_object()) {
     desk_.perform("accept-loss " + desk_.name());  // the old servers have the data
+  } else if (reason == "DataLost") {
+    return (latest_.contains("moveFrom") || earlier_.contains("moveFrom")) && correct_spec();
   } else if (!kCorrectSpec.contains(reason) || !correct_spec()) {
     return follow_stopped_upgrade(reason);
   }
