@@ -3,6 +3,7 @@
 
 A precompiled header fits only the options that it was made with. So each preset is configured by dev/build itself, and
 each set of options in it compiles a file of one line, with a precompiled header of one line where it has one.
+It runs again only after a file of the build, CMake or the compiler has changed.
 """
 
 import json
@@ -12,6 +13,8 @@ import subprocess
 import tempfile
 import unittest
 from pathlib import Path
+
+from style.verdicts import Verdict, version
 
 ROOT = Path(__file__).resolve().parents[1]
 
@@ -90,5 +93,17 @@ class Presets(unittest.TestCase):
                         self.assertEqual(json.dumps(first).replace(one, other), json.dumps(later))
 
 
+def verdict():
+    patterns = ["CMake*", "cmake/*.cmake", "test/**/CMakeLists.txt", "bench/**/CMakeLists.txt", "dev/build"]
+    files = [Path(__file__), *sorted(file for pattern in patterns for file in ROOT.glob(pattern))]
+    return Verdict(version("cmake"), version("clang++-19"), *(file.read_bytes() for file in files))
+
+
 if __name__ == "__main__":
-    unittest.main()
+    known = verdict()
+    if known.has_passed():
+        print("the build has not changed since this test passed")
+    elif unittest.main(exit=False).result.wasSuccessful():
+        known.passed()
+    else:
+        raise SystemExit(1)

@@ -33,6 +33,6 @@ target_link_libraries(sim_bao_test PRIVATE baokeeper_pki)
 
 add_test(NAME sandbox_ends_test
          COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_SOURCE_DIR}/test/unit/sim/sandbox_ends_test.py $<TARGET_FILE:baokeeper-sandbox>)
-set_tests_properties(sandbox_ends_test PROPERTIES LABELS unit)
+set_tests_properties(sandbox_ends_test PROPERTIES LABELS "unit;gate")
 add_test(NAME sandbox_volumes_test COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_SOURCE_DIR}/test/unit/sim/sandbox_volumes_test.py)
-set_tests_properties(sandbox_volumes_test PROPERTIES LABELS unit)
+set_tests_properties(sandbox_volumes_test PROPERTIES LABELS "unit;gate")

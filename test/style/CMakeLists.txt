@@ -7,6 +7,9 @@ endforeach()
 add_test(NAME python_check
          COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/python_check.py ${CMAKE_SOURCE_DIR})
 set_tests_properties(python_check PROPERTIES LABELS "style;gate" TIMEOUT 180)
+add_test(NAME python_check_with_tests
+         COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/python_check.py ${CMAKE_SOURCE_DIR} --tests)
+set_tests_properties(python_check_with_tests PROPERTIES LABELS style TIMEOUT 300)
 set_tests_properties(clang_format PROPERTIES LABELS "style;gate" TIMEOUT 120)
 # It analyses with the compile commands of this build directory, on all cores.
 set_tests_properties(clang_tidy PROPERTIES LABELS style TIMEOUT 1800 RUN_SERIAL ON)

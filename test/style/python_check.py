@@ -1,7 +1,8 @@
 """Checks the Python of the tree with ruff and mypy: a name that is gone is found here, not when somebody runs the tool.
 
-usage: python_check.py ROOT
+usage: python_check.py ROOT [--tests]
 
+mypy reads the files of test/ only with --tests.
 New files outside test/ must have type annotations. Both come from PyPI, in the versions of requirements.txt, once for all clones of a user.
 """
 
@@ -52,7 +53,7 @@ def groups(root):
     return found
 
 
-def main(root):
+def main(root, with_tests):
     directory = tools()
     environment = {**os.environ, "PYTHONPATH": str(directory)}
     failed = subprocess.run([directory / "bin" / "ruff", "check", "--quiet"], cwd=root, check=False).returncode
@@ -62,6 +63,8 @@ def main(root):
         failed |= subprocess.run(command, cwd=root, check=False).returncode
     count = 0
     for where, files in sorted(groups(root).items()):
+        if where.parts[0] == "test" and not with_tests:
+            continue
         # What programs find beside themselves, and what they add to the path.
         search = [Path("dev"), Path("bench"), Path("dev/cluster"), Path("test"), where]
         environment["MYPYPATH"] = os.pathsep.join(dict.fromkeys(map(str, search)))
@@ -73,4 +76,4 @@ def main(root):
 
 
 if __name__ == "__main__":
-    sys.exit(main(Path(sys.argv[1]).resolve()))
+    sys.exit(main(Path(sys.argv[1]).resolve(), "--tests" in sys.argv))

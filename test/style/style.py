@@ -11,6 +11,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+from verdicts import Verdict, version
+
 INCLUDED = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 FORMATTED = ("src", "include", "test", "bench", "cmake")
 
@@ -24,10 +26,16 @@ def sources(root, directories, *patterns):
 def check_format(root, _build):
     """The files that clang-format would change, each with the command that changes it."""
     files = sources(root, FORMATTED, "*.cpp", "*.hpp")
+    rules = version("clang-format-19") + (root / ".clang-format").read_bytes()
+    # The name decides which include comes first.
+    verdicts = {file: Verdict(rules, file.name.encode(), file.read_bytes()) for file in files}
+    changed = [file for file in files if not verdicts[file].has_passed()]
     done = subprocess.run(
-        ["clang-format-19", "--dry-run", "-Werror", *files], capture_output=True, text=True, check=False
+        ["clang-format-19", "--dry-run", "-Werror", *changed], input="", capture_output=True, text=True, check=False
     )
     if done.returncode == 0:
+        for file in changed:
+            verdicts[file].passed()
         print(f"{len(files)} files are formatted")
         return 0
     print(done.stderr)

@@ -7,7 +7,6 @@ without findings is remembered under the hash of its preprocessed text, which is
 """
 
 import concurrent.futures
-import hashlib
 import json
 import os
 import re
@@ -18,8 +17,8 @@ import tempfile
 from pathlib import Path
 
 from new_files import has_history, new_files
+from verdicts import Verdict
 
-CLEAN = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "baokeeper-clang-tidy"
 INCLUDED = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 SKIPPED = 77
 
@@ -78,15 +77,14 @@ def findings(root, options, files):
         names = "|".join(re.escape(file.relative_to(root).as_posix()) for file in files)
         # The preprocessed text does not say which of its lines are in new files.
         own = b"".join(file.read_bytes() for file in [root / ".clang-tidy", *files])
-        verdict = CLEAN / hashlib.sha256(text.stdout + own).hexdigest()
-        if verdict.exists():
+        verdict = Verdict(text.stdout, own)
+        if verdict.has_passed():
             return ""
         command = ["clang-tidy-19", "--quiet", f"--config-file={root / '.clang-tidy'}", f"--header-filter=/({names})$"]
         done = subprocess.run([*command, unit, "--", *options], capture_output=True, text=True, check=False)
     if done.returncode:
         return done.stdout or done.stderr
-    CLEAN.mkdir(parents=True, exist_ok=True)
-    verdict.touch()
+    verdict.passed()
     return ""
 
 

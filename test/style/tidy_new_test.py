@@ -7,6 +7,7 @@ import unittest
 from pathlib import Path
 
 import tidy_new
+import verdicts
 from new_files import git, new_files
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -16,7 +17,7 @@ MISTAKE = "struct Base { virtual ~Base(); virtual void run(); };\nstruct Derived
 class NewFiles(unittest.TestCase):
     def setUp(self):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve()
-        tidy_new.CLEAN = self.root / ".git" / "clean"
+        verdicts.DIRECTORY = self.root / ".git" / "clean"
         git(self.root, "init", "--quiet")
         shutil.copy(ROOT / ".clang-tidy", self.root)
         self.write("old.hpp", MISTAKE)
