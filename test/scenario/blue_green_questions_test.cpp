@@ -168,6 +168,7 @@ TEST_F(BlueGreenQuestions, AreNoMoreThanThePhaseNeeds) {
   asked();
   EXPECT_THAT(paths(),
               testing::UnorderedElementsAre("sys/health",
+                                            "sys/host-info",  // whether a standby can lead
                                             "sys/leader",
                                             "sys/storage/raft/configuration",
                                             autopilot,
