@@ -223,7 +223,7 @@ void tell_transitions(Pass& pass, const kube::Object& before, const kube::Object
               (pass.facts.refused && degraded_before.message != degraded.message))) {
     pass.event(true, degraded.reason, "Reconcile", degraded.message);
   } else if (degraded_before.status == api::ConditionStatus::True &&
-             degraded.status != api::ConditionStatus::True) {
+             degraded.status != api::ConditionStatus::True && !pass.facts.paused) {
     pass.event(false, "Recovered", "Reconcile", fmt::format("{} is over.", degraded_before.reason));
   }
   const auto images = find(after, api::condition::kImagesVerified);
