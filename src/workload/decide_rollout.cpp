@@ -3,6 +3,7 @@
 #include "decide_trouble.hpp"
 #include "template_doubt.hpp"
 
+#include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/servers/judge.hpp"
@@ -132,11 +133,20 @@ const PodView* left_behind(const Observation& seen) {
   return nullptr;
 }
 
+/// A pod below the partition comes back with the template of before the restarts. The data may have
+/// moved to another key since then, and such a server stays sealed instead of crashing.
+bool lacks_new_key(const Observation& seen, const PodView& pod) {
+  const auto server = seen.servers.find(pod.ordinal);
+  return server != seen.servers.end() && server->second.answered && server->second.initialized &&
+         server->second.sealed && seen.now - pod.created_at >= kTimeToStart &&
+         api::gets_other_seal(seen.cluster.status);
+}
+
 /// A server below `next` that does not get to run with the template that it has.
 const PodView* stuck_below(const Observation& seen, int next) {
   for (const auto& [ordinal, pod] : seen.pods) {
     if (ordinal < next && !pod.deleting && pod.revision != seen.stateful_set->update_revision &&
-        !pod_trouble(pod, seen.now).empty()) {
+        (!pod_trouble(pod, seen.now).empty() || lacks_new_key(seen, pod))) {
       return &pod;
     }
   }

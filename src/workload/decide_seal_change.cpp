@@ -249,9 +249,12 @@ bool data_has_new_seal(const Observation& seen) {
          leader->revision == seen.stateful_set->update_revision;
 }
 
+bool seal_cannot_decrypt(std::string_view refusal) {
+  return refusal.find("failed to decrypt encrypted stored keys") != std::string_view::npos;
+}
+
 bool is_half_moved(const Observation& seen, std::string_view refusal) {
-  return refusal.find("failed to decrypt encrypted stored keys") != std::string_view::npos &&
-         data_has_new_seal(seen);
+  return seal_cannot_decrypt(refusal) && data_has_new_seal(seen);
 }
 
 MembershipDecision decide_half_moved(const Observation& seen, const PodView& pod) {

@@ -50,6 +50,9 @@ std::string why_no_restarts(const Observation& seen);
 /// StatefulSet's template has both.
 bool data_has_new_seal(const Observation& seen);
 
+/// The server's answer to a recovery key blames its seal, so another key would not help.
+bool seal_cannot_decrypt(std::string_view refusal);
+
 /// Whether the old seal no longer opens a server that still needs it, although the data has moved.
 /// That happens when a server stops after it has got only half of the leader's writes for the move.
 /// `refusal`: its answer to the recovery key.

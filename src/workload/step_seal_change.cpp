@@ -31,6 +31,10 @@ constexpr std::chrono::seconds kLookAgain{1};
 /// A KMS that is away for a moment gives the same refusal as a volume that is half moved.
 constexpr std::chrono::seconds kOldSealPatience{30};
 constexpr const char* kSealChanged = "SealChanged";
+constexpr const char* kCredentialsWait =
+    "The credentials in spec.unseal would replace those that the old seal still needs, so they are "
+    "used only after the data has moved. To use them now, put them into a Secret, and name it in "
+    "spec.unseal.credentialsSecretRef.";
 
 /// spec.unseal as it was when the servers' configuration was made last.
 async::Task<bool> read_unseal_before(Pass& pass) {
@@ -115,6 +119,22 @@ async::Task<void> begin_change(Pass& pass) {
                          "after the other.",
                          from,
                          to));
+}
+
+/// Whether an edit in the first round would replace credentials that only the old seal uses. Where
+/// both seals share them, they must stay replaceable: a token may expire. Nothing: a read failed.
+async::Task<std::optional<bool>> endangers_old_credentials(Pass& pass) {
+  const auto& change = pass.workload.seal_change;
+  if (!change || !change->both) {
+    co_return false;
+  }
+  const api::Cluster former = api::with_seal(pass.cluster, change->before);
+  const api::Cluster next = api::with_seal(pass.cluster, change->after);
+  if (is_same_seal(pass.cluster, former) ||
+      api::seal_secret_name(next) == api::seal_secret_name(former)) {
+    co_return false;
+  }
+  co_return co_await overwrites_credentials(pass, former, pass.cluster);
 }
 
 /// Servers that return start with the seal that the move now leads to.
@@ -293,7 +313,9 @@ async::Task<void> open_server(Pass& pass, PodView pod) {
         !opened && seal->migration && is_half_moved(pass.observe(), opened.error().message);
     const bool for_long = keeps_refusing(pass, pod, refuses);
     // The answer to the right key can be lost, or be a 500. So one failure calls nobody.
-    const bool unclear = !opened && !opened.is(ErrorKind::Invalid);
+    // Whether a volume is half moved is known only once a server leads.
+    const bool unclear =
+        !opened && (!opened.is(ErrorKind::Invalid) || seal_cannot_decrypt(opened.error().message));
     const bool stays_unclear =
         pass.lasts("SealKeysAwaited " + pod.name, unclear ? pod.start() : "", kOldSealPatience);
     if (opened && !opened->sealed) {
@@ -337,6 +359,14 @@ async::Task<bool> step_seal_change(Pass& pass) {
   const bool learned = co_await learn_key_location(pass);
   if (!learned) {
     co_return false;
+  }
+  const auto endangers = co_await endangers_old_credentials(pass);
+  if (!endangers) {
+    co_return false;
+  }
+  if (*endangers) {
+    go_on_with(pass, pass.workload.seal_change->after, kCredentialsWait);
+    co_return true;
   }
   const SealDecision decision = decide_seal_change(pass.observe(), pass.workload);
   if (decision.kind == Kind::Keep) {

@@ -148,6 +148,8 @@ bool Advice::follow_reason(const std::string& reason) {
   } else if (reason == "ServerSealed" && followed_[reason] == 0) {
     for_sealed_servers("delete Pod");
     desk_.perform("run 1m");
+  } else if (reason == "SealUnavailable" && followed_[reason] == 0) {
+    desk_.perform("run 1m");  // the pod may still have the address of before a correction
   } else if (reason == "TLSSecretInvalid" &&
              text_at(cluster, {"spec", "tls", "mode"}) != "External") {
     desk_.perform(fmt::format("delete Secret {}-tls-ca", desk_.name()));

@@ -166,6 +166,13 @@ Verdict Person::act(const Spoil& spoil, std::span<const std::string> later) {
     case Spoil::Kind::Paused:
       edit_for_a_while(desk, {{"paused", true}}, how_long, complaints);
       break;
+    case Spoil::Kind::SettingChanged:
+      desk.edit(scenario::parse_object(R"({"configuration": {"logLevel": "trace"}})"));
+      if (spoil.point % 2 == 0) {  // it comes back with the oldest template
+        desk.perform("run 1s");
+        desk.perform(fmt::format("delete Pod {}-0", cluster_));
+      }
+      break;
     default:
       break;
   }

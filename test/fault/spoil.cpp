@@ -45,6 +45,7 @@ std::span<const KindOfSpoil> kinds() {
       {FieldRefused, Place::Person, "field refused at write"},
       {TakenBack, Place::Person, "edit taken back at write"},
       {Paused, Place::Person, "paused at write"},
+      {SettingChanged, Place::Person, "setting changed at write"},
   });
   return all;
 }

@@ -46,6 +46,7 @@ struct Spoil {
     FieldRefused,    // one that no operation needs; it is corrected later
     TakenBack,       // the story's last edit
     Paused,          // and resumed later
+    SettingChanged,  // one that restarts the servers
   };
   Kind kind = Kind::Nothing;
   std::size_t point = 0;  // from 1

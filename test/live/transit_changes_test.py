@@ -60,6 +60,20 @@ class TransitChanges(LiveStory):
         self.vault.wait_following()
         self.check_opens_alone()
 
+    def test_another_field_is_edited_after_the_data_has_moved(self):
+        """A pod then comes back with the template of before the move, which has only the old key."""
+        self.create(3, self.keys.unseal())
+        self.keys.ask("POST", "transit/keys/second", {})
+        with Writer(self.vault) as writer:
+            self.vault.change(unseal={"transit": {"keyName": "second"}})
+            location = lambda: api.at(self.vault.status(), "workload", "sealKeyLocation", default="")
+            until("the data to move", lambda: "key_name=second" in location(), 300, last=self.vault.describe)
+            self.vault.change(configuration={"logLevel": "debug"})
+            self.wait_moved("key_name=second")
+        self.assertEqual(writer.lost(), [])
+        self.vault.wait_following()
+        self.check_opens_alone()
+
     def test_another_mount_address_and_openbao_of_one_server(self):
         self.create(1, self.keys.unseal())
         self.keys.ask("POST", "sys/mounts/other", {"type": "transit"})

@@ -28,7 +28,7 @@ baokeeper_stories(stories_of_plugins plugin_upgrade plugin_edit_conflict upgrade
 baokeeper_stories(stories_of_leading setup_fails_restart upgrade_setup_fails upgrade_audit_first stale_cache)
 baokeeper_stories(stories_of_audit_devices audit_edits audit_earlier_release audit_restore_fresh move_in_audit)
 baokeeper_stories(stories_of_keys seal_key_awaited seal_key_copies secret_owners login_keys_earlier_release)
-baokeeper_stories(stories_of_changes seal_other_key_one_server seal_move_taken_back_late seal_move_with_shares seal_token_changed
+baokeeper_stories(stories_of_changes seal_other_key_one_server seal_move_setting_changed seal_move_with_shares seal_token_changed
                   external_ca_ends external_certificate_holds_restart active_label clients_ca empty_volume_waits_new_operator)
 baokeeper_stories(stories_of_operations backup_really restore_really upgrade_in_place upgrade_revert upgrade_one_server upgrade_revert_late
                   upgrade_costs)

@@ -323,7 +323,7 @@ bool Fleet::fits_seal(const Server& server) {
 }
 
 void Fleet::open_with_keys(Server& server) {
-  server.opened_with_keys = true;
+  server.opened_with_keys = !server.data().half_moved;
   if (server.data().group) {
     unseal(server);
   } else {
