@@ -2,6 +2,7 @@
 
 #include "sim/bao/logical.hpp"
 
+#include "baokeeper/api/labels.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/base/duration.hpp"
 
@@ -167,6 +168,23 @@ void forget_values(kube::Object& secret) {
   }
 }
 
+/// The bytes under `key` of a Secret; "" when there is none.
+std::string secret_value(World& world, const std::string& name, std::string_view key) {
+  const auto secret = world.object(kube::kSecrets, name);
+  auto bytes = base64_decode(kube::text_at(secret, {"data", key}));
+  return bytes.ok() ? std::move(*bytes) : std::string();
+}
+
+/// A CA is random. What counts is whether clients are given the one that the cluster has.
+void name_authority(World& world, kube::Object& map) {
+  const std::string_view given = kube::text_at(map, {"data", "ca.crt"});
+  if (!given.empty()) {
+    const std::string cluster(kube::label_of(map, api::kClusterLabel));
+    const bool is_current = given == secret_value(world, cluster + "-tls-ca", "ca.crt");
+    kube::make_at(map, {"data"})["ca.crt"] = is_current ? "the cluster's CA" : "another CA";
+  }
+}
+
 /// Jobs and their pods go some time after they have ended; how often something was tried is not
 /// part of the end. Neither is the account of step-down Jobs, which is made for the first of them.
 bool is_history(const kube::Object& object) {
@@ -191,6 +209,8 @@ std::string objects_of(World& world, const kube::Resource& resource, const Owner
     kube::json::value object = item;
     if (resource == kube::kSecrets) {
       forget_values(object.get_object());
+    } else if (resource == kube::kConfigMaps) {
+      name_authority(world, object.get_object());
     }
     name_owners(object, owners);
     forget_noise(object);
@@ -221,13 +241,6 @@ std::string with_numbers(const std::string& text) {
     lines.insert(shown.append(rest, line.cend()));
   }
   return fmt::format("{}\n", fmt::join(lines, "\n"));
-}
-
-/// The bytes under `key` of a Secret; "" when there is none.
-std::string secret_value(World& world, const std::string& name, std::string_view key) {
-  const auto secret = world.object(kube::kSecrets, name);
-  auto bytes = base64_decode(kube::text_at(secret, {"data", key}));
-  return bytes.ok() ? std::move(*bytes) : std::string();
 }
 
 std::string text_of(const sim::RaftGroup& group) {
