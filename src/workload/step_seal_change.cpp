@@ -31,10 +31,6 @@ constexpr std::chrono::seconds kLookAgain{1};
 /// A KMS that is away for a moment gives the same refusal as a volume that is half moved.
 constexpr std::chrono::seconds kOldSealPatience{30};
 constexpr const char* kSealChanged = "SealChanged";
-constexpr const char* kCredentialsWait =
-    "The credentials in spec.unseal would replace those that the old seal still needs, so they are "
-    "used only after the data has moved. To use them now, put them into a Secret, and name it in "
-    "spec.unseal.credentialsSecretRef.";
 
 /// spec.unseal as it was when the servers' configuration was made last.
 async::Task<bool> read_unseal_before(Pass& pass) {
@@ -120,6 +116,11 @@ async::Task<void> begin_change(Pass& pass) {
                          from,
                          to));
 }
+
+constexpr const char* kCredentialsWait =
+    "The credentials in spec.unseal would replace those that the old seal still needs, so they are "
+    "used only after the data has moved. To use them now, put them into a Secret, and name it in "
+    "spec.unseal.credentialsSecretRef.";
 
 /// Whether an edit in the first round would replace credentials that only the old seal uses. Where
 /// both seals share them, they must stay replaceable: a token may expire. Nothing: a read failed.

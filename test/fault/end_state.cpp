@@ -128,6 +128,7 @@ void forget_noise(kube::json::value& value) {
       "openbao.org/admitted",
       "openbao.org/pod-awaited",
       "openbao.org/started-with",       // a UID and a time
+      "openbao.org/setup-error",        // begins with a time; the conditions show its effect
       "openbao.org/restore-target-of",  // a UID
       "openbao.org/restore-seen-as",    // a UID
       "openbao.org/restore-history",    // UIDs
