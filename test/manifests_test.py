@@ -129,6 +129,12 @@ class SameObjects(unittest.TestCase):
         for key, item in chart.items():
             self.assertEqual(item, config[key], key)
 
+    def test_a_busy_node_does_not_restart_the_operator(self):
+        """With its small CPU request, it takes more than the default second to answer on a node without idle CPU."""
+        container = of_kind(config_files(), "Deployment")[0]["spec"]["template"]["spec"]["containers"][0]
+        for probe in ("livenessProbe", "readinessProbe"):
+            self.assertGreaterEqual(container[probe].get("timeoutSeconds", 1), 5, probe)
+
     def test_kustomize_adds_nothing(self):
         command = [tool("kubectl"), "kustomize", str(CONFIG)]
         built = subprocess.run(command, capture_output=True, text=True, check=True).stdout

@@ -54,9 +54,11 @@ spec:
         livenessProbe:
           httpGet: {path: /healthz, port: health}
           periodSeconds: 10
+          timeoutSeconds: 10  # a node without idle CPU gives it little more than it requests
         readinessProbe:
           httpGet: {path: /readyz, port: health}
           periodSeconds: 5
+          timeoutSeconds: 5
         resources:
           requests: {cpu: 10m, memory: 16Mi}
           limits: {cpu: "1", memory: 320Mi}

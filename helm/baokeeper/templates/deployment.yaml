@@ -74,9 +74,11 @@ spec:
         livenessProbe:
           httpGet: {path: /healthz, port: health}
           periodSeconds: 10
+          timeoutSeconds: 10  # a node without idle CPU gives it little more than it requests
         readinessProbe:
           httpGet: {path: /readyz, port: health}
           periodSeconds: 5
+          timeoutSeconds: 5
         resources: {{- toYaml .Values.resources | nindent 10 }}
         securityContext: {{- include "baokeeper.containerSecurityContext" . | nindent 10 }}
       {{- with include "baokeeper.topologySpread" . | trim }}
