@@ -47,7 +47,7 @@ def written(specs, numbers):
         }
         for number in numbers
     ]
-    return '\n---\n'.join(map(json.dumps, bodies))
+    return '\n'.join(map(json.dumps, bodies))
 
 
 def names(words, path):

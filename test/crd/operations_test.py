@@ -17,6 +17,7 @@ import os
 import pathlib
 import queue
 import random
+import re
 import sys
 import tempfile
 import threading
@@ -47,6 +48,7 @@ FOR_GOOD = (
 )
 # They begin something, which has stories of its own.
 STARTS = ("backup", "upgrade", "restore", "maintenance", "runtime", "paused", "breakGlassAck")
+FOR_AUDIT = re.compile(r"logs(-\d+)?|BAOKEEPER_AUDIT_FILES")
 KINDS = ("StatefulSet", "Service", "NetworkPolicy", "Ingress", "PodDisruptionBudget")
 
 
@@ -92,6 +94,16 @@ def conditions(cluster):
     return {condition["type"]: condition for condition in listed}
 
 
+def without_audit_directories(value):
+    """The directory of a removed audit device stays, because older snapshots bring the device back."""
+    if isinstance(value, dict):
+        return {name: without_audit_directories(inner) for name, inner in value.items()}
+    if isinstance(value, list):
+        kept = [one for one in value if not (isinstance(one, dict) and FOR_AUDIT.fullmatch(one.get("name", "")))]
+        return [without_audit_directories(one) for one in kept]
+    return value
+
+
 class Subject:
     """One running cluster that is edited."""
 
@@ -124,7 +136,7 @@ class Subject:
         for kind in KINDS:
             selector = f"openbao.org/cluster={self.name}"
             for one in api.items(kind, sandbox.NAMESPACE, selector):
-                found[kind, one["metadata"]["name"]] = one["spec"]
+                found[kind, one["metadata"]["name"]] = without_audit_directories(one["spec"])
         return found
 
     def servers(self):
