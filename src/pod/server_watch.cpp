@@ -103,6 +103,7 @@ void ServerWatch::work() {
 }
 
 void ServerWatch::finish() {
+  read_database_events();
   const Countdown time(kTimeForLastLines);
   while ((!unwritten_.empty() || read_log()) && !time.over() && time.wait(STDERR_FILENO, POLLOUT)) {
     write_log();

@@ -2,6 +2,7 @@
 // server does, and scripted servers answer for it and for the API server.
 #include "../../../src/pod/server_notes.hpp"
 
+#include "../../../src/pod/server_watch.hpp"
 #include "unit/pod/forked.hpp"
 #include "unit/pod/own_pod_test.hpp"
 
@@ -67,6 +68,14 @@ TEST_F(ServerNotesTest, AStandbyThatGotASnapshotIsNotReadyUntilItLeads) {
   EXPECT_TRUE(is_ready(kLeads));
   EXPECT_TRUE(is_ready(kStandby));
   EXPECT_EQ(patches(), 2U) << "the report is taken back";
+}
+
+TEST_F(ServerNotesTest, NotesTheSnapshotOfAServerThatEndsBeforeTheFirstPoll) {
+  ServerWatch watch(path("notes"), path("data"));
+  file("data/new", "");
+  std::filesystem::rename(path("data/new"), path("data/vault.db"));
+  watch.finish();
+  EXPECT_TRUE(has_note("snapshot"));
 }
 
 TEST_F(ServerNotesTest, ARestartCuresIt) {
