@@ -47,7 +47,7 @@ EQUAL_BLOCKS = (
 
 def load(name):
     with open(os.path.join(CRD_DIRECTORY, name), encoding='utf-8') as file:
-        return yaml.safe_load(file)
+        return yaml.load(file, yaml.CSafeLoader)
 
 
 CRDS = {crd['spec']['names']['kind']: crd for crd in map(load, FILES)}

@@ -2,8 +2,9 @@
 
 usage: tidy_new.py SOURCE_DIRECTORY BUILD_DIRECTORY
 
-Reading the headers of Boost takes most of the time, so the new files of a target are analysed as one unit. A unit
-without findings is remembered under the hash of its preprocessed text, which is the same in every clone.
+Reading the headers of Boost takes most of the time, so all new files of a top folder are analysed as one unit. Names of
+different targets may collide there, so where that unit has findings, the files of each target are analysed by themselves.
+A unit without findings is remembered under the hash of its preprocessed text, which is the same in every clone.
 """
 
 import concurrent.futures
@@ -88,10 +89,26 @@ def findings(root, options, files):
     return ""
 
 
+def findings_together(root, parts):
+    """The findings in the units of several targets."""
+    if len(parts) > 1:
+        options = dict.fromkeys(option for options, _ in parts for option in options)
+        said = findings(root, options, [file for _, files in parts for file in files])
+        if not said:
+            return ""
+        print("each target is analysed by itself, which is slower, because of:", *re.findall(".*error: .*", said)[:5], sep="\n")
+    return "".join(findings(root, *part) for part in parts)
+
+
 def check(root, build, files):
     found, unbuilt = units(build, [root / file for file in files])
+    folders = {}
+    for options, inside in found:
+        folder = inside[0].parent.relative_to(root).parts
+        # Each contract has its own contract::World.
+        folders.setdefault(folder if "contract" in folder else folder[:1], []).append((options, inside))
     with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-        said = [words for words in pool.map(lambda unit: findings(root, *unit), found) if words]
+        said = [words for words in pool.map(lambda parts: findings_together(root, parts), folders.values()) if words]
     return said + [f"no target builds {file.relative_to(root)}" for file in unbuilt]
 
 

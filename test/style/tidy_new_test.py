@@ -32,12 +32,14 @@ class NewFiles(unittest.TestCase):
         git(self.root, *author, "commit", "--quiet", "--message=step")
         return git(self.root, "rev-parse", "HEAD").strip()
 
-    def findings(self):
+    def findings(self, targets=("new",)):
         build = self.root / ".git" / "build"
         build.mkdir(exist_ok=True)
-        source = self.root / "new.cpp"
-        command = f"clang++-19 -std=c++20 -o CMakeFiles/one.dir/new.o -c {source}"
-        (build / "compile_commands.json").write_text(json.dumps([{"file": str(source), "command": command}]))
+        entries = []
+        for name in targets:
+            source = self.root / f"{name}.cpp"
+            entries.append({"file": str(source), "command": f"clang++-19 -std=c++20 -o CMakeFiles/{name}.dir/a.o -c {source}"})
+        (build / "compile_commands.json").write_text(json.dumps(entries))
         return "".join(tidy_new.check(self.root, build, new_files(self.root, self.before)))
 
     def test_a_file_that_is_moved_and_rewritten_stays_old(self):
@@ -58,6 +60,13 @@ class NewFiles(unittest.TestCase):
         self.write("new.cpp", '#include "new.hpp"\n')
         self.write("new.hpp", "#pragma once\n" + MISTAKE)
         self.assertRegex(self.findings(), "new.hpp:.*modernize-use-override")
+
+    def test_two_targets_may_use_one_name(self):
+        for name in ("new.cpp", "other.cpp"):
+            self.write(name, "int main() {}\n")
+        self.assertEqual(self.findings(["new", "other"]), "")
+        self.write("other.cpp", MISTAKE)
+        self.assertRegex(self.findings(["new", "other"]), "other.cpp:.*modernize-use-override")
 
     def test_a_source_that_nothing_builds_is_reported(self):
         self.write("new.cpp", "int added();\n")
