@@ -32,14 +32,17 @@ class ProbeTest : public pki::OpensslCommand {
             path("ca.key") + " -days " + std::to_string(days) + " -extfile " +
             file("ext", "subjectAltName=" + name) + " -out " + path("tls.crt"));
   }
-  static std::string asked(ProbeMode mode,
-                           const ScriptedServer& server,
-                           std::string ca = {},
-                           std::string name = "localhost") {
-    ProbeOptions options{mode, server.url(), std::move(name), std::move(ca), 2000ms};
+  std::string asked(ProbeMode mode,
+                    const ScriptedServer& server,
+                    std::string ca = {},
+                    std::string name = "localhost") {
+    ProbeOptions options{mode, server.url(), std::move(name), std::move(ca), timeout};
     const auto result = ask(options);
     return result ? "good" : result.error().message;
   }
+
+  /// A busy machine takes seconds to read the system's CAs. Tests of a server that hangs lower it.
+  std::chrono::milliseconds timeout = 60s;
 };
 
 TEST_F(ProbeTest, StartupWantsAListener) {
@@ -126,6 +129,7 @@ TEST_F(ProbeTest, AServerWithAFullVolumeIsReadyOnlyWhenItAnswersClients) {
 }
 
 TEST_F(ProbeTest, LivenessTakesAnOpenPortWhereTheServerDoesNotAnswer) {
+  timeout = 2s;
   for (const char* act : {"reset", "close", "nonsense\r\n", "hang"}) {
     ScriptedServer server({act});
     EXPECT_EQ(asked(ProbeMode::Liveness, server), "good") << act;
@@ -158,6 +162,7 @@ TEST_F(ProbeTest, AServerOnItsWayToAnotherSealIsReadyAndLives) {
     EXPECT_EQ(asked(mode, server), "good");
     EXPECT_EQ(server.requests().back(), "GET /v1/sys/leader HTTP/1.1");
   }
+  timeout = 2s;
   ScriptedServer busy({answer(500), "hang"});
   EXPECT_EQ(asked(ProbeMode::Liveness, busy), "good") << "a restart would seal it again";
 }
