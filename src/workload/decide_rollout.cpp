@@ -207,6 +207,17 @@ int partition_of_pods(const Observation& seen) {
   return partition;
 }
 
+bool awaits_election(const api::Cluster& cluster) {
+  const auto returning = api::returning(cluster.status);
+  return returning && !returning->found_servers && !returning->leaderless;
+}
+
+int paced_partition(const Observation& seen, const StatefulSetView& set) {
+  const int of_pods = partition_of_pods(seen);
+  const bool lets_several_through = set.status_is_current && set.partition == 0 && of_pods > 1;
+  return set.on_delete || lets_several_through ? of_pods : set.partition;
+}
+
 bool awaits_newest(const Observation& seen) {
   // While it is so, any pod that is deleted gets that template.
   const bool fails =

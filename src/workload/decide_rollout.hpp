@@ -50,6 +50,14 @@ bool rollout_pending(const Observation& seen);
 /// the StatefulSet stays as RolloutDecision::Kind::Admit made it.
 bool awaits_newest(const Observation& seen);
 
+/// Whether the servers of a returning cluster may elect a leader at any moment. The StatefulSet
+/// controller would go on replacing pods after that, so it must not begin.
+bool awaits_election(const api::Cluster& cluster);
+
+/// The partition from which a paced restart goes on. One that began without a leader has let every
+/// pod through.
+int paced_partition(const Observation& seen, const StatefulSetView& set);
+
 /// How far the restart under way has come, by the pods: each from this ordinal up has the newest
 /// template.
 int partition_of_pods(const Observation& seen);

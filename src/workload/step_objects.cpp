@@ -118,8 +118,7 @@ int partition_to_keep(const Pass& pass, const LiveSet& live, const Observation& 
   }
   const bool restarting = live.view && rollout_pending(seen);
   if (restarting && !api::green_colour(pass.cluster)) {
-    const int now = live.view->on_delete ? partition_of_pods(seen) : live.view->partition;
-    return pass.partition.value_or(now);
+    return pass.partition.value_or(paced_partition(seen, *live.view));
   }
   return static_cast<int>(replicas_to_run(pass, live, seen));
 }
@@ -193,8 +192,10 @@ async::Task<void> step_objects(Pass& pass) {
   note_running_pods(seen, inputs);
   inputs.traffic = traffic.label;
   inputs.partition = partition_to_keep(pass, live, seen);
-  inputs.on_delete = !api::operation_lock(pass.cluster) && !is_frozen(pass.cluster) &&
-                     (pass.on_delete || awaits_newest(seen));
+  const bool unreserved = !api::operation_lock(pass.cluster) && !is_frozen(pass.cluster);
+  const bool electing = unreserved && awaits_election(pass.cluster);
+  inputs.on_delete = (unreserved && (pass.on_delete || awaits_newest(seen))) ||
+                     (electing && live.view && live.view->on_delete);
   check_api_address(pass, inputs);
   if (inputs.self_init_wanted && pass.cluster.oidc()) {
     auto facts = co_await pass.services.oidc.facts();
@@ -244,6 +245,7 @@ async::Task<void> step_objects(Pass& pass) {
     inputs.partition = upgrade                  ? upgrade->current_partition
                        : is_paced(pass.cluster) ? inputs.replicas
                                                 : 0;
+    inputs.on_delete = inputs.on_delete || electing;
     pass.partition.reset();
     forget_following(pass);
     desired = resources::render(inputs);
