@@ -18,6 +18,7 @@ std::optional<SealChange> seal_change(const Object& status) {
   }
   SealChange change;
   change.both = stage == kBoth;
+  change.taken_back = kube::at(written, {"takenBack"}) == true;
   change.before = kube::object_at(written, {"before"});
   change.after = kube::object_at(written, {"after"});
   for (const auto& key : kube::array_at(written, {"credentialKeys"})) {
@@ -34,6 +35,9 @@ Object to_json(const SealChange& change) {
   written["after"] = change.after;
   if (!change.credentials.empty()) {
     written["credentialKeys"] = kube::json::value_from(change.credentials);
+  }
+  if (change.taken_back) {
+    written["takenBack"] = true;
   }
   return written;
 }

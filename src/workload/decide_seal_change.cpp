@@ -123,12 +123,31 @@ SealDecision decide_during_move(const Observation& seen,
 }
 
 /// With another key a server stays sealed, and with another type of seal it exits.
+bool stays_sealed(const Observation& seen, const PodView& pod) {
+  const auto server = seen.servers.find(pod.ordinal);
+  const bool answered = server != seen.servers.end() && server->second.answered;
+  return answered ? server->second.sealed : !pod.ready && pod.restarts > 0;
+}
+
 bool all_stay_sealed(const Observation& seen) {
   return !seen.pods.empty() && std::ranges::all_of(seen.pods, [&seen](const auto& entry) {
-    const auto server = seen.servers.find(entry.first);
-    const bool answered = server != seen.servers.end() && server->second.answered;
-    return answered ? server->second.sealed : !entry.second.ready && entry.second.restarts > 0;
+    return stays_sealed(seen, entry.second);
   });
+}
+
+bool newest_stays_sealed(const Observation& seen) {
+  return seen.stateful_set && seen.stateful_set->status_is_current &&
+         std::ranges::any_of(seen.pods, [&seen](const auto& entry) {
+           const PodView& pod = entry.second;
+           return pod.revision == seen.stateful_set->update_revision && !pod.deleting &&
+                  seen.now - pod.created_at >= kTroublePatience && stays_sealed(seen, pod);
+         });
+}
+
+bool asks_for_dropped_seal(const Observation& seen, const status::WorkloadStatus& status) {
+  return needs_dropped_seal(seen, status) &&
+         is_same_seal(seen.cluster, api::with_seal(seen.cluster, status.seal_change->before)) &&
+         !is_same_seal(seen.cluster, api::with_seal(seen.cluster, status.seal_change->after));
 }
 
 /// A cluster that returns in the middle of a move starts with the seals that its volumes name,
@@ -139,11 +158,6 @@ SealDecision decide_on_return(const Observation& seen, const status::WorkloadSta
     return {};
   }
   const api::SealChange& change = *status.seal_change;
-  if (needs_dropped_seal(seen, status) &&
-      is_same_seal(seen.cluster, api::with_seal(seen.cluster, change.before)) &&
-      !is_same_seal(seen.cluster, api::with_seal(seen.cluster, change.after))) {
-    return {Kind::Resume, {}};
-  }
   if (!seal_keeps_server_down(seen) || !none_opened_with_both(seen)) {
     return {};
   }
@@ -154,8 +168,11 @@ SealDecision decide_on_return(const Observation& seen, const status::WorkloadSta
 }  // namespace
 
 bool needs_dropped_seal(const Observation& seen, const status::WorkloadStatus& status) {
-  return status.returning && status.returning->leaderless && status.seal_change &&
-         !status.seal_change->both && all_stay_sealed(seen) && !seal_keeps_server_down(seen);
+  if (!status.seal_change || status.seal_change->both || seal_keeps_server_down(seen)) {
+    return false;
+  }
+  return status.returning ? status.returning->leaderless && all_stay_sealed(seen)
+                          : status.seal_change->taken_back && newest_stays_sealed(seen);
 }
 
 std::string why_no_restarts(const Observation& seen) {
@@ -182,6 +199,9 @@ std::string seal_of_data(const api::Cluster& cluster, const status::WorkloadStat
 
 SealDecision decide_seal_change(const Observation& seen, const status::WorkloadStatus& status) {
   using Kind = SealDecision::Kind;
+  if (asks_for_dropped_seal(seen, status)) {
+    return {Kind::Resume, {}};
+  }
   if (status.returning) {
     return decide_on_return(seen, status);
   }
@@ -253,8 +273,14 @@ bool seal_cannot_decrypt(std::string_view refusal) {
   return refusal.find("failed to decrypt encrypted stored keys") != std::string_view::npos;
 }
 
-bool is_half_moved(const Observation& seen, std::string_view refusal) {
-  return seal_cannot_decrypt(refusal) && data_has_new_seal(seen);
+bool is_half_moved(const Observation& seen,
+                   const status::WorkloadStatus& status,
+                   std::string_view refusal) {
+  // After another edit the leader no longer has the newest template, and only status knows.
+  const bool noted =
+      status.seal_change && active_pod(seen) &&
+      !data_has_seal_of(api::with_seal(seen.cluster, status.seal_change->before), status);
+  return seal_cannot_decrypt(refusal) && (noted || data_has_new_seal(seen));
 }
 
 MembershipDecision decide_half_moved(const Observation& seen, const PodView& pod) {

@@ -56,7 +56,9 @@ bool seal_cannot_decrypt(std::string_view refusal);
 /// Whether the old seal no longer opens a server that still needs it, although the data has moved.
 /// That happens when a server stops after it has got only half of the leader's writes for the move.
 /// `refusal`: its answer to the recovery key.
-bool is_half_moved(const Observation& seen, std::string_view refusal);
+bool is_half_moved(const Observation& seen,
+                   const status::WorkloadStatus& status,
+                   std::string_view refusal);
 
 /// Such a server gets an empty volume, but only if `seen.peers` shows a quorum without it.
 MembershipDecision decide_half_moved(const Observation& seen, const PodView& pod);
@@ -64,8 +66,8 @@ MembershipDecision decide_half_moved(const Observation& seen, const PodView& pod
 /// Every server runs with the newest template and serves.
 bool all_serve_with_newest(const Observation& seen);
 
-/// A returning cluster has dropped one of two seals, and the other unseals no server. The data may
-/// have moved just after its last record.
+/// One of two seals was dropped, and the other does not unseal the servers. The data may have moved
+/// just after a returning cluster's last record, or just after the move was taken back.
 bool needs_dropped_seal(const Observation& seen, const status::WorkloadStatus& status);
 
 }  // namespace baokeeper::workload

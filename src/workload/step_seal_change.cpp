@@ -151,6 +151,7 @@ async::Task<bool> reverse_change(Pass& pass, bool both_seals) {
   api::SealChange& change = *pass.workload.seal_change;
   std::swap(change.before, change.after);
   change.both = both_seals;
+  change.taken_back = !both_seals;
   co_return co_await persist_change(pass);
 }
 
@@ -195,12 +196,14 @@ void report_failing_address(Pass& pass) {
 }
 
 void report_dropped_seal(Pass& pass) {
-  if (pass.workload.returning && needs_dropped_seal(pass.observe(), pass.workload)) {
+  if (pass.workload.seal_change && needs_dropped_seal(pass.observe(), pass.workload)) {
     const api::Cluster other = api::with_seal(pass.cluster, pass.workload.seal_change->before);
     pass.problem(
         kSealChanged,
-        fmt::format("No server is unsealed, so the data may have the other seal of its "
+        fmt::format("{}, so the data may have the other seal of its "
                     "last move: {}. Set spec.unseal to that seal; nothing is lost.",
+                    pass.workload.returning ? "No server is unsealed"
+                                            : "A restarted server is not unsealed",
                     api::describe_seal(api::seal_name(other), api::seal_key_location(other))),
         true);
   }
@@ -310,8 +313,8 @@ async::Task<void> open_server(Pass& pass, PodView pod) {
   if (key && seal->progress == 0 && seal->threshold <= 1) {
     const auto opened =
         co_await pass.services.bao.unseal(pass.endpoint(pod), std::move(*key), seal->migration);
-    const bool refuses =
-        !opened && seal->migration && is_half_moved(pass.observe(), opened.error().message);
+    const bool refuses = !opened && seal->migration &&
+                         is_half_moved(pass.observe(), pass.workload, opened.error().message);
     const bool for_long = keeps_refusing(pass, pod, refuses);
     // The answer to the right key can be lost, or be a 500. So one failure calls nobody.
     // Whether a volume is half moved is known only once a server leads.

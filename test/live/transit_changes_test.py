@@ -74,6 +74,35 @@ class TransitChanges(LiveStory):
         self.vault.wait_following()
         self.check_opens_alone()
 
+    def test_the_data_moves_after_the_move_was_taken_back(self):
+        """The server that still has both seals is elected. Status names the seal that opens the data now."""
+        self.create(3, self.keys.unseal())
+        self.keys.ask("POST", "transit/keys/second", {})
+        last = self.vault.pod(2)
+        self.vault.change(unseal={"transit": {"keyName": "second"}})
+        self.vault.wait_restarted(last)
+        self.keys.ask("PUT", "sys/policies/acl/autounseal", {"policy": ANY_KEY.replace("*", KEY)})
+        self.vault.wait_condition("Degraded", "SealUnavailable", "True", 120)
+        self.vault.change(unseal={"transit": {"keyName": KEY}})
+        until("the move to be dropped", lambda: api.at(self.vault.status(), "workload", "sealChange", "takenBack"), 60)
+        self.vault.change(paused=True)
+        self.keys.ask("PUT", "sys/policies/acl/autounseal", {"policy": ANY_KEY})
+
+        def last_leads():
+            leader = self.vault.leader()
+            if leader not in (None, last["metadata"]["name"]):
+                self.vault.servers()[leader].call("PUT", "sys/step-down", token=self.vault.token())
+            return leader == last["metadata"]["name"]
+
+        until("the server with both seals to lead", last_leads, 180, 6)
+        self.vault.change(paused=False)
+        said = self.vault.wait_condition("Degraded", "SealChanged", "True", 180)
+        self.assertIn("other seal of its last move: transit (key_name=second", said["message"])
+        self.vault.change(unseal={"transit": {"keyName": "second"}})
+        self.wait_moved("key_name=second")
+        self.vault.wait_following()
+        self.check_opens_alone()
+
     def test_another_mount_address_and_openbao_of_one_server(self):
         self.create(1, self.keys.unseal())
         self.keys.ask("POST", "sys/mounts/other", {"type": "transit"})

@@ -7594,6 +7594,9 @@ spec:
                       stage:
                         description: BothSeals while servers restart with both, then NewSeal.
                         type: string
+                      takenBack:
+                        description: The move was dropped, and the servers get their earlier seal again.
+                        type: boolean
                   sealKeyFingerprint:
                     description: Fingerprint of the seal key that the data is sealed with; another key is not taken for it.
                     type: string

@@ -18,6 +18,7 @@ struct SealChange {
   Object before;     // spec.unseal of the seal that the data had
   Object after;      // ... of the one that it gets
   std::vector<std::string> credentials;  // keys of the Secret that `before` names
+  bool taken_back = false;               // `before` is the new seal of a move that was dropped
 
   bool operator==(const SealChange&) const = default;
 };

@@ -438,8 +438,13 @@ void Fleet::exit(Server& server, int code, std::string message) {
 }
 
 /// A server that becomes active wraps the stored keys with its current seal key, if there is a
-/// recovery key.
+/// recovery key. For that it has to reach its seals, and one of them has to open those keys.
 void Fleet::rewrap(Server& active) {
+  const auto is_away = [this](const auto& address) { return unreachable_seals.contains(address); };
+  if (std::ranges::any_of(active.config.seal_addresses, is_away) ||
+      (active.config.disabled_seal.empty() && !active.data().needs_people && !fits_seal(active))) {
+    return;
+  }
   const auto& group = active.data().group;
   const bool by_people = active.config.seal_type == "shamir";
   if (active.data().needs_people && !by_people) {  // their unseal keys become recovery keys

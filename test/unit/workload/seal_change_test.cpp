@@ -13,8 +13,8 @@ TEST(SealChange, AHalfMovedVolumeIsGivenUpOnlyWhileTheOthersHaveTheData) {
       "unknown key id for data: `v1`";
   using Kind = MembershipDecision::Kind;
   Observation seen = healthy();
-  EXPECT_TRUE(is_half_moved(seen, kRefusal));
-  EXPECT_FALSE(is_half_moved(seen, "invalid key: recovery key does not match"));
+  EXPECT_TRUE(is_half_moved(seen, {}, kRefusal));
+  EXPECT_FALSE(is_half_moved(seen, {}, "invalid key: recovery key does not match"));
 
   const PodView stopped = seen.pods.at(2);
   seen.servers.at(2).sealed = true;
