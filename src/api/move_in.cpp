@@ -155,6 +155,10 @@ bool are_votes_moving(const Cluster& cluster) {
   return phase >= BlueGreenPhase::Promoting && !settled;
 }
 
+bool has_moved_votes(const Cluster& cluster) {
+  return phase_in(cluster) >= BlueGreenPhase::Promoting;
+}
+
 bool reaches_old_servers(const Cluster& cluster) {
   return is_moving_in(cluster) || awaits_data(cluster);
 }

@@ -189,7 +189,7 @@ bool is_paced(const api::Cluster& cluster) {
   }
   // What a seal took no keys from holds nothing, and needs the corrected template.
   const auto& begun = kube::object_at(cluster.status, {"workload", "initialization"});
-  return cluster.initialized() || api::are_votes_moving(cluster) ||
+  return cluster.initialized() || api::has_moved_votes(cluster) ||
          (!kube::text_at(begun, {"startedAt"}).empty() &&
           kube::text_at(begun, {"sealRefusal"}).empty());
 }

@@ -113,7 +113,7 @@ int partition_to_keep(const Pass& pass, const LiveSet& live, const Observation& 
   if (const auto upgrade = accepted_upgrade(pass)) {
     return upgrade->current_partition;  // the operation says who is let through
   }
-  if (live.view && !pass.workload.initialized) {
+  if (live.view && !pass.workload.initialized && !api::has_moved_votes(pass.cluster)) {
     return live.view->partition;  // where a template was corrected, server 0 is to get it
   }
   const bool restarting = live.view && rollout_pending(seen);

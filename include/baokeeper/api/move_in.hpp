@@ -102,6 +102,8 @@ bool joins_without_seal(const Cluster& cluster);
 bool are_servers_removed(const Cluster& cluster);
 /// Votes are on their way from the old servers to ours, or back: nobody restarts or replaces one.
 bool are_votes_moving(const Cluster& cluster);
+/// A move has begun to give our servers votes, so clients may depend on them.
+bool has_moved_votes(const Cluster& cluster);
 /// Old servers may still be in the Raft configuration: ours have to reach them.
 bool reaches_old_servers(const Cluster& cluster);
 

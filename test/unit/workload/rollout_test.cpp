@@ -38,6 +38,23 @@ TEST(Rollout, TheHighestOrdinalGoesFirst) {
   EXPECT_EQ(decision.partition, 2);
 }
 
+TEST(Rollout, IsPacedBetweenTheHandOverOfAMoveAndTheOperatorsLogin) {
+  api::Cluster cluster = healthy().cluster;
+  cluster.status = {{"moveIn", kube::Object{{"phase", "Syncing"}}}};
+  EXPECT_FALSE(is_paced(cluster));
+  cluster.status["moveIn"] = {{"phase", "DemotingBlue"}, {"leadingSince", "2027-01-15T08:00:00Z"}};
+  EXPECT_TRUE(is_paced(cluster));
+}
+
+TEST(Rollout, OneThatLetEveryPodThroughGoesOnWithOneAtATime) {
+  Observation seen = held();
+  seen.stateful_set->partition = 0;
+  seen.pods.at(2).revision = "r2";
+  EXPECT_EQ(paced_partition(seen, *seen.stateful_set), 2);
+  seen.pods.at(1).revision = "r2";
+  EXPECT_EQ(paced_partition(seen, *seen.stateful_set), 0) << "the last one has its turn";
+}
+
 TEST(Rollout, ReadyIsNotBack) {
   Observation seen = held();
   seen.stateful_set->partition = 2;
