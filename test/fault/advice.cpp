@@ -164,8 +164,14 @@ bool Advice::follow_reason(const std::string& reason) {
     annotate(api::kRestoreHoldAnnotation, "null");
   } else if (reason == "DeletionDuringMove") {
     annotate("openbao.org/delete-during-move", R"("true")");
-  } else if (reason == "DataLost" && kube::at(cluster, {"spec", "moveFrom"}).is_object()) {
-    desk_.perform("accept-loss " + desk_.name());  // the old servers have the data
+  } else if (reason == "ServerNotInCluster") {
+    const std::string message = desk_.condition(condition::kDegraded).message;
+    desk_.perform("wipe " + message.substr(0, message.find(' ')));
+    desk_.perform(kTimeToTakeEffect);
+  } else if (reason == "DataLost" && (kube::at(cluster, {"spec", "moveFrom"}).is_object() ||
+                                      desk_.client().acknowledged(desk_.name()) == 0)) {
+    desk_.perform("accept-loss " +
+                  desk_.name());  // the old servers have the data, or there is none
   } else if (reason == "DataLost") {
     return (latest_.contains("moveFrom") || earlier_.contains("moveFrom")) && correct_spec();
   } else if (!kCorrectSpec.contains(reason) || !correct_spec()) {

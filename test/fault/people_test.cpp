@@ -1,6 +1,7 @@
 // People act in the middle of every story (person.hpp has the acts, oracle.hpp the rules).
 // BAOKEEPER_FAULT_SAMPLE chooses the points: "phase" takes one of each kind in each phase of a
-// story, "story" one of each kind in any of its phases. Without it they are sampled as other faults
+// story, "story" one of each kind in any of its phases, "outside" one of each kind where no
+// operation runs (a creation, a restart, a repair). Without it they are sampled as other faults
 // are.
 #include "fault/people_run.hpp"
 #include "fault/phases.hpp"
@@ -111,12 +112,12 @@ TEST_P(People, LoseNothing) {
     std::cout << acts[0].verdict.log;
   } else if (by == "phase") {
     acts = play_one_of_each(story, Excuses::Sought, phase_and_kind);
-  } else if (by == "story") {
-    acts = play_one_of_each(story, Excuses::Sought, [](const Chance& one) {
-      return one.phase.empty() ? "" : kind_of(one);
+  } else if (by == "story" || by == "outside") {
+    acts = play_one_of_each(story, Excuses::Sought, [&by](const Chance& one) {
+      return one.phase.empty() == (by == "outside") ? kind_of(one) : "";
     });
   } else {
-    ASSERT_EQ(by, "") << "BAOKEEPER_FAULT_SAMPLE is phase or story";
+    ASSERT_EQ(by, "") << "BAOKEEPER_FAULT_SAMPLE is phase, story or outside";
     const Sample sample = sample_from_environment();
     std::size_t points = 0;
     const auto is_sampled = [&](const Chance& one) {
