@@ -20,6 +20,11 @@ RolloutDecision wait(std::string reason, std::string message) {
   return {RolloutDecision::Kind::Wait, 0, 0, std::move(reason), std::move(message)};
 }
 
+/// The pod of a server that has left needs no restart, although it takes a while to end.
+bool is_outdated(const StatefulSetView& set, int ordinal, const PodView& pod) {
+  return ordinal < set.replicas && pod.revision != set.update_revision;
+}
+
 bool is_back(const Observation& seen, const PodView& pod, bool must_follow) {
   const auto server = seen.servers.find(pod.ordinal);
   return pod.ready && server != seen.servers.end() && server->second.answered &&
@@ -202,7 +207,7 @@ bool runs_other_configuration(const PodView& pod) {
 int partition_of_pods(const Observation& seen) {
   int partition = 0;
   for (const auto& [ordinal, pod] : seen.pods) {
-    partition = pod.revision != seen.stateful_set->update_revision ? ordinal + 1 : partition;
+    partition = is_outdated(*seen.stateful_set, ordinal, pod) ? ordinal + 1 : partition;
   }
   return partition;
 }
@@ -270,7 +275,7 @@ RolloutDecision decide_rollout(const Observation& seen) {
   }
   int outdated = 0;
   for (const auto& [ordinal, pod] : seen.pods) {
-    outdated += pod.revision != set.update_revision ? 1 : 0;
+    outdated += is_outdated(set, ordinal, pod) ? 1 : 0;
   }
   if (outdated == 0) {
     return decide_settled(seen);

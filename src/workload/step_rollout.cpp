@@ -30,6 +30,7 @@ constexpr async::Duration kHandOverPatience = std::chrono::minutes{1};
 constexpr int kReturns = 2;
 /// Once it is told, a restart that waits is in no hurry.
 constexpr std::chrono::seconds kRarely{10};
+constexpr const char* kShrinkFirst = "ShrinkFirst";
 
 /// A restart that stands still is told where every server is Ready, too: nothing else shows it.
 /// `why`: "" while it goes on.
@@ -58,6 +59,18 @@ bool waits_for_restarts(const api::Cluster& cluster) {
   const auto lock = api::operation_lock(cluster);
   return colours && colours->phase == api::BlueGreenPhase::Preflight &&
          (!lock || lock->operation == api::kUpgradeOperation);
+}
+
+/// Surplus servers leave first, because a removal and a restart together can cost the quorum. A
+/// shrink that makes no progress does not hold the restart back: it may need the changed template.
+bool waits_for_shrink(Pass& pass, const Observation& seen) {
+  constexpr std::chrono::minutes kLongestStep{1};
+  const int running = seen.stateful_set ? seen.stateful_set->replicas : 0;
+  const bool shrinks = running > api::serving_colour(seen.cluster).replicas;
+  const auto leaving = std::ranges::count_if(
+      seen.pods, [](const auto& entry) { return entry.second.labelled_leaving; });
+  const std::string progress = shrinks ? fmt::format("{} {}", running, leaving) : "";
+  return !pass.lasts(kShrinkFirst, progress, kLongestStep) && shrinks;
 }
 
 /// Another key or seal takes several rounds of restarts, which would look like a loop otherwise.
@@ -93,6 +106,7 @@ async::Task<void> step_rollout(Pass& pass) {
                         !waits_for_restarts(pass.cluster);
   if (occupied || !rollout_pending(pass.observe())) {
     note_waiting(pass, {});
+    pass.lasts(kShrinkFirst, {}, {});
     co_return;
   }
   if (pass.workload.initialized && !prerequisites_met(pass)) {
@@ -108,6 +122,12 @@ async::Task<void> step_rollout(Pass& pass) {
   }
   const Observation seen = pass.observe();
   RolloutDecision decision = decide_rollout(seen);
+  if (waits_for_shrink(pass, seen) && (decision.kind == RolloutDecisionKind::Lower ||
+                                       decision.kind == RolloutDecisionKind::HandOver)) {
+    note_waiting(pass, {});
+    pass.facts.restarting += " The next one waits until the surplus servers have left.";
+    co_return;
+  }
   if (decision.kind == RolloutDecisionKind::HandOver &&
       leads_again(pass, seen, decision.partition)) {
     decision = nobody_else_leads(seen, decision.partition);
@@ -135,7 +155,8 @@ async::Task<void> step_rollout(Pass& pass) {
     // A partition that was raised for another reason falls without restarting anybody.
     const auto pod = seen.pods.find(decision.partition);
     const bool restarts = pod == seen.pods.end() || pod->second.revision != set.update_revision;
-    if (restarts && decision.partition < set.replicas && decision.partition + 1 == set.partition) {
+    if (restarts && decision.partition < set.replicas &&
+        decision.partition + 1 == std::min(set.partition, set.replicas)) {
       pass.event(false,
                  "RestartingServer",
                  "Restart",

@@ -93,7 +93,15 @@ sim::FoundObject Invariants::cluster_of(const std::string& name) const {
 
 void Invariants::look() {
   for (auto& [cluster, pods] : down_) {
+    const auto* leader = world_.fleet.active(std::string(World::kNamespace) + "/" + cluster);
+    const auto wanted = kube::number_at(cluster_of(cluster), {"spec", "replicas"});
     std::erase_if(pods, [&](const auto& taken) {
+      const auto is_it = [&](const auto& member) { return member.node_id == taken.first; };
+      if (leader != nullptr &&
+          std::stoi(taken.first.substr(taken.first.rfind('-') + 1)) >= wanted &&
+          std::ranges::none_of(leader->data().group->configuration(), is_it)) {
+        return true;  // the cluster has shrunk, so it will not be back
+      }
       const auto* server = world_.fleet.find(server_key(taken.first));
       return server != nullptr && server->incarnation != taken.second && server->participates() &&
              server->data().group->follows(*server);
@@ -271,14 +279,20 @@ void Invariants::see_pod(const sim::Change& change) {
   const bool gone = change.type == sim::Change::Type::Deleted || kube::is_deleting(*change.object);
   const bool other_image = image_in(kube::object_at(*change.before, {"spec"})) !=
                            image_in(kube::object_at(*change.object, {"spec"}));
+  const auto conditions = api::parse_conditions(kube::at(*change.before, {"status", "conditions"}));
+  const auto* ready = api::find(conditions, "Ready");
+  const bool was_ready = ready != nullptr && ready->status == api::ConditionStatus::True;
   if (gone && !was_going) {
-    taken_down(pod, cluster, false);
+    taken_down(pod, cluster, false, was_ready);
   } else if (!gone && other_image) {
-    taken_down(pod, cluster, true);
+    taken_down(pod, cluster, true, was_ready);
   }
 }
 
-void Invariants::taken_down(const std::string& pod, const std::string& cluster, bool in_place) {
+void Invariants::taken_down(const std::string& pod,
+                            const std::string& cluster,
+                            bool in_place,
+                            bool was_ready) {
   const auto object = cluster_of(cluster);
   const auto set = world_.object(kube::kStatefulSets, set_of(pod));
   const auto* server = world_.fleet.find(server_key(pod));
@@ -312,11 +326,15 @@ void Invariants::taken_down(const std::string& pod, const std::string& cluster, 
     return;
   }
   look();
+  // While all servers start, one that is not Ready may go: the others can still elect a leader.
+  const bool starting = group.leader() == nullptr && !was_ready;
   std::size_t voters = 0, left = 0;
   for (const auto& member : members) {
     const auto* other = world_.fleet.find(member.server_key);
     voters += member.voter ? 1 : 0;
-    left += member.voter && other != nullptr && other != server && group.follows(*other) ? 1 : 0;
+    const bool there = other != nullptr && other != server &&
+                       (starting ? other->participates() : group.follows(*other));
+    left += member.voter && there ? 1 : 0;
   }
   const bool can_serve =
       group.leader() != nullptr || std::ranges::any_of(members, [this](const auto& member) {
@@ -357,13 +375,11 @@ void Invariants::see_request(const sim::Request& request) {
     return;
   }
   Repeated& last = repeated_[{request.verb, request.ref.text()}];
-  if (last.times == 0 || last.body != request.body ||
-      world_.clock.now() - last.since > std::chrono::minutes{1}) {
-    last = {request.body, world_.clock.now(), 0};
+  if (last.times == 0 || world_.clock.now() - last.since > std::chrono::minutes{1}) {
+    last = {world_.clock.now(), 0};
   }
   if (++last.times == kMostInAMinute) {
-    report(
-        fmt::format("{} got the same write {} times in a minute", request.ref.text(), last.times));
+    report(fmt::format("{} was written {} times in a minute", request.ref.text(), last.times));
   }
 }
 

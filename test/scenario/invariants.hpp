@@ -64,7 +64,10 @@ class Invariants {
   void see_stateful_set(const sim::Change& change);
   void see_workload_go(const sim::Change& change);
   void see_pod(const sim::Change& change);
-  void taken_down(const std::string& pod, const std::string& cluster, bool in_place);
+  void taken_down(const std::string& pod,
+                  const std::string& cluster,
+                  bool in_place,
+                  bool was_ready);
   void report(const std::string& what);
   sim::FoundObject cluster_of(const std::string& name) const;
 
@@ -75,9 +78,8 @@ class Invariants {
   std::map<std::string, async::TimePoint> last_step_down_;
   /// By cluster: when Stalled was carried over to the edit that spec has now.
   std::map<std::string, async::TimePoint> stalled_again_;
-  /// By verb and object: the last write, and how often it was sent since when.
+  /// By verb and object: how often it was written since when.
   struct Repeated {
-    kube::Object body;
     async::TimePoint since{};
     int times = 0;
   };
