@@ -29,16 +29,40 @@ constexpr const char* kTimeToTakeEffect = "run 4m";
 /// The message says that spec, or a Secret that it names, does not fit the data or the operation.
 const std::set<std::string> kCorrectSpec = {"AuditDevicesDiffer",
                                             "FieldNotSupported",
+                                            "ForeignObject",
+                                            "ImagePullBackOff",
                                             "InvalidField",
                                             "MoveFromRemoved",
                                             "NoLeaderAfterReturn",
                                             "PluginsDiffer",
+                                            "ReadReplicaNotReady",
                                             "SealChanged",
+                                            "SealCredentialsInvalid",
                                             "SealUnavailable",
+                                            "SelfInitFailed",
                                             "ServerCannotLead",
                                             "ServerSealed",
                                             "TLSSecretInvalid",
+                                            "Unschedulable",
                                             "VersionsDiffer"};
+
+/// The merge patch for a message that names a field of spec and says "remove it"; else empty.
+kube::Object patch_that_removes_field(std::string_view message) {
+  kube::Object patch;
+  const auto start = message.find("spec.");
+  if (start == std::string_view::npos ||
+      message.find("remove it", start) == std::string_view::npos) {
+    return patch;
+  }
+  auto path = message.substr(start, message.find_first_of(": ", start) - start);
+  kube::Object* parent = &patch;
+  for (auto dot = path.find('.'); dot != std::string_view::npos; dot = path.find('.')) {
+    parent = &kube::make_at(*parent, {path.substr(0, dot)});
+    path.remove_prefix(dot + 1);
+  }
+  (*parent)[path] = nullptr;
+  return patch;
+}
 
 }  // namespace
 
@@ -135,6 +159,7 @@ void Advice::for_sealed_servers(const std::string& command) {
 
 bool Advice::follow_reason(const std::string& reason) {
   const auto cluster = desk_.cluster();
+  const std::string message = desk_.condition(condition::kDegraded).message;
   if (reason == "Paused") {
     desk_.edit({{"paused", false}});
   } else if (reason == "AwaitingPromotion" || reason == "AwaitingRelease") {
@@ -164,8 +189,15 @@ bool Advice::follow_reason(const std::string& reason) {
     annotate(api::kRestoreHoldAnnotation, "null");
   } else if (reason == "DeletionDuringMove") {
     annotate("openbao.org/delete-during-move", R"("true")");
+  } else if (reason == "SelfInitFailed" && message.starts_with("An earlier")) {
+    desk_.perform(fmt::format("wipe {}-0", desk_.name()));
+    desk_.perform(kTimeToTakeEffect);
+  } else if (reason == "UnsealKeyChanged" ||
+             (reason == "ForeignObject" &&
+              message.starts_with(fmt::format("Secret {}-tls-server ", desk_.name())))) {
+    desk_.perform("delete " + message.substr(0, message.find(' ', message.find(' ') + 1)));
+    desk_.perform("run 6m");
   } else if (reason == "ServerNotInCluster") {
-    const std::string message = desk_.condition(condition::kDegraded).message;
     desk_.perform("wipe " + message.substr(0, message.find(' ')));
     desk_.perform(kTimeToTakeEffect);
   } else if (reason == "DataLost" && (kube::at(cluster, {"spec", "moveFrom"}).is_object() ||
@@ -188,8 +220,11 @@ bool Advice::correct_spec() {
     desk_.perform(kTimeToTakeEffect);
     return true;
   }
-  const auto next = std::ranges::find_if(later_, [this](const std::string& command) {
+  const auto degraded = desk_.condition(condition::kDegraded);
+  const bool lacks_secret = degraded.reason == "SealCredentialsInvalid";
+  const auto next = std::ranges::find_if(later_, [&](const std::string& command) {
     return command.starts_with(fmt::format("edit {} ", desk_.name())) ||
+           (lacks_secret && command.starts_with("secret ")) ||
            command.starts_with(fmt::format("bring-certificate {} ", desk_.name()));
   });
   if (next != later_.end()) {
@@ -197,6 +232,8 @@ bool Advice::correct_spec() {
     later_ = {std::next(next), later_.end()};
   } else if (!earlier_.empty()) {
     desk_.apply(std::exchange(earlier_, {}));
+  } else if (const auto patch = patch_that_removes_field(degraded.message); !patch.empty()) {
+    desk_.edit(kube::object_at(patch, {"spec"}));
   } else {
     return false;
   }

@@ -87,6 +87,14 @@ void Client::account_for_restores(const std::string& cluster, Ledger& ledger) {
 void Client::write() {
   const auto now = stage_.world().clock.now();
   for (auto& [cluster, ledger] : ledgers_) {
+    World& world = stage_.world();
+    ledger.has_login =
+        ledger.has_login || ledger.moves_in ||
+        kube::flag_at(world.object(kube::kOpenBaoClusters, cluster), {"status", "initialized"}) ||
+        !world.object(kube::kSecrets, cluster + "-root-token").empty();
+    if (!ledger.has_login) {
+      continue;
+    }
     account_for_restores(cluster, ledger);
     for (sim::Server* server : leaders(cluster, ledger)) {
       if (now < ledger.next_write ||

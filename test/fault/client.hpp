@@ -31,7 +31,8 @@ class Client {
   struct Ledger {
     std::vector<std::string> keys;
     async::TimePoint next_write{};
-    bool moves_in = false;  // the data may be at the old servers
+    bool has_login = false;  // nobody can write before an initialization has succeeded
+    bool moves_in = false;   // the data may be at the old servers
     /// Restores that may still send their snapshot, each with Stage::submissions() at its creation.
     std::map<std::string, int> restores;
   };

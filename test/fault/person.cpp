@@ -3,6 +3,8 @@
 #include "fault/phases.hpp"
 #include "scenario/reading.hpp"
 
+#include "baokeeper/api/names.hpp"
+
 #include <fmt/format.h>
 
 #include <vector>
@@ -106,6 +108,9 @@ bool Person::can(Spoil::Kind kind) const {
   const auto cluster = stage_.world().object(kube::kOpenBaoClusters, cluster_);
   if (cluster.empty() || kube::is_deleting(cluster)) {
     return false;
+  }
+  if (!kube::annotation_of(cluster, api::kSealKeyAcceptedAnnotation).empty()) {
+    return false;  // somebody has overruled the check of the key, and this person has no other key
   }
   const bool edited = spec_before_ || !restore_.empty();
   switch (kind) {

@@ -24,6 +24,7 @@ void Troubles::note(const std::string& command) {
       {"registries", "registries back"},
       {"restore-jobs", "restore-jobs well"},
       {"rights", "rights {} all"},
+      {"schema-rules", "schema-rules none"},
       {"setup-fails", "setup-fails {} no"},
       {"silent", "silent"},
       {"snapshot-jobs", "snapshot-jobs well"},
