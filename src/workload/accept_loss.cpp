@@ -1,6 +1,8 @@
 #include "accept_loss.hpp"
 
+#include "decide_initialization.hpp"
 #include "decide_trouble.hpp"
+#include "restart_pod.hpp"
 #include "secrets.hpp"
 
 #include "baokeeper/api/move_in.hpp"
@@ -107,12 +109,31 @@ async::Task<void> begin_anew(Pass& pass) {
   pass.again = true;
 }
 
+/// A server reads its requests for the self-initialization only when its pod starts. One that
+/// already ran when the loss was accepted has none.
+async::Task<void> restart_for_self_init(Pass& pass) {
+  const Observation seen = pass.observe();
+  const auto pod = seen.pods.find(0);
+  const auto server = seen.servers.find(0);
+  const bool idle = wants_initialize_block(seen) && pod != seen.pods.end() &&
+                    !pod->second.deleting && server != seen.servers.end() &&
+                    server->second.answered && !server->second.initialized;
+  if (pass.lasts("AwaitsRequests", idle ? pod->second.uid : "", kTroublePatience)) {
+    PodView first = pod->second;
+    std::string why = first.name + " restarts to initialize itself.";
+    co_await restart_pod(pass, std::move(first), std::move(why));
+  }
+}
+
 }  // namespace
 
 async::Task<void> ask_about_loss(Pass& pass, bool lost) {
   if (!pass.lasts(kDataLost, lost ? "lost" : "", kTroublePatience)) {
     if (!lost) {
       pass.workload.loss_nonce.clear();
+    }
+    if (!pass.workload.accepted_loss.empty()) {
+      co_await restart_for_self_init(pass);
     }
     co_return;
   }

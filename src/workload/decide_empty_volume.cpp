@@ -42,11 +42,13 @@ EmptyVolumeDecision decide_empty_volume(const Observation& seen, int ordinal) {
 }
 
 bool is_everything_lost(const Observation& seen) {
-  // One that was allowed to start on an empty volume may still have been joining.
+  // One that was allowed to start on an empty volume may still have been joining. Server 0 of an
+  // earlier cluster created its files before that cluster was initialized.
   const auto never_joined = [&](int ordinal, const PodView& pod) {
     const auto server = seen.servers.find(ordinal);
-    return pod.found_no_data && server != seen.servers.end() && server->second.answered &&
-           !server->second.initialized;
+    const bool was_first = ordinal == 0 && !seen.cluster.initialized();
+    return (pod.found_no_data || was_first) && server != seen.servers.end() &&
+           server->second.answered && !server->second.initialized;
   };
   const bool lived = seen.cluster.initialized() || seen.lived_before;
   return lived && seen.stateful_set && seen.stateful_set->replicas > 0 &&

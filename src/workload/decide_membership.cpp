@@ -24,6 +24,12 @@ std::chrono::seconds retry_delay(int attempts) {
   return std::min(std::chrono::seconds{15} * (1 << doublings), std::chrono::seconds{600});
 }
 
+bool others_have_data(const Observation& seen) {
+  return std::ranges::any_of(seen.claims, [&seen](const auto& entry) {
+    return entry.first > 0 && may_have_data(seen, entry.first);
+  });
+}
+
 }  // namespace
 
 MembershipDecision decide_join(const Observation& seen,
@@ -142,6 +148,20 @@ bool opened_after_failure(const Observation& seen) {
   return version && *version >= Version{2, 4, 0, {}} && *version < Version{2, 5, 3, {}};
 }
 
+std::string advice_for_refused_volume(const Observation& seen) {
+  constexpr std::string_view kRefusal = "self-initialization failed: refusing to unseal";
+  const auto pod = seen.pods.find(0);
+  if (seen.cluster.initialized() || pod == seen.pods.end() || others_have_data(seen) ||
+      pod->second.last_words.find(kRefusal) == std::string::npos) {
+    return {};
+  }
+  return fmt::format(
+      "An earlier self-initialization failed on the volume of {0}, and OpenBao never opens such a "
+      "volume. To start over, correct spec.selfInit, then delete PersistentVolumeClaim data-{0} "
+      "and pod {0}.",
+      pod->second.name);
+}
+
 MembershipDecision decide_self_init(const Observation& seen,
                                     const SelfInitHistory& history,
                                     std::string_view hash) {
@@ -162,12 +182,8 @@ MembershipDecision decide_self_init(const Observation& seen,
   const bool known = history.failed_hash == hash;
   const bool used = opened ? !known && (!started || seen.now - *started > kUnused)
                            : pod->second.labelled_initialized;
-  const bool others_have_data =
-      std::any_of(seen.claims.begin(), seen.claims.end(), [&seen](const auto& entry) {
-        return entry.first > 0 && may_have_data(seen, entry.first);
-      });
   const bool last_copy_possible =
-      !pod->second.found_no_data || used || others_have_data || !seen.claims.contains(0);
+      !pod->second.found_no_data || used || others_have_data(seen) || !seen.claims.contains(0);
   if (last_copy_possible && opened) {
     return {MembershipDecisionKind::Report,
             0,
@@ -181,6 +197,9 @@ MembershipDecision decide_self_init(const Observation& seen,
             {}};
   }
   if (last_copy_possible) {
+    if (std::string advice = advice_for_refused_volume(seen); !advice.empty()) {
+      return {MembershipDecisionKind::Report, 0, "SelfInitFailed", std::move(advice), {}};
+    }
     return {MembershipDecisionKind::Report,
             0,
             "ServerExits",

@@ -65,6 +65,10 @@ std::vector<int> find_outsiders(const Observation& seen);
 /// were still to come. Later versions refuse such a volume.
 bool opened_after_failure(const Observation& seen);
 
+/// The way out where server 0 refuses its volume after a failed self-initialization, and no other
+/// server has data; else empty. For volumes that the operator may not replace by itself.
+std::string advice_for_refused_volume(const Observation& seen);
+
 /// What status.workload.selfInit remembers of failed self-initialisations.
 struct SelfInitHistory {
   std::string failed_hash;  // of the configuration that failed last

@@ -1,6 +1,7 @@
 #include "decide_trouble.hpp"
 
 #include "active_server.hpp"
+#include "decide_membership.hpp"
 #include "decide_room.hpp"
 #include "old_names.hpp"
 
@@ -155,6 +156,18 @@ std::optional<Trouble> lost_majority_of_volumes(const Observation& seen) {
   if (others.empty() || empty.size() < others.size()) {
     return std::nullopt;
   }
+  // Such a server hangs until its liveness probe fails, and has no last words before that.
+  const bool may_refuse = !seen.cluster.initialized() && seen.cluster.self_init() &&
+                          others == std::vector{pod_name(seen, 0)} && seen.pods.contains(0) &&
+                          !seen.pods.at(0).ready;
+  const std::string never_created = may_refuse
+                                        ? fmt::format(
+                                              " Only if \"kubectl logs {0} -c openbao\" says "
+                                              "\"self-initialization failed\", there is no "
+                                              "data: correct spec.selfInit, then delete "
+                                              "PersistentVolumeClaim data-{0} and pod {0}.",
+                                              others.front())
+                                        : "";
   return Trouble{
       "QuorumLost",
       "no leader",
@@ -162,16 +175,17 @@ std::optional<Trouble> lost_majority_of_volumes(const Observation& seen) {
           "No server leads, and none can be elected: the volumes of {0} are empty. If those "
           "disks are only not mounted, mount them and delete the pods. Otherwise keep the "
           "volume of {1}, which may hold newer data than any backup, and go on from it: "
-          "docs/recovery/from-a-survivor.md.",
+          "docs/recovery/from-a-survivor.md.{2}",
           listed(empty),
-          listed(others)),
+          listed(others),
+          never_created),
       true};
 }
 
 void add_lost_quorum(const Observation& seen, std::vector<Trouble>& found) {
   const bool led = !active_pods(seen).empty();
   const bool has_data = seen.cluster.initialized() || seen.lived_before;
-  if (!has_data || led || !seen.stateful_set) {
+  if (!has_data || led || !seen.stateful_set || !advice_for_refused_volume(seen).empty()) {
     return;
   }
   const std::vector<std::string> missing = away(seen);
