@@ -313,6 +313,16 @@ std::optional<std::pair<int, ClaimView>> view_claim(const kube::Object& object,
   return std::pair{*ordinal, std::move(view)};
 }
 
+int running_replicas(const kube::Store& store, const api::Cluster& cluster) {
+  const auto* set =
+      store.find(kube::kStatefulSets, {cluster.key.namespace_, api::stateful_set_name(cluster)});
+  const auto running =
+      set == nullptr ? 0 : kube::number_at(kube::Store::parse(*set), {"spec", "replicas"});
+  // A StatefulSet that somebody scaled down or deleted gets its servers back.
+  const auto known = kube::number_at(cluster.status, {"workload", "replicas"}, cluster.replicas());
+  return static_cast<int>(std::max(running, std::min(known, cluster.replicas())));
+}
+
 std::map<int, PodView> pods_of(const kube::Store& store,
                                const ClusterKey& cluster,
                                std::string_view stateful_set) {

@@ -178,6 +178,12 @@ Verdict Person::act(const Spoil& spoil, std::span<const std::string> later) {
         desk.perform(fmt::format("delete Pod {}-0", cluster_));
       }
       break;
+    case Spoil::Kind::ReplicasChanged: {
+      const auto replicas = kube::number_at(spec, {"replicas"});
+      const bool fewer = replicas > 2 && spoil.point % 2 == 0;
+      desk.edit({{"replicas", replicas + (fewer ? -2 : 2)}});
+      break;
+    }
     default:
       break;
   }

@@ -46,6 +46,7 @@ std::span<const KindOfSpoil> kinds() {
       {TakenBack, Place::Person, "edit taken back at write"},
       {Paused, Place::Person, "paused at write"},
       {SettingChanged, Place::Person, "setting changed at write"},
+      {ReplicasChanged, Place::Person, "replicas changed at write"},
   });
   return all;
 }

@@ -40,13 +40,14 @@ struct Spoil {
     BaoHangs,
     BaoSaysNothing,
     BaoRefuses,
-    AppliedAgain,    // the cluster is deleted with Retain, and its manifest applied again
-    EarlierApplied,  // the same with the manifest from before the story's last edit
-    Velero,          // the namespace is lost, and comes back from a backup of its objects
-    FieldRefused,    // one that no operation needs; it is corrected later
-    TakenBack,       // the story's last edit
-    Paused,          // and resumed later
-    SettingChanged,  // one that restarts the servers
+    AppliedAgain,     // the cluster is deleted with Retain, and its manifest applied again
+    EarlierApplied,   // the same with the manifest from before the story's last edit
+    Velero,           // the namespace is lost, and comes back from a backup of its objects
+    FieldRefused,     // one that no operation needs; it is corrected later
+    TakenBack,        // the story's last edit
+    Paused,           // and resumed later
+    SettingChanged,   // one that restarts the servers
+    ReplicasChanged,  // two servers more or fewer
   };
   Kind kind = Kind::Nothing;
   std::size_t point = 0;  // from 1

@@ -23,6 +23,9 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
 std::optional<std::pair<int, ClaimView>> view_claim(const kube::Object& object,
                                                     std::string_view stateful_set);
 
+/// How many servers the cluster runs. A changed spec.replicas waits until an operation has ended.
+int running_replicas(const kube::Store& store, const api::Cluster& cluster);
+
 /// The pods that have the names of a StatefulSet's, by ordinal; whoever made them.
 std::map<int, PodView> pods_of(const kube::Store& store,
                                const ClusterKey& cluster,

@@ -19,6 +19,7 @@
 #include "baokeeper/kube/store.hpp"
 #include "baokeeper/operations/operations.hpp"
 #include "baokeeper/resources/inputs.hpp"
+#include "baokeeper/servers/read.hpp"
 
 #include <functional>
 #include <memory>
@@ -184,7 +185,7 @@ async::Task<Outcome> BackupTurn::perform() {
                                            cluster_,
                                            record_,
                                            resources::order_of(*record_.backup.active),
-                                           cluster_->replicas(),
+                                           servers::running_replicas(services_.store, *cluster_),
                                            memory_.created);
     case Act::DeleteJob:
       break;

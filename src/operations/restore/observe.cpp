@@ -101,7 +101,7 @@ void note_sealed(const Server& server, Memory& memory, async::TimePoint now) {
 
 std::string server_away(const kube::Store& store, const api::Cluster& cluster) {
   const auto pods = servers::pods_of(store, cluster.key, api::stateful_set_name(cluster));
-  const int replicas = static_cast<int>(cluster.replicas());
+  const int replicas = servers::running_replicas(store, cluster);
   std::string away;
   int ready = 0;
   for (int ordinal = 0; ordinal < replicas; ++ordinal) {
@@ -274,7 +274,8 @@ void observe_servers(const kube::Store& store,
   const auto* set =
       store.find(kube::kStatefulSets, {cluster.key.namespace_, api::stateful_set_name(cluster)});
   seen.servers.clear();
-  for (int ordinal = 0; ordinal < static_cast<int>(cluster.replicas()); ++ordinal) {
+  const int replicas = servers::running_replicas(store, cluster);
+  for (int ordinal = 0; ordinal < replicas; ++ordinal) {
     Server server;
     server.name = api::pod_name(cluster, ordinal);
     const auto pod = pods.find(ordinal);

@@ -9,6 +9,7 @@
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/resources/restore_job.hpp"
+#include "baokeeper/servers/read.hpp"
 #include "baokeeper/status/workload_status.hpp"
 
 namespace baokeeper::operations::restore {
@@ -160,8 +161,11 @@ async::Task<Outcome> create_job(const Services& services,
                                 RestorePtr restore,
                                 ClusterPtr cluster,
                                 Memory& memory) {
-  auto job = resources::restore_job(
-      job_inputs(services, *cluster, cluster->release(), cluster->replicas()), *restore);
+  auto job = resources::restore_job(job_inputs(services,
+                                               *cluster,
+                                               cluster->release(),
+                                               servers::running_replicas(services.store, *cluster)),
+                                    *restore);
   job = co_await meet_quota(services.api, cluster, std::move(job));
   kube::WriteOptions options = as_operations(false);
   const auto made = co_await services.api.create(job.ref, std::move(job.body), std::move(options));
