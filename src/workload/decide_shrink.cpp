@@ -32,6 +32,13 @@ class Servers {
     return server != seen_.servers.end() && server->second.answered && server->second.initialized &&
            !server->second.sealed;
   }
+  /// A server that has just started is up some seconds before it gets the leader's writes.
+  bool acknowledges(int ordinal) const {
+    const auto pod = seen_.pods.find(ordinal);
+    return is_up(ordinal) && pod != seen_.pods.end() && !pod->second.deleting &&
+           peer(ordinal) != nullptr &&
+           (peer(ordinal)->leader || seen_.servers.at(ordinal).following);
+  }
   bool is_leaving(int ordinal) const {
     const auto pod = seen_.pods.find(ordinal);
     return pod != seen_.pods.end() && pod->second.labelled_leaving;
@@ -76,14 +83,14 @@ std::string unsound(const Observation& seen, const Servers& servers) {
   return {};
 }
 
-/// The voters besides `id` that are up are a majority of those that are left without it.
+/// The voters besides `id` that acknowledge writes are a majority of those left without it.
 bool holds_without(const Observation& seen, const Servers& servers, const std::string& id) {
   std::size_t voters = 0, up = 0;
   for (const auto& peer : seen.peers) {
     voters += peer.voter && peer.name != id ? 1 : 0;
     for (const auto& [ordinal, pod] : seen.pods) {
       const bool same = peer.voter && peer.name != id && pod.name == peer.name;
-      up += same && servers.is_up(ordinal) ? 1 : 0;
+      up += same && servers.acknowledges(ordinal) ? 1 : 0;
     }
   }
   return up >= voters / 2 + 1;
@@ -102,6 +109,13 @@ ShrinkDecision remove_next(const Observation& seen, const Servers& servers, int 
   }
   if (std::string why = unsound(seen, servers); !why.empty()) {
     return {Kind::Wait, next, std::move(why)};
+  }
+  // Where the quorum needs that one, a surplus server that does not follow goes before it.
+  for (int other = highest; other >= servers.wanted(); --other) {
+    if (!holds_without(seen, servers, servers.name(next)) && servers.peer(other) != nullptr &&
+        holds_without(seen, servers, servers.name(other))) {
+      next = other;
+    }
   }
   const std::string name = servers.name(next);
   if (!holds_without(seen, servers, name)) {

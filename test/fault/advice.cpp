@@ -42,6 +42,7 @@ const std::set<std::string> kCorrectSpec = {"AuditDevicesDiffer",
                                             "SelfInitFailed",
                                             "ServerCannotLead",
                                             "ServerSealed",
+                                            "ShrinkBlocked",
                                             "TLSSecretInvalid",
                                             "Unschedulable",
                                             "VersionsDiffer"};
@@ -204,6 +205,8 @@ bool Advice::follow_reason(const std::string& reason) {
                                       desk_.client().acknowledged(desk_.name()) == 0)) {
     desk_.perform("accept-loss " +
                   desk_.name());  // the old servers have the data, or there is none
+  } else if (reason == "QuorumLost" && message.find("(SealUnavailable)") != std::string::npos) {
+    return correct_spec();
   } else if (reason == "DataLost") {
     return (latest_.contains("moveFrom") || earlier_.contains("moveFrom")) && correct_spec();
   } else if (!kCorrectSpec.contains(reason) || !correct_spec()) {
@@ -215,12 +218,14 @@ bool Advice::follow_reason(const std::string& reason) {
 /// The story's last spec comes first. If that is the one with the mistake, its next edit does,
 /// or else the edit is taken back.
 bool Advice::correct_spec() {
-  if (!kube::same(kube::object_at(desk_.cluster(), {"spec"}), latest_)) {
+  const auto degraded = desk_.condition(condition::kDegraded);
+  const bool spec_did_not_help =
+      degraded.reason == "TLSSecretInvalid" && followed_[degraded.reason] == 1;
+  if (!spec_did_not_help && !kube::same(kube::object_at(desk_.cluster(), {"spec"}), latest_)) {
     desk_.apply(latest_);
     desk_.perform(kTimeToTakeEffect);
     return true;
   }
-  const auto degraded = desk_.condition(condition::kDegraded);
   const bool lacks_secret = degraded.reason == "SealCredentialsInvalid";
   const auto next = std::ranges::find_if(later_, [&](const std::string& command) {
     return command.starts_with(fmt::format("edit {} ", desk_.name())) ||

@@ -74,6 +74,14 @@ TEST(Shrink, ADeadServerGoesFirstOrTheQuorumWouldBeLost) {
   expect(seen, Kind::Wait, 1);
 }
 
+TEST(Shrink, TheQuorumDoesNotCountOnAServerThatHasJustRestarted) {
+  Observation seen = wanting(1);
+  seen.servers.at(1).following = false;
+  expect(seen, Kind::Leave, 1);
+  seen.servers.at(2).following = false;
+  expect(seen, Kind::Wait, 2);
+}
+
 TEST(Shrink, OnlyTheLeaderKnowsWhoIsInRaft) {
   Observation seen = wanting(1);
   lead(seen, -1);
