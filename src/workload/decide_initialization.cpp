@@ -28,9 +28,7 @@ bool others_may_have_data(const Observation& seen) {
   const bool tried =
       !kube::text_at(seen.cluster.status, {"workload", "initialization", "startedAt"}).empty() ||
       seen.cluster.self_init();
-  return tried && std::any_of(seen.claims.begin(), seen.claims.end(), [&](const auto& entry) {
-           return entry.first > 0 && may_have_data(seen, entry.first);
-         });
+  return tried && later_servers_may_have_data(seen);
 }
 
 /// An initialisation of the present volume of server 0 was noted before it was sent.

@@ -108,4 +108,10 @@ bool may_have_data(const Observation& seen, int ordinal) {
   return !made_for_this || seen.named.contains(api::pod_name(seen.cluster, ordinal));
 }
 
+bool later_servers_may_have_data(const Observation& seen) {
+  return std::ranges::any_of(seen.claims, [&seen](const auto& entry) {
+    return entry.first > 0 && may_have_data(seen, entry.first);
+  });
+}
+
 }  // namespace baokeeper::workload

@@ -30,4 +30,7 @@ std::string decide_members(const Observation& seen,
 /// where the server itself says that it waits in front of it.
 bool may_have_data(const Observation& seen, int ordinal);
 
+/// The same for any server but the first.
+bool later_servers_may_have_data(const Observation& seen);
+
 }  // namespace baokeeper::workload

@@ -24,12 +24,6 @@ std::chrono::seconds retry_delay(int attempts) {
   return std::min(std::chrono::seconds{15} * (1 << doublings), std::chrono::seconds{600});
 }
 
-bool others_have_data(const Observation& seen) {
-  return std::ranges::any_of(seen.claims, [&seen](const auto& entry) {
-    return entry.first > 0 && may_have_data(seen, entry.first);
-  });
-}
-
 }  // namespace
 
 MembershipDecision decide_join(const Observation& seen,
@@ -151,7 +145,7 @@ bool opened_after_failure(const Observation& seen) {
 std::string advice_for_refused_volume(const Observation& seen) {
   constexpr std::string_view kRefusal = "self-initialization failed: refusing to unseal";
   const auto pod = seen.pods.find(0);
-  if (seen.cluster.initialized() || pod == seen.pods.end() || others_have_data(seen) ||
+  if (seen.cluster.initialized() || pod == seen.pods.end() || later_servers_may_have_data(seen) ||
       pod->second.last_words.find(kRefusal) == std::string::npos) {
     return {};
   }
@@ -182,8 +176,8 @@ MembershipDecision decide_self_init(const Observation& seen,
   const bool known = history.failed_hash == hash;
   const bool used = opened ? !known && (!started || seen.now - *started > kUnused)
                            : pod->second.labelled_initialized;
-  const bool last_copy_possible =
-      !pod->second.found_no_data || used || others_have_data(seen) || !seen.claims.contains(0);
+  const bool last_copy_possible = !pod->second.found_no_data || used ||
+                                  later_servers_may_have_data(seen) || !seen.claims.contains(0);
   if (last_copy_possible && opened) {
     return {MembershipDecisionKind::Report,
             0,

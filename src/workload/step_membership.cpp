@@ -191,8 +191,10 @@ async::Task<void> step_membership(Pass& pass) {
   } else if (pass.cluster.self_init() && !api::reaches_old_servers(pass.cluster) &&
              !pass.workload.returning) {
     co_await look_at_self_init(pass);
-  } else if (const auto advice = advice_for_refused_volume(pass.observe()); !advice.empty()) {
-    pass.problem("SelfInitFailed", advice, true);
+  } else if (!pass.workload.initialized) {
+    if (const auto advice = advice_for_refused_volume(pass.observe()); !advice.empty()) {
+      pass.problem("SelfInitFailed", advice, true);
+    }
   }
 }
 

@@ -44,7 +44,6 @@ struct ClusterView {
   bool paused = false;
   std::string hold;  // annotation openbao.org/restore-hold
   std::optional<api::OperationLock> lock;
-  int replicas = 0;
   std::string made_for;  // UID of the restore that made it
   bool initialized = false;
   std::string trouble;     // its own words for what does not work; may be empty

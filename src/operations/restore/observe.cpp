@@ -159,7 +159,6 @@ ClusterView view_cluster(const api::Cluster& cluster) {
           cluster.paused(),
           std::string(cluster.annotation(std::string(api::kRestoreHoldAnnotation))),
           api::operation_lock(cluster),
-          static_cast<int>(cluster.replicas()),
           std::string(cluster.annotation(api::kRestoreTargetAnnotation)),
           cluster.initialized(),
           troubled ? degraded->message : std::string()};

@@ -49,7 +49,6 @@ class RestoreDecision : public testing::Test {
     seen.now = at("2027-01-16T03:00:00Z");
     seen.cluster = ClusterView{};
     seen.cluster->uid = words::kClusterUid;
-    seen.cluster->replicas = 3;
     seen.servers = {server(0, true), server(1), server(2)};
     seen.login = Login::Works;
   }

@@ -39,7 +39,6 @@ class RestoreTarget : public RestoreDecision {
   void exists(const char* uid, const std::string& made_for) {
     seen.cluster = ClusterView{};
     seen.cluster->uid = uid;
-    seen.cluster->replicas = 1;
     seen.cluster->made_for = made_for;
   }
   void make() {

@@ -97,7 +97,6 @@ Observation observe(const World& world,
   seen.cluster = ClusterView{};
   seen.cluster->uid = words::kClusterUid;
   seen.cluster->paused = world.paused;
-  seen.cluster->replicas = 1;
   seen.cluster->hold = world.hold ? restore.uid : "";
   if (world.lock == Lock::Mine) {
     const auto claim = claim_of(restore);
