@@ -1,6 +1,7 @@
 #include "decide_shrink.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/servers/judge.hpp"
 
@@ -96,6 +97,16 @@ bool holds_without(const Observation& seen, const Servers& servers, const std::s
   return up >= voters / 2 + 1;
 }
 
+/// The pod is down, and the changed template is not the cause. A restart would wait for it forever.
+bool is_down_anyway(const Observation& seen, const PodView& pod) {
+  constexpr std::chrono::minutes kTimeToBecomeReady{1};
+  const StatefulSetView& set = *seen.stateful_set;
+  const bool untouched = pod.ordinal < set.partition && pod.revision == set.current_revision;
+  // Another key or seal cannot always be taken back, and does not change where a pod fits.
+  const bool lacks_node = api::gets_other_seal(seen.cluster.status) && servers::waits_for_node(pod);
+  return !pod.ready && seen.now - pod.created_at >= kTimeToBecomeReady && (untouched || lacks_node);
+}
+
 /// The peer that goes next, which is listed. REQUIRES: nobody is half out.
 ShrinkDecision remove_next(const Observation& seen, const Servers& servers, int highest) {
   int next = -1;
@@ -104,22 +115,21 @@ ShrinkDecision remove_next(const Observation& seen, const Servers& servers, int 
     const bool first_dead = next >= 0 && !servers.is_up(next);
     next = listed && !first_dead ? ordinal : next;
   }
-  if (next < 0) {
+  if (next < 0 || restart_goes_first(seen)) {
     return {};
   }
   if (std::string why = unsound(seen, servers); !why.empty()) {
     return {Kind::Wait, next, std::move(why)};
   }
   // Where the quorum needs that one, a surplus server that does not follow goes before it.
-  for (int other = highest; other >= servers.wanted(); --other) {
-    if (!holds_without(seen, servers, servers.name(next)) && servers.peer(other) != nullptr &&
-        holds_without(seen, servers, servers.name(other))) {
-      next = other;
-    }
+  bool holds = holds_without(seen, servers, servers.name(next));
+  for (int other = highest; !holds && other >= servers.wanted(); --other) {
+    holds = servers.peer(other) != nullptr && holds_without(seen, servers, servers.name(other));
+    next = holds ? other : next;
   }
-  const std::string name = servers.name(next);
-  if (!holds_without(seen, servers, name)) {
-    return {Kind::Wait, next, fmt::format("Without {} the quorum would be lost.", name)};
+  if (!holds) {
+    return {
+        Kind::Wait, next, fmt::format("Without {} the quorum would be lost.", servers.name(next))};
   }
   if (servers.peer(next)->leader) {
     return {Kind::StepDown, next, {}};
@@ -141,6 +151,25 @@ bool shrink_pending(const Observation& seen) {
          std::any_of(seen.pods.begin(), seen.pods.end(), [](const auto& entry) {
            return entry.second.labelled_leaving;
          });
+}
+
+bool restart_goes_first(const Observation& seen) {
+  constexpr int kFewestWithSpare = 3;
+  const int wanted = api::serving_colour(seen.cluster).replicas;
+  if (!seen.stateful_set || seen.stateful_set->replicas != kFewestWithSpare ||
+      wanted >= kFewestWithSpare) {
+    return false;
+  }
+  const StatefulSetView& set = *seen.stateful_set;
+  bool due = !set.status_is_current;  // the template may just have changed
+  for (const auto& [ordinal, pod] : seen.pods) {
+    if (ordinal < wanted) {
+      due = due || pod.revision != set.update_revision;
+    } else if (ordinal < set.replicas && (pod.labelled_leaving || is_down_anyway(seen, pod))) {
+      return false;
+    }
+  }
+  return due;
 }
 
 ShrinkDecision decide_shrink(const Observation& seen) {

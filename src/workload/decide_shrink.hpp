@@ -13,7 +13,7 @@ namespace baokeeper::workload {
 
 struct ShrinkDecision {
   enum class Kind {
-    Settled,
+    Settled,       // nothing to do, or a restart goes first
     ReadPeers,     // the leader's Raft configuration decides
     Wait,          // not safe, or not known yet; `message` says what it waits for
     Stay,          // server `ordinal` is wanted after all: back into the Services
@@ -33,6 +33,11 @@ struct ShrinkDecision {
 
 /// Whether decide_shrink() may have something to do, for which it has to know the servers.
 bool shrink_pending(const Observation& seen);
+
+/// Whether a restart for a changed template comes before the next removal. Otherwise servers leave
+/// first. Three servers are the fewest of which one can try a template without an outage, so the
+/// cluster does not become smaller than that until the servers that stay have the template.
+bool restart_goes_first(const Observation& seen);
 
 /// The next step. Rules: every server that stays is up, votes and follows; a peer goes only while
 /// the voters that are left and up are a majority of those that are left, dead ones first; the

@@ -1,6 +1,7 @@
 // Restarts servers for a changed template, one by one, never more than the quorum bears. Effects of
 // decide_rollout.hpp.
 #include "decide_rollout.hpp"
+#include "decide_shrink.hpp"
 #include "following.hpp"
 #include "live_set.hpp"
 #include "pass.hpp"
@@ -61,12 +62,13 @@ bool waits_for_restarts(const api::Cluster& cluster) {
          (!lock || lock->operation == api::kUpgradeOperation);
 }
 
-/// Surplus servers leave first, because a removal and a restart together can cost the quorum. A
+/// A removal and a restart together can cost the quorum, so restart_goes_first() orders them. A
 /// shrink that makes no progress does not hold the restart back: it may need the changed template.
 bool waits_for_shrink(Pass& pass, const Observation& seen) {
   constexpr std::chrono::minutes kLongestStep{1};
   const int running = seen.stateful_set ? seen.stateful_set->replicas : 0;
-  const bool shrinks = running > api::serving_colour(seen.cluster).replicas;
+  const bool shrinks =
+      running > api::serving_colour(seen.cluster).replicas && !restart_goes_first(seen);
   const auto leaving = std::ranges::count_if(
       seen.pods, [](const auto& entry) { return entry.second.labelled_leaving; });
   const std::string progress = shrinks ? fmt::format("{} {}", running, leaving) : "";
@@ -131,6 +133,11 @@ async::Task<void> step_rollout(Pass& pass) {
   if (decision.kind == RolloutDecisionKind::HandOver &&
       leads_again(pass, seen, decision.partition)) {
     decision = nobody_else_leads(seen, decision.partition);
+  }
+  if (decision.kind == RolloutDecisionKind::Wait && restart_goes_first(seen)) {
+    decision.message +=
+        " The servers beyond spec.replicas leave after the restart, or when the change that needs "
+        "it is taken back.";
   }
   const bool hands_over = decision.kind == RolloutDecisionKind::HandOver;
   const bool leads_on = pass.lasts("HandOver", hands_over ? "asked" : "", kHandOverPatience);

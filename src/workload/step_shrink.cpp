@@ -150,7 +150,9 @@ async::Task<void> step_shrink(Pass& pass) {
           fmt::format(
               "spec.replicas is {}, and more servers run: {}", pass.cluster.replicas(), why));
     }
-  } else if (decision.kind != Kind::Settled) {
+  } else if (decision.kind == Kind::Settled) {
+    pass.lasts("ShrinkBlocked", {}, kShrinkPatience);
+  } else {
     const bool current = co_await is_spec_current(pass);
     if (current) {
       co_await perform(pass, std::move(decision));

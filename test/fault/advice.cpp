@@ -203,10 +203,8 @@ bool Advice::follow_reason(const std::string& reason) {
     desk_.perform(kTimeToTakeEffect);
   } else if (reason == "DataLost" && (kube::at(cluster, {"spec", "moveFrom"}).is_object() ||
                                       desk_.client().acknowledged(desk_.name()) == 0)) {
-    desk_.perform("accept-loss " +
-                  desk_.name());  // the old servers have the data, or there is none
-  } else if (reason == "QuorumLost" && message.find("(SealUnavailable)") != std::string::npos) {
-    return correct_spec();
+    // The old servers have the data, or there is none.
+    desk_.perform("accept-loss " + desk_.name());
   } else if (reason == "DataLost") {
     return (latest_.contains("moveFrom") || earlier_.contains("moveFrom")) && correct_spec();
   } else if (!kCorrectSpec.contains(reason) || !correct_spec()) {

@@ -82,6 +82,23 @@ TEST(Shrink, TheQuorumDoesNotCountOnAServerThatHasJustRestarted) {
   expect(seen, Kind::Wait, 2);
 }
 
+TEST(Shrink, TheLastStandbysStayUntilAChangedTemplateHasWorked) {
+  Observation seen = wanting(1);
+  seen.now += std::chrono::hours{1};
+  seen.stateful_set->status_is_current = false;
+  expect(seen, Kind::Settled, 0);
+  seen.stateful_set->status_is_current = true;
+  seen.stateful_set->update_revision = "changed";
+  seen.stateful_set->partition = 3;
+  expect(seen, Kind::Settled, 0);
+  seen.pods.at(2).ready = false;  // before its turn, so the template is not the cause
+  expect(seen, Kind::Leave, 2);
+  seen.pods.at(2).revision = "changed";
+  expect(seen, Kind::Settled, 0);
+  seen.pods.at(2).labelled_leaving = true;  // a removal that has begun is finished
+  expect(seen, Kind::RemovePeer, 2);
+}
+
 TEST(Shrink, OnlyTheLeaderKnowsWhoIsInRaft) {
   Observation seen = wanting(1);
   lead(seen, -1);
