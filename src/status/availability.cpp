@@ -44,7 +44,11 @@ Condition available(const api::Cluster& cluster, const Facts& facts) {
     return make_condition(
         condition::kAvailable, ConditionStatus::False, "LeaderCannotServe", facts.unserved);
   }
-  const std::string count = fmt::format("{} of {} servers are ready.", facts.ready, facts.replicas);
+  const std::string count =
+      facts.ready > facts.replicas
+          ? fmt::format(
+                "{} servers are ready, and spec.replicas is {}.", facts.ready, facts.replicas)
+          : fmt::format("{} of {} servers are ready.", facts.ready, facts.replicas);
   if (facts.leaderless && facts.ready > 0) {
     return make_condition(
         condition::kAvailable,
