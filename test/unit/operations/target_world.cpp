@@ -60,7 +60,6 @@ void see_cluster(const World& world, const Slot& slot, const Seeds& seeds, Obser
   ClusterView view;
   view.uid = uid_of(slot.number);
   view.deleting = slot.deleting;
-  view.replicas = 1;
   view.made_for = ours ? world.live.uid : "";
   view.initialized = slot.up;
   view.hold = slot.hold ? world.live.uid : "";
