@@ -201,6 +201,10 @@ async::Task<void> step_status(Pass& pass);
 /// spec says.
 bool is_frozen(const api::Cluster& cluster);
 
+/// A rolling upgrade runs, or has failed after servers may have got another version. One that
+/// failed before that leaves spec.replicas in force: another number may be what it needs.
+bool upgrade_holds_replicas(const api::Cluster& cluster);
+
 /// Whether the server certificate was seen, or issued, with every name that it is to have; true
 /// without TLS.
 bool certificate_names_all(const Pass& pass);

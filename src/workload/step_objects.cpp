@@ -84,8 +84,7 @@ std::int64_t replicas_to_run(const Pass& pass, const LiveSet& live, const Observ
         {returns ? seen.claims.rbegin()->first + 1 : first, running, recorded});
   }
   const auto upgrade = api::upgrade_status(pass.cluster);
-  const bool frozen =
-      upgrade && upgrade->replicas > 0 && (!upgrade->failure || accepted_upgrade(pass));
+  const bool frozen = upgrade && upgrade->replicas > 0 && upgrade_holds_replicas(pass.cluster);
   const std::int64_t wanted =
       frozen ? upgrade->replicas : api::serving_colour(pass.cluster).replicas;
   if (pass.scale_to) {

@@ -28,7 +28,7 @@ constexpr async::Duration kLeavePatience = std::chrono::seconds{2};
 
 /// An operation reckons with the servers that it began with.
 bool is_occupied(const api::Cluster& cluster) {
-  return api::operation_lock(cluster) || api::upgrade_status(cluster) || is_frozen(cluster);
+  return api::operation_lock(cluster) || upgrade_holds_replicas(cluster) || is_frozen(cluster);
 }
 
 async::Task<void> label(Pass& pass, PodView pod, std::string component) {

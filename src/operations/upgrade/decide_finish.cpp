@@ -20,9 +20,11 @@ constexpr std::chrono::seconds kCleanUpTime{120};
 std::optional<Trouble> not_converged(const Record& record, const Observation& seen) {
   const api::UpgradeStatus& upgrade = *record.upgrade;
   const auto& set = seen.stateful_set;
+  // Pods that somebody added by hand may never be Ready, and then no revision becomes current.
+  const bool has_surplus = set && set->replicas > upgrade.replicas;
   if (!set || !set->status_is_current || set->image != upgrade.target_image ||
-      set->partition != 0 || set->current_revision != set->update_revision ||
-      set->ready_replicas != upgrade.replicas || set->updated_replicas != upgrade.replicas) {
+      set->partition != 0 || (!has_surplus && set->current_revision != set->update_revision) ||
+      set->ready_replicas < upgrade.replicas || set->updated_replicas < upgrade.replicas) {
     return Trouble{"NotConverged", "The StatefulSet does not call itself updated yet.", -1};
   }
   if (!leader_of(seen)) {

@@ -144,6 +144,15 @@ void note_trouble(UpgradeStatus& upgrade,
   }
 }
 
+/// spec.replicas counts until servers have different versions. No server leaves during an attempt,
+/// so it covers all that run. The progress of another operator has no such number.
+int replicas_of_attempt(const Record& record, const Observation& seen) {
+  if (record.upgrade->replicas > 0 && (is_midway(record) || is_revert(*record.upgrade))) {
+    return record.upgrade->replicas;
+  }
+  return std::max(seen.wish.replicas, seen.stateful_set ? seen.stateful_set->replicas : 0);
+}
+
 void after_note(Record& record, const Step& step, const Observation& seen) {
   if (step.note == Note::AcknowledgeRetry || step.note == Note::Retry) {
     record.handled.retry =
@@ -192,9 +201,7 @@ void after_note(Record& record, const Step& step, const Observation& seen) {
       resume(upgrade, seen.now);
       return;
     case Note::Retry:
-      if (!is_midway(record)) {
-        upgrade.replicas = seen.wish.replicas;  // they may have changed while it stood
-      }
+      upgrade.replicas = replicas_of_attempt(record, seen);
       begin_attempt(upgrade, seen, is_midway(record));
       return;
     case Note::Abandon:
@@ -226,9 +233,7 @@ void after_retarget(Record& record, const Observation& seen) {
   UpgradeStatus& upgrade = *record.upgrade;
   upgrade.target_version = seen.wish.version;
   upgrade.target_image = seen.wish.image;
-  if (upgrade.replicas <= 0 || !is_midway(record)) {
-    upgrade.replicas = seen.wish.replicas;  // progress of another operator has no such field
-  }
+  upgrade.replicas = replicas_of_attempt(record, seen);
   if (upgrade.from_image.empty() && record.release) {
     upgrade.from_image = record.release->image;
   }
