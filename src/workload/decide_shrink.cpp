@@ -102,9 +102,11 @@ bool is_down_anyway(const Observation& seen, const PodView& pod) {
   constexpr std::chrono::minutes kTimeToBecomeReady{1};
   const StatefulSetView& set = *seen.stateful_set;
   const bool untouched = pod.ordinal < set.partition && pod.revision == set.current_revision;
-  // Another key or seal cannot always be taken back, and does not change where a pod fits.
-  const bool lacks_node = api::gets_other_seal(seen.cluster.status) && servers::waits_for_node(pod);
-  return !pod.ready && seen.now - pod.created_at >= kTimeToBecomeReady && (untouched || lacks_node);
+  // With another key or seal, the old template may be the cause too: the data may have moved. But
+  // no seal changes where a pod fits.
+  const bool other_cause =
+      api::gets_other_seal(seen.cluster.status) ? servers::waits_for_node(pod) : untouched;
+  return !pod.ready && seen.now - pod.created_at >= kTimeToBecomeReady && other_cause;
 }
 
 /// The peer that goes next, which is listed. REQUIRES: nobody is half out.
@@ -156,12 +158,15 @@ bool shrink_pending(const Observation& seen) {
 bool restart_goes_first(const Observation& seen) {
   constexpr int kFewestWithSpare = 3;
   const int wanted = api::serving_colour(seen.cluster).replicas;
-  if (!seen.stateful_set || seen.stateful_set->replicas != kFewestWithSpare ||
-      wanted >= kFewestWithSpare) {
+  if (!seen.stateful_set || seen.stateful_set->replicas <= wanted) {
     return false;
   }
   const StatefulSetView& set = *seen.stateful_set;
-  bool due = !set.status_is_current;  // the template may just have changed
+  const bool other_seal = api::gets_other_seal(seen.cluster.status);
+  if (!other_seal && set.replicas != kFewestWithSpare) {
+    return false;
+  }
+  bool due = other_seal || !set.status_is_current;  // the template may just have changed
   for (const auto& [ordinal, pod] : seen.pods) {
     if (ordinal < wanted) {
       due = due || pod.revision != set.update_revision;

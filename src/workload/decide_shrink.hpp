@@ -37,6 +37,8 @@ bool shrink_pending(const Observation& seen);
 /// Whether a restart for a changed template comes before the next removal. Otherwise servers leave
 /// first. Three servers are the fewest of which one can try a template without an outage, so the
 /// cluster does not become smaller than that until the servers that stay have the template.
+/// A move to another seal or key comes first at any size: a surplus server may be the only one that
+/// shows which seal the data has.
 bool restart_goes_first(const Observation& seen);
 
 /// The next step. Rules: every server that stays is up, votes and follows; a peer goes only while
