@@ -120,6 +120,9 @@ Step decide_idle(const Record& record, const Observation& seen) {
   if (failed && !same_as_failed) {
     return note(Note::ForgetTarget, "spec asks for another target than the one that failed.");
   }
+  if (failed && record.release && !differs(record, seen.wish)) {
+    return note(Note::ForgetTarget, "A rolling upgrade has reached the target that failed.");
+  }
   if (wanted && failed && !pending.retry.empty() && !seen.wish.paused) {
     return note(Note::Retry, "A retry was asked for.");
   }
