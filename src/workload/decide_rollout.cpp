@@ -37,9 +37,13 @@ bool votes_before_ready(const Observation& seen, const PodView& pod) {
   const auto leads = [](const auto& entry) { return entry.second.answered && entry.second.active; };
   const auto is_ready = [](const auto& entry) { return entry.second.ready; };
   const int replicas = seen.stateful_set->replicas;
+  const auto ready = std::ranges::count_if(seen.pods, is_ready);
+  constexpr std::chrono::minutes kTimeToBecomeReady{1};
+  const bool starts_with_another =
+      ready < replicas - 1 && seen.now - pod.created_at < kTimeToBecomeReady;
   return replicas > 2 && server != seen.servers.end() && server->second.answered &&
          !servers::cannot_lead(seen, pod.ordinal) && std::ranges::any_of(seen.servers, leads) &&
-         2 * std::ranges::count_if(seen.pods, is_ready) <= replicas;
+         (2 * ready <= replicas || starts_with_another);
 }
 
 /// Whether a restart costs nothing. One question without an answer does not show that: the server

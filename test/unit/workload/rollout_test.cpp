@@ -74,6 +74,22 @@ TEST(Rollout, OneQuestionWithoutAnAnswerDoesNotMakeAServerDispensable) {
   EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::Wait);
 }
 
+TEST(Rollout, TwoOfFiveThatStartTogetherAreNotReplacedTogether) {
+  Observation seen = held();
+  seen.stateful_set->replicas = seen.stateful_set->partition = 5;
+  for (const int ordinal : {3, 4}) {
+    PodView& pod = seen.pods[ordinal] = seen.pods.at(2);
+    pod.ordinal = ordinal;
+    pod.ready = false;
+    pod.revision = "abandoned";
+    pod.created_at = seen.now;
+    seen.servers[ordinal] = seen.servers.at(2);
+  }
+  EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::Wait);
+  seen.now += std::chrono::minutes{1};
+  EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::Delete);
+}
+
 TEST(Rollout, GoesOnWhenTheReplacedServerFollows) {
   Observation seen = held();
   seen.stateful_set->partition = 2;
