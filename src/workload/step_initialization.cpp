@@ -449,6 +449,7 @@ async::Task<void> step_initialization(Pass& pass) {
       remember_seal_key(pass);
       const bool persisted = co_await persist(pass);
       if (!persisted) {
+        pass.look = std::chrono::seconds{1};  // not as often as a starting server is asked
         co_return;
       }
       if (api::has_static_seal(pass.cluster)) {
