@@ -6,6 +6,7 @@ their own. Clusters move away from here.
 
 import os
 import tempfile
+import time
 
 from . import api, certificates, openbao_chart
 from .cluster import VERSION, is_ready, secret_value
@@ -175,12 +176,18 @@ class OldCluster(Servers):
     def unseal(self, number):
         """What a person has to do after each restart, where the seal is Shamir's."""
         server = self._wait_answer(number)
+        again_at = 0.0
 
         def is_open():
+            nonlocal again_at
             if server.health()[0] in (200, 429):
                 return True
-            for share in self.shares[:THRESHOLD] if self.seal == "shamir" else []:
-                server.call("PUT", "sys/unseal", {"key": share})
+            # A joining server opens a second later. If it gets the keys again meanwhile, it is
+            # unsealed twice, and may ignore every step-down until it restarts.
+            if self.seal == "shamir" and time.monotonic() >= again_at:
+                for share in self.shares[:THRESHOLD]:
+                    server.call("PUT", "sys/unseal", {"key": share})
+                again_at = time.monotonic() + 15
             return False
 
         until(f"server {number} of {self} to be unsealed", is_open, every=0.5, last=self.describe)

@@ -58,6 +58,13 @@ PeerStep HandOverFsm::step_down(const PeerSurvey& survey) {
   const auto leading = own_words ? std::chrono::nanoseconds(*own_words) : seen;
   const bool soon = leading < kBetweenStepDowns ||
                     (stepped_down_at_ && survey.at - *stepped_down_at_ < kBetweenStepDowns);
+  constexpr std::chrono::seconds kTimeToStepDown{2};
+  if (soon && leading >= kBetweenStepDowns && stepped_down_at_ &&
+      survey.at - *stepped_down_at_ >= kTimeToStepDown) {
+    return wait_for(
+        Reason::WrongLeader,
+        "server " + survey.leader + " still leads after a step-down; if that lasts, restart it");
+  }
   if (soon) {
     return wait_for(Reason::WrongLeader,
                     "server " + survey.leader +

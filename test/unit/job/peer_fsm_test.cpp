@@ -300,6 +300,15 @@ TEST_F(PeerDemote, StepsDownOnceAndAgainOnlyAfterTwelveSeconds) {
   EXPECT_EQ(talk.see("c-0* c-1- c-2- g-0 g-1 g-2"), "Finish Failed WrongLeader");
 }
 
+TEST_F(PeerDemote, SaysWhatHelpsWhenTheLeaderIgnoresTheStepDown) {
+  EXPECT_EQ(talk.see("c-0* c-1- c-2- g-0 g-1 g-2"), "StepDown c-0");
+  talk.see("c-0* c-1- c-2- g-0 g-1 g-2");
+  EXPECT_FALSE(talk.last.message.ends_with("restart it"));
+  talk.pass(seconds{5});
+  EXPECT_EQ(talk.see("c-0* c-1- c-2- g-0 g-1 g-2"), "Wait WrongLeader");
+  EXPECT_TRUE(talk.last.message.ends_with("restart it")) << talk.last.message;
+}
+
 TEST_F(PeerDemote, ALeaderOfUnknownAgeGetsItsTwelveSeconds) {
   const auto look = [&](seconds at) {
     auto survey = board("c-0* c-1- c-2- g-0 g-1 g-2", at);
