@@ -27,25 +27,12 @@ constexpr int kMostRepeats = 6;
 constexpr const char* kTimeToTakeEffect = "run 4m";
 
 /// The message says that spec, or a Secret that it names, does not fit the data or the operation.
-const std::set<std::string> kCorrectSpec = {"AuditDevicesDiffer",
-                                            "FieldNotSupported",
-                                            "ForeignObject",
-                                            "ImagePullBackOff",
-                                            "InvalidField",
-                                            "MoveFromRemoved",
-                                            "NoLeaderAfterReturn",
-                                            "PluginsDiffer",
-                                            "ReadReplicaNotReady",
-                                            "SealChanged",
-                                            "SealCredentialsInvalid",
-                                            "SealUnavailable",
-                                            "SelfInitFailed",
-                                            "ServerCannotLead",
-                                            "ServerSealed",
-                                            "ShrinkBlocked",
-                                            "TLSSecretInvalid",
-                                            "Unschedulable",
-                                            "VersionsDiffer"};
+const std::set<std::string> kCorrectSpec = {
+    "AuditDevicesDiffer",      "FieldNotSupported",   "ForeignObject",    "ImagePullBackOff",
+    "ImageVerificationFailed", "InvalidField",        "MoveFromRemoved",  "NoLeaderAfterReturn",
+    "PluginsDiffer",           "ReadReplicaNotReady", "SealChanged",      "SealCredentialsInvalid",
+    "SealUnavailable",         "SelfInitFailed",      "ServerCannotLead", "ServerSealed",
+    "ShrinkBlocked",           "TLSSecretInvalid",    "Unschedulable",    "VersionsDiffer"};
 
 /// The merge patch for a message that names a field of spec and says "remove it"; else empty.
 kube::Object patch_that_removes_field(std::string_view message) {
@@ -227,6 +214,8 @@ bool Advice::correct_spec() {
   const bool lacks_secret = degraded.reason == "SealCredentialsInvalid";
   const auto next = std::ranges::find_if(later_, [&](const std::string& command) {
     return command.starts_with(fmt::format("edit {} ", desk_.name())) ||
+           (degraded.reason == "SealUnavailable" && command.starts_with("kms-gone ") &&
+            command.ends_with(" no")) ||
            (lacks_secret && command.starts_with("secret ")) ||
            command.starts_with(fmt::format("bring-certificate {} ", desk_.name()));
   });

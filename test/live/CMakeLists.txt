@@ -6,7 +6,7 @@ foreach(story create readiness acme audit copied end lease volume volume_full up
     LABELS live TIMEOUT 900 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 endforeach()
 
-set_tests_properties(live_transit_changes PROPERTIES TIMEOUT 1500)
+set_tests_properties(live_transit_changes live_move_in PROPERTIES TIMEOUT 1500)
 
 # The same as `create`, in the API's other group.
 add_test(NAME live_create_kubebao COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/create_test.py)
