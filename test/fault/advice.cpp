@@ -255,6 +255,9 @@ bool Advice::follow_stopped_upgrade(const std::string& reason) {
   } else if (no_way_back) {
     const bool reverts = text_at(upgrade, {"targetVersion"}) == text_at(upgrade, {"fromVersion"});
     version = reverts ? text_at(latest_, {"version"}) : text_at(upgrade, {"targetVersion"});
+    if (version == text_at(cluster, {"spec", "version"})) {
+      version = text_at(status, {"release", "version"});
+    }
   }
   if (version.empty() || version == text_at(cluster, {"spec", "version"})) {
     return false;

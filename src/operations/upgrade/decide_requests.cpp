@@ -61,7 +61,10 @@ std::optional<bool> later_has_led(const Record& record,
     return std::nullopt;  // it can be asked
   }
   // Nobody can be asked: what was seen so far counts. Trying loses no data.
-  return upgrade.way_back == WayBack::Closed && is_newer(upgrade.target_version, version);
+  // On the way back, the target no longer names the later version.
+  return upgrade.way_back == WayBack::Closed &&
+         (is_newer(upgrade.target_version, version) || !is_newer(version, upgrade.from_version) ||
+          (record.release && is_newer(record.release->version, version)));
 }
 
 Step release_or_idle(const Record& record) {
