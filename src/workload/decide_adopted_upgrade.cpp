@@ -29,12 +29,17 @@ std::optional<api::UpgradeStatus> adopted_upgrade(const Observation& seen, api::
   upgrade.target_version = theirs->target_version;
   upgrade.target_image = set.image;
   upgrade.replicas = set.replicas;
+  // Pods that somebody added by scaling the StatefulSet never get a server.
+  while (upgrade.replicas > seen.cluster.replicas() && seen.pods.contains(upgrade.replicas - 1) &&
+         seen.pods.at(upgrade.replicas - 1).waits_for_name) {
+    --upgrade.replicas;
+  }
   upgrade.phase = api::UpgradePhase::Preflight;
   upgrade.started_at = upgrade.phase_started_at = std::chrono::floor<std::chrono::seconds>(now);
   // Below the partition the StatefulSet keeps the pods as they are; one of them may be new all the
   // same, and is recognised when its turn comes.
-  upgrade.current_partition = std::min(set.partition, set.replicas);
-  for (int ordinal = upgrade.current_partition; ordinal < set.replicas; ++ordinal) {
+  upgrade.current_partition = std::min(set.partition, upgrade.replicas);
+  for (int ordinal = upgrade.current_partition; ordinal < upgrade.replicas; ++ordinal) {
     upgrade.completed_pods.push_back(ordinal);
   }
   return upgrade;
