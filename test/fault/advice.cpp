@@ -4,6 +4,7 @@
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/restore.hpp"
+#include "baokeeper/base/version.hpp"
 
 #include <fmt/format.h>
 
@@ -251,12 +252,14 @@ bool Advice::follow_stopped_upgrade(const std::string& reason) {
   }
   std::string_view version = text_at(status, {"currentVersion"});
   if (reason == "DowngradeBlocked") {
-    version = text_at(status, {"release", "version"});
+    version = upgrade.empty() ? text_at(status, {"release", "version"})
+                              : text_at(upgrade, {"fromVersion"});
   } else if (no_way_back) {
-    const bool reverts = text_at(upgrade, {"targetVersion"}) == text_at(upgrade, {"fromVersion"});
-    version = reverts ? text_at(latest_, {"version"}) : text_at(upgrade, {"targetVersion"});
-    if (version == text_at(cluster, {"spec", "version"})) {
-      version = text_at(status, {"release", "version"});
+    for (const auto other : {text_at(upgrade, {"fromVersion"}),
+                             text_at(upgrade, {"targetVersion"}),
+                             text_at(status, {"release", "version"}),
+                             text_at(latest_, {"version"})}) {
+      version = version.empty() || is_newer(other, version) ? other : version;
     }
   }
   if (version.empty() || version == text_at(cluster, {"spec", "version"})) {

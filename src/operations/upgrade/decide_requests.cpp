@@ -5,6 +5,7 @@
 #include "preflight.hpp"
 
 #include "baokeeper/base/hash.hpp"
+#include "baokeeper/base/image_reference.hpp"
 #include "baokeeper/base/version.hpp"
 
 #include <fmt/format.h>
@@ -18,7 +19,6 @@ using api::WayBack;
 
 // The longest that the schema takes; what comes by another way is kept by its digest.
 constexpr std::size_t kLongestToken = 256;
-constexpr std::string_view kRevertRefused = "RevertRefused";
 
 bool is_target(const api::UpgradeStatus& upgrade, const Wish& wish) {
   return wish.version == upgrade.target_version && wish.image == upgrade.target_image;
@@ -72,6 +72,21 @@ Step release_or_idle(const Record& record) {
 }
 
 }  // namespace
+
+std::optional<api::Release> release_that_overtook(const Record& record, const Observation& seen) {
+  if (!record.release || record.upgrade->way_back != WayBack::Closed) {
+    return std::nullopt;
+  }
+  for (const auto& [ordinal, server] : seen.servers) {
+    const auto pod = seen.pods.find(ordinal);
+    // A pod that goes back in place has the earlier image before its server ends.
+    if (server.answered && is_newer(server.version, record.release->version) &&
+        pod != seen.pods.end() && !may_stand_for(pod->second.image, record.release->image)) {
+      return api::Release{server.version, pod->second.image, record.release->fast_raft_timings};
+    }
+  }
+  return std::nullopt;
+}
 
 std::string pending_retry(const Record& record, const Observation& seen) {
   if (seen.wish.retry_token.empty()) {
@@ -144,7 +159,8 @@ std::optional<Step> decide_retarget(const Record& record, const Observation& see
     return std::nullopt;
   }
   const bool untouched = record.release && record.release->version == upgrade.from_version &&
-                         record.release->image == upgrade.from_image;
+                         record.release->image == upgrade.from_image &&
+                         !release_that_overtook(record, seen);
   if (is_start(upgrade, seen.wish)) {
     if (untouched) {
       return clear_away(record, seen)

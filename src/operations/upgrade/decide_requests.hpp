@@ -10,6 +10,12 @@
 
 namespace baokeeper::operations::upgrade {
 
+inline constexpr std::string_view kRevertRefused = "RevertRefused";
+
+/// What a server still runs, when the way back has closed after status.release went back.
+/// REQUIRES: record.upgrade
+std::optional<api::Release> release_that_overtook(const Record& record, const Observation& seen);
+
 /// No upgrade under way: begin one, let go of a lock that is left over, or nothing.
 Step decide_idle(const Record& record, const Observation& seen);
 /// After a failure. REQUIRES: record.upgrade->failure

@@ -218,6 +218,13 @@ void after_failure(Record& record, const Step& step, const Observation& seen) {
   upgrade.failure =
       api::UpgradeFailure{step.reason, step.message, std::chrono::floor<seconds>(seen.now)};
   stop_waiting(upgrade);
+  // The data needs the later version, also when the cluster is deleted and applied again.
+  if (auto later = release_that_overtook(record, seen); later && step.reason == kRevertRefused) {
+    record.release = std::move(later);
+    upgrade.current_partition = upgrade.replicas;
+    upgrade.completed_pods.clear();
+    upgrade.current_pod.clear();
+  }
   const bool takes_back = step.partition >= 0;
   if (takes_back) {
     upgrade.current_partition = step.partition;
