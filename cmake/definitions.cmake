@@ -8,4 +8,4 @@ add_custom_command(OUTPUT ${packed}
   COMMENT "Packing config/crd" VERBATIM)
 # A unit of its own: a changed description compiles nothing else again.
 set_source_files_properties(${packed} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-target_sources(baokeeper_app PRIVATE ${packed})
+target_sources(baokeeper_crds PRIVATE ${packed})

@@ -1,7 +1,7 @@
-# baokeeper_module(NAME [DEPENDS m...]): static library baokeeper_NAME from src/NAME/*.cpp (main.cpp aside).
+# baokeeper_module(NAME [DEPENDS m...]): static library baokeeper_NAME from the sources below src/NAME (main.cpp aside).
 function(baokeeper_module name)
   cmake_parse_arguments(M "THIRD_PARTY" "" "DEPENDS" ${ARGN})
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/${name}/*.cpp ${CMAKE_SOURCE_DIR}/src/${name}/*/*.cpp)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/${name}/*.cpp)
   list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
   set(target baokeeper_${name})
   if(NOT sources)

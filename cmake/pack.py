@@ -1,7 +1,7 @@
 #!/usr/bin/python3
 """Writes a C++ file with the content of YAML files, packed: pack.py OUTPUT.cpp NAME FILE...
 
-NAME is declared in src/app/packed.hpp. The text is one JSON array with the documents of all files, in the order given,
+NAME is declared in src/crds/packed.hpp. The text is one JSON array with the documents of all files, in the order given,
 compressed by zlib.
 """
 import json
@@ -26,13 +26,13 @@ def source(name, text):
     return f"""// Made by cmake/pack.py.
 #include "packed.hpp"
 
-namespace baokeeper::app {{
+namespace baokeeper::crds {{
 
 const Packed {name}{{{{
 {literal},
     {len(packed)}}}, {len(text)}}};
 
-}}  // namespace baokeeper::app
+}}  // namespace baokeeper::crds
 """
 
 

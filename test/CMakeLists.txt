@@ -4,11 +4,11 @@ add_library(gtest ALIAS GTest::gtest)
 add_library(gmock ALIAS GTest::gmock)
 add_library(gtest_main ALIAS GTest::gtest_main)
 
-foreach(module base telemetry async net kube_types kube bao objectstore job pki registry schedule snapshot api resources runtime status servers workload operations pod app)
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/${module}/*_test.cpp)
+foreach(module base telemetry async net kube_types kube bao objectstore job pki registry schedule snapshot api resources runtime status servers workload operations pod crds takeover app)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/${module}/*_test.cpp)
   if(module STREQUAL operations)
     # Searches and random worlds take minutes: a program of its own, below.
-    list(FILTER sources EXCLUDE REGEX "_model_test\\.cpp$")
+    list(FILTER sources EXCLUDE REGEX "model_test\\.cpp$")
   endif()
   baokeeper_test(${module}_test SOURCES ${sources} LIBS baokeeper_${module})
 endforeach()
@@ -17,14 +17,14 @@ set_tests_properties(net_test pod_test runtime_test PROPERTIES COST 200)  # they
 
 # Field and golden tests read manifests.
 foreach(module api resources)
-  target_sources(${module}_test PRIVATE golden/golden.cpp sim/kube/yaml_reader.cpp)
+  target_sources(${module}_test PRIVATE golden/golden.cpp sim/kube/schema/yaml_reader.cpp)
   target_link_libraries(${module}_test PRIVATE baokeeper_resources yaml-cpp)
 endforeach()
 
-file(GLOB models CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/operations/*_model_test.cpp)
+file(GLOB_RECURSE models CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/operations/*_model_test.cpp)
 baokeeper_test(operations_model_test SLOW TIMEOUT 900 LIBS baokeeper_operations SOURCES ${models}
-  unit/operations/restore_world.cpp unit/operations/restore_world_job.cpp
-  unit/operations/restore_world_operator.cpp unit/operations/target_world.cpp)
+  unit/operations/restore/restore_world.cpp unit/operations/restore/restore_world_job.cpp
+  unit/operations/restore/restore_world_operator.cpp unit/operations/restore/target_world.cpp)
 set_tests_properties(operations_model_test PROPERTIES COST 500)
 
 # A program of its own, because it is at work for minutes.

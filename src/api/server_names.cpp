@@ -1,6 +1,6 @@
 #include "baokeeper/api/server_names.hpp"
 
-#include "value_checks.hpp"
+#include "validation/value_checks.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"

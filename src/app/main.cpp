@@ -1,5 +1,5 @@
 // baokeeper: one binary, several faces.
-#include "command_line.hpp"
+#include "commands/command_line.hpp"
 
 #include "baokeeper/base/manual.hpp"
 

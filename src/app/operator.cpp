@@ -2,15 +2,15 @@
 
 #include "labelling_api.hpp"
 #include "other_group.hpp"
-#include "schema_check.hpp"
 #include "share.hpp"
-#include "tenants.hpp"
 #include "watches.hpp"
 
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/async/backoff.hpp"
+#include "baokeeper/crds/schema_check.hpp"
 #include "baokeeper/telemetry/log.hpp"
+#include "baokeeper/tenants/tenants.hpp"
 
 namespace baokeeper::app {
 namespace {
@@ -39,7 +39,7 @@ runtime::Requeue after_its_end(bool was_there) {
 
 /// Null where nothing needs a label.
 std::unique_ptr<kube::Api> labelling(kube::Api& api, const std::string& selector) {
-  auto labels = LabelSelector::parse(selector).value().labels();
+  auto labels = kube::LabelSelector::parse(selector).value().labels();
   return labels.empty() ? nullptr : std::make_unique<LabellingApi>(api, std::move(labels));
 }
 
@@ -59,7 +59,7 @@ Operator::Operator(Dependencies dependencies, OperatorOptions options)
       share_(std::make_unique<Share>(api_,
                                      dependencies_.clock,
                                      store_,
-                                     LabelSelector::parse(options_.watch_selector).value())),
+                                     kube::LabelSelector::parse(options_.watch_selector).value())),
       status_(dependencies_.context, api_, store_),
       oidc_(api_, dependencies_.clock),
       api_endpoints_(api_, dependencies_.clock, options_.watch_length),
@@ -108,10 +108,11 @@ Operator::Operator(Dependencies dependencies, OperatorOptions options)
           [this](ClusterKey key) { return operate(std::move(key)); },
           [this] { return may_operate(); }),
       platform_known_(!options_.detect_platform) {
-  tenants_ = std::make_unique<Tenants>(
+  tenants_ = std::make_unique<tenants::Tenants>(
       api_, dependencies_.clock, options_, dependencies_.notify, [this] { return may_write(); });
   if (!options_.schema_repair.empty()) {
-    schema_ = std::make_unique<SchemaCheck>(api_, dependencies_.clock, options_.schema_repair);
+    schema_ =
+        std::make_unique<crds::SchemaCheck>(api_, dependencies_.clock, options_.schema_repair);
   }
 }
 

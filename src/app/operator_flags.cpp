@@ -1,9 +1,9 @@
 #include "operator_flags.hpp"
 
 #include "api_group_flag.hpp"
-#include "label_selector.hpp"
 
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/kube/label_selector.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
@@ -88,7 +88,7 @@ Result<Done> choose_clusters(const OperatorFlags& flags, OperatorOptions& option
                       name));
     }
   }
-  const auto selector = LabelSelector::parse(flags.watch_selector);
+  const auto selector = kube::LabelSelector::parse(flags.watch_selector);
   if (!selector) {
     return make_error(
         ErrorKind::Misconfigured,
@@ -100,16 +100,16 @@ Result<Done> choose_clusters(const OperatorFlags& flags, OperatorOptions& option
     options.watch_namespaces = std::move(names);
   }
   options.watch_selector = flags.watch_selector;
-  options.tenants = flags.tenants == "all"      ? TenantWork::All
-                    : flags.tenants == "limits" ? TenantWork::Limits
-                                                : TenantWork::None;
+  options.tenants = flags.tenants == "all"      ? tenants::TenantWork::All
+                    : flags.tenants == "limits" ? tenants::TenantWork::Limits
+                                                : tenants::TenantWork::None;
   options.settings.tenant_role = flags.tenant_role;
-  if (options.tenants == TenantWork::None && !flags.tenant_role.empty()) {
+  if (options.tenants == tenants::TenantWork::None && !flags.tenant_role.empty()) {
     return make_error(ErrorKind::Misconfigured,
                       "--tenant-role: tenants are off, so the operator would get rights nowhere; "
                       "set --tenants to limits or all");
   }
-  if (options.tenants != TenantWork::None && !listed(flags.watch_namespace).empty()) {
+  if (options.tenants != tenants::TenantWork::None && !listed(flags.watch_namespace).empty()) {
     return make_error(ErrorKind::Misconfigured,
                       "--tenants: an operator that watches some namespaces only cannot see all "
                       "tenants; set it to off, or leave --watch-namespace empty");

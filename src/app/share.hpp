@@ -6,10 +6,9 @@
 // Lifetime: api, clock and store outlive it. Reactor thread only.
 #pragma once
 
-#include "label_selector.hpp"
-
 #include "baokeeper/async/clock.hpp"
 #include "baokeeper/kube/api.hpp"
+#include "baokeeper/kube/label_selector.hpp"
 #include "baokeeper/kube/store.hpp"
 
 #include <map>
@@ -18,7 +17,7 @@ namespace baokeeper::app {
 
 class Share {
  public:
-  Share(kube::Api& api, async::Clock& clock, const kube::Store& store, LabelSelector selector)
+  Share(kube::Api& api, async::Clock& clock, const kube::Store& store, kube::LabelSelector selector)
       : api_(api), clock_(clock), store_(store), selector_(std::move(selector)) {}
 
   /// A change that the store has just taken. False: it is about another installation's cluster.
@@ -34,7 +33,7 @@ class Share {
   kube::Api& api_;
   async::Clock& clock_;
   const kube::Store& store_;
-  const LabelSelector selector_;
+  const kube::LabelSelector selector_;
   std::map<ClusterKey, async::TimePoint> known_;  // each cluster, and until when it rests
 };
 

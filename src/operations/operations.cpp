@@ -2,11 +2,11 @@
 
 #include "backup/turn.hpp"
 #include "blue_green/turn.hpp"
-#include "drill/turn.hpp"
 #include "move_in/turn.hpp"
 #include "restore/turn.hpp"
+#include "restore_test/turn.hpp"
+#include "rolling/turn.hpp"
 #include "upgrade/trial.hpp"
-#include "upgrade/turn.hpp"
 
 #include <algorithm>
 

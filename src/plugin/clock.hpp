@@ -1,7 +1,7 @@
 // The time of day, and waiting. The only place where the plugin reads a clock.
 #pragma once
 
-#include "text.hpp"
+#include "output/text.hpp"
 
 namespace baokeeper::plugin {
 

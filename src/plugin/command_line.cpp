@@ -1,6 +1,6 @@
 #include "command_line.hpp"
 
-#include "text.hpp"
+#include "output/text.hpp"
 
 #include "baokeeper/base/manual.hpp"
 

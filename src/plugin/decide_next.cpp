@@ -1,5 +1,5 @@
 // The last line of a status page: what the person who reads it should do now.
-#include "text.hpp"
+#include "output/text.hpp"
 #include "view.hpp"
 
 #include "baokeeper/base/manual.hpp"

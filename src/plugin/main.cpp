@@ -1,7 +1,7 @@
 // kubectl-baokeeper: kubectl runs it as `kubectl baokeeper`.
 #include "clock.hpp"
+#include "kubectl/subprocess.hpp"
 #include "run.hpp"
-#include "subprocess.hpp"
 
 #include "baokeeper/base/manual.hpp"
 

@@ -1,5 +1,5 @@
 // What goes on with a cluster, from its status.
-#include "text.hpp"
+#include "output/text.hpp"
 #include "view.hpp"
 
 #include "baokeeper/base/manual.hpp"

@@ -1,7 +1,7 @@
 #include "run.hpp"
 
-#include "api_group.hpp"
-#include "pasted.hpp"
+#include "kubectl/api_group.hpp"
+#include "output/pasted.hpp"
 
 #include <ostream>
 

@@ -1,6 +1,6 @@
 #include "servers.hpp"
 
-#include "text.hpp"
+#include "output/text.hpp"
 
 #include "baokeeper/api/labels.hpp"
 

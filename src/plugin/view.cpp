@@ -1,6 +1,6 @@
 #include "view.hpp"
 
-#include "text.hpp"
+#include "output/text.hpp"
 
 #include "baokeeper/base/duration.hpp"
 

@@ -1,6 +1,6 @@
 #include "world.hpp"
 
-#include "api_group.hpp"
+#include "kubectl/api_group.hpp"
 
 #include <algorithm>
 #include <ostream>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "command_line.hpp"
-#include "kubectl.hpp"
-#include "text.hpp"
+#include "kubectl/kubectl.hpp"
+#include "output/text.hpp"
 
 #include "baokeeper/kube/object.hpp"
 

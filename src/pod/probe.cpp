@@ -23,7 +23,8 @@ constexpr milliseconds kPauses[] = {milliseconds{100}, milliseconds{200}};
 // One probe watches a held server nearly until the next, and ends before the kubelet's patience.
 constexpr milliseconds kWatch{3000};
 constexpr milliseconds kBetweenLooks{200};
-// The kubelet's periods (resources/containers.cpp), less the time that a probe needs to start.
+// The kubelet's periods (resources/server/containers.cpp), less the time that a probe needs to
+// start.
 constexpr milliseconds kUntilNextStartup{800};
 constexpr milliseconds kUntilNextReadiness{1700};
 constexpr milliseconds kBetweenQuestions{100};

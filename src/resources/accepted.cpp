@@ -2,7 +2,7 @@
 
 #include "builders.hpp"
 #include "metadata.hpp"
-#include "server_proxy.hpp"
+#include "server/server_proxy.hpp"
 
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/names.hpp"

@@ -1,6 +1,6 @@
 #include "canonical_quantity.hpp"
 
-#include "decimal_text.hpp"
+#include "config/decimal_text.hpp"
 
 #include <array>
 #include <charconv>

@@ -3,10 +3,10 @@
 
 #include "baokeeper/resources/catalog.hpp"
 
-#include "acme.hpp"
 #include "builders.hpp"
+#include "config/acme.hpp"
 #include "metadata.hpp"
-#include "shared_claim.hpp"
+#include "server/shared_claim.hpp"
 
 #include "baokeeper/api/acme.hpp"
 #include "baokeeper/api/audit_storage.hpp"

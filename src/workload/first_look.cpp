@@ -1,10 +1,10 @@
 #include "first_look.hpp"
 
-#include "decide_rollout.hpp"
-#include "decide_traffic.hpp"
-#include "live_set.hpp"
+#include "objects/decide_traffic.hpp"
+#include "objects/live_set.hpp"
+#include "objects/write_object.hpp"
 #include "pass.hpp"
-#include "write_object.hpp"
+#include "rollout/decide_rollout.hpp"
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"

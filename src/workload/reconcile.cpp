@@ -2,12 +2,12 @@
 // and when to look next.
 #include "calm.hpp"
 #include "first_look.hpp"
-#include "measure.hpp"
+#include "objects/step_audit.hpp"
 #include "pass.hpp"
+#include "report/measure.hpp"
+#include "return/step_restored_servers.hpp"
+#include "seal/startup_secrets.hpp"
 #include "secrets.hpp"
-#include "startup_secrets.hpp"
-#include "step_audit.hpp"
-#include "step_restored_servers.hpp"
 
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/base/hash.hpp"

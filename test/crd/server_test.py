@@ -146,7 +146,7 @@ def play(case):
     return test
 
 
-for file_name in sorted(glob.glob(os.path.join(HERE, 'cases', '*.yaml'))):
+for file_name in sorted(glob.glob(os.path.join(HERE, 'cases', '*', '*.yaml'))):
     one = Case(file_name)
     setattr(Cases, 'test_' + one.name, play(one))
 

@@ -67,7 +67,7 @@ class Unchanged(unittest.TestCase):
         self.assertEqual({name: answer.message for name, answer in answers.items() if answer.status != 200}, {})
 
     def test_status_can_be_written_whatever_rule_the_object_breaks(self):
-        cases = {case.name: case for case in map(Case, sorted((HERE / 'cases').glob('*.yaml')))}
+        cases = {case.name: case for case in map(Case, sorted((HERE / 'cases').rglob('*.yaml')))}
         probes = [{**cases[name].manifests[0], 'metadata': {'name': 'probe'}} for name in ('unseal_block_of_other_type', 'restore_override_without_force')]
         self.define(without_rules, probes, 201)
         made = {}

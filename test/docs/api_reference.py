@@ -80,7 +80,7 @@ def specs_of_manifests(folder):
 def specs_of_stories():
     """The same of the commands in which a person writes a spec."""
     decoder = json.JSONDecoder()
-    for file in sorted((ROOT / "test/scenario").glob("*/*.txt")):
+    for file in sorted((ROOT / "test/scenario").glob("*/**/*.txt")):
         for line in file.read_text().splitlines():
             found = re.match(r"(?!#)\S+ .*?(\{\"spec\": )", line)
             if found:

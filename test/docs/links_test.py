@@ -48,7 +48,7 @@ class Links(unittest.TestCase):
 
     def test_the_backup_page_has_the_reasons_of_its_job(self):
         """The plugin sends people there for each."""
-        sources = ('sign_in', 'leader_search', 'snapshot', 'snapshot_steps')
+        sources = ('common/sign_in', 'common/leader_search', 'snapshot/snapshot', 'snapshot/snapshot_steps')
         code = ''.join(pages.text(f'src/job/{name}.cpp') for name in sources)
         reasons = set(re.findall(r'"((?:[A-Z][a-z]+){2,})"', code))
         self.assertIn('LoginRefused', reasons)

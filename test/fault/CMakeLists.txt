@@ -3,7 +3,7 @@ add_executable(fault_test fault_test.cpp successor_test.cpp branches.cpp spoil.c
 target_sources(fault_test PRIVATE people_test.cpp people_run.cpp person.cpp advice.cpp oracle.cpp desk.cpp client.cpp phases.cpp troubles.cpp)
 target_link_libraries(fault_test PRIVATE scenario gtest gmock gtest_main)
 
-file(GLOB stories CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/test/scenario/stories/*.txt)
+file(GLOB_RECURSE stories CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/test/scenario/stories/*.txt)
 if(BAOKEEPER_SANITIZE)
   # Ten times slower, and what is watched is memory: a few stories go through every kind of step.
   list(FILTER stories INCLUDE REGEX

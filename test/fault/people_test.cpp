@@ -30,7 +30,13 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 
 std::vector<std::string> commands_of_story(const std::string& story) {
-  return commands_of("test/scenario/stories/" + story + ".txt");
+  for (const auto& path : scenario::scripts_in("test/scenario/stories")) {
+    if (path.ends_with("/" + story + ".txt")) {
+      return commands_of(path);
+    }
+  }
+  ADD_FAILURE() << "there is no story " << story;
+  return {};
 }
 
 std::string kind_of(const Chance& chance) { return text_of({chance.spoil.kind, 0}); }

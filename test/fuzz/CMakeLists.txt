@@ -1,6 +1,6 @@
 # Every reader of outside bytes: for libFuzzer in the preset `fuzz`, as a test in the others.
 add_library(fuzz_targets STATIC target.cpp mutate.cpp text_targets.cpp wire_targets.cpp store_targets.cpp object_targets.cpp
-            ../sim/kube/yaml_reader.cpp)
+            ../sim/kube/schema/yaml_reader.cpp)
 target_include_directories(fuzz_targets PUBLIC ${CMAKE_SOURCE_DIR}/test PRIVATE ${CMAKE_SOURCE_DIR}/src)
 foreach(module objectstore plugin pod)  # their headers name each other without the module
   target_include_directories(fuzz_targets PRIVATE ${CMAKE_SOURCE_DIR}/src/${module})

@@ -1,13 +1,13 @@
 // Kubernetes objects, without the schema that an API server would apply first: it may be outdated,
 // and it does not look into free-form fields.
-#include "app/helm_record.hpp"
-#include "app/yaml_text.hpp"
+#include "app/commands/yaml_text.hpp"
 #include "fuzz/target.hpp"
-#include "job/upload_time.hpp"
-#include "plugin/gzip.hpp"
-#include "plugin/redact.hpp"
-#include "plugin/takeover.hpp"
-#include "sim/kube/custom_schemas.hpp"
+#include "job/snapshot/upload_time.hpp"
+#include "plugin/report/gzip.hpp"
+#include "plugin/report/redact.hpp"
+#include "plugin/takeover/takeover.hpp"
+#include "sim/kube/schema/custom_schemas.hpp"
+#include "takeover/helm_record.hpp"
 
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/api/blue_green.hpp"
@@ -44,7 +44,7 @@ Seeds objects_where(bool (*wanted)(std::string_view kind)) {
   };
   for (const auto* directory :
        {"config/samples", "test/golden/config", "test/golden/resources", "test/takeover"}) {
-    for (const auto& file : std::filesystem::directory_iterator(directory)) {
+    for (const auto& file : std::filesystem::recursive_directory_iterator(directory)) {
       if (file.path().extension() != ".yaml") {
         continue;
       }

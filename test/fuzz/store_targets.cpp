@@ -1,5 +1,5 @@
 // What object stores, identity services and registries answer, what lies in a store, and keys.
-#include "api/pgp_key.hpp"
+#include "api/validation/pgp_key.hpp"
 #include "fuzz/target.hpp"
 #include "objectstore/azure/azure_answers.hpp"
 #include "objectstore/gcs/gcs_answers.hpp"
@@ -9,7 +9,7 @@
 #include "objectstore/s3/s3_answers.hpp"
 #include "objectstore/times.hpp"
 #include "objectstore/xml.hpp"
-#include "plugin/gzip.hpp"
+#include "plugin/report/gzip.hpp"
 #include "registry/challenge.hpp"
 #include "registry/signature.hpp"
 #include "unit/snapshot/archive.hpp"

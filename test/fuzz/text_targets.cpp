@@ -1,14 +1,13 @@
 // Short texts that people write: in manifests, flags, Secrets and the files of a pod.
-#include "app/label_selector.hpp"
 #include "fuzz/target.hpp"
 #include "objectstore/azure/connection_string.hpp"
 #include "plugin/command_line.hpp"
-#include "plugin/redact.hpp"
+#include "plugin/report/redact.hpp"
 #include "pod/health_request.hpp"
-#include "resources/address_range.hpp"
 #include "resources/canonical_quantity.hpp"
-#include "workload/brought_keys.hpp"
-#include "workload/seal_refusal.hpp"
+#include "resources/network/address_range.hpp"
+#include "workload/seal/brought_keys.hpp"
+#include "workload/seal/seal_refusal.hpp"
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/server_names.hpp"
@@ -21,6 +20,7 @@
 #include "baokeeper/base/render_report.hpp"
 #include "baokeeper/base/version.hpp"
 #include "baokeeper/kube/config.hpp"
+#include "baokeeper/kube/label_selector.hpp"
 #include "baokeeper/objectstore/endpoint.hpp"
 #include "baokeeper/objectstore/proxies.hpp"
 #include "baokeeper/registry/image_name.hpp"
@@ -181,7 +181,7 @@ Targets text_targets() {
       {"pull_secret", "logins_for", pull_secret},
       {"selector",
        "LabelSelector",
-       [](std::string_view text) { (void)app::LabelSelector::parse(text); }},
+       [](std::string_view text) { (void)kube::LabelSelector::parse(text); }},
       {"connection_string",
        "parse_connection_string",
        [](std::string_view text) { (void)objectstore::parse_connection_string(secret(text)); }},

@@ -1,6 +1,6 @@
 #include "golden/golden.hpp"
 
-#include "sim/kube/custom_schemas.hpp"
+#include "sim/kube/schema/custom_schemas.hpp"
 
 #include <gtest/gtest.h>
 
@@ -105,7 +105,7 @@ Case read_case(const std::filesystem::path& path) {
 
 std::vector<Case> read_cases(const std::string& directory) {
   std::vector<std::filesystem::path> paths;
-  for (const auto& entry : std::filesystem::directory_iterator(root() / directory)) {
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(root() / directory)) {
     if (entry.path().extension() == ".yaml") {
       paths.push_back(entry.path());
     }

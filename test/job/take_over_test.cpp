@@ -1,6 +1,6 @@
 // Taking clusters over from the Go operator and giving them back, against the API server in memory:
 // with its objects as its chart leaves them, and with a failure at each write.
-#include "../../src/app/take_over.hpp"
+#include "baokeeper/takeover/take_over.hpp"
 
 #include "coro.hpp"
 #include "sim/kube/api_client.hpp"
@@ -15,7 +15,7 @@
 #include <set>
 #include <sstream>
 
-namespace baokeeper::app {
+namespace baokeeper::takeover {
 namespace take_over_test {
 
 using kube::Object;
@@ -287,7 +287,7 @@ CORO_TEST_F(World, LeavesTheClustersOfAnotherInstallationAlone) {
   const Object servers = server.object(kServers);
   for (const bool by_label : {false, true}) {
     release.watch_namespaces.assign(by_label ? 0 : 1, "team");
-    release.watch_selector = LabelSelector::parse(by_label ? "team=a" : "").value();
+    release.watch_selector = kube::LabelSelector::parse(by_label ? "team=a" : "").value();
     const auto taken = co_await run();
     CO_ASSERT_OK(taken);
     const auto back = co_await run(true);
@@ -299,7 +299,7 @@ CORO_TEST_F(World, LeavesTheClustersOfAnotherInstallationAlone) {
   }
 
   release.watch_namespaces = {"team", "other"};
-  release.watch_selector = LabelSelector::parse("!team").value();
+  release.watch_selector = kube::LabelSelector::parse("!team").value();
   const auto taken = co_await run();
   CO_ASSERT_OK(taken);
   const auto back = co_await run(true);
@@ -459,4 +459,4 @@ void interrupt_at(std::index_sequence<N...>) {
 TEST(TakeOverInterrupted, IsFinishedByTheNextRun) { interrupt_at(std::make_index_sequence<8>()); }
 
 }  // namespace take_over_test
-}  // namespace baokeeper::app
+}  // namespace baokeeper::takeover

@@ -1,8 +1,8 @@
 # The world, shared with the fault tier, and the scenario tier.
-add_library(scenario STATIC script.cpp world.cpp reading.cpp stage.cpp stage_damage.cpp stage_look.cpp stage_kubernetes.cpp stage_groups.cpp invariants.cpp upgrade_commands.cpp backup_commands.cpp restore_commands.cpp drill_commands.cpp colour_commands.cpp watch_commands.cpp move_commands.cpp taken_over_commands.cpp hashed_names.cpp)
-target_sources(scenario PRIVATE people_commands.cpp velero.cpp)
-target_sources(scenario PRIVATE setup_commands.cpp)
-target_sources(scenario PRIVATE change_commands.cpp)
+add_library(scenario STATIC script.cpp world.cpp reading.cpp stage.cpp stage_damage.cpp stage_look.cpp stage_kubernetes.cpp stage_groups.cpp invariants.cpp commands/upgrade_commands.cpp commands/backup_commands.cpp commands/restore_commands.cpp commands/drill_commands.cpp commands/colour_commands.cpp commands/watch_commands.cpp commands/move_commands.cpp commands/taken_over_commands.cpp hashed_names.cpp)
+target_sources(scenario PRIVATE commands/people_commands.cpp commands/velero.cpp)
+target_sources(scenario PRIVATE commands/setup_commands.cpp)
+target_sources(scenario PRIVATE commands/change_commands.cpp)
 target_include_directories(scenario PUBLIC ${CMAKE_SOURCE_DIR}/test)
 target_link_libraries(scenario PUBLIC baokeeper_app sim_bao sim_kube sim_objectstore)
 

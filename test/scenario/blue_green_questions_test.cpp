@@ -1,7 +1,7 @@
 // What a blue-green upgrade asks, and what it sees of the answers, in a whole world: both colours
 // as the operator makes them, and simulated servers that answer late, or not at all. Nothing is
 // done here: the operator has stopped, and status says what the phase is.
-#include "../../src/operations/blue_green/decide.hpp"
+#include "../../src/operations/blue_green/decisions/decide.hpp"
 #include "../../src/operations/blue_green/mesh.hpp"
 #include "../../src/operations/blue_green/observe.hpp"
 #include "../../src/operations/blue_green/questions.hpp"

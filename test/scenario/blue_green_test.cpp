@@ -1,4 +1,4 @@
-// What the stories of blue-green upgrades (stories/blue_green_*.txt) do not tell: what one costs
+// What the stories of blue-green upgrades (stories/blue_green) do not tell: what one costs
 // and what is audited.
 #include "scenario/stage.hpp"
 

@@ -1,5 +1,5 @@
 // Who gets the operator's /metrics, and how thousands of clusters are told.
-#include "../../src/app/endpoints.hpp"
+#include "../../src/app/endpoints/endpoints.hpp"
 #include "coro.hpp"
 #include "sim/kube/api_client.hpp"
 

@@ -1,4 +1,4 @@
-// What the stories of moves (stories/move_in*.txt) do not tell: that nobody but OpenBao ever sees
+// What the stories of moves (stories/move_in) do not tell: that nobody but OpenBao ever sees
 // the unseal keys of people, and that a bad network does not make them wrong.
 #include "scenario/stage.hpp"
 

@@ -1,6 +1,6 @@
 // The question whether twice the servers fit, at an API server that has quotas, nodes and pods, and
 // at one that refuses or fails.
-#include "../../src/operations/blue_green/ask_room.hpp"
+#include "../../src/operations/blue_green/capacity/ask_room.hpp"
 #include "coro.hpp"
 #include "sim/kube/api_client.hpp"
 

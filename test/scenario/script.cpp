@@ -108,7 +108,7 @@ std::string run_script(Script script,
 
 std::vector<std::string> scripts_in(const std::string& directory) {
   std::vector<std::string> paths;
-  for (const auto& entry : std::filesystem::directory_iterator(directory)) {
+  for (const auto& entry : std::filesystem::recursive_directory_iterator(directory)) {
     if (entry.path().extension() == ".txt") {
       paths.push_back(entry.path().string());
     }

@@ -1,10 +1,10 @@
 #include "scenario/stage.hpp"
 
-#include "scenario/change_commands.hpp"
+#include "scenario/commands/change_commands.hpp"
+#include "scenario/commands/setup_commands.hpp"
 #include "scenario/hashed_names.hpp"
 #include "scenario/reading.hpp"
 #include "scenario/refusal.hpp"
-#include "scenario/setup_commands.hpp"
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"

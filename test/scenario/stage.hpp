@@ -2,16 +2,16 @@
 // stage.cpp is the list.
 #pragma once
 
-#include "scenario/backup_commands.hpp"
-#include "scenario/colour_commands.hpp"
-#include "scenario/drill_commands.hpp"
+#include "scenario/commands/backup_commands.hpp"
+#include "scenario/commands/colour_commands.hpp"
+#include "scenario/commands/drill_commands.hpp"
+#include "scenario/commands/move_commands.hpp"
+#include "scenario/commands/people_commands.hpp"
+#include "scenario/commands/restore_commands.hpp"
+#include "scenario/commands/taken_over_commands.hpp"
+#include "scenario/commands/upgrade_commands.hpp"
+#include "scenario/commands/watch_commands.hpp"
 #include "scenario/invariants.hpp"
-#include "scenario/move_commands.hpp"
-#include "scenario/people_commands.hpp"
-#include "scenario/restore_commands.hpp"
-#include "scenario/taken_over_commands.hpp"
-#include "scenario/upgrade_commands.hpp"
-#include "scenario/watch_commands.hpp"
 #include "scenario/world.hpp"
 
 #include <map>

@@ -1,7 +1,7 @@
 // What happens to servers, volumes and what lies around them.
 #include "scenario/reading.hpp"
 #include "scenario/stage.hpp"
-#include "sim/kube/custom_schemas.hpp"
+#include "sim/kube/schema/custom_schemas.hpp"
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"

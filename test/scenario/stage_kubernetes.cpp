@@ -2,7 +2,7 @@
 // StatefulSet controller counts, which volumes can be had.
 #include "scenario/reading.hpp"
 #include "scenario/stage.hpp"
-#include "sim/kube/before_1_33.hpp"
+#include "sim/kube/schema/before_1_33.hpp"
 
 #include <fmt/format.h>
 

@@ -98,9 +98,9 @@ class TenantStage {
  private:
   void start(const std::string& work) {
     world.crash_operator();
-    world.options.tenants = work == "all"      ? app::TenantWork::All
-                            : work == "limits" ? app::TenantWork::Limits
-                                               : app::TenantWork::None;
+    world.options.tenants = work == "all"      ? tenants::TenantWork::All
+                            : work == "limits" ? tenants::TenantWork::Limits
+                                               : tenants::TenantWork::None;
     if (work != "stopped") {
       world.start_operator([this](OperatorLife& life) { life.api.faults = faults_; });
     }

@@ -1,4 +1,4 @@
-// What the stories of upgrades (stories/upgrade_*.txt) do not tell: what an upgrade costs, what is
+// What the stories of upgrades (stories/upgrade) do not tell: what an upgrade costs, what is
 // audited, and what it is like on another platform.
 #include "scenario/stage.hpp"
 

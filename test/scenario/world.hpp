@@ -5,10 +5,10 @@
 
 #include "sim/bao/client.hpp"
 #include "sim/bao/fleet.hpp"
-#include "sim/bao/kubelet.hpp"
+#include "sim/bao/node/kubelet.hpp"
 #include "sim/kube/api_client.hpp"
 #include "sim/kube/api_server.hpp"
-#include "sim/kube/controllers.hpp"
+#include "sim/kube/controllers/controllers.hpp"
 #include "sim/objectstore/memory_store.hpp"
 #include "sim/registry.hpp"
 

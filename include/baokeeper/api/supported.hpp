@@ -1,6 +1,7 @@
 // A field that the schema accepts works, or the object is refused with a message that names the
 // field: this is where the refusals come from. Which fields work in this release is a table
-// (src/api/fields.cpp), a row per path; rules between fields are in src/api/field_rules.cpp.
+// (src/api/validation/fields.cpp), a row per path; rules between fields are in
+// src/api/validation/field_rules.cpp.
 #pragma once
 
 #include "baokeeper/api/cluster.hpp"

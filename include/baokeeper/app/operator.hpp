@@ -12,6 +12,7 @@
 #include "baokeeper/operations/operations.hpp"
 #include "baokeeper/runtime/controller.hpp"
 #include "baokeeper/runtime/fenced_api.hpp"
+#include "baokeeper/tenants/decide_tenants.hpp"
 #include "baokeeper/workload/api_server_endpoints.hpp"
 #include "baokeeper/workload/image_checks.hpp"
 #include "baokeeper/workload/oidc_discovery.hpp"
@@ -23,18 +24,16 @@
 #include <string>
 #include <vector>
 
+namespace baokeeper::crds {
+class SchemaCheck;
+}
+namespace baokeeper::tenants {
+class Tenants;
+}
+
 namespace baokeeper::app {
 
-class SchemaCheck;
 class Share;
-class Tenants;
-
-/// What the operator makes in the namespace of an OpenBaoTenant.
-enum class TenantWork {
-  None,
-  Limits,  // a ResourceQuota and a LimitRange
-  All,     // and Pod Security labels
-};
 
 struct OperatorOptions {
   std::string watch_namespace;                                   // "" = all namespaces
@@ -54,7 +53,7 @@ struct OperatorOptions {
   /// How registries are reached that are asked for signatures.
   registry::CheckerOptions registries;
   /// REQUIRES: None, unless all namespaces are watched.
-  TenantWork tenants = TenantWork::None;
+  tenants::TenantWork tenants = tenants::TenantWork::None;
 };
 
 struct Dependencies {
@@ -119,8 +118,8 @@ class Operator {
   operations::Operations operations_;
   runtime::Controller operations_controller_;
   std::vector<std::unique_ptr<kube::Reflector>> reflectors_;
-  std::unique_ptr<Tenants> tenants_;
-  std::unique_ptr<SchemaCheck> schema_;  // null: not asked for
+  std::unique_ptr<tenants::Tenants> tenants_;
+  std::unique_ptr<crds::SchemaCheck> schema_;  // null: not asked for
   std::map<ClusterKey, async::TimePoint> told_of_schema_;
   bool platform_known_ = true;
   bool stopped_ = false;

@@ -29,7 +29,7 @@ struct LastError {
   bool operator==(const LastError&) const = default;
 };
 
-/// A Secret that a server reads once, when it starts (workload/startup_secrets.hpp).
+/// A Secret that a server reads once, when it starts (workload/seal/startup_secrets.hpp).
 struct StartupSecret {
   std::string name;
   std::string digest;      // of its data

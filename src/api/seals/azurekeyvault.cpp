@@ -1,6 +1,6 @@
 // Azure Key Vault. With AKS workload identity the server has to be told so: without auth_method it
 // asks for a managed identity, and hangs.
-#include "../field_rules.hpp"
+#include "../validation/field_rules.hpp"
 #include "kinds.hpp"
 
 namespace baokeeper::api::seals {

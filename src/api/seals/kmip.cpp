@@ -1,5 +1,5 @@
 // A key server that speaks KMIP. Certificates are files of the Secret with credentials.
-#include "../field_rules.hpp"
+#include "../validation/field_rules.hpp"
 #include "kinds.hpp"
 
 #include "baokeeper/api/store_target.hpp"

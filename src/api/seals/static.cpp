@@ -1,6 +1,6 @@
-// A key in a Secret of the cluster, which the operator makes (workload/step_seal_key.cpp). Its rows
-// are in api/fields.cpp.
-#include "../field_rules.hpp"
+// A key in a Secret of the cluster, which the operator makes (workload/seal/step_seal_key.cpp). Its
+// rows are in api/validation/fields.cpp.
+#include "../validation/field_rules.hpp"
 #include "kinds.hpp"
 
 namespace baokeeper::api::seals {

@@ -1,5 +1,5 @@
 // The Transit engine of another OpenBao.
-#include "../field_rules.hpp"
+#include "../validation/field_rules.hpp"
 #include "kinds.hpp"
 
 #include "baokeeper/api/store_target.hpp"

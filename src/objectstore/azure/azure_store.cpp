@@ -2,8 +2,8 @@
 
 #include "azure/azure_answers.hpp"
 #include "azure/azure_upload.hpp"
-#include "resuming_download.hpp"
 #include "store_limits.hpp"
+#include "transfer/resuming_download.hpp"
 
 namespace baokeeper::objectstore {
 

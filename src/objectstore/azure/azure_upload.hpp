@@ -3,8 +3,8 @@
 // is sent. Lives in the frame of put_stream; reactor thread only.
 #pragma once
 
-#include "part_sender.hpp"
-#include "upload.hpp"
+#include "transfer/part_sender.hpp"
+#include "transfer/upload.hpp"
 
 #include <boost/asio/io_context.hpp>
 

@@ -2,8 +2,8 @@
 
 #include "gcs/gcs_answers.hpp"
 #include "gcs/gcs_upload.hpp"
-#include "resuming_download.hpp"
 #include "store_limits.hpp"
+#include "transfer/resuming_download.hpp"
 
 namespace baokeeper::objectstore {
 

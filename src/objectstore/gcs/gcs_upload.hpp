@@ -5,8 +5,8 @@
 #pragma once
 
 #include "gcs/gcs_answers.hpp"
-#include "part_sender.hpp"
-#include "upload.hpp"
+#include "transfer/part_sender.hpp"
+#include "transfer/upload.hpp"
 
 #include "baokeeper/async/notify.hpp"
 

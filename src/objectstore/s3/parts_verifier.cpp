@@ -1,9 +1,9 @@
 #include "parts_verifier.hpp"
 
 #include "numbers.hpp"
-#include "part_plan.hpp"
 #include "s3/s3_answers.hpp"
-#include "upload.hpp"
+#include "transfer/part_plan.hpp"
+#include "transfer/upload.hpp"
 
 #include "baokeeper/objectstore/target.hpp"
 

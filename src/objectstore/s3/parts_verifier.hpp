@@ -3,7 +3,7 @@
 // in the metadata. Pure.
 #pragma once
 
-#include "resuming_download.hpp"
+#include "transfer/resuming_download.hpp"
 
 #include "baokeeper/net/http_message.hpp"
 

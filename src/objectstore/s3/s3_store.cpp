@@ -1,10 +1,10 @@
 #include "s3_store.hpp"
 
-#include "resuming_download.hpp"
 #include "s3/parts_verifier.hpp"
 #include "s3/s3_answers.hpp"
 #include "s3/s3_upload.hpp"
 #include "store_limits.hpp"
+#include "transfer/resuming_download.hpp"
 
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/telemetry/log.hpp"

@@ -4,9 +4,9 @@
 #pragma once
 
 #include "caller.hpp"
-#include "part_sender.hpp"
 #include "s3/s3_answers.hpp"
-#include "upload.hpp"
+#include "transfer/part_sender.hpp"
+#include "transfer/upload.hpp"
 
 #include "baokeeper/objectstore/store.hpp"
 

@@ -1,7 +1,7 @@
 #include "needs.hpp"
 
+#include "decisions/preflight.hpp"
 #include "mesh.hpp"
-#include "preflight.hpp"
 
 #include "baokeeper/api/backup.hpp"
 

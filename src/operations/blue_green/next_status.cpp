@@ -1,11 +1,11 @@
 #include "next_status.hpp"
 
 #include "by_hand.hpp"
-#include "decide_phases.hpp"
-#include "decide_requests.hpp"
+#include "decisions/decide_phases.hpp"
+#include "decisions/decide_requests.hpp"
+#include "decisions/snapshot_gate.hpp"
 #include "mesh.hpp"
 #include "progress.hpp"
-#include "snapshot_gate.hpp"
 
 #include "baokeeper/base/sentences.hpp"
 

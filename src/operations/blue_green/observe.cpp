@@ -1,9 +1,9 @@
 #include "observe.hpp"
 
+#include "decisions/preflight.hpp"
 #include "jobs.hpp"
 #include "mesh.hpp"
 #include "observation.hpp"
-#include "preflight.hpp"
 #include "workloads.hpp"
 
 #include "baokeeper/api/labels.hpp"

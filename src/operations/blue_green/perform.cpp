@@ -1,8 +1,8 @@
 #include "perform.hpp"
 
 #include "../snapshot/make_snapshot_job.hpp"
+#include "decisions/preflight.hpp"
 #include "perform_parts.hpp"
-#include "preflight.hpp"
 
 #include <fmt/format.h>
 #include <openssl/rand.h>

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "../outcome.hpp"
-#include "../upgrade/perform.hpp"
+#include "../rolling/perform.hpp"
 #include "memory.hpp"
 #include "questions.hpp"
 #include "step.hpp"

@@ -1,7 +1,7 @@
 #include "progress.hpp"
 
-#include "decide.hpp"
-#include "decide_requests.hpp"
+#include "decisions/decide.hpp"
+#include "decisions/decide_requests.hpp"
 #include "mesh.hpp"
 #include "phases.hpp"
 

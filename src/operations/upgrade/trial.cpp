@@ -1,7 +1,7 @@
 #include "trial.hpp"
 
+#include "../rolling/perform.hpp"
 #include "observe.hpp"
-#include "perform.hpp"
 #include "preflight.hpp"
 #include "turns.hpp"
 

@@ -54,11 +54,12 @@ def number(version):
 
 
 def read(path):
-    return (GOLDEN / path).read_text()
+    directory, name = path.split("/")
+    return next((GOLDEN / directory).rglob(name)).read_text()
 
 
 def cases(directory):
-    return sorted((GOLDEN / directory).glob("*.hcl"))
+    return sorted((GOLDEN / directory).rglob("*.hcl"))
 
 
 class ConfigTest(unittest.TestCase):

@@ -28,7 +28,7 @@ SIZE = int(os.environ.get("BAOKEEPER_LARGE_GIB", "9")) * GIB
 ON_DISK = bool(os.environ.get("BAOKEEPER_LARGE_ON_DISK"))
 KEY = "ns/c/2027-01-15T03-00-00Z-1a2b3c4d.snap"
 PART_MIB, AT_ONCE = 10, 3
-MEMORY = (PART_MIB * AT_ONCE + 64) << 20  # as resources/store_job.cpp gives it
+MEMORY = (PART_MIB * AT_ONCE + 64) << 20  # as resources/jobs/store_job.cpp gives it
 PROGRAM = None
 
 

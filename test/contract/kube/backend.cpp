@@ -3,8 +3,8 @@
 #include "contract/kube/custom_resources.hpp"
 #include "contract/kube/real_server.hpp"
 #include "sim/kube/api_client.hpp"
-#include "sim/kube/before_1_33.hpp"
-#include "sim/kube/http_front.hpp"
+#include "sim/kube/http/http_front.hpp"
+#include "sim/kube/schema/before_1_33.hpp"
 
 #include "baokeeper/kube/http_api.hpp"
 

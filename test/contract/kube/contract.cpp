@@ -1,6 +1,6 @@
 #include "contract/kube/contract.hpp"
 
-#include "sim/kube/custom_schemas.hpp"
+#include "sim/kube/schema/custom_schemas.hpp"
 
 #include <cstdlib>
 #include <fstream>

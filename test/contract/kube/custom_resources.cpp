@@ -1,6 +1,6 @@
 #include "contract/kube/custom_resources.hpp"
 
-#include "sim/kube/custom_schemas.hpp"
+#include "sim/kube/schema/custom_schemas.hpp"
 
 #include <filesystem>
 #include <fstream>

@@ -1,7 +1,7 @@
 // The stories of stories.yaml, told to the simulated and to a real API server: every answer has to
 // be the same but for what each server makes up itself (uids, versions, times, addresses).
 #include "contract/kube/answer.hpp"
-#include "sim/kube/custom_schemas.hpp"
+#include "sim/kube/schema/custom_schemas.hpp"
 
 #include <fstream>
 #include <sstream>

@@ -1,7 +1,7 @@
 // The manifests of test/crd/cases, told to the simulated and to a real API server: what our
 // definitions make of them, and the words in which they refuse, have to be the same.
 #include "contract/kube/answer.hpp"
-#include "sim/kube/custom_schemas.hpp"
+#include "sim/kube/schema/custom_schemas.hpp"
 
 #include <filesystem>
 #include <fstream>
@@ -19,7 +19,10 @@ struct Case {
 
 std::vector<Case> cases() {
   std::vector<Case> all;
-  for (const auto& entry : std::filesystem::directory_iterator("test/crd/cases")) {
+  for (const auto& entry : std::filesystem::recursive_directory_iterator("test/crd/cases")) {
+    if (entry.is_directory()) {
+      continue;
+    }
     std::ifstream file(entry.path());
     const std::string text(std::istreambuf_iterator<char>(file), {});
     Case one{entry.path().stem(), {}, text.find("\n# subresource: status\n") != std::string::npos};

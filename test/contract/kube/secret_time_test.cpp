@@ -1,5 +1,5 @@
 // The operator reads from managedFields when a Secret's data changed
-// (workload/startup_secrets.hpp).
+// (workload/seal/startup_secrets.hpp).
 #include "contract/kube/contract.hpp"
 
 namespace baokeeper::contract {

@@ -1,18 +1,18 @@
 // A Kubernetes API server in memory that tells the truth: resourceVersions, server-side apply with
 // field ownership, finalizers, immutable fields, defaults, selectors, pages and watches as
 // kube-apiserver 1.34 has them (test/contract/kube compares the two). It answers at once and never
-// waits; ApiClient and HttpFront put it behind the reactor. Controllers (sim/kube/controllers.hpp)
-// are separate. Not here: admission webhooks, RBAC (see `authorize`), schemas
-// of built-in kinds (unknown fields are kept). Lifetime: outlives its clients, watches and
-// controllers. Reactor thread only.
+// waits; ApiClient and HttpFront put it behind the reactor. Controllers
+// (sim/kube/controllers/controllers.hpp) are separate. Not here: admission webhooks, RBAC (see
+// `authorize`), schemas of built-in kinds (unknown fields are kept). Lifetime: outlives its
+// clients, watches and controllers. Reactor thread only.
 #pragma once
 
-#include "sim/kube/custom_schemas.hpp"
-#include "sim/kube/defaults.hpp"
-#include "sim/kube/field_rules.hpp"
-#include "sim/kube/ownership.hpp"
+#include "sim/kube/patch/field_rules.hpp"
+#include "sim/kube/patch/ownership.hpp"
 #include "sim/kube/request.hpp"
 #include "sim/kube/resource_table.hpp"
+#include "sim/kube/schema/custom_schemas.hpp"
+#include "sim/kube/schema/defaults.hpp"
 #include "sim/kube/server_watch.hpp"
 #include "sim/kube/store.hpp"
 #include "sim/kube/token_issuer.hpp"

@@ -1,8 +1,8 @@
 // What every write ends with: server fields, defaults, owners, validation, generation, and the
 // store unless nothing changed.
+#include "sim/kube/controllers/sidecar.hpp"
 #include "sim/kube/kinds.hpp"
-#include "sim/kube/schema_rules_check.hpp"
-#include "sim/kube/sidecar.hpp"
+#include "sim/kube/schema/schema_rules_check.hpp"
 #include "sim/kube/write.hpp"
 
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 // Reads: get, list in pages, watch, and the paths that are no resources.
 #include "sim/kube/api_server.hpp"
-#include "sim/kube/discovery.hpp"
+#include "sim/kube/http/discovery.hpp"
 #include "sim/kube/kinds.hpp"
 
 #include "baokeeper/base/base64.hpp"

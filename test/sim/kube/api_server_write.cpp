@@ -1,9 +1,9 @@
 // Writes: create, update, merge patch and apply, up to what they share (finish).
 #include "sim/kube/api_server.hpp"
-#include "sim/kube/field_merge.hpp"
 #include "sim/kube/kinds.hpp"
-#include "sim/kube/strategic_patch.hpp"
-#include "sim/kube/typed_patch.hpp"
+#include "sim/kube/patch/field_merge.hpp"
+#include "sim/kube/patch/strategic_patch.hpp"
+#include "sim/kube/patch/typed_patch.hpp"
 #include "sim/kube/write.hpp"
 
 #include <fmt/format.h>

@@ -1,6 +1,6 @@
 #include "sim/sandbox/bao_front.hpp"
 
-#include "sim/bao/pod_volumes.hpp"
+#include "sim/bao/node/pod_volumes.hpp"
 
 #include "baokeeper/telemetry/log.hpp"
 

@@ -3,11 +3,11 @@
 // at once. Reactor thread only.
 #pragma once
 
-#include "sim/bao/kubelet.hpp"
+#include "sim/bao/node/kubelet.hpp"
 #include "sim/kube/api_client.hpp"
-#include "sim/kube/controllers.hpp"
-#include "sim/kube/http_front.hpp"
-#include "sim/kube/instant_node.hpp"
+#include "sim/kube/controllers/controllers.hpp"
+#include "sim/kube/controllers/instant_node.hpp"
+#include "sim/kube/http/http_front.hpp"
 #include "sim/sandbox/bao_front.hpp"
 
 #include <boost/asio/io_context.hpp>

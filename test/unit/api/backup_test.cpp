@@ -3,7 +3,7 @@
 #include "baokeeper/api/backup.hpp"
 
 #include "golden/golden.hpp"
-#include "sim/kube/custom_schemas.hpp"
+#include "sim/kube/schema/custom_schemas.hpp"
 
 #include "baokeeper/api/store_target.hpp"
 

@@ -1,7 +1,7 @@
 #include "baokeeper/api/operation.hpp"
 
 #include "golden/golden.hpp"
-#include "sim/kube/custom_schemas.hpp"
+#include "sim/kube/schema/custom_schemas.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
 

@@ -1,6 +1,6 @@
 // Entries of spec.plugins that are refused or accepted, and fields that need a later OpenBao.
 #include "golden/golden.hpp"
-#include "sim/kube/custom_schemas.hpp"
+#include "sim/kube/schema/custom_schemas.hpp"
 
 #include "baokeeper/api/least_versions.hpp"
 #include "baokeeper/api/plugins.hpp"

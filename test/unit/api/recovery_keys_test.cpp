@@ -1,5 +1,5 @@
 // spec.recoveryKeys: a key that cannot encrypt would be noticed only when the cluster is made.
-#include "../../../src/api/pgp_key.hpp"
+#include "../../../src/api/validation/pgp_key.hpp"
 #include "golden/golden.hpp"
 
 #include "baokeeper/api/supported.hpp"

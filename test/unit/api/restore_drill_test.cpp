@@ -1,7 +1,7 @@
 // spec.backup.restoreTest and its status: what is read, what is refused, and that the status
 // survives.
 #include "golden/golden.hpp"
-#include "sim/kube/custom_schemas.hpp"
+#include "sim/kube/schema/custom_schemas.hpp"
 
 #include "baokeeper/api/backup.hpp"
 

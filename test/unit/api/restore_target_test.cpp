@@ -2,7 +2,7 @@
 #include "baokeeper/api/restore_target.hpp"
 
 #include "golden/golden.hpp"
-#include "sim/kube/custom_schemas.hpp"
+#include "sim/kube/schema/custom_schemas.hpp"
 
 #include "baokeeper/api/names.hpp"
 

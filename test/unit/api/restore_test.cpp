@@ -3,7 +3,7 @@
 #include "baokeeper/api/restore.hpp"
 
 #include "golden/golden.hpp"
-#include "sim/kube/custom_schemas.hpp"
+#include "sim/kube/schema/custom_schemas.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -3,7 +3,7 @@
 #include "baokeeper/api/supported.hpp"
 
 #include "golden/golden.hpp"
-#include "sim/kube/custom_schemas.hpp"
+#include "sim/kube/schema/custom_schemas.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 // The command line that executor Jobs are rendered with is one that the program understands, and a
 // result is always written.
-#include "../../../src/app/commands.hpp"
+#include "../../../src/app/commands/commands.hpp"
 
 #include "baokeeper/api/cluster.hpp"
 #include "baokeeper/job/result.hpp"

@@ -1,4 +1,4 @@
-#include "../../../src/app/metrics_certificate.hpp"
+#include "../../../src/app/endpoints/metrics_certificate.hpp"
 
 #include "baokeeper/async/clock.hpp"
 #include "baokeeper/pki/issue.hpp"

@@ -1,8 +1,8 @@
 #include "../../../src/app/operator_flags.hpp"
 
-#include "../../../src/app/definitions.hpp"
-#include "../../../src/app/endpoints.hpp"
+#include "../../../src/app/endpoints/endpoints.hpp"
 
+#include "baokeeper/crds/definitions.hpp"
 #include "baokeeper/runtime/election_fsm.hpp"
 
 #include <gtest/gtest.h>
@@ -67,9 +67,9 @@ TEST(OperatorFlags, TheApiGroupCountsAtOnceAndForTheDefinitionsToo) {
   EXPECT_THROW(parse({"--api-group=example.com"}), CLI::ValidationError);
   parse({"--api-group=kubebao.org"});
   EXPECT_EQ(kube::kOpenBaoClusters.group, "kubebao.org");
-  const auto moved = definitions();
+  const auto moved = crds::definitions();
   kube::serve_api_group(kube::kApiGroups[0]);
-  const auto usual = definitions();
+  const auto usual = crds::definitions();
   ASSERT_EQ(moved.size(), usual.size());
   for (std::size_t i = 0; i < moved.size(); ++i) {
     const std::string plural(kube::text_at(usual[i], {"spec", "names", "plural"}));

@@ -1,6 +1,6 @@
 // The command line and environment that restore Jobs are rendered with are ones that the program
 // understands, to the last flag, and a report is always left.
-#include "../../../src/app/commands.hpp"
+#include "../../../src/app/commands/commands.hpp"
 
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/base/duration.hpp"

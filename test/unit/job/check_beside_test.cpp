@@ -1,5 +1,5 @@
 // A thread finds what the check alone finds, and ends with its owner.
-#include "../../../src/job/check_beside.hpp"
+#include "../../../src/job/snapshot/check_beside.hpp"
 
 #include "unit/snapshot/archive.hpp"
 

@@ -4,7 +4,7 @@
 // the server's own index where it is not the leader's, and ! where it does not answer.
 #pragma once
 
-#include "../../../src/job/peer_fsm.hpp"
+#include "../../../src/job/raft/peer_fsm.hpp"
 
 #include <gtest/gtest.h>
 

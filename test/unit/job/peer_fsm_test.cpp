@@ -1,10 +1,10 @@
 // The actions on the Raft configuration as dialogues: what the servers show, and what is done.
-#include "../../../src/job/hand_over_fsm.hpp"
-#include "../../../src/job/join_fsm.hpp"
-#include "../../../src/job/promote_fsm.hpp"
-#include "../../../src/job/remove_fsm.hpp"
-#include "../../../src/job/repair_fsm.hpp"
-#include "../../../src/job/sync_fsm.hpp"
+#include "../../../src/job/raft/hand_over_fsm.hpp"
+#include "../../../src/job/raft/join_fsm.hpp"
+#include "../../../src/job/raft/promote_fsm.hpp"
+#include "../../../src/job/raft/remove_fsm.hpp"
+#include "../../../src/job/raft/repair_fsm.hpp"
+#include "../../../src/job/raft/sync_fsm.hpp"
 #include "peer_board.hpp"
 
 namespace baokeeper::job {

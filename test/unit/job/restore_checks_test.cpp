@@ -1,5 +1,5 @@
 // What is compared before a snapshot is sent: which doubts force may set aside, and which not.
-#include "../../../src/job/restore_checks.hpp"
+#include "../../../src/job/restore/restore_checks.hpp"
 
 #include <gtest/gtest.h>
 

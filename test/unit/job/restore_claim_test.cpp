@@ -1,5 +1,5 @@
 // Which OpenBaoRestore lets its Job send a snapshot, and which pod it may be sent to.
-#include "../../../src/job/restore_claim.hpp"
+#include "../../../src/job/restore/restore_claim.hpp"
 
 #include <gtest/gtest.h>
 

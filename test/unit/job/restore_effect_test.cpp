@@ -1,5 +1,5 @@
 // What is believed of a server that took a snapshot, by what is seen afterwards.
-#include "../../../src/job/restore_effect.hpp"
+#include "../../../src/job/restore/restore_effect.hpp"
 
 #include <gtest/gtest.h>
 

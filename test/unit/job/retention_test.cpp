@@ -1,5 +1,5 @@
 // What retention does in a real bucket's words: with versions, with archives.
-#include "../../../src/job/retention.hpp"
+#include "../../../src/job/snapshot/retention.hpp"
 
 #include "unit/objectstore/fake_s3.hpp"
 

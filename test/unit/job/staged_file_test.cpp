@@ -1,5 +1,5 @@
 // The file that a snapshot waits in: nobody else's, and gone however the process ends.
-#include "../../../src/job/staged_file.hpp"
+#include "../../../src/job/restore/staged_file.hpp"
 
 #include "coro.hpp"
 

@@ -1,5 +1,5 @@
 // The dialogue of a step-down: what is asked, in which order, and how it may end.
-#include "../../../src/job/step_down_fsm.hpp"
+#include "../../../src/job/raft/step_down_fsm.hpp"
 
 #include <gtest/gtest.h>
 

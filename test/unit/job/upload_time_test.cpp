@@ -1,5 +1,5 @@
 // Whether a server waits for a whole snapshot.
-#include "../../../src/job/upload_time.hpp"
+#include "../../../src/job/snapshot/upload_time.hpp"
 
 #include <gmock/gmock.h>
 

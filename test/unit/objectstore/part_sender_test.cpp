@@ -1,4 +1,4 @@
-#include "part_sender.hpp"
+#include "transfer/part_sender.hpp"
 
 #include "coro.hpp"
 

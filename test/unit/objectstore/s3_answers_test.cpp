@@ -1,8 +1,8 @@
 #include "s3/s3_answers.hpp"
 
 #include "digest.hpp"
-#include "part_plan.hpp"
 #include "s3/parts_verifier.hpp"
+#include "transfer/part_plan.hpp"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 // broken; chance comes from outside.
 #pragma once
 
-#include "upgrade_cluster.hpp"
+#include "upgrade/upgrade_cluster.hpp"
 
 #include "baokeeper/base/version.hpp"
 

@@ -1,8 +1,8 @@
 // Decisions about restore tests, one by one: what the stories of the scenario tier show in a whole
 // world.
-#include "../../../src/operations/drill/decide.hpp"
-#include "../../../src/operations/drill/next_status.hpp"
-#include "../../../src/operations/drill/observe.hpp"
+#include "../../../src/operations/restore_test/decide.hpp"
+#include "../../../src/operations/restore_test/next_status.hpp"
+#include "../../../src/operations/restore_test/observe.hpp"
 
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/resources/restore_test.hpp"

@@ -1,4 +1,4 @@
-#include "findings.hpp"
+#include "doctor/findings.hpp"
 #include "played_kubectl.hpp"
 
 #include "baokeeper/base/duration.hpp"

@@ -1,6 +1,6 @@
 // Pages as people see them. Each pages/NAME.json is a cluster as the API server shows one, with its
 // pods and what its servers say; NAME.txt is the page. BAOKEEPER_REWRITE=1 writes the pages anew.
-#include "status_page.hpp"
+#include "output/status_page.hpp"
 
 #include "baokeeper/base/duration.hpp"
 

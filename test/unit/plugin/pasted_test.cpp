@@ -1,5 +1,5 @@
 // Commands in the plugin's text, as somebody pastes them who typed flags of kubectl.
-#include "pasted.hpp"
+#include "output/pasted.hpp"
 
 #include <gtest/gtest.h>
 

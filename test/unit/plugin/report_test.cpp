@@ -1,6 +1,6 @@
 // Secrets are planted wherever a cluster may have some; none may be in the file that is written.
 #include "played_kubectl.hpp"
-#include "redact.hpp"
+#include "report/redact.hpp"
 
 #include <gtest/gtest.h>
 

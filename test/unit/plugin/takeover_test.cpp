@@ -1,8 +1,8 @@
-#include "takeover.hpp"
+#include "takeover/takeover.hpp"
 
-#include "findings.hpp"
-#include "gzip.hpp"
+#include "doctor/findings.hpp"
 #include "played_kubectl.hpp"
+#include "report/gzip.hpp"
 
 #include "baokeeper/base/base64.hpp"
 

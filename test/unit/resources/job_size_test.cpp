@@ -1,6 +1,6 @@
 // How much memory, room and time the Jobs that move snapshots get, as their size asks for it.
-#include "../../../src/resources/executor_parts.hpp"
-#include "../../../src/resources/store_job.hpp"
+#include "../../../src/resources/jobs/executor_parts.hpp"
+#include "../../../src/resources/jobs/store_job.hpp"
 #include "golden/golden.hpp"
 
 #include "baokeeper/base/snapshot_size.hpp"

@@ -2,7 +2,7 @@
 // operator renders them.
 #include "sim/bao/hcl.hpp"
 #include "sim/bao/logical.hpp"
-#include "sim/bao/probe_schedule.hpp"
+#include "sim/bao/node/probe_schedule.hpp"
 #include "sim/bao/server_config.hpp"
 
 #include <gtest/gtest.h>

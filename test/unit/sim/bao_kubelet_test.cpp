@@ -2,7 +2,7 @@
 // restart and stop, and what they leave.
 #include "coro.hpp"
 #include "sim/bao/client.hpp"
-#include "sim/bao/kubelet.hpp"
+#include "sim/bao/node/kubelet.hpp"
 #include "sim/kube/api_client.hpp"
 #include "sim/kube/api_server.hpp"
 

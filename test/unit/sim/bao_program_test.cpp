@@ -2,10 +2,10 @@
 // servers, through Job, pod, ServiceAccount token and JWT login.
 #include "coro.hpp"
 #include "sim/bao/client.hpp"
-#include "sim/bao/kubelet.hpp"
+#include "sim/bao/node/kubelet.hpp"
 #include "sim/kube/api_client.hpp"
 #include "sim/kube/api_server.hpp"
-#include "sim/kube/controllers.hpp"
+#include "sim/kube/controllers/controllers.hpp"
 
 #include "baokeeper/job/result.hpp"
 #include "baokeeper/pki/jwks.hpp"

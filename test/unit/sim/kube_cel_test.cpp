@@ -1,6 +1,6 @@
 // The rules of CustomResourceDefinitions: expressions, and what our own definitions refuse.
 #include "sim/kube/api_server.hpp"
-#include "sim/kube/cel.hpp"
+#include "sim/kube/schema/cel.hpp"
 
 #include <gtest/gtest.h>
 

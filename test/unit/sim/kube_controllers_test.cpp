@@ -1,7 +1,7 @@
 // The miniature controllers: StatefulSets, garbage, Jobs, namespaces, claims.
-#include "sim/kube/controllers.hpp"
-#include "sim/kube/instant_node.hpp"
-#include "sim/kube/stateful_set_revisions.hpp"
+#include "sim/kube/controllers/controllers.hpp"
+#include "sim/kube/controllers/instant_node.hpp"
+#include "sim/kube/controllers/stateful_set_revisions.hpp"
 
 #include <gtest/gtest.h>
 

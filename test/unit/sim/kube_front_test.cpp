@@ -1,8 +1,8 @@
 // The simulated API over HTTP: routes, users, refusals, discovery and counts. That HttpApi
 // understands it all is shown by the contract.
-#include "sim/kube/discovery.hpp"
-#include "sim/kube/http_front.hpp"
-#include "sim/kube/table.hpp"
+#include "sim/kube/http/discovery.hpp"
+#include "sim/kube/http/http_front.hpp"
+#include "sim/kube/http/table.hpp"
 
 #include "baokeeper/net/http_client.hpp"
 

@@ -1,4 +1,4 @@
-#include "sim/kube/protobuf.hpp"
+#include "sim/kube/http/protobuf.hpp"
 
 #include "baokeeper/kube/object.hpp"
 

@@ -1,5 +1,5 @@
 // What kubectl sends when somebody edits an object of a built-in kind.
-#include "sim/kube/strategic_patch.hpp"
+#include "sim/kube/patch/strategic_patch.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "../../../src/workload/decide_adopted_upgrade.hpp"
+#include "../../../src/workload/prepare/decide_adopted_upgrade.hpp"
 
 #include <gtest/gtest.h>
 

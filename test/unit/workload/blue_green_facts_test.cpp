@@ -1,8 +1,8 @@
 // What status says of a blue-green upgrade, for each state that its record can be in; and that
 // every sentence which leaves something to a person has the command and the page.
-#include "../../../src/workload/blue_green_facts.hpp"
+#include "../../../src/workload/report/blue_green_facts.hpp"
 
-#include "../../../src/workload/upgrade_facts.hpp"
+#include "../../../src/workload/report/upgrade_facts.hpp"
 
 #include <gtest/gtest.h>
 

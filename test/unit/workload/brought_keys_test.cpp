@@ -1,4 +1,4 @@
-#include "../../../src/workload/brought_keys.hpp"
+#include "../../../src/workload/seal/brought_keys.hpp"
 
 #include <gtest/gtest.h>
 

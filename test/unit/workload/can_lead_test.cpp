@@ -1,6 +1,6 @@
 // Restarts and servers that vote although they cannot lead, or are not Ready.
-#include "../../../src/workload/decide_rollout.hpp"
-#include "../../../src/workload/decide_stale_cache.hpp"
+#include "../../../src/workload/rollout/decide_rollout.hpp"
+#include "../../../src/workload/rollout/decide_stale_cache.hpp"
 #include "observations.hpp"
 
 #include "baokeeper/base/duration.hpp"

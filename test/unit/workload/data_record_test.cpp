@@ -1,7 +1,7 @@
 // What is recorded on the data volumes, and how a cluster without status goes on from it.
-#include "../../../src/workload/data_record.hpp"
+#include "../../../src/workload/return/data_record.hpp"
 
-#include "../../../src/workload/decide_return.hpp"
+#include "../../../src/workload/return/decide_return.hpp"
 #include "observations.hpp"
 
 #include <gmock/gmock.h>

@@ -1,4 +1,4 @@
-#include "../../../src/workload/decide_empty_volume.hpp"
+#include "../../../src/workload/raft/decide_empty_volume.hpp"
 #include "observations.hpp"
 
 #include <gtest/gtest.h>

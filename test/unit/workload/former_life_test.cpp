@@ -1,5 +1,5 @@
 // Whether a new cluster may begin beside volumes of an earlier one.
-#include "../../../src/workload/former_life.hpp"
+#include "../../../src/workload/return/former_life.hpp"
 
 #include "observations.hpp"
 

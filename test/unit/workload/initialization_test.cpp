@@ -1,4 +1,4 @@
-#include "../../../src/workload/decide_initialization.hpp"
+#include "../../../src/workload/bootstrap/decide_initialization.hpp"
 #include "observations.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "../../../src/workload/decide_members.hpp"
+#include "../../../src/workload/raft/decide_members.hpp"
 #include "observations.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "../../../src/workload/decide_membership.hpp"
+#include "../../../src/workload/raft/decide_membership.hpp"
 #include "observations.hpp"
 
 #include <gtest/gtest.h>

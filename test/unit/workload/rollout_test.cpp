@@ -1,4 +1,4 @@
-#include "../../../src/workload/decide_rollout.hpp"
+#include "../../../src/workload/rollout/decide_rollout.hpp"
 #include "observations.hpp"
 
 #include <gtest/gtest.h>

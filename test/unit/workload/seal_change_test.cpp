@@ -1,4 +1,4 @@
-#include "../../../src/workload/decide_seal_change.hpp"
+#include "../../../src/workload/seal/decide_seal_change.hpp"
 #include "observations.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "../../../src/workload/decide_shrink.hpp"
+#include "../../../src/workload/raft/decide_shrink.hpp"
 #include "observations.hpp"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "../../../src/workload/startup_secrets.hpp"
+#include "../../../src/workload/seal/startup_secrets.hpp"
 
 #include "baokeeper/base/base64.hpp"
 

@@ -1,4 +1,4 @@
-#include "../../../src/workload/decide_storage.hpp"
+#include "../../../src/workload/storage/decide_storage.hpp"
 #include "observations.hpp"
 
 #include <gtest/gtest.h>

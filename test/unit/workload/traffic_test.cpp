@@ -1,5 +1,5 @@
 // Whom the Services select, and when other servers may start.
-#include "../../../src/workload/decide_traffic.hpp"
+#include "../../../src/workload/objects/decide_traffic.hpp"
 #include "observations.hpp"
 
 #include "baokeeper/api/blue_green.hpp"

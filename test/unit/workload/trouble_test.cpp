@@ -1,4 +1,4 @@
-#include "../../../src/workload/decide_trouble.hpp"
+#include "../../../src/workload/health/decide_trouble.hpp"
 #include "observations.hpp"
 
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 // What status says of an upgrade, for each state that its record can be in.
-#include "../../../src/workload/upgrade_facts.hpp"
+#include "../../../src/workload/report/upgrade_facts.hpp"
 
 #include <gtest/gtest.h>
 

@@ -1,5 +1,5 @@
 // Mistakes that are put into the machine on purpose, the bugs of an existing operator first.
-#include "../../../../src/operations/blue_green/decide.hpp"
+#include "../../../../src/operations/blue_green/decisions/decide.hpp"
 #include "parts.hpp"
 
 namespace baokeeper::operations::blue_green::model {

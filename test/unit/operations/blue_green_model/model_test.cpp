@@ -12,7 +12,7 @@
 //    person is asked.
 //
 // The same check finds mistakes that are put in on purpose, those of an existing operator first.
-#include "../../../../src/operations/blue_green/decide.hpp"
+#include "../../../../src/operations/blue_green/decisions/decide.hpp"
 #include "world.hpp"
 
 #include "baokeeper/base/hash.hpp"

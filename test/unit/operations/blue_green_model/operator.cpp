@@ -1,6 +1,6 @@
 // The operator in the model: what it sees, what its acts do, what it stores, and its mistakes.
 #include "../../../../src/operations/blue_green/by_hand.hpp"
-#include "../../../../src/operations/blue_green/decide.hpp"
+#include "../../../../src/operations/blue_green/decisions/decide.hpp"
 #include "world.hpp"
 
 #include <algorithm>

@@ -1,0 +1,97 @@
+#include "baokeeper/api/acme.hpp"
+
+#include "../validation/field_rules.hpp"
+#include "../validation/value_checks.hpp"
+
+#include "baokeeper/api/names.hpp"
+
+#include <algorithm>
+
+namespace baokeeper::api {
+namespace {
+
+constexpr std::string_view kCredentials = "/etc/bao/seal-creds/";
+
+/// What ends TLS in front of the servers hides from them who asks for which name.
+void check_acme_edge(const Cluster& cluster, Problems& problems) {
+  const auto& annotations = kube::object_at(cluster.spec, {"ingress", "annotations"});
+  const bool passes = std::any_of(annotations.begin(), annotations.end(), [](const auto& entry) {
+    return std::string_view(entry.key()).ends_with("ssl-passthrough");
+  });
+  if (kube::flag_at(cluster.spec, {"ingress", "enabled"}, false) && !passes) {
+    invalid(problems,
+            "spec.ingress",
+            "must hand TLS through with tls.mode ACME: set your controller's annotation for "
+            "ssl-passthrough in spec.ingress.annotations, or use spec.gateway with tlsPassthrough");
+  }
+  if (kube::flag_at(cluster.spec, {"gateway", "enabled"}, false) &&
+      !kube::flag_at(cluster.spec, {"gateway", "tlsPassthrough"}, false)) {
+    invalid(problems, "spec.gateway.tlsPassthrough", "must be true with tls.mode ACME");
+  }
+}
+
+}  // namespace
+
+std::optional<Acme> acme(const Cluster& cluster) {
+  if (!cluster.tls_enabled() || cluster.tls_mode() != TlsMode::Acme) {
+    return std::nullopt;
+  }
+  const auto& wanted = kube::object_at(cluster.spec, {"tls", "acme"});
+  const auto text = [&wanted](std::initializer_list<std::string_view> path) {
+    return std::string(kube::text_at(wanted, path));
+  };
+  Acme made;
+  made.directory = text({"directoryURL"});
+  made.email = text({"email"});
+  made.ca_secret = text({"caSecretRef", "name"});
+  made.ca_file = kube::text_at(cluster.spec, {"configuration", "acmeCARoot"});
+  for (const auto& domain : kube::array_at(wanted, {"domains"})) {
+    if (domain.is_string()) {
+      made.domains.emplace_back(domain.get_string());
+    }
+  }
+  if (made.domains.empty() && !text({"domain"}).empty()) {
+    made.domains.push_back(text({"domain"}));
+  }
+  if (made.domains.empty()) {
+    made.domains.push_back(acme_service_name(cluster) + "." + cluster.key.namespace_ + ".svc");
+  }
+  made.makes_claim = text({"sharedCache", "mode"}) == "ManagedPVC";
+  made.cache_claim =
+      made.makes_claim ? acme_claim_name(cluster) : text({"sharedCache", "existingClaimName"});
+  return made;
+}
+
+void check_acme(const Cluster& cluster, Problems& problems) {
+  const auto wanted = acme(cluster);
+  if (!wanted) {
+    return;
+  }
+  if (!wanted->directory.starts_with("https://")) {
+    invalid(problems,
+            "spec.tls.acme.directoryURL",
+            "must be the https:// address of an ACME directory, such as "
+            "https://acme-v02.api.letsencrypt.org/directory");
+  }
+  if (std::any_of(wanted->domains.begin(), wanted->domains.end(), [](const auto& domain) {
+        return domain.starts_with("*");
+      })) {
+    invalid(problems,
+            "spec.tls.acme.domains",
+            "has a wildcard, which a server cannot prove to own; write out the names");
+  }
+  if (!wanted->ca_file.empty() && !wanted->ca_secret.empty()) {
+    invalid(problems,
+            "spec.configuration.acmeCARoot",
+            "means the same as spec.tls.acme.caSecretRef; remove it");
+  } else if (!wanted->ca_file.empty() && !wanted->ca_file.starts_with(kCredentials)) {
+    invalid(
+        problems,
+        "spec.configuration.acmeCARoot",
+        "must be a file below /etc/bao/seal-creds, where the Secret with the seal's credentials "
+        "is; or remove it and name a Secret with ca.crt in spec.tls.acme.caSecretRef");
+  }
+  check_acme_edge(cluster, problems);
+}
+
+}  // namespace baokeeper::api

@@ -1,0 +1,171 @@
+#include "baokeeper/api/image_verification.hpp"
+
+#include "../member_codec.hpp"
+
+#include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/returning.hpp"
+#include "baokeeper/base/hash.hpp"
+#include "baokeeper/base/image_reference.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace baokeeper::api {
+namespace {
+
+using kube::text_at;
+
+std::string_view block_of(ImageUse use) {
+  return use == ImageUse::Server ? "imageVerification" : "operatorImageVerification";
+}
+
+const VerifiedImage* find_record(const std::vector<VerifiedImage>& images, std::string_view image) {
+  const auto found = std::find_if(
+      images.begin(), images.end(), [image](const auto& entry) { return entry.image == image; });
+  return found == images.end() ? nullptr : &*found;
+}
+
+void use_image(std::vector<UsedImage>& images, ImageUse use, std::string image, std::string path) {
+  const bool known = std::any_of(images.begin(), images.end(), [&image, use](const auto& entry) {
+    return entry.image == image && entry.use == use;
+  });
+  if (!known && !image.empty()) {
+    images.push_back({use, std::move(image), std::move(path)});
+  }
+}
+
+void use_programs(const Cluster& cluster,
+                  std::string_view operator_image,
+                  std::vector<UsedImage>& images) {
+  using enum ImageUse;
+  use_image(images, Program, init_image(cluster, operator_image), "spec.initContainer.image");
+  use_image(images, Program, executor_image(cluster, operator_image), "spec.upgrade.image");
+  if (backup_spec(cluster)) {
+    use_image(images, Program, backup_image(cluster, operator_image), "spec.backup.image");
+  }
+  const auto hook =
+      text_at(cluster.spec, {"upgrade", "blueGreen", "verification", "prePromotionHook", "image"});
+  use_image(images,
+            Program,
+            std::string(hook),
+            "spec.upgrade.blueGreen.verification.prePromotionHook.image");
+}
+
+std::string first_waiting(const Cluster& cluster, const std::vector<UsedImage>& images) {
+  for (const UsedImage& image : images) {
+    if (std::string why = why_not_started(cluster, image); !why.empty()) {
+      return why;
+    }
+  }
+  return {};
+}
+
+}  // namespace
+
+std::string ImagePolicy::key_id() const { return sha256_hex(public_key).substr(0, 16); }
+
+ImagePolicy image_policy(const Cluster& cluster, ImageUse use) {
+  const auto& block = kube::object_at(cluster.spec, {block_of(use)});
+  ImagePolicy policy;
+  policy.enabled = kube::flag_at(block, {"enabled"});
+  policy.blocks = text_at(block, {"failurePolicy"}) != "Warn";
+  policy.public_key = trimmed(text_at(block, {"publicKey"}));
+  policy.ca_secret = text_at(block, {"caSecretRef", "name"});
+  for (const auto& entry : kube::array_at(block, {"imagePullSecrets"})) {
+    const auto* secret = entry.if_object();
+    if (secret != nullptr && !text_at(*secret, {"name"}).empty()) {
+      policy.pull_secrets.emplace_back(text_at(*secret, {"name"}));
+    }
+  }
+  return policy;
+}
+
+std::vector<VerifiedImage> verified_images(const Object& status) {
+  std::vector<VerifiedImage> images;
+  for (const auto& entry : kube::array_at(status, {"workload", "images"})) {
+    if (const auto* object = entry.if_object()) {
+      images.push_back({std::string(text_at(*object, {"image"})),
+                        std::string(text_at(*object, {"digest"})),
+                        std::string(text_at(*object, {"key"})),
+                        kube::flag_at(*object, {"pinned"})});
+    }
+  }
+  return images;
+}
+
+kube::json::array to_json(const std::vector<VerifiedImage>& images) {
+  kube::json::array list;
+  for (const VerifiedImage& image : images) {
+    Object entry{{"image", image.image}, {"digest", image.digest}, {"key", image.key}};
+    if (image.pinned) {
+      entry["pinned"] = true;
+    }
+    list.emplace_back(std::move(entry));
+  }
+  return list;
+}
+
+std::string as_verified(const Cluster& cluster, std::string image) {
+  const auto images = verified_images(cluster.status);
+  const auto* known = find_record(images, image);
+  return known != nullptr && known->pinned ? with_digest(image, known->digest) : image;
+}
+
+std::string as_written(const Cluster& cluster, std::string image) {
+  for (const VerifiedImage& known : verified_images(cluster.status)) {
+    if (known.pinned && with_digest(known.image, known.digest) == image) {
+      return known.image;
+    }
+  }
+  return image;
+}
+
+std::vector<UsedImage> used_images(const Cluster& cluster,
+                                   std::string_view repository,
+                                   std::string_view operator_image) {
+  std::vector<UsedImage> images;
+  use_image(images,
+            ImageUse::Server,
+            as_written(cluster, wanted_release(cluster, repository).image),
+            "spec.image");
+  // It was read from the volumes, where others may write, too.
+  if (const auto release = cluster.release();
+      release && !cluster.initialized() &&
+      (is_returning(cluster) || !former_uids(cluster.status).empty())) {
+    use_image(
+        images, ImageUse::Server, as_written(cluster, release->image), "status.release.image");
+  }
+  use_programs(cluster, operator_image, images);
+  return images;
+}
+
+bool is_verified(const Cluster& cluster, const UsedImage& image) {
+  const ImagePolicy policy = image_policy(cluster, image.use);
+  if (!policy.enabled) {
+    return true;
+  }
+  const auto images = verified_images(cluster.status);
+  const auto* known = find_record(images, image.image);
+  return known != nullptr && known->key == policy.key_id() && (known->pinned || !policy.blocks);
+}
+
+std::string why_not_started(const Cluster& cluster, const UsedImage& image) {
+  return image_policy(cluster, image.use).blocks && !is_verified(cluster, image)
+             ? fmt::format("image {} ({}) has not been verified", image.image, image.path)
+             : std::string();
+}
+
+std::string unverified_program(const Cluster& cluster, std::string_view operator_image) {
+  std::vector<UsedImage> images;
+  use_programs(cluster, operator_image, images);
+  return first_waiting(cluster, images);
+}
+
+std::string unverified_image(const Cluster& cluster,
+                             std::string_view repository,
+                             std::string_view operator_image) {
+  return first_waiting(cluster, used_images(cluster, repository, operator_image));
+}
+
+}  // namespace baokeeper::api

@@ -1,0 +1,96 @@
+#include "baokeeper/api/read_replicas.hpp"
+
+#include "../validation/field_rules.hpp"
+
+#include "baokeeper/base/quantity.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace baokeeper::api {
+namespace {
+
+/// The leader sends every write to each of them.
+constexpr std::int64_t kMostReadReplicas = 100;
+/// "<c>-read-<10 characters>" is the revision label on their pods and must fit into 63.
+constexpr std::size_t kLongestReadName = 47;
+
+const Object& read_spec(const Cluster& cluster) {
+  return kube::object_at(cluster.spec, {"readReplicas"});
+}
+
+}  // namespace
+
+int read_replicas(const Cluster& cluster) {
+  return static_cast<int>(kube::number_at(read_spec(cluster), {"replicas"}));
+}
+
+bool read_service_wanted(const Cluster& cluster) {
+  return kube::flag_at(read_spec(cluster), {"service", "enabled"});
+}
+
+std::string read_set_name(const Cluster& cluster) { return cluster.key.name + "-read"; }
+
+std::string read_config_map_name(const Cluster& cluster) {
+  return cluster.key.name + "-config-read";
+}
+
+std::string read_budget_name(const Cluster& cluster) { return cluster.key.name + "-read-pdb"; }
+
+bool is_read_replica(const Cluster& cluster, std::string_view name) {
+  const std::string start = read_set_name(cluster) + "-";
+  return name.size() > start.size() && name.starts_with(start) &&
+         name.find_first_not_of("0123456789", start.size()) == std::string_view::npos;
+}
+
+Cluster as_read_replicas(const Cluster& cluster) {
+  Cluster made = cluster;
+  const Object& wanted = read_spec(cluster);
+  for (const auto& member : kube::object_at(wanted, {"storage"})) {
+    if (!is_missing(wanted.at("storage").as_object(), member.key())) {
+      kube::make_at(made.spec, {"storage"})[member.key()] = member.value();
+    }
+  }
+  if (const auto& own = kube::object_at(wanted, {"template", "resources"}); !own.empty()) {
+    made.spec["resources"] = own;
+  }
+  for (const auto* part : {"labels", "annotations"}) {
+    for (const auto& member : kube::object_at(wanted, {"template", "metadata", part})) {
+      kube::make_at(made.spec, {"podMetadata", part})[member.key()] = member.value();
+    }
+  }
+  return made;
+}
+
+void check_read_replicas(const Cluster& cluster, Problems& problems) {
+  const Object& wanted = read_spec(cluster);
+  const std::int64_t replicas = kube::number_at(wanted, {"replicas"});
+  if (replicas < 0 || replicas > kMostReadReplicas) {
+    invalid(problems,
+            "spec.readReplicas.replicas",
+            fmt::format("must be from 0 to {}: the leader sends every write to each of them",
+                        kMostReadReplicas));
+  } else if (replicas > 0 && cluster.key.name.size() > kLongestReadName) {
+    invalid(problems,
+            "spec.readReplicas.replicas",
+            "must be 0 for a cluster whose name has more than 47 characters, because the names of "
+            "these pods would be too long");
+  }
+  if (const auto size = kube::text_at(wanted, {"storage", "size"}); !size.empty()) {
+    const auto bytes = parse_quantity(size);
+    if (!bytes.ok() || !(*bytes > 0)) {
+      invalid(problems,
+              "spec.readReplicas.storage.size",
+              "must be a quantity above zero, such as 10Gi");
+    }
+  }
+  check_resources(kube::object_at(wanted, {"template", "resources"}),
+                  "spec.readReplicas.template.resources",
+                  problems);
+  check_pod_metadata(kube::object_at(wanted, {"template", "metadata"}),
+                     "spec.readReplicas.template.metadata",
+                     problems);
+}
+
+}  // namespace baokeeper::api

@@ -1,0 +1,138 @@
+#include "baokeeper/api/restore.hpp"
+
+#include "../member_codec.hpp"
+#include "../status/restore_status.hpp"
+
+#include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/program_image.hpp"
+#include "baokeeper/api/restore_target.hpp"
+
+#include <algorithm>
+
+namespace baokeeper::api {
+namespace {
+
+using kube::flag_at;
+using kube::object_at;
+using kube::text_at;
+
+constexpr std::string_view kUsualRole = "openbao-operator-restore";
+
+}  // namespace
+
+ClusterKey Restore::cluster() const {
+  return {key.namespace_, std::string(text_at(spec, {"cluster"}))};
+}
+
+RestoreSource Restore::source() const {
+  const Object& from = object_at(spec, {"source"});
+  return {.target = store_target(object_at(from, {"target"})),
+          .key = text(from, "key"),
+          .expected_digest = text(from, "expectedDigest"),
+          .expected_size = count(from, "expectedSize"),
+          .largest_size = count(from, "maxSnapshotSizeBytes"),
+          .expected_cluster_id = text(from, "expectedClusterID"),
+          .expected_version = plain_version(text(from, "expectedVersion"))};
+}
+
+bool Restore::force() const { return flag_at(spec, {"force"}); }
+
+bool Restore::override_lock() const { return flag_at(spec, {"overrideOperationLock"}); }
+
+bool Restore::fresh() const { return kube::at(spec, {"clusterTemplate"}).is_object(); }
+
+bool Restore::disposable() const {
+  return fresh() && text_at(spec, {"targetLifecycle"}) == "Disposable";
+}
+
+std::chrono::seconds Restore::cleanup_after() const {
+  return std::chrono::seconds{std::max<std::int64_t>(0, count(spec, "cleanupAfterSeconds"))};
+}
+
+std::string Restore::given_account() const {
+  return std::string(kube::text_at(spec, {"serviceAccountName"}));
+}
+
+bool Restore::skips_seal_check() const { return force() && !fresh(); }
+
+bool Restore::owes_cleanup() const {
+  return disposable() && status.target && status.target->cleanup != "Complete" &&
+         status.administrator_disposition != Disposition::Abandon;
+}
+
+bool Restore::has_finalizer(std::string_view finalizer) const {
+  return std::find(finalizers.begin(), finalizers.end(), finalizer) != finalizers.end();
+}
+
+bool Restore::settled() const {
+  const auto said = status.administrator_disposition;
+  return status.finished() || said == Disposition::Abandon ||
+         (said == Disposition::Resume && status.restart && status.restart->completed_at);
+}
+
+std::optional<Disposition> Restore::acknowledged() const {
+  const auto found = annotations.find(std::string(kRestoreAcknowledgeAnnotation));
+  if (found == annotations.end() || uid.empty() || !found->second.starts_with(uid + "/")) {
+    return std::nullopt;
+  }
+  return parse_disposition(std::string_view(found->second).substr(uid.size() + 1));
+}
+
+Result<Restore> parse_restore(Object object) {
+  Restore restore;
+  restore.key = kube::key_of(object);
+  if (restore.key.name.empty() || restore.key.namespace_.empty()) {
+    return make_error(ErrorKind::Malformed, "an OpenBaoRestore without a name or a namespace");
+  }
+  restore.uid = kube::uid_of(object);
+  restore.resource_version = kube::resource_version_of(object);
+  restore.generation = kube::number_at(object, {"metadata", "generation"});
+  restore.deleting = kube::is_deleting(object);
+  for (const auto& element : kube::array_at(object, {"metadata", "finalizers"})) {
+    if (const auto* finalizer = element.if_string()) {
+      restore.finalizers.emplace_back(*finalizer);
+    }
+  }
+  for (const auto& member : object_at(object, {"metadata", "annotations"})) {
+    if (const auto* value = member.value().if_string()) {
+      restore.annotations.emplace(std::string(member.key()), std::string(*value));
+    }
+  }
+  restore.status = parse_restore_status(object_at(object, {"status"}));
+  if (auto* spec = object["spec"].if_object()) {
+    restore.spec = std::move(*spec);
+  }
+  return restore;
+}
+
+std::string restore_holder(const Restore& restore) { return "openbaorestore/" + restore.key.name; }
+
+std::string restore_role(const Restore& restore, const Cluster& cluster) {
+  if (restore.fresh()) {
+    return {};  // what the operator got when it made the cluster: restore_token_secret()
+  }
+  const auto wanted = trimmed(text_at(restore.spec, {"jwtAuthRole"}));
+  if (!wanted.empty() || !cluster.oidc()) {
+    return wanted;
+  }
+  const auto made = trimmed(text_at(cluster.spec, {"restore", "jwtAuthRole"}));
+  return made.empty() ? std::string(kUsualRole) : made;
+}
+
+std::string restore_token_secret(const Restore& restore, const Cluster& cluster) {
+  if (restore.fresh()) {
+    return root_token_name(cluster);
+  }
+  return restore_role(restore, cluster).empty()
+             ? trimmed(text_at(restore.spec, {"tokenSecretRef", "name"}))
+             : "";
+}
+
+std::string restore_image(const Restore& restore,
+                          const Cluster& cluster,
+                          std::string_view operator_image) {
+  return program_image_or(text_at(restore.spec, {"image"}), backup_image(cluster, operator_image));
+}
+
+}  // namespace baokeeper::api

@@ -1,0 +1,99 @@
+// From the command line of `baokeeper job restore` to what it works with.
+#include "../common/input_text.hpp"
+
+#include "baokeeper/base/duration.hpp"
+#include "baokeeper/job/restore.hpp"
+#include "baokeeper/snapshot/manifest.hpp"
+
+#include <utility>
+
+namespace baokeeper::job {
+namespace {
+
+std::optional<Error> missing(const RestoreFlags& flags) {
+  const std::pair<const char*, const std::string&> needed[] = {
+      {"--operation", flags.operation},
+      {"--request", flags.request},
+      {"--pod-name", flags.pod_name},
+      {"--pod-uid", flags.pod_uid},
+      {"--scratch", flags.scratch},
+      {"--deadline", flags.deadline},
+  };
+  for (const auto& [flag, value] : needed) {
+    if (value.empty()) {
+      return bad_input(std::string(flag) + " is missing");
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+Result<RestoreInputs> make_inputs(const RestoreFlags& flags,
+                                  LoginInputs login,
+                                  std::shared_ptr<const std::string> ca_pem) {
+  if (const auto error = missing(flags)) {
+    return *error;
+  }
+  auto servers = make_servers(flags.servers, ca_pem);
+  if (!servers.ok()) {
+    return servers.error();
+  }
+  if (!objectstore::is_key(flags.key)) {
+    return bad_input("--key: \"" + flags.key + "\" is not a key of an object");
+  }
+  if (!flags.expected_digest.empty() && !snapshot::is_digest(flags.expected_digest)) {
+    return bad_input("--expected-digest must be \"sha256:\" and 64 hex digits");
+  }
+  const auto deadline = parse_rfc3339(flags.deadline);
+  if (!deadline.ok()) {
+    return bad_input("--deadline: " + flags.deadline +
+                     " is not a time such as 2027-01-15T03:00:00Z");
+  }
+  const auto timeout = parse_timeout(flags.timeout);
+  if (!timeout.ok()) {
+    return timeout.error();
+  }
+  return RestoreInputs{.operation = flags.operation,
+                       .request = {flags.servers.ns, flags.request},
+                       .ns = flags.servers.ns,
+                       .cluster = flags.servers.cluster,
+                       .servers = std::move(servers).value(),
+                       .login = std::move(login),
+                       .key = flags.key,
+                       .expected = {flags.expected_digest,
+                                    flags.expected_size,
+                                    flags.expected_cluster_id,
+                                    flags.expected_version,
+                                    flags.largest_size},
+                       .force = flags.force,
+                       .deadline = deadline.value(),
+                       .pod_name = flags.pod_name,
+                       .pod_uid = flags.pod_uid,
+                       .scratch = flags.scratch,
+                       .timeout = timeout.value(),
+                       .audit = flags.audit};
+}
+
+Result<RestoreInputs> read_inputs(const RestoreFlags& flags) {
+  auto login = read_login(flags.login);
+  if (!login.ok()) {
+    return login.error();
+  }
+  auto roots = read_roots(flags.servers);
+  if (!roots.ok()) {
+    return roots.error();
+  }
+  return make_inputs(flags, std::move(login).value(), std::move(roots).value());
+}
+
+RestoreReport bad_input(const RestoreFlags& flags, const Error& error) {
+  RestoreReport report;
+  report.operation = flags.operation;
+  report.failure = RestoreFailure::Config;
+  report.reason = error.shown_reason();
+  report.message = error.message;
+  return report;
+}
+
+}  // namespace baokeeper::job

@@ -1,0 +1,394 @@
+#include "restore_steps.hpp"
+
+#include "../common/patience.hpp"
+#include "../common/sign_in.hpp"
+#include "../common/small_objects.hpp"
+#include "../snapshot/check_beside.hpp"
+
+#include "baokeeper/async/deadline.hpp"
+#include "baokeeper/objectstore/problem.hpp"
+#include "baokeeper/snapshot/object_key.hpp"
+#include "baokeeper/telemetry/log.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace baokeeper::job {
+namespace {
+
+using objectstore::Problem;
+using objectstore::problem_of;
+using std::chrono::seconds;
+
+constexpr seconds kSearch{60};
+constexpr seconds kRestoreStall{60};  // without a byte from the store
+
+// With these words a server says that it has read the body and will do nothing with it. Others of
+// the same status come from anywhere in it.
+constexpr std::array kRefusals{"failed to read snapshot file",
+                               "failed to decompress snapshot",
+                               "failed checking integrity of snapshot",
+                               "hash check failed"};
+
+bool is_refusal(const Error& error) {
+  const auto says = [&](const char* words) {
+    return error.message.find(words) != std::string::npos;
+  };
+  return error.http_status == 400 || error.http_status == 403 ||
+         (error.http_status == 500 && std::ranges::any_of(kRefusals, says));
+}
+
+/// The server's own words propose to force it then, which would leave the whole cluster sealed.
+bool is_of_another_seal(const Error& error) {
+  return error.message.find("different autoseal key") != std::string::npos;
+}
+
+RestoreTrouble refused(const std::string& pod, const Error& error) {
+  RestoreTrouble trouble{RestoreFailure::Refused,
+                         error.shown_reason(),
+                         "server " + pod + " refused the snapshot: " + error.message};
+  if (error.message.find("i/o timeout") != std::string::npos) {
+    trouble.reason = "UploadTooSlow";
+    trouble.message =
+        "server " + pod +
+        " stopped reading before it had the whole snapshot, because that took too "
+        "long. Set spec.runtime.restartAt of the cluster to a new value: restarted "
+        "servers read for an hour. Then create the restore again. The server's words: " +
+        error.message;
+  }
+  if (is_of_another_seal(error)) {
+    trouble.reason = "SealMismatch";
+    trouble.message =
+        "the snapshot needs another seal key than the servers have. Do not force it, or every "
+        "server stays sealed: restore it into servers that have its key. The server's words: " +
+        error.message;
+  }
+  return trouble;
+}
+
+}  // namespace
+
+struct RestoreSteps::Step {
+  async::Task<RestoreOutcome> (RestoreSteps::*perform)();
+  RestoreFailure failure;  // of what is cut off in it, as long as nothing is sent
+  const char* doing;
+};
+
+constexpr RestoreSteps::Step RestoreSteps::kSteps[] = {
+    {&RestoreSteps::look, RestoreFailure::Storage, "looking for the object in the store"},
+    {&RestoreSteps::stage, RestoreFailure::Storage, "fetching the snapshot from the store"},
+    {&RestoreSteps::find_leader, RestoreFailure::Leader, "looking for the leader"},
+    {&RestoreSteps::log_in, RestoreFailure::Login, "logging in"},
+    {&RestoreSteps::probe, RestoreFailure::Login, "looking up its own login"},
+    {&RestoreSteps::check_time, RestoreFailure::Leader, "measuring how fast it reaches the server"},
+    {&RestoreSteps::claim, RestoreFailure::Claim, "writing its claim into the restore's status"},
+    {&RestoreSteps::submit, RestoreFailure::Leader, "sending the snapshot"},
+    {&RestoreSteps::verify, RestoreFailure::Unverified, "waiting for the server to restore it"},
+};
+
+RestoreSteps::RestoreSteps(boost::asio::io_context& context,
+                           async::Clock& clock,
+                           bao::Client& client,
+                           objectstore::Store& store,
+                           kube::Api& kube,
+                           const RestoreInputs& inputs,
+                           const Restore::Tell& tell)
+    : clock_(clock),
+      client_(client),
+      store_(store),
+      inputs_(inputs),
+      tell_(tell),
+      search_(context, clock, client, inputs.servers),
+      upload_time_(clock, client, kube, inputs),
+      claim_(clock, kube, inputs),
+      step_(kSteps) {
+  stored_.key = inputs.key;
+}
+
+async::Task<RestoreOutcome> RestoreSteps::run() {
+  RestoreOutcome trouble;
+  for (const auto& step : kSteps) {
+    step_ = &step;
+    const bool told = tell_(report(cut_off("Ended", "the process ended")));
+    if (!told && submission_ == Submission::NotSent) {
+      trouble = cut_off("ReportUnwritable", "the Job could not write its report");
+      break;
+    }
+    auto performing = (this->*step.perform)();
+    trouble = co_await std::move(performing);
+    if (trouble) {
+      break;
+    }
+  }
+  file_.reset();
+  token_ = {};
+  co_return trouble;
+}
+
+RestoreTrouble RestoreSteps::cut_off(std::string reason, const std::string& why) const {
+  RestoreTrouble trouble{step_->failure, std::move(reason), why + " while " + step_->doing};
+  if (submission_ == Submission::Unknown) {
+    trouble.failure = RestoreFailure::Unknown;
+  } else if (submission_ == Submission::Accepted) {
+    trouble.failure = RestoreFailure::Unverified;
+  }
+  return trouble;
+}
+
+RestoreReport RestoreSteps::report(const RestoreOutcome& trouble) const {
+  RestoreReport report{.operation = inputs_.operation,
+                       .failure = trouble ? trouble->failure : RestoreFailure::None,
+                       .reason = trouble ? trouble->reason : "",
+                       .message = trouble ? trouble->message
+                                          : "the snapshot is restored: the server leads with its "
+                                            "data",
+                       .submission = submission_,
+                       .verified = !trouble,
+                       .target = leader_.pod,
+                       .key = inputs_.key,
+                       .digest = staged_.digest,
+                       .size = staged_.size,
+                       .version = leader_.health.version};
+  if (const auto* manifest = fitting_manifest(stored_)) {
+    report.snapshot_version = manifest->version;
+  }
+  if (effect_ && effect_->sight().leader) {
+    report.cluster_id = effect_->sight().leader->health.cluster_id;
+    report.version = effect_->sight().leader->health.version;
+  }
+  return report;
+}
+
+async::Task<RestoreOutcome> RestoreSteps::look() {
+  const auto found = co_await store_.head(inputs_.key);
+  if (!found.ok()) {
+    co_return trouble_of(RestoreFailure::Storage, found.error());
+  }
+  stored_.size = found->size;
+  auto looking = look_at_manifest();
+  auto trouble = co_await std::move(looking);
+  if (!trouble) {
+    trouble = doubt_of(stored_, inputs_.expected, inputs_.force);
+  }
+  co_return trouble ? trouble : doubt_of_audit(stored_, inputs_.audit);
+}
+
+async::Task<RestoreOutcome> RestoreSteps::look_at_manifest() {
+  auto reading = get_text(store_, snapshot::manifest_key(inputs_.key), snapshot::kLargestManifest);
+  const auto text = co_await std::move(reading);
+  if (text.ok()) {
+    stored_.has_manifest = true;
+    stored_.manifest = snapshot::parse_manifest(*text);
+    co_return std::nullopt;
+  }
+  const auto problem = problem_of(text.error());
+  stored_.has_manifest = problem == Problem::TooLarge;
+  // Who may not list a bucket is refused where an object is missing; force does without it.
+  const bool hidden = problem == Problem::AccessDenied && inputs_.force;
+  if (problem == Problem::TooLarge || problem == Problem::ObjectMissing || hidden) {
+    co_return std::nullopt;
+  }
+  co_return trouble_of(RestoreFailure::Storage, text.error());
+}
+
+async::Task<RestoreOutcome> RestoreSteps::stage() {
+  auto made = StagedFile::make(inputs_.scratch);
+  if (!made.ok()) {
+    co_return trouble_of(RestoreFailure::Storage, made.error());
+  }
+  file_ = std::move(*made);
+  auto downloading = download();
+  auto trouble = co_await std::move(downloading);
+  co_return trouble;
+}
+
+async::Task<RestoreOutcome> RestoreSteps::download() {
+  const auto source = co_await store_.get_stream(inputs_.key);
+  if (!source.ok()) {
+    co_return trouble_of(RestoreFailure::Storage, source.error());
+  }
+  CheckBeside check({.bytes = stored_.size});
+  for (bool sound = true; sound;) {
+    auto reading = (*source)->next();
+    const auto piece =
+        co_await async::with_deadline(clock_, clock_.now() + kRestoreStall, std::move(reading));
+    if (!piece.ok()) {
+      co_return trouble_of(RestoreFailure::Storage, piece.error());
+    }
+    if (piece->empty()) {
+      break;
+    }
+    sound = check.feed(*piece);
+    const auto written = file_->write(*piece);
+    if (!written.ok()) {
+      co_return trouble_of(RestoreFailure::Storage, written.error());
+    }
+  }
+  const auto verdict = check.finish();
+  if (!verdict.ok()) {
+    co_return RestoreTrouble{RestoreFailure::Verification,
+                             std::string(snapshot::to_string(*verdict.doubt)),
+                             verdict.message + " Restore another one."};
+  }
+  const auto kept = file_->sync();
+  if (!kept.ok()) {
+    co_return trouble_of(RestoreFailure::Storage, kept.error());
+  }
+  staged_ = {check.facts().digest, check.facts().bytes};
+  auto doubt = doubt_of(stored_, check.facts(), inputs_.expected, inputs_.force);
+  if (!doubt && stored_.manifest && stored_.manifest->digest != staged_.digest) {
+    stored_.manifest.reset();  // forced: what it says is of other bytes
+  }
+  co_return doubt;
+}
+
+async::Task<RestoreOutcome> RestoreSteps::find_leader() {
+  auto searching = search_.find(clock_.now() + kSearch);
+  auto found = co_await std::move(searching);
+  if (!found.ok()) {
+    co_return trouble_of(RestoreFailure::Leader,
+                         found.error(),
+                         "a restore needs a server that leads, also with spec.force: ");
+  }
+  leader_ = std::move(*found);
+  const auto* manifest = fitting_manifest(stored_);
+  co_return doubt_of_version(
+      manifest ? manifest->version : "", leader_.health.version, inputs_.force);
+}
+
+async::Task<RestoreOutcome> RestoreSteps::log_in() {
+  const auto began = clock_.now();
+  auto signing_in = sign_in(clock_, client_, leader_.at, inputs_.login);
+  auto answer = co_await std::move(signing_in);
+  if (!answer.ok()) {
+    co_return trouble_of(RestoreFailure::Login, answer.error());
+  }
+  token_ = std::move(answer->token);
+  // A batch token is not part of the data, and one of few uses would die of being asked for.
+  may_ask_ = answer->uses == 0;
+  may_probe_ = answer->type == "service" && may_ask_;
+  if (answer->lease > seconds{0}) {
+    token_expires_ = began + answer->lease;
+  }
+  co_return std::nullopt;
+}
+
+async::Task<RestoreOutcome> RestoreSteps::probe() {
+  if (!may_probe_) {
+    co_return std::nullopt;
+  }
+  const auto ask = [this] { return client_.lookup_self(leader_.at, token_); };
+  auto asking = patiently(clock_, ask);
+  const auto found = co_await std::move(asking);
+  if (found.ok()) {
+    probe_ = Probe{token_, token_expires_};
+  } else if (found.is(ErrorKind::Forbidden)) {
+    telemetry::log(telemetry::Level::Warning,
+                   "the login may not look up itself (policy default), so whether the snapshot was "
+                   "restored may remain unknown");
+  } else {
+    co_return trouble_of(RestoreFailure::Login, found.error(), "the login cannot be looked up: ");
+  }
+  co_return std::nullopt;
+}
+
+async::Task<RestoreOutcome> RestoreSteps::check_time() {
+  if (!may_ask_) {
+    co_return std::nullopt;
+  }
+  auto checking = upload_time_.check(leader_, token_, staged_.size);
+  auto trouble = co_await std::move(checking);
+  co_return trouble;
+}
+
+async::Task<RestoreOutcome> RestoreSteps::claim() {
+  auto making = claim_.make({leader_.pod, leader_.health.cluster_id}, staged_);
+  auto trouble = co_await std::move(making);
+  co_return trouble;
+}
+
+// To the address of the very pod that the claim names.
+async::Task<RestoreOutcome> RestoreSteps::submit() {
+  auto at = leader_.at;
+  at.server_name = at.server_name.empty() ? at.address : at.server_name;
+  at.address = claim_.claim().target_pod_ip;
+  auto confirming = confirm_target(at);
+  auto trouble = co_await std::move(confirming);
+  if (trouble) {
+    co_return trouble;
+  }
+  submission_ = Submission::Unknown;
+  if (!tell_(report(cut_off("Ended", "the process ended")))) {
+    submission_ = Submission::NotSent;
+    co_return cut_off("ReportUnwritable", "the Job could not write its report");
+  }
+  telemetry::log(telemetry::Level::Info,
+                 "sending the snapshot",
+                 {{"server", leader_.pod},
+                  {"digest", staged_.digest},
+                  {"size", std::to_string(staged_.size)}});
+  const auto content = file_->read();
+  auto sending = client_.restore(at, token_, *content, staged_.size, inputs_.force);
+  const auto answer = co_await std::move(sending);
+  co_return answered(answer);
+}
+
+async::Task<RestoreOutcome> RestoreSteps::confirm_target(bao::Endpoint at) {
+  const auto now = co_await search_.look(at);
+  if (!now.ok()) {
+    const bool moved = now.is(ErrorKind::NoLeader);
+    co_return RestoreTrouble{
+        RestoreFailure::Leader,
+        moved ? "LeaderChanged" : "LeaderUnknown",
+        "server " + leader_.pod +
+            (moved ? " lost leadership before the snapshot was sent"
+                   : " did not answer before the snapshot was sent: " + now.error().message)};
+  }
+  if (now->cluster_id != leader_.health.cluster_id || now->version != leader_.health.version) {
+    co_return RestoreTrouble{
+        RestoreFailure::Leader,
+        "TargetReplaced",
+        "server " + leader_.pod + " changed its cluster or version before the snapshot was sent"};
+  }
+  if (clock_.wall_now() >= inputs_.deadline) {
+    co_return RestoreTrouble{RestoreFailure::Claim,
+                             "DeadlinePassed",
+                             "the time to fetch and check the snapshot has ended"};
+  }
+  co_return std::nullopt;
+}
+
+RestoreOutcome RestoreSteps::answered(const Result<Done>& answer) {
+  if (answer.ok()) {
+    submission_ = Submission::Accepted;
+    return std::nullopt;
+  }
+  const auto& error = answer.error();
+  if (error.kind == ErrorKind::Unreachable) {
+    submission_ = Submission::NotSent;
+    return trouble_of(RestoreFailure::Leader, error, "the server cannot be reached: ");
+  }
+  if (is_refusal(error)) {
+    submission_ = Submission::Refused;
+    return refused(leader_.pod, error);
+  }
+  return trouble_of(
+      RestoreFailure::Unknown, error, "server " + leader_.pod + " did not confirm the snapshot: ");
+}
+
+async::Task<RestoreOutcome> RestoreSteps::verify() {
+  const auto* manifest = fitting_manifest(stored_);
+  effect_ = std::make_unique<RestoreEffect>(
+      clock_,
+      client_,
+      search_,
+      Before{leader_, std::move(probe_), manifest ? manifest->cluster_id : "", staged_.size});
+  auto waiting = effect_->await();
+  auto trouble = co_await std::move(waiting);
+  co_return trouble;
+}
+
+}  // namespace baokeeper::job

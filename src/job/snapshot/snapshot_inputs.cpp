@@ -1,0 +1,100 @@
+// From the command line of `baokeeper job snapshot` to what it works with.
+#include "../common/input_text.hpp"
+
+#include "baokeeper/base/duration.hpp"
+#include "baokeeper/job/snapshot.hpp"
+#include "baokeeper/snapshot/object_key.hpp"
+
+#include <fmt/format.h>
+
+#include <random>
+#include <utility>
+
+namespace baokeeper::job {
+namespace {
+
+Result<snapshot::RetentionPolicy> make_policy(const SnapshotFlags& flags) {
+  snapshot::RetentionPolicy policy{.max_count = flags.retention_max_count, .max_age = {}};
+  if (policy.max_count < 0) {
+    return bad_input("--max-count must not be negative");
+  }
+  if (!flags.retention_max_age.empty()) {
+    const auto age = parse_duration(flags.retention_max_age);
+    if (!age.ok() || age.value() < std::chrono::seconds{1}) {
+      return bad_input("--max-age: " + flags.retention_max_age + " is not a duration such as 168h");
+    }
+    policy.max_age = std::chrono::floor<std::chrono::seconds>(age.value());
+  }
+  return policy;
+}
+
+std::string random_run() {
+  std::random_device random;
+  return fmt::format("{:08x}{:08x}", random(), random());
+}
+
+}  // namespace
+
+Result<SnapshotInputs> make_inputs(const SnapshotFlags& flags,
+                                   LoginInputs login,
+                                   std::shared_ptr<const std::string> ca_pem,
+                                   std::string run) {
+  if (flags.operation.empty()) {
+    return bad_input("--operation is missing");
+  }
+  const auto type = snapshot::parse_snapshot_type(flags.type);
+  if (!type) {
+    return bad_input("--type must be scheduled, manual or pre-upgrade");
+  }
+  auto servers = make_servers(flags.servers, ca_pem);
+  if (!servers.ok()) {
+    return servers.error();
+  }
+  snapshot::KeyScope scope{flags.store.path_prefix, flags.servers.ns, flags.servers.cluster};
+  if (!objectstore::is_key(flags.key) || !snapshot::parse_object_key(scope, flags.key)) {
+    return bad_input("--key: \"" + flags.key + "\" is not a key of a snapshot below " +
+                     snapshot::list_prefix(scope));
+  }
+  auto policy = make_policy(flags);
+  if (!policy.ok()) {
+    return policy.error();
+  }
+  const auto timeout = parse_timeout(flags.timeout);
+  if (!timeout.ok()) {
+    return timeout.error();
+  }
+  return SnapshotInputs{.operation = flags.operation,
+                        .run = std::move(run),
+                        .type = *type,
+                        .key = flags.key,
+                        .scope = std::move(scope),
+                        .servers = std::move(servers).value(),
+                        .login = std::move(login),
+                        .retention = *policy,
+                        .in_use = {flags.keep.begin(), flags.keep.end()},
+                        .timeout = timeout.value(),
+                        .audit = flags.audit};
+}
+
+Result<SnapshotInputs> read_inputs(const SnapshotFlags& flags) {
+  auto login = read_login(flags.login);
+  if (!login.ok()) {
+    return login.error();
+  }
+  auto roots = read_roots(flags.servers);
+  if (!roots.ok()) {
+    return roots.error();
+  }
+  return make_inputs(flags, std::move(login).value(), std::move(roots).value(), random_run());
+}
+
+SnapshotReport bad_input(const SnapshotFlags& flags, const Error& error) {
+  SnapshotReport report;
+  report.operation = flags.operation;
+  report.failure = SnapshotFailure::Config;
+  report.reason = error.shown_reason();
+  report.message = error.message;
+  return report;
+}
+
+}  // namespace baokeeper::job

@@ -1,0 +1,278 @@
+#include "snapshot_steps.hpp"
+
+#include "../common/patience.hpp"
+#include "../common/sign_in.hpp"
+#include "../common/small_objects.hpp"
+
+#include "baokeeper/objectstore/problem.hpp"
+#include "baokeeper/telemetry/log.hpp"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+namespace baokeeper::job {
+namespace {
+
+using objectstore::Problem;
+using objectstore::problem_of;
+
+constexpr std::chrono::seconds kSearch{30};
+
+Trouble unverified(std::string reason, std::string message) {
+  return {SnapshotFailure::Verification, std::move(reason), std::move(message)};
+}
+
+Trouble no_stream(const Error& error) {
+  if (error.kind == ErrorKind::Forbidden) {
+    return {SnapshotFailure::Login,
+            "Forbidden",
+            "the login may not take snapshots (it needs read on sys/storage/raft/snapshot), or has "
+            "expired: " +
+                error.message};
+  }
+  return trouble_of(SnapshotFailure::Snapshot, error, "the server did not give a snapshot: ");
+}
+
+}  // namespace
+
+struct SnapshotSteps::Step {
+  async::Task<Outcome> (SnapshotSteps::*perform)();
+  SnapshotFailure failure;  // of what is cut off in it
+  const char* doing;
+};
+
+constexpr SnapshotSteps::Step SnapshotSteps::kSteps[] = {
+    {&SnapshotSteps::look, SnapshotFailure::Storage, "looking for the object in the store"},
+    {&SnapshotSteps::find_leader, SnapshotFailure::Leader, "looking for the leader"},
+    {&SnapshotSteps::log_in, SnapshotFailure::Login, "logging in"},
+    {&SnapshotSteps::open, SnapshotFailure::Snapshot, "asking for the snapshot"},
+    {&SnapshotSteps::store, SnapshotFailure::Storage, "passing the snapshot to the store"},
+    {&SnapshotSteps::verify, SnapshotFailure::Storage, "verifying what the store has"},
+    {&SnapshotSteps::write_manifest, SnapshotFailure::Storage, "storing the manifest"},
+};
+
+SnapshotSteps::SnapshotSteps(boost::asio::io_context& context,
+                             async::Clock& clock,
+                             bao::Client& client,
+                             objectstore::Store& store,
+                             const SnapshotInputs& inputs)
+    : clock_(clock),
+      client_(client),
+      store_(store),
+      inputs_(inputs),
+      search_(context, clock, client, inputs.servers),
+      leftovers_(store, clock, inputs.key, inputs.run),
+      step_(kSteps) {}
+
+async::Task<SnapshotSteps::Outcome> SnapshotSteps::run() {
+  Outcome trouble;
+  for (const auto& step : kSteps) {
+    if (trouble || stored_before_) {
+      break;
+    }
+    step_ = &step;
+    auto performing = (this->*step.perform)();
+    trouble = co_await std::move(performing);
+  }
+  token_ = {};
+  co_return trouble;
+}
+
+Trouble SnapshotSteps::cut_off(std::string reason, const std::string& why) const {
+  return {step_->failure, std::move(reason), why + " while " + step_->doing};
+}
+
+async::Task<SnapshotSteps::Outcome> SnapshotSteps::look() {
+  const auto found = co_await store_.head(inputs_.key);
+  if (found.ok()) {
+    auto looking = look_at_manifest(found->size);
+    auto outcome = co_await std::move(looking);
+    co_return outcome;
+  }
+  // Who may not list a bucket is refused where an object is missing. Nothing is overwritten anyway:
+  // if there is one, the store says so at the end.
+  const auto problem = problem_of(found.error());
+  if (problem == Problem::ObjectMissing || problem == Problem::AccessDenied) {
+    co_return std::nullopt;
+  }
+  co_return trouble_of(SnapshotFailure::Storage, found.error());
+}
+
+// Of an operation whose pod had stored all and was then started again.
+async::Task<SnapshotSteps::Outcome> SnapshotSteps::look_at_manifest(std::uint64_t size) {
+  auto reading = get_text(store_, snapshot::manifest_key(inputs_.key), snapshot::kLargestManifest);
+  const auto text = co_await std::move(reading);
+  if (!text.ok() && problem_of(text.error()) != Problem::ObjectMissing) {
+    co_return trouble_of(SnapshotFailure::Storage, text.error());
+  }
+  const snapshot::StoredObject object{
+      .key = inputs_.key,
+      .size = size,
+      .manifest = text.ok() ? snapshot::parse_manifest(*text) : std::nullopt};
+  if (!snapshot::is_verified(inputs_.scope, object) ||
+      object.manifest->operation_id != inputs_.operation) {
+    co_return Trouble{SnapshotFailure::Storage,
+                      std::string(to_string(Problem::ObjectExists)),
+                      "the store already has an object " + inputs_.key +
+                          ", and this backup did not finish it. It was not overwritten"};
+  }
+  manifest_ = *object.manifest;
+  stored_before_ = true;
+  co_return std::nullopt;
+}
+
+async::Task<SnapshotSteps::Outcome> SnapshotSteps::find_leader() {
+  auto searching = search_.find(clock_.now() + kSearch);
+  auto found = co_await std::move(searching);
+  if (!found.ok()) {
+    co_return trouble_of(SnapshotFailure::Leader, found.error());
+  }
+  leader_ = std::move(*found);
+  telemetry::log(telemetry::Level::Info,
+                 "the leader is found",
+                 {{"server", leader_.pod},
+                  {"version", leader_.health.version},
+                  {"cluster_id", leader_.health.cluster_id}});
+  co_return std::nullopt;
+}
+
+async::Task<SnapshotSteps::Outcome> SnapshotSteps::log_in() {
+  auto signing_in = sign_in(clock_, client_, leader_.at, inputs_.login);
+  auto login = co_await std::move(signing_in);
+  if (!login.ok()) {
+    co_return trouble_of(SnapshotFailure::Login, login.error());
+  }
+  token_ = std::move(login->token);
+  co_return std::nullopt;
+}
+
+async::Task<SnapshotSteps::Outcome> SnapshotSteps::open() {
+  const auto ask = [this] { return client_.snapshot(leader_.at, token_); };
+  auto asking = patiently(clock_, ask);
+  auto stream = co_await std::move(asking);
+  if (!stream.ok()) {
+    co_return no_stream(stream.error());
+  }
+  stream_ = std::move(*stream);
+  manifest_.taken_at = std::chrono::floor<std::chrono::seconds>(clock_.wall_now());
+  co_return std::nullopt;
+}
+
+async::Task<SnapshotSteps::Outcome> SnapshotSteps::store() {
+  const auto last_word = [this] { return confirm_leader(); };
+  content_ = std::make_unique<CheckedStream>(clock_, std::move(stream_), last_word);
+  objectstore::Metadata metadata{{kRunName, inputs_.run},
+                                 {"operation", inputs_.operation},
+                                 {"type", std::string(to_string(inputs_.type))}};
+  auto putting = store_.put_stream(inputs_.key, *content_, std::move(metadata));
+  const auto stored = co_await std::move(putting);
+  if (stored.ok()) {
+    leftovers_.note_object(true);
+    co_return std::nullopt;
+  }
+  if (content_->trouble()) {
+    co_return content_->trouble();
+  }
+  auto trouble = trouble_of(SnapshotFailure::Storage, stored.error());
+  const auto problem = problem_of(stored.error());
+  if (problem == Problem::ObjectExists) {
+    leftovers_.forget_object();
+  }
+  if (content_->released() && problem == Problem::OutcomeUnknown) {
+    unconfirmed_ = std::move(trouble);
+    co_return std::nullopt;
+  }
+  co_return trouble;
+}
+
+// After the last byte, before the object may become visible.
+async::Task<SnapshotSteps::Outcome> SnapshotSteps::confirm_leader() {
+  const auto ask = [this] { return search_.look(leader_.at); };
+  auto asking = patiently(clock_, ask);
+  const auto now = co_await std::move(asking);
+  const auto& before = leader_.health;
+  if (now.is(ErrorKind::NoLeader)) {
+    co_return unverified("LeaderChanged",
+                         "server " + leader_.pod + " lost leadership while it sent the snapshot");
+  }
+  if (!now.ok()) {
+    co_return unverified("LeaderUnknown",
+                         "the Job could not ask server " + leader_.pod +
+                             " whether it still leads: " + now.error().message);
+  }
+  if (now->cluster_id != before.cluster_id) {
+    co_return unverified("ClusterChanged",
+                         "server " + leader_.pod + " belongs to cluster " + now->cluster_id +
+                             " now, and belonged to " + before.cluster_id + " before");
+  }
+  if (now->version != before.version) {
+    co_return unverified("VersionChanged",
+                         "server " + leader_.pod + " runs " + now->version + " now, and ran " +
+                             before.version + " before");
+  }
+  leftovers_.note_object(false);
+  telemetry::log(telemetry::Level::Info,
+                 "the snapshot has come and is whole",
+                 {{"bytes", std::to_string(content_->facts().bytes)},
+                  {"index", std::to_string(content_->facts().index)}});
+  co_return std::nullopt;
+}
+
+async::Task<SnapshotSteps::Outcome> SnapshotSteps::verify() {
+  const auto found = co_await store_.head(inputs_.key);
+  if (found.ok()) {
+    co_return doubt_of(*found);
+  }
+  if (unconfirmed_) {
+    co_return unconfirmed_;
+  }
+  if (problem_of(found.error()) == Problem::ObjectMissing) {
+    co_return unverified("ObjectMissing", "the store accepted the snapshot, but does not have it");
+  }
+  co_return trouble_of(SnapshotFailure::Storage, found.error());
+}
+
+SnapshotSteps::Outcome SnapshotSteps::doubt_of(const objectstore::ObjectInfo& found) {
+  const auto& facts = content_->facts();
+  const auto run = found.metadata.find(kRunName);
+  if (run == found.metadata.end() || run->second != inputs_.run) {
+    leftovers_.forget_object();
+    return unverified("ObjectReplaced", "somebody else stored another object under the same key");
+  }
+  if (found.size != facts.bytes) {
+    return unverified(
+        "SizeMismatch",
+        fmt::format("the store has {} bytes, but the snapshot has {}", found.size, facts.bytes));
+  }
+  if (!found.sha256.empty() && found.sha256 != content_->sha256()) {
+    return unverified("DigestMismatch", "the store does not have what was sent to it");
+  }
+  leftovers_.note_object(true);
+  return std::nullopt;
+}
+
+async::Task<SnapshotSteps::Outcome> SnapshotSteps::write_manifest() {
+  const auto& facts = content_->facts();
+  manifest_.key = inputs_.key;
+  manifest_.namespace_ = inputs_.scope.namespace_;
+  manifest_.cluster = inputs_.scope.cluster;
+  manifest_.cluster_id = leader_.health.cluster_id;
+  manifest_.version = leader_.health.version;
+  manifest_.size = facts.bytes;
+  manifest_.digest = facts.digest;
+  manifest_.index = facts.index;
+  manifest_.operation_id = inputs_.operation;
+  manifest_.type = inputs_.type;
+  manifest_.operator_version = BAOKEEPER_VERSION;
+  manifest_.audit = snapshot::parse_audit_summary(inputs_.audit).devices;
+  leftovers_.note_manifest();
+  auto putting = put_text(store_, snapshot::manifest_key(inputs_.key), to_text(manifest_));
+  const auto put = co_await std::move(putting);
+  if (!put.ok()) {
+    co_return trouble_of(SnapshotFailure::Storage, put.error());
+  }
+  co_return std::nullopt;
+}
+
+}  // namespace baokeeper::job

@@ -1,0 +1,243 @@
+// An executor Job, from the moment its attempt is begun to the moment it is known to have ended:
+// one at a time, and what it reports is believed only where the leader's own configuration shows
+// it.
+#include "../by_hand.hpp"
+#include "decide_phases.hpp"
+
+#include "baokeeper/base/sentences.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::operations::blue_green {
+namespace {
+
+using api::BlueGreenPhase;
+using api::BlueGreenStatus;
+
+Step job_failed(std::string message, bool permanent) {
+  Step step = note(Note::FailJob, std::move(message));
+  step.permanent = permanent;
+  return step;
+}
+
+/// The attempt has failed, once its Job is known to be gone.
+Step stop_job(const PhaseRow& row, std::string message) {
+  Step step = act(Act::DeleteJob, std::move(message));
+  step.reason = row.reason;
+  return step;
+}
+
+/// The way back needs the same rights, and would end in break glass: everything stands as it is.
+Step stand_without_rights(const BlueGreenStatus& status, const Observation& seen) {
+  return fail(std::string(kRightsMissing),
+              fmt::format("{} A rollback needs the same right, so nothing is rolled back. Grant "
+                          "it, then set spec.upgrade.requests.retry to a new value: {}",
+                          as_sentence(status.waiting_for),
+                          grant_rights(seen.wish.executor_role)));
+}
+
+Step stand_without_login(const BlueGreenStatus& status, const Observation& seen) {
+  return fail(std::string(kLoginRefused),
+              fmt::format("{} A rollback needs the same login, so nothing is rolled back. {} Then "
+                          "set spec.upgrade.requests.retry to a new value.",
+                          as_sentence(status.waiting_for),
+                          mend_login(seen)));
+}
+
+/// Both colours as promotion needs them: what is demoted next is sound, and what is promoted too.
+std::optional<Trouble> promote_trouble(const Mesh& mesh,
+                                       const BlueGreenStatus& status,
+                                       const Observation& seen) {
+  if (auto trouble = mesh.any_not_caught_up(Side::Green)) {
+    return trouble;
+  }
+  if (is_closed(status, seen)) {
+    return std::nullopt;  // forward is all that is left
+  }
+  return mesh.any_not_caught_up(Side::Blue);
+}
+
+std::optional<Trouble> demote_trouble(const Mesh& mesh) {
+  if (auto trouble = mesh.any_not_caught_up(Side::Green)) {
+    return trouble;
+  }
+  if (!mesh.all_vote(Side::Green)) {
+    return Trouble{"PromotionFailed", "Not every Green server votes.", -1};
+  }
+  return std::nullopt;
+}
+
+/// Servers of `side` may be removed: the other side holds the quorum without them.
+std::optional<Trouble> remove_trouble(const Mesh& mesh, Side side) {
+  const Side stays = side == Side::Blue ? Side::Green : Side::Blue;
+  const auto leader = mesh.leader();
+  if (!leader) {
+    return mesh.leader_trouble();
+  }
+  if (leader->side != stays || !mesh.votes_exactly(stays)) {
+    return Trouble{"VotersNotSettled", mesh.vote_trouble(stays), -1};
+  }
+  return std::nullopt;
+}
+
+std::optional<Trouble> repair_trouble(const Mesh& mesh) {
+  if (!mesh.leader()) {
+    return mesh.leader_trouble();
+  }
+  const int needed = mesh.replicas(Side::Blue) / 2 + 1;
+  if (mesh.caught_up(Side::Blue) < needed) {
+    return Trouble{"QuorumLost",
+                   fmt::format("Only {} Blue servers are up and follow; {} are needed.",
+                               mesh.caught_up(Side::Blue),
+                               needed),
+                   -1};
+  }
+  return std::nullopt;
+}
+
+/// What has to come first where `trouble` keeps a Job from acting: a commit to measure servers
+/// with, which a new process of the operator knows none of. Else the wait for its end.
+Step before_job(const BlueGreenStatus& status, const Observation& seen, const Trouble& trouble) {
+  const Mesh mesh(status, seen);
+  for (const Side side : {Side::Green, Side::Blue}) {
+    if (const auto node = mesh.lacking_commit(side); node && mesh.leader()) {
+      Step step = act(Act::MakeCommit);
+      step.side = node->side;
+      step.ordinal = node->ordinal;
+      return step;
+    }
+  }
+  return wait(trouble.reason, trouble.message);
+}
+
+}  // namespace
+
+std::optional<Trouble> job_trouble(const Record& record, const Observation& seen) {
+  const BlueGreenStatus& status = *record.blue_green;
+  const Mesh mesh(status, seen);
+  switch (*status.phase) {
+    case BlueGreenPhase::JoiningMesh:
+      return mesh.leader() ? mesh.any_not_up(Side::Green) : mesh.leader_trouble();
+    case BlueGreenPhase::Promoting:
+      return promote_trouble(mesh, status, seen);
+    case BlueGreenPhase::DemotingBlue:
+      return demote_trouble(mesh);
+    case BlueGreenPhase::Cleanup:
+      return remove_trouble(mesh, Side::Blue);
+    case BlueGreenPhase::RollingBack:
+      return repair_trouble(mesh);
+    case BlueGreenPhase::RollbackCleanup:
+      return remove_trouble(mesh, Side::Green);
+    default:
+      return std::nullopt;
+  }
+}
+
+bool is_job_done(const BlueGreenStatus& status, const Observation& seen) {
+  const Mesh mesh(status, seen);
+  const auto leader = mesh.leader();
+  if (!leader) {
+    return false;
+  }
+  switch (*status.phase) {
+    case BlueGreenPhase::JoiningMesh:
+      return mesh.all_listed(Side::Green) && !mesh.any_vote_due(Side::Green);
+    case BlueGreenPhase::Promoting:
+      return mesh.all_vote(Side::Green);
+    case BlueGreenPhase::DemotingBlue:
+      return leader->side == Side::Green && mesh.votes_exactly(Side::Green);
+    case BlueGreenPhase::Cleanup:
+      return !mesh.any_listed(Side::Blue);
+    case BlueGreenPhase::RollingBack:
+      return leader->side == Side::Blue && mesh.votes_exactly(Side::Blue);
+    case BlueGreenPhase::RollbackCleanup:
+      return !mesh.any_listed(Side::Green);
+    default:
+      return false;
+  }
+}
+
+Step begin_job(const Record& record, const Observation& seen) {
+  const BlueGreenStatus& status = *record.blue_green;
+  const PhaseRow& row = row_of(*status.phase);
+  if (status.job_failures >= seen.wish.max_job_failures ||
+      (status.job_failures > 0 && !seen.wish.back_on_job_failure &&
+       row.on_failure == OnFailure::TakeBack)) {
+    if (status.waiting_reason == kRightsMissing && row.on_failure == OnFailure::TakeBack) {
+      return stand_without_rights(status, seen);
+    }
+    if (status.waiting_reason == kLoginRefused && row.on_failure == OnFailure::TakeBack) {
+      return stand_without_login(status, seen);
+    }
+    return unwind_if(seen.wish.back_on_job_failure || row.on_failure == OnFailure::BreakGlass,
+                     record,
+                     seen,
+                     std::string(row.reason),
+                     fmt::format("Job {} failed {}: {}",
+                                 api::to_string(*row.job),
+                                 status.job_failures == 1
+                                     ? std::string("once")
+                                     : fmt::format("{} times, the last time", status.job_failures),
+                                 as_sentence(status.waiting_for)));
+  }
+  if (const auto trouble = job_trouble(record, seen)) {
+    return before_job(status, seen, *trouble);
+  }
+  Step step = note(Note::BeginJob);
+  step.action = *row.job;
+  return step;
+}
+
+Step decide_job(const Record& record, const Observation& seen) {
+  const BlueGreenStatus& status = *record.blue_green;
+  const PhaseRow& row = row_of(*status.phase);
+  const WallTime since = status.job_started_at.value_or(status.phase_started_at);
+  const bool overdue = seen.now >= since + row.job_time;
+  const std::string what(api::to_string(*status.job));
+  if (status.job != row.job) {
+    return act(Act::DeleteJob, fmt::format("Job {} belongs to another phase.", what));
+  }
+  if (!seen.job) {
+    if (overdue) {
+      // Its creation may have been answered to nobody, and be seen by nobody yet.
+      return stop_job(row, fmt::format("Job {} could not be made in time.", what));
+    }
+    // Measured again: the world may have changed since the attempt was begun.
+    if (const auto trouble = job_trouble(record, seen)) {
+      Step step = before_job(status, seen, *trouble);
+      step.until = since + row.job_time;
+      return step;
+    }
+    return act(Act::CreateJob, fmt::format("Make Job {}.", what));
+  }
+  if (seen.job->state == JobView::State::Failed) {
+    Step step = job_failed(seen.job->message, seen.job->permanent);
+    step.reason = seen.job->login_refused  ? kLoginRefused
+                  : seen.job->lacks_rights ? kRightsMissing
+                                           : "";
+    return step;
+  }
+  if (seen.job->state == JobView::State::Succeeded && is_job_done(status, seen)) {
+    return note(Note::FinishJob);
+  }
+  if (!overdue) {
+    Step step =
+        wait(std::string(row.reason),
+             seen.job->state == JobView::State::Succeeded
+                 ? fmt::format("Job {} has ended; the leader's configuration does not show it yet.",
+                               what)
+                 : fmt::format("Job {} runs. {}", what, seen.job->message));
+    step.until = since + row.job_time;
+    return step;
+  }
+  if (seen.job->state == JobView::State::Succeeded) {
+    return job_failed(
+        fmt::format("Job {} says that it succeeded, and the leader's configuration does not show "
+                    "it.",
+                    what),
+        false);
+  }
+  return stop_job(row, fmt::format("Job {} took too long: {}", what, seen.job->message));
+}
+
+}  // namespace baokeeper::operations::blue_green

@@ -1,0 +1,182 @@
+#include "preflight.hpp"
+
+#include "../../upgrade/between_versions.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+namespace baokeeper::operations::blue_green {
+namespace {
+
+using enum api::CheckVerdict;
+using upgrade::Finding;
+using upgrade::PreflightResult;
+using PreflightKind = PreflightResult::Kind;
+
+constexpr bool kTransient = true, kPermanent = false;
+constexpr bool kOverridable = true, kFixed = false;
+
+Finding check_pair(const Record& record, const Observation&) {
+  const auto& status = *record.blue_green;
+  if (!upgrade::changes_forwarding(status.blue.version, status.green.version)) {
+    return {};
+  }
+  const bool offered = upgrade::can_forward(status.green.version, status.blue.version);
+  return {Refused,
+          fmt::format("Servers of {} cannot hand requests on to a leader of {}, and a blue-green "
+                      "upgrade would leave them beside it. Set spec.upgrade.strategy to "
+                      "RollingUpdate{}.",
+                      status.blue.version,
+                      status.green.version,
+                      offered ? "" : ", and spec.version to 2.7.2")};
+}
+
+Finding check_jobs(const Record&, const Observation& seen) {
+  if (!seen.wish.executor_role.empty()) {
+    return {};
+  }
+  return {Refused,
+          "Jobs move the votes, and have no JWT role to log in with: set spec.upgrade.jwtAuthRole "
+          "or spec.selfInit.oidc."};
+}
+
+Finding check_settled(const Record&, const Observation& seen) {
+  std::string why = pending_restart(seen.blue);
+  return why.empty() ? Finding{} : Finding{Refused, std::move(why)};
+}
+
+Finding check_room(const Record&, const Observation& seen) {
+  if (!seen.room) {
+    return {Unknown, "The operator could not see whether there is room for as many servers again."};
+  }
+  return {seen.room->enough ? Passed : Refused, seen.room->message};
+}
+
+Finding check_names(const Record& record, const Observation& seen) {
+  const auto& green = record.blue_green->green;
+  const std::string name = api::workload_name(seen.cluster, green.revision);
+  if (green.revision == seen.serving.revision) {
+    return {Refused, fmt::format("{} has the revision that serves already.", name)};
+  }
+  if (seen.green.stateful_set || !seen.green.pods.empty()) {
+    return {Refused, fmt::format("A StatefulSet or pods of the name {} exist already.", name)};
+  }
+  if (!seen.green.claims.empty()) {
+    return {Refused,
+            fmt::format("Volume data-{}-{} exists already, and Green never starts on old data. "
+                        "Delete it if nobody needs it.",
+                        name,
+                        seen.green.claims.begin()->first)};
+  }
+  return {};
+}
+
+constexpr std::array<CheckRow, 5> kChecks{{
+    {"BlueGreenVersions",
+     "Servers of both versions hand requests on to each other: not from before 2.6 to 2.6 or "
+     "later, which takes a rolling upgrade to 2.7.",
+     "BlueGreenVersionIncompatible",
+     kPermanent,
+     kFixed,
+     check_pair},
+    {"ExecutorRole",
+     "There is a JWT role that executor Jobs can log in with.",
+     "ExecutorRoleMissing",
+     kPermanent,
+     kFixed,
+     check_jobs},
+    {"BlueSettled",
+     "Every Blue pod has the newest template of its StatefulSet: no restart is pending or under "
+     "way.",
+     "RestartInProgress",
+     kTransient,
+     kFixed,
+     check_settled},
+    {"RoomForGreen",
+     "The quota of the namespace and the nodes have room for as many servers again.",
+     "NoRoomForGreen",
+     kTransient,
+     kOverridable,
+     check_room},
+    {"GreenNamesFree",
+     "No StatefulSet, pod or volume of Green's name is there.",
+     "GreenNameTaken",
+     kTransient,
+     kFixed,
+     check_names},
+}};
+
+bool is_skipped(const Wish& wish, const CheckRow& row) {
+  const auto& skipped = wish.skip_checks;
+  return row.overridable && std::find(skipped.begin(), skipped.end(), row.name) != skipped.end();
+}
+
+void add(PreflightResult& result, const Wish& wish, const CheckRow& row, Finding found) {
+  if (found.verdict != Passed && is_skipped(wish, row)) {
+    found.verdict = Overridden;
+  } else if (found.verdict != Passed) {
+    const bool waits = row.transient || found.verdict == Unknown;
+    const auto kind = waits ? PreflightKind::Waiting : PreflightKind::Refused;
+    if (result.kind == PreflightKind::Passed ||
+        (kind == PreflightKind::Refused && result.kind == PreflightKind::Waiting)) {
+      result.kind = kind;
+      result.reason = row.reason;
+      result.message = found.message;
+    }
+  }
+  result.checks.push_back({std::string(row.name), found.verdict, std::move(found.message)});
+}
+
+}  // namespace
+
+std::span<const CheckRow> checks() { return kChecks; }
+
+std::string pending_restart(const ServerSet& blue) {
+  const auto& workload = blue.stateful_set;
+  if (!workload || workload->update_revision.empty()) {
+    return {};
+  }
+  if (!workload->status_is_current) {
+    return "Blue's StatefulSet was changed just now, and which pods that concerns is not known "
+           "yet.";
+  }
+  for (const auto& [ordinal, pod] : blue.pods) {
+    if (!pod.revision.empty() && pod.revision != workload->update_revision) {
+      return fmt::format(
+          "{} is to restart for a changed template. Restarts go on by themselves, one by one; the "
+          "upgrade begins after the last.",
+          pod.name);
+    }
+  }
+  return {};
+}
+
+/// Blue, as the checks of every upgrade read it.
+static upgrade::Checked blue_of(const Record& record, const Observation& seen) {
+  const auto& status = *record.blue_green;
+  upgrade::Checked checked;
+  static_cast<ServerSet&>(checked) = seen.blue;
+  static_cast<upgrade::BeforeStart&>(checked) = seen;
+  checked.raft = seen.raft;
+  checked.cluster = seen.cluster;
+  checked.from_version = status.blue.version;
+  checked.target_version = status.green.version;
+  checked.target_image = status.green.image;
+  checked.replicas = status.blue.replicas;
+  checked.rolling = false;
+  checked.snapshot_first = seen.wish.snapshot_first;
+  checked.skip_checks = seen.wish.skip_checks;
+  return checked;
+}
+
+PreflightResult preflight(const Record& record, const Observation& seen) {
+  PreflightResult result = upgrade::preflight(blue_of(record, seen), "status.blueGreen.checks");
+  for (const CheckRow& row : kChecks) {
+    add(result, seen.wish, row, row.check(record, seen));
+  }
+  return result;
+}
+
+}  // namespace baokeeper::operations::blue_green

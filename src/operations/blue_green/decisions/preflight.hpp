@@ -1,0 +1,33 @@
+// What is checked before anything is made: the checks of a rolling upgrade, on Blue, and those that
+// only two sets of servers need. Pure. A check that could not run has not passed.
+#pragma once
+
+#include "../../record.hpp"
+#include "../../upgrade/preflight.hpp"
+#include "../observation.hpp"
+
+#include <span>
+#include <string_view>
+
+namespace baokeeper::operations::blue_green {
+
+struct CheckRow {
+  std::string_view name;
+  std::string_view sentence;
+  std::string_view reason;  // of the failure
+  bool transient;           // waited for until the deadline of the phase
+  bool overridable;         // spec.upgrade.skipChecks may name it
+  upgrade::Finding (*check)(const Record&, const Observation&);
+};
+
+/// Those beside upgrade::checks().
+std::span<const CheckRow> checks();
+
+/// REQUIRES: record.blue_green is active
+upgrade::PreflightResult preflight(const Record& record, const Observation& seen);
+
+/// Why Blue's servers are not yet what their StatefulSet's template says, as a sentence; "" when
+/// they are, as far as is known. They would be restarted in the middle of an upgrade.
+std::string pending_restart(const ServerSet& blue);
+
+}  // namespace baokeeper::operations::blue_green

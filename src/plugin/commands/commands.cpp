@@ -1,0 +1,144 @@
+// The table of commands. Each takes -n, --context and the other flags of kubectl besides its own.
+#include "../command_line.hpp"
+
+namespace baokeeper::plugin {
+namespace {
+
+constexpr Flag kWait{"wait", "", "stay until it has ended; the exit code says how"};
+constexpr Flag kTimeout{"timeout", "DURATION", "give up waiting after this time (default 30m)"};
+constexpr Flag kForce{"force", "", "edit the cluster although Git or a release owns it"};
+constexpr Flag kYes{"yes", "", "do not ask", 'y'};
+
+}  // namespace
+
+const std::vector<Command>& commands() {
+  static const std::vector<Command> table = {
+      {"status",
+       "[NAME]",
+       "how clusters stand, and what to do next",
+       "Without NAME: one line for each cluster. With NAME: its servers, what goes on, backups, "
+       "certificate, warnings, and what you should do.",
+       "status vault",
+       {{"watch", "", "show it again when something changes, until Ctrl-C", 'w'},
+        {"wait", "", "stay until nothing goes on; the exit code says how it ended"},
+        kTimeout,
+        {"output", "json", "for scripts", 'o'}}},
+      {"doctor",
+       "[NAME]",
+       "look for what is broken, from the operator to the backups",
+       "Each finding says what to do. The exit code is 1 when something is broken.",
+       "doctor",
+       {}},
+      {"upgrade",
+       "NAME VERSION, or: upgrade retry|promote|rollback|ack NAME",
+       "bring a cluster to another version of OpenBao",
+       "The operator checks first, and changes nothing where a check fails. While it goes on, or "
+       "after it stopped:\n"
+       "retry     try again\n"
+       "promote   let the new servers of a blue-green upgrade take over\n"
+       "rollback  go back, while that is possible\n"
+       "ack       let the operator go on after it stopped for safety; shows the steps that come "
+       "first",
+       "upgrade vault 2.7.2 --dry-run",
+       {{"dry-run", "", "let the operator make its checks, and change nothing"},
+        {"image", "IMAGE", "the image of that version, where spec.image is set"},
+        {"nonce", "NONCE", "for ack: the word that status.breakGlass gives"},
+        kWait,
+        kTimeout,
+        kForce},
+       2,
+       2},
+      {"backup",
+       "NAME",
+       "take a backup now",
+       "It goes to the object store of spec.backup and is checked on its way.",
+       "backup vault --wait",
+       {kWait, kTimeout},
+       1},
+      {"restore",
+       "NAME",
+       "replace all data of a cluster by that of a snapshot",
+       "Says what will be overwritten, and asks. Without --key it takes the newest good backup.",
+       "restore vault --wait",
+       {{"key", "KEY", "the snapshot's key in the object store of spec.backup"},
+        {"role", "ROLE", "the JWT role that the restore signs in with"},
+        {"token-secret", "SECRET", "a Secret with a token to sign in with, under the key token"},
+        kYes,
+        kWait,
+        kTimeout},
+       1},
+      {"report",
+       "NAME",
+       "one file about an incident, without secrets",
+       "It holds the cluster's objects, Events, logs and status. Secrets are named and their "
+       "values "
+       "left out. Read it before you give it away all the same.",
+       "report vault",
+       {{"html", "", "one page with a timeline instead of an archive"},
+        {"output", "FILE", "where it goes (default NAME-report-TIME.tar.gz)", 'o'}},
+       1},
+      {"pause",
+       "NAME",
+       "keep the operator's hands off a cluster",
+       "Servers go on running. Nothing is repaired, restarted or backed up until you resume.",
+       "pause vault",
+       {kForce},
+       1},
+      {"resume", "NAME", "let the operator go on", "", "resume vault", {kForce}, 1},
+      {"restart",
+       "NAME",
+       "restart the servers one by one",
+       "Each one waits until the others follow the leader, so that clients keep being served.",
+       "restart vault --wait",
+       {kWait, kTimeout, kForce},
+       1},
+      {"exec",
+       "NAME -- bao ...",
+       "run bao at the server that leads",
+       "BAO_ADDR and BAO_CACERT are set there. BAO_TOKEN of your own environment goes with it, "
+       "unseen by the API server's log.",
+       "exec vault -- bao operator raft list-peers",
+       {},
+       1},
+      {"takeover",
+       "[-o json]",
+       "see what becomes of clusters that the Go operator looks after",
+       "Looks at its clusters, Helm values, roles and admission policies, and changes nothing. "
+       "Ends "
+       "with what to install. The exit code is 1 when a cluster waits or is refused.",
+       "takeover",
+       {{"output", "json", "for scripts", 'o'}},
+       0,
+       0},
+      {"convert",
+       "NAME",
+       "print a cluster for the API's other group",
+       "openbao.org becomes kubebao.org, and the other way round. Created there, the cluster goes "
+       "on "
+       "with its servers and data. Nothing is changed by printing it; the page on the installation "
+       "has the steps around it.",
+       "convert vault --api-group openbao.org",
+       {},
+       1,
+       1},
+      {"completion",
+       "bash | zsh | fish",
+       "let the shell complete commands and names of clusters",
+       "The first lines of what it prints say where it goes.",
+       "completion bash",
+       {},
+       1},
+  };
+  return table;
+}
+
+const Command* find_command(std::string_view name) {
+  for (const auto& command : commands()) {
+    if (command.name == name) {
+      return &command;
+    }
+  }
+  return nullptr;
+}
+
+}  // namespace baokeeper::plugin

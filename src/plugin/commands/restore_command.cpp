@@ -1,0 +1,127 @@
+// kubectl baokeeper restore: says what is lost, asks, makes the OpenBaoRestore, and sees it
+// through.
+#include "../kubectl/api_group.hpp"
+#include "../run.hpp"
+#include "follow.hpp"
+#include "restore_plan.hpp"
+
+#include "baokeeper/base/manual.hpp"
+#include "baokeeper/base/sentences.hpp"
+
+#include <istream>
+#include <ostream>
+
+namespace baokeeper::plugin {
+namespace {
+
+using kube::text_at;
+
+constexpr std::chrono::seconds kBetweenReads{2};
+
+bool agreed(World& world, const std::string& name) {
+  world.out << "\nType the name of the cluster to go on: " << std::flush;
+  std::string word;
+  std::getline(world.in, word);
+  return word == name;
+}
+
+std::string after(const kube::Object& restore, const std::string& phase) {
+  if (phase == "Unknown") {
+    return "nobody can tell whether the snapshot arrived, and a person decides: " +
+           manual_page("docs/recovery/restore-unknown.md") + " says how";
+  }
+  if (text_at(condition_of(restore, "RestoreConfigurationReady"), {"reason"}) == "NoLogin") {
+    return "ask for the restore again with --role ROLE or --token-secret SECRET. " +
+           manual_page("docs/operations/backup.md") + " has the commands that make a role";
+  }
+  return "put right what it names, then ask for the restore again";
+}
+
+int end_of(World& world, const kube::Object& restore, const std::string& phase) {
+  const auto message = as_sentence(text_at(restore, {"status", "message"}));
+  if (phase == "Completed") {
+    world.out << paragraph("", "The restore is complete. " + message, 0);
+    return kDone;
+  }
+  world.out << paragraph("", "The restore ended as " + phase + ". " + message, 0);
+  world.out << paragraph("next:", after(restore, phase), 0);
+  return kNotDone;
+}
+
+int see_through(World& world, const Request& request, const std::string& restore) {
+  const auto limit = timeout_of(request);
+  const Time begun = world.now();
+  std::string told;
+  while (world.now() - begun < *limit) {
+    const auto answer =
+        world.kubectl.run({"get", full_name(kube::kOpenBaoRestores), restore, "--output=json"});
+    const auto parsed = kube::parse_or_null(answer.out);
+    if (answer.ok() && parsed.is_object()) {
+      const kube::Object& object = parsed.get_object();
+      const std::string phase(text_at(object, {"status", "phase"}));
+      if (phase == "Completed" || phase == "Failed" || phase == "Unknown") {
+        return end_of(world, object, phase);
+      }
+      const std::string words = phase + ": " + std::string(text_at(object, {"status", "message"}));
+      if (words != told && !phase.empty()) {
+        told = words;
+        world.out << paragraph("[" + span(world.now() - begun) + "]", printable(words), 7)
+                  << std::flush;
+      }
+    } else if (answer.err.find("NotFound") != std::string::npos) {
+      return fail(world, "The restore " + restore + " is gone: somebody deleted it");
+    }
+    world.wait(kBetweenReads);
+  }
+  return fail(world,
+              "Not ended after " + span(*limit) +
+                  ". It goes on without you; look again with: kubectl get openbaorestore " +
+                  restore + repeated_flags(request),
+              kTimedOut);
+}
+
+}  // namespace
+
+int run_restore(World& world, const Request& request) {
+  const std::string& name = request.names.front();
+  if (const auto limit = timeout_of(request); !limit) {
+    return fail(world, limit.error().message, kMistyped);
+  }
+  const auto cluster = read_cluster(world, request, name);
+  if (!cluster) {
+    return kNotDone;
+  }
+  const auto plan = plan_restore(*cluster, request, world.now());
+  if (!plan) {
+    return fail(world, plan.error().message);
+  }
+  world.out << paragraph("", plan->warning, 0);
+  if (!request.has("yes")) {
+    if (!world.terminal) {
+      return fail(
+          world,
+          "Nothing was done: there is nobody to ask. To go on without a question, add --yes",
+          kMistyped);
+    }
+    if (!agreed(world, name)) {
+      return fail(world, "That is not its name. Nothing was done.");
+    }
+  }
+  const auto answer =
+      world.kubectl.run({"create", "--filename=-"}, kube::json::serialize(plan->object));
+  if (!answer.ok()) {
+    return fail(world, explain(answer, "ask for the restore", repeated_flags(request)));
+  }
+  const std::string restore(text_at(plan->object, {"metadata", "name"}));
+  if (request.has("wait")) {
+    return see_through(world, request, restore);
+  }
+  world.out << "\n"
+            << paragraph("",
+                         "The restore has begun. Follow it: kubectl get openbaorestore " + restore +
+                             repeated_flags(request) + " -w",
+                         0);
+  return kDone;
+}
+
+}  // namespace baokeeper::plugin

@@ -1,0 +1,148 @@
+// pause, resume, restart, exec: one edit or one call each.
+#include "../run.hpp"
+#include "change.hpp"
+#include "follow.hpp"
+
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/base/duration.hpp"
+
+#include <ostream>
+
+namespace baokeeper::plugin {
+namespace {
+
+using kube::Object;
+using kube::text_at;
+
+int set_paused(World& world, const Request& request, bool paused) {
+  const std::string& name = request.names.front();
+  const auto cluster = read_cluster(world, request, name);
+  if (!cluster) {
+    return kNotDone;
+  }
+  if (kube::flag_at(*cluster, {"spec", "paused"}) == paused) {
+    world.out << name << (paused ? " is paused already.\n" : " is not paused.\n");
+    return kDone;
+  }
+  Object spec;
+  spec["paused"] = paused;
+  const std::string flags = repeated_flags(request);
+  return change_spec(world,
+                     request,
+                     *cluster,
+                     spec,
+                     paused ? name +
+                                  " is paused: its servers go on, and nothing is repaired, "
+                                  "restarted or backed up until: " +
+                                  command_for("resume", name, flags)
+                            : "The operator looks after " + name + " again.");
+}
+
+std::string leader_of(World& world, const Request& request, const Object& cluster) {
+  // Status may be older than the last election; the servers label their own pods.
+  const auto answer = world.kubectl.run(
+      {"get",
+       "pods",
+       "--selector=openbao-active=true,openbao.org/cluster=" + request.names.front(),
+       "--output=name"});
+  constexpr std::string_view kKind = "pod/";
+  const std::string first = answer.out.substr(0, answer.out.find('\n'));
+  return answer.ok() && first.starts_with(kKind)
+             ? first.substr(kKind.size())
+             : std::string(text_at(cluster, {"status", "activeLeader"}));
+}
+
+/// A pod keeps the program of the release that started it, and earlier ones have no `pod env`.
+bool has_our_tools(World& world, const std::string& pod) {
+  const std::string program(api::kPodProgram);
+  return world.kubectl
+      .run({"exec", "--container=openbao", pod, "--", program, "pod", "cat", "/dev/null"})
+      .ok();
+}
+
+/// What stands before a command so that it finds the server. The token comes through stdin: the
+/// words of a command are in the API server's audit log, and what is typed to it is not.
+std::vector<std::string> environment_words(bool our_tools, bool tls, bool with_token) {
+  std::vector<std::string> words{"env"};
+  if (our_tools) {
+    words = {std::string(api::kPodProgram), "pod", "env"};
+  }
+  words.push_back(std::string("BAO_ADDR=") + (tls ? "https" : "http") + "://127.0.0.1:8200");
+  if (tls) {
+    words.emplace_back("BAO_CACERT=/etc/bao/tls/ca.crt");
+  }
+  if (our_tools) {
+    if (with_token) {
+      words.emplace_back("--from-stdin=BAO_TOKEN");
+    }
+    words.emplace_back("--");
+  } else if (with_token) {
+    words.insert(words.end(),
+                 {"sh", "-c", "IFS= read -r BAO_TOKEN; export BAO_TOKEN; exec \"$@\"", "sh"});
+  }
+  return words;
+}
+
+}  // namespace
+
+int run_pause(World& world, const Request& request) { return set_paused(world, request, true); }
+
+int run_resume(World& world, const Request& request) { return set_paused(world, request, false); }
+
+int run_restart(World& world, const Request& request) {
+  const std::string& name = request.names.front();
+  const auto cluster = read_cluster(world, request, name);
+  if (!cluster) {
+    return kNotDone;
+  }
+  Object spec;
+  kube::make_at(spec, {"runtime"})["restartAt"] = format_rfc3339(world.now());
+  if (!text_at(*cluster, {"spec", "maintenance", "restartAt"}).empty()) {
+    // The older spelling is refused beside another value of the newer one.
+    kube::make_at(spec, {"maintenance"})["restartAt"] = nullptr;
+  }
+  const std::string flags = repeated_flags(request);
+  const std::string more =
+      request.has("wait") ? "" : "\nFollow it: " + command_for("status", name, flags) + " -w";
+  const int code = change_spec(
+      world, request, *cluster, spec, "The servers of " + name + " restart one by one." + more);
+  if (code != kDone || !request.has("wait")) {
+    return code;
+  }
+  return follow(world, request, name, [&](const Object& seen, Time now) {
+    return judge_settled(seen, now, flags);
+  });
+}
+
+int run_exec(World& world, const Request& request) {
+  if (request.rest.empty()) {
+    return fail(world,
+                "Say what to run there, after \"--\": " +
+                    command_for("exec", request.names.front(), "") + " -- bao status",
+                kMistyped);
+  }
+  const auto cluster = read_cluster(world, request, request.names.front());
+  if (!cluster) {
+    return kNotDone;
+  }
+  const std::string leader = leader_of(world, request, *cluster);
+  if (leader.empty()) {
+    return fail(world,
+                "No server leads. Why: " +
+                    command_for("status", request.names.front(), repeated_flags(request)));
+  }
+  const bool tls = kube::flag_at(*cluster, {"spec", "tls", "enabled"}, true);
+  const std::string token = world.variable("BAO_TOKEN");
+  std::vector<std::string> words{"exec", leader, "--container=openbao", "--stdin"};
+  if (world.terminal && token.empty()) {
+    words.emplace_back("--tty");
+  }
+  words.emplace_back("--");
+  for (auto& word : environment_words(has_our_tools(world, leader), tls, !token.empty())) {
+    words.push_back(std::move(word));
+  }
+  words.insert(words.end(), request.rest.begin(), request.rest.end());
+  return world.kubectl.hand_over(words, token.empty() ? "" : token + "\n");
+}
+
+}  // namespace baokeeper::plugin

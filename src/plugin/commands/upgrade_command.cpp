@@ -1,0 +1,289 @@
+// kubectl baokeeper upgrade: to another version, and the words that a person may say meanwhile.
+#include "../kubectl/api_group.hpp"
+#include "../run.hpp"
+#include "change.hpp"
+#include "follow.hpp"
+#include "upgrade_check.hpp"
+
+#include "baokeeper/base/image_reference.hpp"
+#include "baokeeper/base/manual.hpp"
+#include "baokeeper/base/version.hpp"
+
+#include <istream>
+#include <ostream>
+
+namespace baokeeper::plugin {
+namespace {
+
+using kube::at;
+using kube::Object;
+using kube::text_at;
+
+constexpr std::chrono::seconds kOperatorAnswers{30};
+
+int follow_where_asked(World& world, const Request& request, const std::string& name, int code) {
+  if (code != kDone || !request.has("wait")) {
+    return code;
+  }
+  const auto flags = repeated_flags(request);
+  return follow(world, request, name, [&](const Object& cluster, Time now) {
+    return judge_settled(cluster, now, flags);
+  });
+}
+
+/// spec.version and, where spec.image names the version in its tag, the image with it.
+Result<Object> version_change(const Request& request,
+                              const Object& cluster,
+                              const std::string& version) {
+  Object spec;
+  spec["version"] = version;
+  const std::string image(text_at(cluster, {"spec", "image"}));
+  if (request.has("image")) {
+    spec["image"] = request.flag("image");
+  } else if (!image.empty()) {
+    const auto tag = image_tag(image);
+    if (!parse_version(tag) || image.find('@') != std::string::npos) {
+      return make_error(ErrorKind::Invalid,
+                        "spec.image is " + image +
+                            ", which says nothing about its version. Name the image of " + version +
+                            " too: --image IMAGE");
+    }
+    const std::string before = image.substr(0, image.size() - tag.size());
+    spec["image"] = before + (tag.front() == 'v' && version.front() != 'v' ? "v" : "") + version;
+  }
+  return spec;
+}
+
+int dry_run(World& world,
+            const Request& request,
+            const std::string& name,
+            const std::string& version) {
+  const std::string flags = repeated_flags(request);
+  const std::string asked = version + " " + world.token();
+  if (const auto answer = annotate(world, name, kCheckUpgradeAnnotation, asked); !answer.ok()) {
+    return fail(world, explain(answer, "ask the operator for its checks", flags));
+  }
+  const Time begun = world.now();
+  while (world.now() - begun < kOperatorAnswers) {
+    const auto answer =
+        world.kubectl.run({"get", full_name(kube::kOpenBaoClusters), name, "--output=json"});
+    const auto parsed = kube::parse_or_null(answer.out);
+    if (answer.ok() && parsed.is_object()) {
+      if (const auto report = check_report(parsed.get_object(), asked, world.style)) {
+        world.out << report->text;
+        return report->passed ? kDone : kNotDone;
+      }
+    }
+    world.wait(std::chrono::seconds(1));
+  }
+  return fail(
+      world,
+      "The operator has not answered within 30 s. Either it is older than this plugin and cannot "
+      "check without "
+      "upgrading, or it does not run, or the cluster is paused. Which one: kubectl baokeeper "
+      "doctor" +
+          flags +
+          "\nNothing was changed. An upgrade makes the same checks before it touches anything.",
+      kTimedOut);
+}
+
+int to_version(World& world,
+               const Request& request,
+               const std::string& name,
+               const std::string& version) {
+  const std::string flags = repeated_flags(request);
+  if (!parse_version(version)) {
+    return fail(
+        world,
+        "\"" + version + "\" is no full version. Write all three numbers, for example 2.7.2",
+        kMistyped);
+  }
+  if (request.has("dry-run")) {
+    return dry_run(world, request, name, version);
+  }
+  const auto cluster = read_cluster(world, request, name);
+  if (!cluster) {
+    return kNotDone;
+  }
+  const bool same =
+      same_version(text_at(*cluster, {"spec", "version"}), version) && !request.has("image");
+  if (same) {
+    const View view = view_of(*cluster, flags);
+    world.out << paragraph("", name + " is asked for " + version + " already.", 0)
+              << paragraph("next:", next_step(*cluster, view, flags), 0);
+    return follow_where_asked(world, request, name, kDone);
+  }
+  const std::string running(text_at(*cluster, {"status", "release", "version"}));
+  const bool returns =
+      same_version(text_at(*cluster, {"status", "upgrade", "fromVersion"}), version);
+  if (is_newer(running, version) && !returns) {
+    return fail(
+        world,
+        version + " is earlier than " + running +
+            ", which runs, and servers cannot read the data of a later version. For an earlier one "
+            "restore a snapshot of its time into a new cluster: " +
+            manual_page("docs/operations/restore.md"));
+  }
+  const auto change = version_change(request, *cluster, version);
+  if (!change) {
+    return fail(world, change.error().message, kMistyped);
+  }
+  const bool back = is_newer(text_at(*cluster, {"spec", "version"}), version);
+  const std::string done =
+      name + (back ? " goes back to " : " goes to ") + version +
+      ". The operator checks first, and changes nothing where a check fails." +
+      (request.has("wait") ? "" : "\nFollow it: " + command_for("status", name, flags) + " -w");
+  return follow_where_asked(
+      world, request, name, change_spec(world, request, *cluster, *change, done));
+}
+
+/// The same while a cluster moves in from servers elsewhere.
+std::string refusal_of_move(const std::string& word, const std::string& name, const Object& move) {
+  const auto reason = text_at(move, {"waitingReason"});
+  const bool over = text_at(move, {"phase"}) == "Idle";
+  if (word == "promote" && reason != "AwaitingPromotion" && reason != "AwaitingRelease") {
+    return "The move of " + name + " does not wait for a person now.";
+  }
+  if (word == "rollback" && (over || text_at(move, {"wayBack"}) == "Closed")) {
+    return over ? "The move of " + name + " was taken back already."
+                : "The way back is closed. Let the move go on.";
+  }
+  return word == "retry" && !over ? "The move of " + name + " is under way; it goes on by itself."
+                                  : std::string();
+}
+
+/// What there is to answer; "" where the word would do nothing.
+std::string refusal(const std::string& word, const std::string& name, const Object& cluster) {
+  const Object& rolling = kube::object_at(cluster, {"status", "upgrade"});
+  const Object& move = kube::object_at(cluster, {"status", "moveIn"});
+  const auto moving = text_at(move, {"phase"});
+  if (!moving.empty() && (moving != "Idle" || at(move, {"failure"}).is_object())) {
+    return refusal_of_move(word, name, move);
+  }
+  const Object& colours = kube::object_at(cluster, {"status", "blueGreen"});
+  const bool failed = at(rolling, {"failure"}).is_object() ||
+                      at(colours, {"failure"}).is_object() ||
+                      at(colours, {"failedTarget"}).is_object();
+  if (word == "retry" && !failed) {
+    return "No upgrade of " + name + " has stopped, so there is nothing to try again.";
+  }
+  if (word == "promote" && text_at(colours, {"waitingReason"}) != "AwaitingPromotion") {
+    return "No upgrade of " + name + " waits to be promoted.";
+  }
+  if (word == "rollback") {
+    const auto phase = text_at(colours, {"phase"});
+    const bool in_colours = !phase.empty() && phase != "Idle";
+    if (!in_colours && rolling.empty()) {
+      return "No upgrade of " + name +
+             " is under way. Servers cannot read the data of a later version, so an earlier one "
+             "comes back only with a snapshot of its own time: kubectl baokeeper restore --help";
+    }
+    if (text_at(in_colours ? colours : rolling, {"wayBack"}) == "Closed") {
+      return "The way back is closed: a server of the new version has led, and no earlier one can "
+             "lead on its data. Let the "
+             "upgrade go on, or restore the snapshot from before it into a new cluster: " +
+             manual_page("docs/operations/restore.md") + ".";
+    }
+  }
+  return {};
+}
+
+int say(World& world, const Request& request, const std::string& word, const std::string& name) {
+  const auto cluster = read_cluster(world, request, name);
+  if (!cluster) {
+    return kNotDone;
+  }
+  if (const auto words = refusal(word, name, *cluster); !words.empty()) {
+    return fail(world, words);
+  }
+  const auto phase = text_at(*cluster, {"status", "blueGreen", "phase"});
+  Object spec;
+  const auto moving = text_at(*cluster, {"status", "moveIn", "phase"});
+  const bool moves = !moving.empty() && moving != "Idle";
+  if (word == "rollback" && !moves && (phase.empty() || phase == "Idle")) {
+    // A rolling upgrade goes back when spec asks for what was there before.
+    const Object& upgrade = kube::object_at(*cluster, {"status", "upgrade"});
+    spec["version"] = text_at(upgrade, {"fromVersion"});
+    if (!text_at(*cluster, {"spec", "image"}).empty()) {
+      spec["image"] = text_at(upgrade, {"fromImage"});
+    }
+  } else {
+    kube::make_at(spec, {"upgrade", "requests"})[word] = world.token();
+  }
+  const bool last = text_at(*cluster, {"status", "moveIn", "waitingReason"}) == "AwaitingRelease";
+  const std::string done = word == "retry" ? "The operator tries again."
+                           : word != "promote"
+                               ? moves ? "The move is taken back." : "The upgrade is taken back."
+                           : moves && last ? "The old servers leave."
+                                           : "The new servers take over.";
+  const std::string more =
+      request.has("wait")
+          ? ""
+          : "\nFollow it: " + command_for("status", name, repeated_flags(request)) + " -w";
+  return follow_where_asked(
+      world, request, name, change_spec(world, request, *cluster, spec, done + more));
+}
+
+int acknowledge(World& world, const Request& request, const std::string& name) {
+  const auto cluster = read_cluster(world, request, name);
+  if (!cluster) {
+    return kNotDone;
+  }
+  const Object& glass = kube::object_at(*cluster, {"status", "breakGlass"});
+  if (!kube::flag_at(glass, {"active"})) {
+    world.out << name << " has not stopped for safety: there is nothing to acknowledge.\n";
+    return kDone;
+  }
+  const std::string nonce(text_at(glass, {"nonce"}));
+  std::string word = request.flag("nonce");
+  if (word.empty()) {
+    world.out << paragraph("", text_at(glass, {"message"}), 0) << "\n";
+    std::size_t number = 0;
+    for (const auto& step : kube::array_at(glass, {"steps"})) {
+      world.out << paragraph(std::to_string(++number) + ".",
+                             step.is_string() ? std::string_view(step.get_string()) : "",
+                             4);
+    }
+    world.out << "\nNonce: " << nonce << "\n";
+    if (!world.terminal) {
+      return fail(
+          world,
+          "When the steps are done: " + command_for("upgrade ack", name, repeated_flags(request)) +
+              " --nonce " + nonce);
+    }
+    world.out << "When all steps are done, type the nonce: " << std::flush;
+    std::getline(world.in, word);
+  }
+  if (word != nonce) {
+    return fail(
+        world,
+        "That is not the nonce, so the operator still waits. Copy it from what this shows: " +
+            command_for("upgrade ack", name, repeated_flags(request)));
+  }
+  Object spec;
+  spec["breakGlassAck"] = nonce;
+  return follow_where_asked(
+      world,
+      request,
+      name,
+      change_spec(world, request, *cluster, spec, "The operator goes on where it stood."));
+}
+
+}  // namespace
+
+int run_upgrade(World& world, const Request& request) {
+  const std::string& first = request.names[0];
+  const std::string& second = request.names[1];
+  // A cluster may have the name of a word: then a version follows.
+  if (!parse_version(second)) {
+    if (first == "ack") {
+      return acknowledge(world, request, second);
+    }
+    if (first == "retry" || first == "promote" || first == "rollback") {
+      return say(world, request, first, second);
+    }
+  }
+  return to_version(world, request, first, second);
+}
+
+}  // namespace baokeeper::plugin

@@ -1,0 +1,150 @@
+#include "../view.hpp"
+#include "findings.hpp"
+
+#include "baokeeper/api/supported.hpp"
+#include "baokeeper/base/manual.hpp"
+#include "baokeeper/base/sentences.hpp"
+
+#include <algorithm>
+
+namespace baokeeper::plugin {
+namespace {
+
+using kube::at;
+using kube::number_at;
+using kube::text_at;
+
+std::string subject_of(const View& view, bool everywhere) {
+  return everywhere ? view.where + "/" + view.name : view.name;
+}
+
+Finding about_state(const Object& cluster, const std::string& flags, bool everywhere) {
+  const std::string here =
+      everywhere ? " -n " + std::string(text_at(cluster, {"metadata", "namespace"})) + flags
+                 : flags;
+  const View view = view_of(cluster, here);
+  const std::string subject = subject_of(view, everywhere);
+  const bool broken =
+      view.state == State::Down || view.state == State::NeedsYou || view.state == State::Warning;
+  std::string words(to_string(view.state));
+  words += ", " + ready_servers(view);
+  if (!broken) {
+    const bool look = view.state == State::Paused || view.state == State::Unknown;
+    return {look ? Grade::Look : Grade::Good,
+            subject,
+            words,
+            look ? "next: " + next_step(cluster, view, here) : std::string()};
+  }
+  const bool stopped = !view.operations.empty() && view.operations.front().stopped;
+  const std::string why = stopped                 ? view.operations.front().problem
+                          : view.warnings.empty() ? std::string()
+                                                  : first_sentence(view.warnings.front().message);
+  return {Grade::Broken,
+          subject,
+          words + (why.empty() ? "" : ". " + as_sentence(why)),
+          "All of it, and what to do: " + command_for("status", view.name, here)};
+}
+
+std::string name_of(const kube::json::value& item) {
+  return std::string(text_at(item.get_object(), {"metadata", "name"}));
+}
+
+bool is_default(const kube::json::value& storage_class) {
+  return kube::annotation_of(storage_class.get_object(),
+                             "storageclass.kubernetes.io/is-default-class") == "true";
+}
+
+void look_at_storage(const Object& cluster,
+                     const std::string& subject,
+                     const kube::json::array& classes,
+                     Findings& found) {
+  const std::string wanted(text_at(cluster, {"spec", "storage", "storageClassName"}));
+  std::string names;
+  for (const auto& item : classes) {
+    names += (names.empty() ? "" : ", ") + name_of(item);
+  }
+  const std::string choice = names.empty() ? "There is none at all: install a storage provisioner."
+                                           : "Those that exist: " + names + ".";
+  const bool there = std::any_of(classes.begin(), classes.end(), [&](const auto& item) {
+    return wanted.empty() ? is_default(item) : name_of(item) == wanted;
+  });
+  if (there) {
+    return;
+  }
+  // Volumes that are there need their class no more, but a new server would wait for ever.
+  found.push_back(
+      {Grade::Broken,
+       subject,
+       wanted.empty()
+           ? "spec.storage.storageClassName is not set, and no StorageClass is the default one."
+           : "StorageClass " + wanted + " of spec.storage.storageClassName does not exist.",
+       choice});
+}
+
+void look_at_backups(const Object& cluster, const std::string& subject, Findings& found) {
+  const Object& backup = kube::object_at(cluster, {"status", "backup"});
+  if (!at(cluster, {"spec", "backup"}).is_object()) {
+    if (text_at(cluster, {"spec", "profile"}) != "Hardened") {
+      return;  // of development nobody expects backups
+    }
+    found.push_back({Grade::Look,
+                     subject,
+                     "has no backups: what is lost with its volumes is lost.",
+                     "Set spec.backup; " + manual_page("docs/operations/backup.md") +
+                         " has an example for each object store."});
+  } else if (const auto failures = number_at(backup, {"consecutiveFailures"}); failures > 0) {
+    found.push_back(
+        {Grade::Broken,
+         subject,
+         (failures == 1 ? "The last backup failed: "
+                        : "The last " + std::to_string(failures) + " backups failed: ") +
+             std::string(text_at(backup, {"lastFailureReason"})) + ": " +
+             as_sentence(text_at(backup, {"lastFailureMessage"})),
+         "Each reason is in " + manual_page("docs/operations/backup.md") + "."});
+  } else if (at(backup, {"blocked"}).is_object()) {
+    found.push_back(
+        {Grade::Look,
+         subject,
+         "A backup is due and waits: " + as_sentence(text_at(backup, {"blocked", "message"})),
+         {}});
+  }
+}
+
+/// A refused field that status does not report, because the operator cannot write it, for example.
+void look_at_spec(const Object& object, const std::string& subject, Findings& found) {
+  const auto cluster = api::parse_cluster(object);
+  const auto problems = cluster ? api::validate(*cluster) : std::vector<api::FieldProblem>();
+  const bool observed = !at(object, {"status", "release"}).is_null() &&
+                        number_at(object, {"status", "observedGeneration"}) ==
+                            number_at(object, {"metadata", "generation"});
+  if (!problems.empty() && !observed && found.back().grade != Grade::Broken) {
+    found.push_back(
+        {Grade::Broken,
+         subject,
+         harmless(api::summary(problems)),
+         "Correct the field. Its status does not report this: before Kubernetes 1.33, definitions "
+         "of an earlier release refuse every write of status for such a field."});
+  }
+}
+
+}  // namespace
+
+Findings look_at_clusters(const kube::json::array& clusters,
+                          const kube::json::array* storage_classes,
+                          const std::string& flags,
+                          bool everywhere) {
+  Findings found;
+  for (const auto& item : clusters) {
+    const Object& cluster = item.get_object();
+    found.push_back(about_state(cluster, flags, everywhere));
+    const std::string subject = found.back().subject;
+    look_at_spec(cluster, subject, found);
+    if (storage_classes != nullptr) {
+      look_at_storage(cluster, subject, *storage_classes, found);
+    }
+    look_at_backups(cluster, subject, found);
+  }
+  return found;
+}
+
+}  // namespace baokeeper::plugin

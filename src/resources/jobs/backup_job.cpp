@@ -1,0 +1,102 @@
+#include "baokeeper/resources/backup_job.hpp"
+
+#include "../metadata.hpp"
+#include "executor_parts.hpp"
+#include "store_job.hpp"
+
+#include "baokeeper/api/image_verification.hpp"
+#include "baokeeper/api/job_containers.hpp"
+#include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/base/audit_files.hpp"
+#include "baokeeper/resources/audit_history.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::resources {
+namespace {
+
+// After the Job's own deadline, which ends it with words, and this one without.
+constexpr int kBackupStartSeconds = 600;
+// Its result is read at once; after that people may want its log.
+constexpr int kBackupKeepSeconds = 86400;
+
+int time_for(const api::Cluster& cluster) {
+  return static_cast<int>(transfer_time(awaited_snapshot(cluster)).count());
+}
+
+std::vector<std::string> arguments(const Inputs& inputs,
+                                   const api::BackupSpec& spec,
+                                   const SnapshotOrder& order,
+                                   const std::vector<std::string>& in_use) {
+  std::vector<std::string> args{"job",
+                                std::string(kSnapshotAction),
+                                "--operation=" + order.attempt.operation,
+                                "--type=" + order.type,
+                                fmt::format("--timeout={}s", time_for(inputs.cluster)),
+                                tls_argument(inputs.cluster)};
+  if (spec.max_count > 0) {
+    args.push_back(fmt::format("--max-count={}", spec.max_count));
+  }
+  if (spec.max_age) {
+    args.push_back(fmt::format("--max-age={}s", spec.max_age->count()));
+  }
+  for (const auto& key : in_use) {
+    args.push_back("--keep=" + key);
+  }
+  return args;
+}
+
+Object labels(const api::Cluster& cluster, std::string_view type) {
+  Object made = api::base_labels(cluster.key.name);
+  made[api::kComponentLabel] = api::kBackupComponent;
+  if (!type.empty()) {
+    made[api::kBackupTypeLabel] = type;
+  }
+  return made;
+}
+
+}  // namespace
+
+SnapshotOrder order_of(const api::ActiveBackup& active) {
+  return {{active.operation_id, 1}, active.type, active.key, active.job};
+}
+
+Desired backup_service_account(const api::Cluster& cluster, const api::BackupSpec& spec) {
+  Object object =
+      new_object(kube::kServiceAccounts, cluster, api::backup_service_account_name(cluster));
+  kube::make_at(object, {"metadata"})["labels"] = labels(cluster, {});
+  if (!spec.target.service_account_annotations.empty()) {
+    kube::make_at(object, {"metadata"})["annotations"] = spec.target.service_account_annotations;
+  }
+  object["automountServiceAccountToken"] = false;
+  return sealed(kube::kServiceAccounts, std::move(object));
+}
+
+Desired snapshot_job(const Inputs& inputs,
+                     const api::BackupSpec& spec,
+                     const SnapshotOrder& order,
+                     const std::vector<std::string>& in_use) {
+  const auto& cluster = inputs.cluster;
+  StoreJob job;
+  job.name = order.job;
+  job.container = api::kBackupContainer;
+  job.service_account = api::backup_service_account_name(cluster);
+  job.image = api::as_verified(cluster, api::backup_image(cluster, inputs.operator_image));
+  job.labels = labels(cluster, order.type);
+  job.annotations = upgrade_annotations(cluster, kSnapshotAction, order.attempt);
+  job.arguments = arguments(inputs, spec, order, in_use);
+  job.environment.add("BACKUP_KEY", order.key);
+  job.environment.add(kAuditSummaryVariable, audit_summary(cluster));
+  job.role = api::backup_role(cluster);
+  job.token_secret = api::backup_token_secret(cluster);
+  const auto target = backup_target(cluster, spec.target);
+  job.resources = store_job_resources(target);
+  job.deadline_seconds = time_for(cluster) + kBackupStartSeconds;
+  job.kept_seconds_after = kBackupKeepSeconds;
+  Object object = store_job(inputs, target, std::move(job));
+  kube::make_at(object, {"metadata", "annotations"})[api::kBackupKeyAnnotation] = order.key;
+  return sealed(kube::kJobs, std::move(object));
+}
+
+}  // namespace baokeeper::resources

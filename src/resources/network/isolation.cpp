@@ -1,0 +1,208 @@
+#include "baokeeper/resources/isolation.hpp"
+
+#include "../config/acme.hpp"
+#include "../config/seal.hpp"
+#include "../jobs/executor_parts.hpp"
+#include "../metadata.hpp"
+#include "../server/plugin_directory.hpp"
+#include "address_range.hpp"
+
+#include "baokeeper/api/image_verification.hpp"
+#include "baokeeper/api/job_containers.hpp"
+#include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_target.hpp"
+#include "baokeeper/base/hash.hpp"
+#include "baokeeper/base/isolation_report.hpp"
+
+#include <algorithm>
+#include <sstream>
+
+namespace baokeeper::resources {
+namespace {
+
+using kube::json::array;
+
+constexpr int kCanaryUser = 1000;
+/// Above the time that a new cluster has to start.
+constexpr int kCanarySeconds = 1800;
+
+Object canary_labels(const api::Cluster& cluster) {
+  Object labels = api::base_labels(cluster.key.name);
+  labels[api::kComponentLabel] = api::kCanaryContainer;
+  return labels;
+}
+
+Object canary_object(const kube::Resource& resource, const api::Restore& restore, Object metadata) {
+  metadata["name"] = canary_name(restore);
+  metadata["namespace"] = restore.key.namespace_;
+  metadata["ownerReferences"] = array{Object{{"apiVersion", kube::kOpenBaoRestores.api_version()},
+                                             {"kind", kube::kOpenBaoRestores.kind},
+                                             {"name", restore.key.name},
+                                             {"uid", restore.uid}}};
+  return {{"apiVersion", resource.api_version()},
+          {"kind", resource.kind},
+          {"metadata", std::move(metadata)}};
+}
+
+Object own_program_container(const Inputs& inputs,
+                             std::string_view name,
+                             const std::vector<std::string>& arguments) {
+  const auto& cluster = inputs.cluster;
+  return {{"name", name},
+          {"image", api::as_verified(cluster, api::init_image(cluster, inputs.operator_image))},
+          {"command", array{"/baokeeper"}},
+          {"args", texts(arguments)},
+          {"resources", job_resources(cluster, small_resources())},
+          {"securityContext", restricted_container()}};
+}
+
+Desired canary_policy(const api::Cluster& cluster, const api::Restore& restore) {
+  Object metadata;
+  metadata["labels"] = canary_labels(cluster);
+  Object policy = canary_object(kube::kNetworkPolicies, restore, std::move(metadata));
+  Object copy;
+  kube::make_at(copy, {"podSelector"})["matchLabels"] = api::base_labels(cluster.key.name);
+  array ports;
+  for (const int port : {isolation::kAllowedPort, isolation::kForbiddenPort}) {
+    ports.push_back(Object{{"port", port}, {"protocol", "TCP"}});
+  }
+  Object& spec = kube::make_at(policy, {"spec"});
+  kube::make_at(spec, {"podSelector"})["matchLabels"] = canary_labels(cluster);
+  spec["policyTypes"] = array{"Ingress"};
+  spec["ingress"] = array{Object{{"from", array{std::move(copy)}}, {"ports", std::move(ports)}}};
+  return sealed(kube::kNetworkPolicies, std::move(policy));
+}
+
+Desired canary_pod(const Inputs& inputs, const api::Restore& restore) {
+  const auto& cluster = inputs.cluster;
+  Object pod = canary_object(
+      kube::kPods,
+      restore,
+      short_lived_metadata(cluster, api::kCanaryContainer, canary_labels(cluster), {}));
+  Object spec{{"automountServiceAccountToken", false},
+              {"enableServiceLinks", false},
+              {"restartPolicy", "Never"},
+              {"activeDeadlineSeconds", kCanarySeconds},
+              {"terminationGracePeriodSeconds", 1},
+              {"securityContext", restricted_pod(inputs, kCanaryUser)},
+              {"containers",
+               array{own_program_container(inputs, api::kCanaryContainer, {"pod", "canary"})}}};
+  if (const auto& secrets = kube::array_at(cluster.spec, {"imagePullSecrets"}); !secrets.empty()) {
+    spec["imagePullSecrets"] = secrets;
+  }
+  pod["spec"] = std::move(spec);
+  return sealed(kube::kPods, std::move(pod));
+}
+
+bool is_to_every_address(const kube::json::value& rule) {
+  const auto& peers = kube::array_at(rule.as_object(), {"to"});
+  return peers.empty() || std::ranges::any_of(peers, [](const kube::json::value& peer) {
+           return kube::text_at(peer.as_object(), {"ipBlock", "cidr"}).ends_with("/0");
+         });
+}
+
+/// Of a metav1.LabelSelector's matchExpressions. One that cannot be read counts as met.
+bool meets_expression(const Object& expression, const Object& labels) {
+  const auto* value = labels.if_contains(kube::text_at(expression, {"key"}));
+  const auto& values = kube::array_at(expression, {"values"});
+  const bool listed = value != nullptr && std::ranges::find(values, *value) != values.end();
+  const auto relation = kube::text_at(expression, {"operator"});
+  if (relation == "In" || relation == "NotIn") {
+    return listed == (relation == "In");
+  }
+  if (relation == "Exists" || relation == "DoesNotExist") {
+    return (value != nullptr) == (relation == "Exists");
+  }
+  return true;
+}
+
+bool selects_labels(const Object& selector, const Object& labels) {
+  return kube::contains(labels, kube::object_at(selector, {"matchLabels"})) &&
+         std::ranges::all_of(kube::array_at(selector, {"matchExpressions"}),
+                             [&labels](const kube::json::value& expression) {
+                               return !expression.is_object() ||
+                                      meets_expression(expression.get_object(), labels);
+                             });
+}
+
+bool is_dns_port(const kube::json::value& entry) {
+  constexpr int kDns = 53;
+  constexpr int kDnsOfOpenShift = 5353;
+  const auto* port = entry.if_object();
+  const auto number = port == nullptr ? 0 : kube::number_at(*port, {"port"});
+  return (number == kDns || number == kDnsOfOpenShift) && !port->contains("endPort");
+}
+
+bool is_only_for_dns(const kube::json::value& rule) {
+  if (!rule.is_object()) {
+    return false;
+  }
+  const auto& ports = kube::array_at(rule.get_object(), {"ports"});
+  return !ports.empty() && std::ranges::all_of(ports, is_dns_port);
+}
+
+}  // namespace
+
+std::string canary_name(const api::Restore& restore) {
+  constexpr std::size_t kDigits = 8;
+  // Not a digit at the end: it would look like a server's pod.
+  return bounded_name_with(restore.cluster().name,
+                           "-" + sha256_hex(restore.uid).substr(0, kDigits) + "-canary");
+}
+
+std::vector<Desired> canary_objects(const Inputs& inputs, const api::Restore& restore) {
+  return {canary_policy(inputs.cluster, restore), canary_pod(inputs, restore)};
+}
+
+std::optional<Object> isolation_container(const Inputs& inputs) {
+  const std::string address(inputs.cluster.annotation(api::kCanaryAnnotation));
+  if (address.empty()) {
+    return std::nullopt;
+  }
+  return own_program_container(
+      inputs, isolation::kContainer, {"pod", "check-isolation", "--canary=" + address});
+}
+
+array outside_egress(const api::Cluster& cluster) {
+  array rules = acme_egress(cluster);
+  for (auto& rule : seal_egress(cluster)) {
+    rules.push_back(std::move(rule));
+  }
+  add_plugin_egress(rules, cluster);
+  array networks;
+  std::istringstream listed{std::string(cluster.annotation(api::kKmsNetworksAnnotation))};
+  for (std::string network; std::getline(listed, network, ',');) {
+    if (const std::string range = address_range(network); !range.empty()) {
+      Object peer;
+      kube::make_at(peer, {"ipBlock"})["cidr"] = range;
+      networks.push_back(std::move(peer));
+    }
+  }
+  for (auto& rule : rules) {
+    if (!networks.empty() && is_to_every_address(rule)) {
+      rule.as_object()["to"] = networks;
+    }
+  }
+  return rules;
+}
+
+std::optional<int> port_open_to_all(const api::Cluster& cluster) {
+  for (const auto& rule : outside_egress(cluster)) {
+    if (is_to_every_address(rule)) {
+      const auto& ports = kube::array_at(rule.as_object(), {"ports"});
+      return ports.empty() ? 0 : static_cast<int>(kube::number_at(ports[0].as_object(), {"port"}));
+    }
+  }
+  return std::nullopt;
+}
+
+bool allows_egress(const Object& policy, const Object& labels) {
+  const auto& types = kube::array_at(policy, {"spec", "policyTypes"});
+  const bool of_egress =
+      types.empty() || std::ranges::find(types, kube::json::value("Egress")) != types.end();
+  return of_egress && selects_labels(kube::object_at(policy, {"spec", "podSelector"}), labels) &&
+         !std::ranges::all_of(kube::array_at(policy, {"spec", "egress"}), is_only_for_dns);
+}
+
+}  // namespace baokeeper::resources

@@ -1,0 +1,221 @@
+// Who may talk to whom. Everything that is not listed is refused, in both directions; spec.network
+// adds rules, it takes none away.
+
+#include "../builders.hpp"
+#include "../metadata.hpp"
+#include "../server/server_proxy.hpp"
+#include "address_range.hpp"
+
+#include "baokeeper/api/acme.hpp"
+#include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_target.hpp"
+#include "baokeeper/api/store_target.hpp"
+#include "baokeeper/resources/identity_egress.hpp"
+#include "baokeeper/resources/isolation.hpp"
+#include "baokeeper/resources/old_servers.hpp"
+
+#include <set>
+
+namespace baokeeper::resources {
+namespace {
+
+using kube::array_at;
+using kube::object_at;
+using kube::text_at;
+using kube::json::array;
+
+constexpr int kDnsPort = 53;
+constexpr std::string_view kUsualDns = "kube-system";
+constexpr std::string_view kOpenShiftDns = "openshift-dns";
+constexpr int kOpenShiftDnsPort = 5353;  // of the pods there, behind port 53 of their Service
+constexpr int kServicePort = 443;        // of the Kubernetes API's Service
+constexpr int kApiServerPort = 6443;     // where spec names an address alone
+
+Object tcp(int port) { return {{"port", port}, {"protocol", "TCP"}}; }
+
+Object block(const std::string& range) { return {{"ipBlock", {{"cidr", range}}}}; }
+
+Object requirement(std::string_view key, std::string_view relation, array values) {
+  return {{"key", key}, {"operator", relation}, {"values", std::move(values)}};
+}
+
+Object labelled(Object labels) { return {{"matchLabels", std::move(labels)}}; }
+
+Object in_namespace(std::string_view name) {
+  return labelled({{"kubernetes.io/metadata.name", name}});
+}
+
+Object cluster_pods(const api::Cluster& cluster) {
+  return {{"podSelector", labelled(api::base_labels(cluster.key.name))}};
+}
+
+/// The cluster's Jobs, by what they do.
+Object job_pods(const api::Cluster& cluster, array components) {
+  return {
+      {"matchLabels", {{api::kClusterLabel, cluster.key.name}}},
+      {"matchExpressions", array{requirement(api::kComponentLabel, "In", std::move(components))}}};
+}
+
+Object operator_pods(const Inputs& inputs) {
+  return {
+      {"namespaceSelector", in_namespace(inputs.operator_namespace)},
+      {"podSelector",
+       {{"matchLabels", {{api::kNameLabel, "openbao-operator"}}},
+        {"matchExpressions",
+         array{requirement("app.kubernetes.io/component", "In", {"controller", "provisioner"})}}}}};
+}
+
+void append(array& rules, const array& more) {
+  for (const auto& rule : more) {
+    rules.push_back(rule);
+  }
+}
+
+/// DNS and the Kubernetes API: what every pod needs.
+array common_egress(const Inputs& inputs) {
+  const auto& network = object_at(inputs.cluster.spec, {"network"});
+  std::string_view dns = text_at(network, {"dnsNamespace"});
+  if (dns.empty() || dns == kUsualDns) {  // the schema's default, on OpenShift, too
+    dns = inputs.platform == Platform::OpenShift ? kOpenShiftDns : kUsualDns;
+  }
+  array resolvers{Object{{"namespaceSelector", in_namespace(dns)}}};
+  for (const auto& address : array_at(network, {"dnsEndpointIPs"})) {
+    if (address.is_string()) {
+      resolvers.push_back(block(address_range(address.get_string())));
+    }
+  }
+  array ports{Object{{"port", kDnsPort}, {"protocol", "UDP"}}, tcp(kDnsPort)};
+  if (dns == kOpenShiftDns) {
+    ports.push_back(Object{{"port", kOpenShiftDnsPort}, {"protocol", "UDP"}});
+    ports.push_back(tcp(kOpenShiftDnsPort));
+  }
+  array rules{Object{{"to", std::move(resolvers)}, {"ports", std::move(ports)}}};
+  const auto wanted = text_at(network, {"apiServerCIDR"});
+  const auto range = address_range(wanted.empty() ? inputs.api_server.cidr : wanted);
+  if (!range.empty()) {
+    rules.push_back(Object{{"to", array{block(range)}}, {"ports", array{tcp(kServicePort)}}});
+  }
+  // Most policies are applied after the Service's address was replaced by one of these.
+  std::set<std::pair<std::string, int>> endpoints;
+  for (const auto& endpoint : inputs.api_server.endpoints) {
+    endpoints.emplace(address_range(endpoint.address), endpoint.port);
+  }
+  for (const auto& address : array_at(network, {"apiServerEndpointIPs"})) {
+    if (address.is_string()) {
+      endpoints.emplace(address_range(address.get_string()), kApiServerPort);
+    }
+  }
+  for (const auto& [endpoint, port] : endpoints) {
+    if (!endpoint.empty()) {
+      rules.push_back(Object{{"to", array{block(endpoint)}}, {"ports", array{tcp(port)}}});
+    }
+  }
+  return rules;
+}
+
+/// Where the cluster's Jobs store and find snapshots.
+array store_ports(const api::Cluster& cluster) {
+  std::set<int> ports{kServicePort};
+  const auto& backup = kube::object_at(cluster.spec, {"backup"});
+  ports.insert(api::store_port(text_at(backup, {"target", "endpoint"})));
+  ports.insert(api::store_port(text_at(backup, {"target", "httpsProxy"})));
+  // Of a cluster that a restore made: the store is the restore's.
+  const std::string port_of_restore(cluster.annotation(api::kStorePortAnnotation));
+  ports.insert(api::store_port(":" + port_of_restore));
+  array all;
+  for (const int port : ports) {
+    all.push_back(tcp(port));
+  }
+  return all;
+}
+
+array server_ingress(const Inputs& inputs) {
+  const auto& cluster = inputs.cluster;
+  const auto& network = object_at(cluster.spec, {"network"});
+  const array peer_ports{tcp(api::kApiPort), tcp(api::kClusterPort)};
+  array client_ports{tcp(api::kApiPort)};
+  if (api::acme(cluster)) {
+    client_ports.push_back(tcp(api::kAcmePort));
+  }
+  array rules{Object{{"from", array{cluster_pods(cluster)}}, {"ports", peer_ports}}};
+  const auto& trusted = array_at(network, {"trustedIngressPeers"});
+  if (!trusted.empty()) {
+    array ports = client_ports;
+    if (const auto metrics = cluster.metrics_only_port()) {
+      ports.push_back(tcp(*metrics));
+    }
+    rules.push_back(Object{{"from", trusted}, {"ports", std::move(ports)}});
+  }
+  rules.push_back(Object{{"from", array{operator_pods(inputs)}}, {"ports", client_ports}});
+  rules.push_back(
+      Object{{"from", array{Object{{"podSelector", job_pods(cluster, {"backup", "restore"})}}}},
+             {"ports", client_ports}});
+  if (kube::flag_at(cluster.spec, {"ingress", "enabled"}, false) && trusted.empty()) {
+    rules.push_back(Object{{"ports", client_ports}});  // nobody says where its controller runs
+  }
+  if (api::acme(cluster) && trusted.empty()) {
+    rules.push_back(
+        Object{{"ports", array{tcp(api::kAcmePort)}}});  // directories ask from anywhere
+  }
+  if (kube::flag_at(cluster.spec, {"gateway", "enabled"}, false)) {
+    const auto other = text_at(cluster.spec, {"gateway", "gatewayRef", "namespace"});
+    const auto ns = other.empty() ? std::string_view(cluster.key.namespace_) : other;
+    rules.push_back(Object{{"from", array{Object{{"namespaceSelector", in_namespace(ns)}}}},
+                           {"ports", client_ports}});
+  }
+  append(rules, old_servers_ingress(cluster));
+  append(rules, array_at(network, {"ingressRules"}));
+  return rules;
+}
+
+}  // namespace
+
+Object network_policy(const Inputs& inputs) {
+  const auto& cluster = inputs.cluster;
+  Object object = new_object(kube::kNetworkPolicies, cluster, api::network_policy_name(cluster));
+  array egress = common_egress(inputs);
+  egress.push_back(Object{{"to", array{cluster_pods(cluster)}},
+                          {"ports", array{tcp(api::kApiPort), tcp(api::kClusterPort)}}});
+  append(egress, outside_egress(cluster));
+  append(egress, proxy_egress(cluster));
+  append(egress, old_servers_egress(cluster));
+  append(egress, array_at(cluster.spec, {"network", "egressRules"}));
+  object["spec"] = {
+      {"podSelector",
+       {{"matchLabels", api::base_labels(cluster.key.name)},
+        {"matchExpressions",
+         array{requirement(
+             api::kComponentLabel, "NotIn", {"backup", "restore", "upgrade-snapshot"})}}}},
+      {"policyTypes", array{"Ingress", "Egress"}},
+      {"ingress", server_ingress(inputs)},
+      {"egress", std::move(egress)}};
+  return object;
+}
+
+Object jobs_network_policy(const Inputs& inputs) {
+  const auto& cluster = inputs.cluster;
+  Object object =
+      new_object(kube::kNetworkPolicies, cluster, api::jobs_network_policy_name(cluster));
+  array egress = common_egress(inputs);
+  egress.push_back(
+      Object{{"to", array{cluster_pods(cluster)}}, {"ports", array{tcp(api::kApiPort)}}});
+  const auto& wanted = array_at(cluster.spec, {"network", "egressRules"});
+  if (wanted.empty() && cluster.profile() == api::Profile::Development) {
+    // Object stores are somewhere on the Internet; a development cluster need not say where.
+    egress.push_back(
+        Object{{"to", array{block("0.0.0.0/0"), block("::/0")}}, {"ports", store_ports(cluster)}});
+  }
+  if (const auto backup = api::backup_spec(cluster)) {
+    append(egress, identity_egress(backup->target));
+  }
+  append(egress, wanted);
+  object["spec"] = {{"podSelector", job_pods(cluster, {"backup", "restore", "upgrade-snapshot"})},
+                    {"policyTypes", array{"Ingress", "Egress"}},
+                    {"ingress", array{}},
+                    {"egress", std::move(egress)}};
+  return object;
+}
+
+}  // namespace baokeeper::resources

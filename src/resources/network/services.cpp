@@ -1,0 +1,128 @@
+#include "../builders.hpp"
+#include "../config/acme.hpp"
+#include "../metadata.hpp"
+
+#include "baokeeper/api/acme.hpp"
+#include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/read_replicas.hpp"
+
+namespace baokeeper::resources {
+namespace {
+
+/// Where an ACME directory asks for the proof that a name is ours.
+constexpr int kHttps = 443;
+
+/// Jobs carry the base labels too and must not answer for servers.
+Object selector(const Inputs& inputs) {
+  const auto& name = inputs.cluster.key.name;
+  return inputs.pods_carry_component ? api::server_labels(name) : api::base_labels(name);
+}
+
+kube::json::array api_port() {
+  return {{{"name", "api"},
+           {"port", api::kApiPort},
+           {"targetPort", api::kApiPort},
+           {"protocol", "TCP"}}};
+}
+
+kube::json::array client_port(const Inputs& inputs, std::string_view name, int port) {
+  return {{{"name", name},
+           {"port", port},
+           {"targetPort", clients_use_acme(inputs) ? api::kAcmePort : api::kApiPort},
+           {"protocol", "TCP"}}};
+}
+
+/// The servers that clients reach. Of those that share no ACME certificate only the leader: the
+/// directory asks for the proof at the same address, and whoever wants the certificate has to
+/// answer.
+Object client_selector(const Inputs& inputs) {
+  Object servers = selector(inputs);
+  // Where two StatefulSets run, the servers of one of them.
+  if (!inputs.traffic.first.empty()) {
+    servers[inputs.traffic.first] = inputs.traffic.second;
+  }
+  if (clients_use_acme(inputs) && api::acme(inputs.cluster)->cache_claim.empty() &&
+      inputs.cluster.replicas() + api::read_replicas(inputs.cluster) > 1) {
+    servers[api::kActiveLabel] = "true";
+  }
+  return servers;
+}
+
+/// `wanted`: the block of spec that describes it.
+Object service_as_asked(const api::Cluster& cluster,
+                        const std::string& name,
+                        const Object& wanted,
+                        Object pods,
+                        kube::json::array ports) {
+  Object object = new_object(kube::kServices, cluster, name);
+  const auto& annotations = kube::object_at(wanted, {"annotations"});
+  if (!annotations.empty()) {
+    kube::make_at(object, {"metadata"})["annotations"] = annotations;
+  }
+  const auto type = kube::text_at(wanted, {"type"});
+  object["spec"] = {{"type", type.empty() ? "ClusterIP" : type},
+                    {"selector", std::move(pods)},
+                    {"ports", std::move(ports)}};
+  for (const auto* field : {"ipFamilyPolicy", "ipFamilies"}) {
+    if (const auto* value = wanted.if_contains(field)) {
+      object["spec"].get_object()[field] = *value;
+    }
+  }
+  return object;
+}
+
+}  // namespace
+
+Object headless_service(const Inputs& inputs) {
+  Object object =
+      new_object(kube::kServices, inputs.cluster, api::headless_service_name(inputs.cluster));
+  // Servers must find each other before they are ready: they become ready by joining.
+  object["spec"] = {{"clusterIP", "None"},
+                    {"publishNotReadyAddresses", true},
+                    {"selector", selector(inputs)},
+                    {"ports", api_port()}};
+  return object;
+}
+
+Object public_service(const Inputs& inputs) {
+  return service_as_asked(inputs.cluster,
+                          api::public_service_name(inputs.cluster),
+                          kube::object_at(inputs.cluster.spec, {"service"}),
+                          client_selector(inputs),
+                          client_port(inputs, "api", api::kApiPort));
+}
+
+Object service_of_read_replicas(const Inputs& inputs, bool by_voters) {
+  const api::Cluster& cluster = inputs.cluster;
+  // Without a shared cache only the leader has the certificate of an ACME directory.
+  const bool lacks_acme = api::acme(cluster) && api::acme(cluster)->cache_claim.empty();
+  return service_as_asked(cluster,
+                          api::read_set_name(cluster),
+                          kube::object_at(cluster.spec, {"readReplicas", "service"}),
+                          by_voters ? client_selector(inputs) : api::read_labels(cluster.key.name),
+                          lacks_acme ? api_port() : client_port(inputs, "api", api::kApiPort));
+}
+
+Object acme_service(const Inputs& inputs) {
+  Object object =
+      new_object(kube::kServices, inputs.cluster, api::acme_service_name(inputs.cluster));
+  object["spec"] = {{"type", "ClusterIP"},
+                    {"selector", client_selector(inputs)},
+                    {"ports", client_port(inputs, "https", kHttps)}};
+  return object;
+}
+
+Object active_service(const Inputs& inputs) {
+  Object object =
+      new_object(kube::kServices, inputs.cluster, api::active_service_name(inputs.cluster));
+  // Whichever set it is of: there is one leader, and only a server that votes becomes it.
+  Object leader = selector(inputs);
+  leader[api::kActiveLabel] = "true";
+  object["spec"] = {{"type", "ClusterIP"},
+                    {"selector", std::move(leader)},
+                    {"ports", client_port(inputs, "api", api::kApiPort)}};
+  return object;
+}
+
+}  // namespace baokeeper::resources

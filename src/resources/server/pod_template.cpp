@@ -1,0 +1,119 @@
+#include "../builders.hpp"
+#include "pod_parts.hpp"
+
+#include "baokeeper/api/acme.hpp"
+#include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/plugins.hpp"
+#include "baokeeper/api/seal.hpp"
+#include "baokeeper/resources/old_servers.hpp"
+
+namespace baokeeper::resources {
+namespace {
+
+/// A leader that was told to step down sits out 10 s before it exits; one under load takes longer
+/// to write what it has.
+constexpr int kGraceSeconds = 60;
+
+Object pod_metadata(const Inputs& inputs, const std::string& config_hash) {
+  const auto& cluster = inputs.cluster;
+  const auto& wanted = kube::object_at(cluster.spec, {"podMetadata"});
+  Object labels = api::seal_pod_labels(cluster);
+  for (const auto& label : kube::object_at(wanted, {"labels"})) {
+    labels[label.key()] = label.value();
+  }
+  for (const auto& label : api::server_labels(cluster.key.name, inputs.revision)) {
+    labels[label.key()] = label.value();
+  }
+  for (const auto& label : pod_selector(inputs)) {
+    labels[label.key()] = label.value();
+  }
+  Object annotations = kube::object_at(wanted, {"annotations"});
+  annotations[api::kConfigHashAnnotation] = config_hash;
+  annotations[api::kRequestReadAnnotation] = std::to_string(api::kRequestRead.count());
+  if (const auto mode = api::plugin_mode(cluster, inputs.release.version); !mode.empty()) {
+    annotations[api::kPluginsAnnotation] = mode;
+  }
+  if (api::acme(cluster)) {
+    annotations[api::kAcmeAnnotation] = std::to_string(api::kAcmePort);
+  }
+  if (const auto restart = cluster.restart_at(); !restart.empty()) {
+    annotations[api::kRestartAtAnnotation] = restart;
+  }
+  return {{"labels", std::move(labels)}, {"annotations", std::move(annotations)}};
+}
+
+/// Non-root with the image's own ids, unless the platform chooses them; each member can be set in
+/// spec.
+Object security_context(const Inputs& inputs) {
+  const auto& spec = inputs.cluster.spec;
+  Object context{{"runAsNonRoot", true}, {"seccompProfile", {{"type", "RuntimeDefault"}}}};
+  if (inputs.platform == Platform::Kubernetes) {
+    context["runAsUser"] = 100;
+    context["runAsGroup"] = 1000;
+    context["fsGroup"] = 1000;
+  }
+  if (api::acme(inputs.cluster)) {
+    // The server answers the directory on port 443 too while it proves a name, as an ordinary user.
+    context["sysctls"] =
+        kube::json::array{Object{{"name", "net.ipv4.ip_unprivileged_port_start"}, {"value", "0"}}};
+  }
+  if (kube::flag_at(spec, {"workloadHardening", "appArmorEnabled"})) {
+    context["appArmorProfile"] = {{"type", "RuntimeDefault"}};
+  }
+  for (const auto& member : kube::object_at(spec, {"securityContext"})) {
+    if (!member.value().is_null()) {
+      context[member.key()] = member.value();
+    }
+  }
+  return context;
+}
+
+/// Servers keep away from each other where there is room, and start together where there is none.
+/// Those of a revision keep away from their own kind: the ones beside which they start will go.
+void spread(Object& pod, const Inputs& inputs) {
+  const std::string& name = inputs.cluster.key.name;
+  const Object selector{
+      {"matchLabels",
+       inputs.read_replicas ? api::read_labels(name) : api::server_labels(name, inputs.revision)}};
+  pod["affinity"] = {{"podAntiAffinity",
+                      {{"preferredDuringSchedulingIgnoredDuringExecution",
+                        kube::json::array{Object{{"weight", 100},
+                                                 {"podAffinityTerm",
+                                                  {{"topologyKey", "kubernetes.io/hostname"},
+                                                   {"labelSelector", selector}}}}}}}}};
+  kube::json::array constraints;
+  for (const auto* key : {"kubernetes.io/hostname", "topology.kubernetes.io/zone"}) {
+    constraints.push_back(Object{{"maxSkew", 1},
+                                 {"topologyKey", key},
+                                 {"whenUnsatisfiable", "ScheduleAnyway"},
+                                 {"labelSelector", selector}});
+  }
+  pod["topologySpreadConstraints"] = std::move(constraints);
+}
+
+}  // namespace
+
+Object pod_template(const Inputs& inputs, const std::string& config_hash) {
+  const auto& cluster = inputs.cluster;
+  Object pod{{"serviceAccountName", api::service_account_name(cluster)},
+             {"automountServiceAccountToken", false},
+             {"shareProcessNamespace", false},
+             {"enableServiceLinks", false},
+             {"terminationGracePeriodSeconds", kGraceSeconds},
+             {"securityContext", security_context(inputs)},
+             {"initContainers", init_containers(inputs)},
+             {"containers", kube::json::array{server_container(inputs)}},
+             {"volumes", pod_volumes(inputs, config_hash)}};
+  const auto& pull_secrets = kube::array_at(cluster.spec, {"imagePullSecrets"});
+  if (!pull_secrets.empty()) {
+    pod["imagePullSecrets"] = pull_secrets;
+  }
+  if (Object dns = old_servers_dns(cluster, inputs.cluster_domain); !dns.empty()) {
+    pod["dnsConfig"] = std::move(dns);  // once the move is over it goes with the next restart
+  }
+  spread(pod, inputs);
+  return {{"metadata", pod_metadata(inputs, config_hash)}, {"spec", std::move(pod)}};
+}
+
+}  // namespace baokeeper::resources

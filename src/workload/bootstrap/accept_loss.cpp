@@ -1,0 +1,167 @@
+#include "accept_loss.hpp"
+
+#include "../health/decide_trouble.hpp"
+#include "../rollout/restart_pod.hpp"
+#include "../secrets.hpp"
+#include "decide_initialization.hpp"
+
+#include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/base/duration.hpp"
+#include "baokeeper/resources/unowned.hpp"
+#include "baokeeper/servers/read.hpp"
+#include "baokeeper/telemetry/log.hpp"
+
+#include <fmt/format.h>
+#include <openssl/rand.h>
+
+#include <algorithm>
+#include <array>
+
+namespace baokeeper::workload {
+namespace {
+
+constexpr const char* kDataLost = "DataLost";
+
+/// A backup may have caught the volumes of a move before they had their record.
+bool would_move_in(const api::Cluster& cluster) {
+  return api::move_from(cluster) && !api::move_in_status(cluster);
+}
+
+std::string random_word() {
+  std::array<unsigned char, 4> bytes{};
+  if (RAND_bytes(bytes.data(), static_cast<int>(bytes.size())) != 1) {
+    return {};
+  }
+  return fmt::format("{:02x}{:02x}{:02x}{:02x}", bytes[0], bytes[1], bytes[2], bytes[3]);
+}
+
+/// When it was made, for a name: 20261218193000. So a second attempt makes no second copy.
+std::string digits_of_birth(const kube::Object& secret) {
+  std::string text(kube::text_at(secret, {"metadata", "creationTimestamp"}));
+  std::erase_if(text, [](char c) { return c < '0' || c > '9'; });
+  return text;
+}
+
+/// The token of what was lost may still open a copy of it: it stays, under a name of its own.
+/// False: not done yet.
+async::Task<bool> put_token_aside(Pass& pass) {
+  std::string name = api::root_token_name(pass.cluster);
+  const auto read = co_await read_secret(pass, std::move(name));
+  if (read.state != SecretRead::State::Ours) {
+    co_return read.state != SecretRead::State::Failed;
+  }
+  kube::Object copy{{"apiVersion", "v1"}, {"kind", "Secret"}, {"type", "Opaque"}};
+  copy["immutable"] = true;
+  copy["data"] = kube::at(read.object, {"data"});
+  kube::Ref aside = pass.ref(
+      kube::kSecrets, api::root_token_name(pass.cluster) + "-" + digits_of_birth(read.object));
+  kube::Object& metadata = kube::make_at(copy, {"metadata"});
+  metadata["name"] = aside.key.name;
+  metadata["namespace"] = aside.key.namespace_;
+  metadata["labels"] = kube::at(read.object, {"metadata", "labels"});
+  resources::keep_from_pruning(metadata);
+  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
+  const auto made =
+      co_await pass.services.api.create(std::move(aside), std::move(copy), std::move(options));
+  if (!made && !made.is(ErrorKind::AlreadyExists)) {
+    pass.failed(made.error(), "The old root token could not be put aside");
+    co_return false;
+  }
+  kube::DeleteOptions exactly;
+  exactly.uid = kube::uid_of(read.object);
+  kube::Ref old = pass.ref(kube::kSecrets, api::root_token_name(pass.cluster));
+  const auto gone = co_await pass.services.api.remove(std::move(old), std::move(exactly));
+  if (!gone && !gone.is(ErrorKind::NotFound)) {
+    pass.failed(gone.error(), "The old root token could not be put aside");
+    co_return false;
+  }
+  co_return true;
+}
+
+/// What status says of the old life goes; the seal key stays, and fits copies of it.
+async::Task<void> begin_anew(Pass& pass) {
+  const bool aside = co_await put_token_aside(pass);
+  if (!aside) {
+    co_return;
+  }
+  status::WorkloadStatus fresh;
+  fresh.accepted_loss = pass.workload.loss_nonce;
+  fresh.seal_key = pass.workload.seal_key;
+  fresh.former_uids = pass.workload.former_uids;
+  fresh.replicas = pass.workload.replicas;
+  auto written = co_await pass.services.status.write(
+      pass.cluster, std::string(status::kWorkloadManager), status::to_json(fresh));
+  if (!written) {
+    pass.failed(written.error(), "Status could not be written");
+    co_return;
+  }
+  pass.take(std::move(written).value());
+  pass.workload = std::move(fresh);
+  pass.memory.root_token_gone = false;
+  telemetry::audit("DataLossAccepted", pass.cluster.key.namespace_, pass.cluster.key.name);
+  pass.event(true,
+             "DataLossAccepted",
+             "Initialize",
+             would_move_in(pass.cluster)
+                 ? "A person accepted that the volumes are empty, so the move begins now."
+                 : "A person accepted the loss of all data, so an empty cluster starts now.");
+  pass.again = true;
+}
+
+/// A server reads its requests for the self-initialization only when its pod starts. One that
+/// already ran when the loss was accepted has none.
+async::Task<void> restart_for_self_init(Pass& pass) {
+  const Observation seen = pass.observe();
+  const auto pod = seen.pods.find(0);
+  const auto server = seen.servers.find(0);
+  const bool idle = wants_initialize_block(seen) && pod != seen.pods.end() &&
+                    !pod->second.deleting && server != seen.servers.end() &&
+                    server->second.answered && !server->second.initialized;
+  if (pass.lasts("AwaitsRequests", idle ? pod->second.uid : "", kTroublePatience)) {
+    PodView first = pod->second;
+    std::string why = first.name + " restarts to initialize itself.";
+    co_await restart_pod(pass, std::move(first), std::move(why));
+  }
+}
+
+}  // namespace
+
+async::Task<void> ask_about_loss(Pass& pass, bool lost) {
+  if (!pass.lasts(kDataLost, lost ? "lost" : "", kTroublePatience)) {
+    if (!lost) {
+      pass.workload.loss_nonce.clear();
+    }
+    if (!pass.workload.accepted_loss.empty()) {
+      co_await restart_for_self_init(pass);
+    }
+    co_return;
+  }
+  std::string& word = pass.workload.loss_nonce;
+  if (!word.empty() && pass.cluster.annotation(api::kAcknowledgeLossAnnotation) == word) {
+    co_await begin_anew(pass);
+    co_return;
+  }
+  word = word.empty() ? random_word() : word;
+  const bool copies = !servers::read_replica_set(pass.services.store, pass.cluster).claims.empty();
+  pass.problem(
+      kDataLost,
+      fmt::format("{}Every {} found its volume empty, so the operator starts nothing. If the "
+                  "disks are only not mounted, mount them and delete the pods. If the data is "
+                  "lost, restore a snapshot into a new cluster. To {} instead: kubectl -n {} "
+                  "annotate --overwrite openbaocluster {} {}={}",
+                  copies ? "The read replicas may hold the last copy of the data: save a snapshot "
+                           "from one of them first (bao operator raft snapshot save), because an "
+                           "empty cluster deletes their volumes. "
+                         : "",
+                  copies ? "voter" : "server",
+                  would_move_in(pass.cluster) ? "move in from the servers in spec.moveFrom"
+                                              : "start again with an empty cluster",
+                  pass.cluster.key.namespace_,
+                  pass.cluster.key.name,
+                  api::kAcknowledgeLossAnnotation,
+                  word),
+      true);
+}
+
+}  // namespace baokeeper::workload

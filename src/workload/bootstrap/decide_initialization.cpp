@@ -1,0 +1,227 @@
+#include "decide_initialization.hpp"
+
+#include "../health/active_server.hpp"
+#include "../raft/decide_members.hpp"
+#include "../raft/decide_membership.hpp"
+
+#include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/seal.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+namespace baokeeper::workload {
+namespace {
+
+using InitializationDecisionKind = InitializationDecision::Kind;
+
+InitializationDecision ask(std::string reason, std::string message) {
+  return {InitializationDecisionKind::AskPerson, std::move(reason), std::move(message)};
+}
+
+/// Volumes of other servers that may hold what this cluster made of an earlier initialisation. None
+/// has anything before the first one was tried.
+bool others_may_have_data(const Observation& seen) {
+  const bool tried =
+      !kube::text_at(seen.cluster.status, {"workload", "initialization", "startedAt"}).empty() ||
+      seen.cluster.self_init();
+  return tried && later_servers_may_have_data(seen);
+}
+
+/// An initialisation of the present volume of server 0 was noted before it was sent.
+bool is_noted(const Observation& seen) {
+  const auto claim = seen.claims.find(0);
+  return claim != seen.claims.end() && !claim->second.uid.empty() &&
+         kube::text_at(seen.cluster.status, {"workload", "initialization", "volume"}) ==
+             claim->second.uid;
+}
+
+/// ... and the volume was made for this very cluster: whatever is on it, nobody has its keys, and
+/// nobody ever had.
+bool is_never_used(const Observation& seen) {
+  return is_noted(seen) && seen.cluster.has_uid(seen.claims.at(0).owner_uid);
+}
+
+/// How long the ordinary steps of a start (volume, node, image, process) are one sentence: each
+/// would be a status write that tells nobody anything.
+constexpr std::chrono::seconds kStartPatience{15};
+
+InitializationDecision wait_for_server(const Observation& seen) {
+  const auto pod = seen.pods.find(0);
+  if (pod == seen.pods.end() || seen.now - pod->second.created_at < kStartPatience) {
+    return {InitializationDecisionKind::Wait, "ServerStarting", "Waiting for server 0 to start."};
+  }
+  if (!pod->second.running) {
+    const PodView& view = pod->second;
+    const std::string why =
+        view.waiting_reason.empty() ? "its containers are starting" : view.waiting_reason;
+    return {InitializationDecisionKind::Wait,
+            "PodNotRunning",
+            fmt::format("Waiting for pod {}: {}.", view.name, why)};
+  }
+  return {InitializationDecisionKind::Wait,
+          "ServerNotAnswering",
+          fmt::format("Waiting for the server in pod {} to answer.", pod->second.name)};
+}
+
+/// A cluster of this name lived here before: its volumes decide. Whoever is active among its
+/// servers has everything, and one whose volume is empty waits for that one.
+InitializationDecision decide_on_old_volumes(const Observation& seen) {
+  if (!active_pods(seen).empty()) {
+    return {InitializationDecisionKind::AcceptReturn, {}, {}};
+  }
+  std::vector<std::string> sealed, empty;
+  for (const auto& [ordinal, pod] : seen.pods) {
+    const auto server = seen.servers.find(ordinal);
+    const bool answers = server != seen.servers.end() && server->second.answered;
+    if (answers && server->second.initialized && server->second.sealed) {
+      sealed.push_back(pod.name);
+    } else if (pod.waits_for_name || (answers && !server->second.initialized)) {
+      empty.push_back(pod.name);
+    }
+  }
+  std::string message =
+      "An earlier cluster of this name left its volumes. Its servers start again with their data "
+      "and wait for a leader.";
+  if (!sealed.empty()) {
+    message += fmt::format(
+        " Sealed: {}. If that lasts, Secret {} does not have the key that sealed the volumes: put "
+        "the right key back and delete the pods.",
+        fmt::join(sealed, ", "),
+        api::unseal_key_name(seen.cluster));
+  }
+  if (!empty.empty()) {
+    message += fmt::format(" Without data: {}.", fmt::join(empty, ", "));
+  }
+  return {InitializationDecisionKind::Wait, "ServersReturning", std::move(message)};
+}
+
+}  // namespace
+
+bool wants_initialize_block(const Observation& seen) {
+  return seen.cluster.self_init() && !seen.cluster.initialized() && !seen.lived_before &&
+         !api::awaits_data(seen.cluster) && !others_may_have_data(seen);
+}
+
+InitializationDecision decide_initialization(const Observation& seen, TokenSecret secret) {
+  const api::Cluster& cluster = seen.cluster;
+  if (cluster.initialized()) {
+    return {InitializationDecisionKind::Initialized, {}, {}};
+  }
+  if (seen.lived_before) {
+    return decide_on_old_volumes(seen);
+  }
+  const auto server = seen.servers.find(0);
+  if (server == seen.servers.end() || !server->second.answered) {
+    return wait_for_server(seen);
+  }
+  const std::string name = cluster.key.name;
+  const std::string pod = api::pod_name(cluster, 0);
+  if (server->second.initialized) {
+    // Its seal took no keys, or the operator got no answer and the seal has failed since.
+    if (server->second.sealed && !api::has_static_seal(cluster) && !cluster.self_init() &&
+        is_never_used(seen) && !others_may_have_data(seen)) {
+      if (secret == TokenSecret::Unread) {
+        return {InitializationDecisionKind::ReadSecret, {}, {}};
+      }
+      if (secret == TokenSecret::Missing) {
+        return {InitializationDecisionKind::StartOver,
+                "SealRefused",
+                fmt::format("Nobody has keys to {}, which holds no data.", pod)};
+      }
+    }
+    if (server->second.sealed) {
+      return {InitializationDecisionKind::Wait,
+              "ServerSealed",
+              fmt::format("Server {1} is initialized but sealed. If it stays sealed, Secret "
+                          "{0}-unseal-key does not have the key that sealed its volume: put the "
+                          "right key back and delete the pod.",
+                          name,
+                          pod)};
+    }
+    if (cluster.self_init()) {
+      // Initialized comes before its requests, and one that fails leaves a volume that can never be
+      // used: accepted then, it would not be started over.
+      if (!server->second.active) {
+        return {InitializationDecisionKind::Wait,
+                "SelfInitRunning",
+                fmt::format("Server {} is initialized and does not lead yet: its "
+                            "self-initialization is not over.",
+                            pod)};
+      }
+      if (opened_after_failure(seen)) {
+        return {InitializationDecisionKind::Wait,
+                "SelfInitFailed",
+                fmt::format("Server {} failed while it initialized itself.", pod)};
+      }
+      return {InitializationDecisionKind::AcceptSelf, {}, {}};
+    }
+    switch (secret) {
+      case TokenSecret::Unread:
+        return {InitializationDecisionKind::ReadSecret, {}, {}};
+      case TokenSecret::Ours:
+        return {InitializationDecisionKind::VerifyToken, {}, {}};
+      case TokenSecret::Stale:
+        return {InitializationDecisionKind::DropToken, {}, {}};
+      case TokenSecret::Missing:
+      case TokenSecret::Foreign:
+        break;
+    }
+    if (secret == TokenSecret::Missing && is_never_used(seen) && !others_may_have_data(seen)) {
+      return {InitializationDecisionKind::StartOver,
+              "InitAnswerLost",
+              fmt::format("The operator got no answer when it initialized {}, so the only root "
+                          "token is lost. The server holds no data.",
+                          pod)};
+    }
+    return ask(
+        "RootTokenLost",
+        fmt::format("Server {1} is initialized, and the operator has no root token for it: the "
+                    "answer was lost, or somebody else initialized it. To start over, delete "
+                    "PersistentVolumeClaim data-{1} and pod {1}; if you have the token, create "
+                    "Secret {0}-root-token with key \"token\" and label openbao.org/cluster={0}.",
+                    name,
+                    pod));
+  }
+  if (others_may_have_data(seen)) {
+    return ask(
+        "VolumesOfAnotherLife",
+        fmt::format(
+            "Server {0} is empty, but other servers have volumes ({1} and so on). Initializing now "
+            "would start a second cluster beside their data. Restore the volume of server 0, or "
+            "delete the other PersistentVolumeClaims if their data is not needed.",
+            pod,
+            api::volume_claim_name(cluster, 1)));
+  }
+  if (cluster.self_init()) {
+    return {
+        InitializationDecisionKind::Wait, "SelfInitRunning", "The server is initializing itself."};
+  }
+  switch (secret) {
+    case TokenSecret::Unread:
+      return {InitializationDecisionKind::ReadSecret, {}, {}};
+    case TokenSecret::Stale:
+      return {InitializationDecisionKind::DropToken, {}, {}};
+    case TokenSecret::Foreign:
+    case TokenSecret::Ours:
+      return ask(
+          "RootTokenSecretExists",
+          fmt::format("Secret {0}-root-token already exists, but the server is not initialized: it "
+                      "is of another cluster. Rename or delete it, and the initialization goes on.",
+                      name));
+    case TokenSecret::Missing:
+      break;
+  }
+  if (!seen.claims.contains(0)) {
+    return wait_for_server(seen);  // no watch has told of its volume yet
+  }
+  if (!is_noted(seen)) {
+    return {InitializationDecisionKind::PersistIntent, {}, {}};
+  }
+  return {InitializationDecisionKind::Send, {}, {}};
+}
+
+}  // namespace baokeeper::workload

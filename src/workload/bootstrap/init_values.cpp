@@ -1,0 +1,36 @@
+#include "init_values.hpp"
+
+#include "../secrets.hpp"
+
+#include "baokeeper/api/init_values.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::workload {
+
+async::Task<bool> has_init_values(Pass& pass) {
+  for (const auto& [name, keys] : api::init_value_secrets(pass.cluster)) {
+    const auto found = co_await pass.services.api.get(pass.ref(kube::kSecrets, name));
+    if (!found && !found.is(ErrorKind::NotFound)) {
+      pass.failed(found.error(), fmt::format("Secret {} could not be read", name));
+      co_return false;
+    }
+    for (const std::string& key : keys) {
+      if (found && secret_value(*found, key)) {
+        continue;
+      }
+      pass.problem("InitValueMissing",
+                   fmt::format("spec.selfInit.requests take a value from key \"{}\" of Secret {}, "
+                               "which {}. Create it, and the first server starts.",
+                               key,
+                               name,
+                               found ? "has no such key" : "is not there"),
+                   true);
+      pass.look_after(std::chrono::seconds{10});
+      co_return false;
+    }
+  }
+  co_return true;
+}
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,134 @@
+#include "old_servers.hpp"
+
+#include "../health/active_server.hpp"
+#include "../objects/live_set.hpp"
+#include "../secrets.hpp"
+#include "complete_initialization.hpp"
+
+#include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/resources/old_servers.hpp"
+#include "baokeeper/resources/self_init.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::workload {
+namespace {
+
+/// What a Secret of a person has under `key`, without the line break that an editor leaves.
+/// Nothing: noted.
+async::Task<std::optional<Sensitive<std::string>>> read_value(Pass& pass,
+                                                              std::string name,
+                                                              std::string key) {
+  const auto found = co_await pass.services.api.get(pass.ref(kube::kSecrets, name));
+  if (!found && !found.is(ErrorKind::NotFound)) {
+    pass.failed(found.error(), fmt::format("Secret {} could not be read", name));
+    co_return std::nullopt;
+  }
+  auto value = found ? secret_value(*found, key) : std::nullopt;
+  if (!value) {
+    pass.problem("OldServersSecretMissing",
+                 fmt::format("spec.moveFrom names Secret {}, which {}. Create it with key \"{}\".",
+                             name,
+                             found ? "has no such key" : "is not there",
+                             key),
+                 true);
+    pass.look_after(std::chrono::seconds{10});
+    co_return std::nullopt;
+  }
+  std::string text = value->reveal();
+  while (text.ends_with('\n') && key == "token") {
+    text.pop_back();
+  }
+  co_return Sensitive<std::string>(std::move(text));
+}
+
+/// Each write may be repeated: what is there already is as it should be.
+async::Task<Result<Done>> make_login(Pass& pass, PodView leader, bao::Token token) {
+  const auto facts = co_await pass.services.oidc.facts();
+  if (!facts) {
+    co_return facts.error();
+  }
+  resources::Inputs inputs = rendering_inputs(pass, api::serving_colour(pass.cluster), {});
+  inputs.oidc.issuer = facts->issuer;
+  inputs.oidc.jwks_pems = facts->jwks_pems;
+  std::vector<resources::LoginRequest> requests = resources::login_requests(inputs);
+  for (auto& request : requests) {
+    const bool mounts = request.path.starts_with("sys/auth/");
+    const auto written = co_await pass.services.bao.write_at(
+        pass.endpoint(leader), token, std::move(request.path), std::move(request.data));
+    const bool there = mounts && written.is(ErrorKind::Invalid);
+    if (!written && !there && !request.may_fail) {
+      co_return written.error();
+    }
+  }
+  co_return Done{};
+}
+
+}  // namespace
+
+async::Task<bool> name_old_servers(Pass& pass, resources::Inputs& inputs) {
+  const auto from = api::move_from(pass.cluster);
+  if (!from || !api::awaits_data(pass.cluster) || !api::may_have_servers(pass.cluster)) {
+    pass.memory.old_authority.reset();
+    co_return true;
+  }
+  auto& authority = pass.memory.old_authority;
+  if ((!authority || pass.full) && !from->ca_secret.empty()) {
+    auto read = co_await read_value(pass, from->ca_secret, "ca.crt");
+    if (!read) {
+      co_return false;
+    }
+    authority = read->reveal();
+  }
+  inputs.join = resources::join_blocks(*from, authority.value_or(std::string()));
+  co_return true;
+}
+
+async::Task<void> receive_data(Pass& pass) {
+  const auto move = api::move_in_status(pass.cluster);
+  pass.facts.progress_reason = "MovingIn";
+  pass.facts.progress = "The cluster gets its data from the servers that spec.moveFrom names.";
+  if (!move || !move->leading_since || api::are_servers_removed(pass.cluster)) {
+    pass.look_after(std::chrono::seconds{15});
+    co_return;
+  }
+  const auto from = api::move_from(pass.cluster);
+  const Observation seen = pass.observe();
+  const auto leader = active_pod(seen);
+  if (!leader || !from) {
+    pass.look_after(std::chrono::seconds{1});
+    co_return;
+  }
+  auto token = co_await read_value(pass, from->token_secret, "token");
+  if (!token) {
+    co_return;
+  }
+  const auto made = co_await make_login(pass, *leader, std::move(*token));
+  if (made) {
+    co_await complete_initialization(pass, Completion::Brought);
+    co_return;
+  }
+  pass.look_after(std::chrono::seconds{2});
+  if (!is_transient(made.error().kind)) {
+    pass.problem("OldTokenRefused",
+                 fmt::format("The new servers lead, and the operator cannot make its own login "
+                             "there: {}. Put the token of an administrator into Secret {}.",
+                             made.error().message,
+                             from->token_secret),
+                 true);
+  }
+}
+
+async::Task<void> forget_data(Pass& pass) {
+  status::WorkloadStatus empty;
+  empty.former_uids = pass.workload.former_uids;  // the volumes that go may have been made for one
+  empty.last_error = pass.workload.last_error;
+  pass.workload = std::move(empty);
+  pass.memory.accepted.clear();
+  pass.memory.servers.clear();
+  const bool persisted = co_await persist(pass);
+  pass.again = persisted;
+}
+
+}  // namespace baokeeper::workload

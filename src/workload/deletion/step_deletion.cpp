@@ -1,0 +1,301 @@
+// What is left after a cluster is deleted is the person's choice (spec.deletionPolicy). Retain:
+// volumes stay, and so do the Secrets that open them. DeletePVCs and DeleteAll: volumes go, after
+// the servers are gone, by UID, and then those Secrets. However the cluster is deleted (the garbage
+// collector is first in a foreground deletion), none of these has an owner. Deletion works while
+// paused and with a spec that could not run: nobody's namespace hangs because of us.
+#include "../pass.hpp"
+#include "../seal/seal_key_copy.hpp"
+#include "../secrets.hpp"
+#include "deletion_in_move.hpp"
+#include "proof_of_no_data.hpp"
+
+#include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/read_replicas.hpp"
+#include "baokeeper/servers/read.hpp"
+#include "baokeeper/telemetry/log.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace baokeeper::workload {
+namespace {
+
+/// The Secrets that have no owner, and so stay until they are deleted here.
+std::vector<std::string> lasting_secrets(const api::Cluster& cluster) {
+  return {api::root_token_name(cluster),
+          api::tls_ca_name(cluster),
+          api::unseal_key_name(cluster),
+          api::unseal_key_next_name(cluster),
+          api::unseal_key_previous_name(cluster),
+          api::seal_credentials_name(cluster),
+          api::unseal_key_copy_name(cluster),
+          api::unseal_key_next_copy_name(cluster)};
+}
+
+/// The seal key whose Secret is gone while the operator still knows it, or its copy is there: the
+/// volumes are worth nothing without. A namespace that ends takes nothing in, and must not be held
+/// up by it.
+async::Task<bool> bring_key_back(Pass& pass) {
+  const bool recalled = co_await recall_seal_key(pass);
+  if (!recalled || !pass.memory.seal_key_known) {
+    co_return recalled;
+  }
+  resources::Desired desired = known_seal_key(pass);
+  const auto made = co_await pass.services.api.create(
+      desired.ref,
+      std::move(desired.body),
+      kube::WriteOptions{std::string(status::kWorkloadManager), {}, false, false});
+  if (!made && is_transient(made.error().kind)) {
+    pass.failed(made.error(), "The seal key could not be retained");
+    co_return false;
+  }
+  if (made) {
+    telemetry::audit("UnsealKeyRestored", pass.cluster.key.namespace_, pass.cluster.key.name);
+  }
+  co_return true;
+}
+
+/// Without an owner the garbage collector leaves a Secret alone. False: not done yet.
+async::Task<bool> retain_secrets(Pass& pass) {
+  for (const auto& name : lasting_secrets(pass.cluster)) {
+    auto read = co_await read_secret(pass, name);
+    bool kept = read.state != SecretRead::State::Failed;
+    if (read.state == SecretRead::State::Ours) {
+      kube::Object secret = std::move(read.object);
+      kept = co_await keep_secret(pass, std::move(secret));
+    } else if (read.state == SecretRead::State::Missing &&
+               name == api::unseal_key_name(pass.cluster)) {
+      kept = co_await bring_key_back(pass);
+    }
+    if (!kept) {
+      co_return false;
+    }
+  }
+  co_return true;
+}
+
+async::Task<bool> remove(Pass& pass, kube::Ref ref, std::string uid) {
+  const std::string what = ref.text() + " could not be deleted";
+  kube::DeleteOptions options;
+  options.uid = std::move(uid);
+  options.propagation = "Background";
+  const auto gone = co_await pass.services.api.remove(std::move(ref), std::move(options));
+  if (!gone && !gone.is(ErrorKind::NotFound)) {
+    pass.failed(gone.error(), what);
+    co_return false;
+  }
+  co_return true;
+}
+
+/// How long the StatefulSet controller may still act on a StatefulSet that is gone: it reads a
+/// cache, too, and may make a pod and its volume for a moment longer.
+constexpr std::chrono::seconds kControllerLag{2};
+
+/// A data volume of this cluster, whichever of its StatefulSets it was made for: those that an
+/// upgrade has retired go with the cluster, too.
+std::optional<std::pair<int, ClaimView>> claim_of_any_revision(const api::Cluster& cluster,
+                                                               const kube::Object& object) {
+  constexpr std::string_view kPrefix = "data-";
+  const auto name = kube::text_at(object, {"metadata", "name"});
+  if (!name.starts_with(kPrefix)) {
+    return std::nullopt;
+  }
+  if (api::is_read_replica(cluster, name.substr(kPrefix.size()))) {
+    return servers::view_claim(object, api::read_set_name(cluster));
+  }
+  const auto revision = api::revision_of_pod(cluster, name.substr(kPrefix.size()));
+  return revision ? servers::view_claim(object, api::stateful_set_name(cluster, *revision))
+                  : std::nullopt;
+}
+
+/// What goes with the cluster: everything of its name, or only what was made for this very object.
+enum class Whose { Everybodys, Own };
+
+/// The claims as the API server shows them now. A volume that no watch has told of yet must not
+/// stay behind, or a cluster of the same name would start on it.
+async::Task<bool> delete_claims(Pass& pass, Whose whose) {
+  kube::ListOptions options;
+  options.label_selector = api::cluster_selector(pass.cluster.key.name);
+  auto page = co_await pass.services.api.list(
+      kube::kPersistentVolumeClaims, pass.cluster.key.namespace_, std::move(options));
+  if (!page) {
+    pass.failed(page.error(), "The PersistentVolumeClaims could not be listed");
+    co_return false;
+  }
+  const kube::ListPage listed = std::move(page).value();
+  for (const auto& object : listed.items) {
+    const auto claim = claim_of_any_revision(pass.cluster, object);
+    const bool another = claim && !pass.cluster.has_uid(claim->second.owner_uid);
+    if (!claim || claim->second.deleting || (whose == Whose::Own && another)) {
+      continue;
+    }
+    telemetry::audit("VolumeDeleted",
+                     pass.cluster.key.namespace_,
+                     pass.cluster.key.name,
+                     {{"claim", claim->second.name}});
+    const bool done = co_await remove(
+        pass, pass.ref(kube::kPersistentVolumeClaims, claim->second.name), claim->second.uid);
+    if (!done) {
+      co_return false;
+    }
+  }
+  co_return true;
+}
+
+/// Those that are there: the one that serves, and what an upgrade under way has beside it.
+std::vector<std::string> stateful_sets(const Pass& pass) {
+  std::vector<std::string> names;
+  const kube::Store& store = pass.services.store;
+  const kube::Ref serving = pass.ref(kube::kStatefulSets, api::stateful_set_name(pass.cluster));
+  if (store.find(serving.resource, serving.key) != nullptr) {
+    names.push_back(serving.key.name);
+  }
+  for (const auto* cached : store.of_cluster(pass.cluster.key, kube::kStatefulSets)) {
+    if (cached->name() != serving.key.name && cached->controller_uid() == pass.cluster.uid) {
+      names.emplace_back(cached->name());
+    }
+  }
+  return names;
+}
+
+/// StatefulSet first, then its pods have to be gone, then the volumes. False: not done yet, an
+/// event will tell.
+async::Task<bool> delete_volumes(Pass& pass, Whose whose) {
+  const std::vector<std::string> sets = stateful_sets(pass);
+  for (const auto& set : sets) {
+    pass.memory.stateful_set_gone.reset();
+    kube::Ref ref = pass.ref(kube::kStatefulSets, set);
+    const auto* live = pass.services.store.find(ref.resource, ref.key);
+    if (live != nullptr && !live->deleting() && live->controller_uid() == pass.cluster.uid) {
+      std::string uid(live->uid());
+      co_await remove(pass, std::move(ref), std::move(uid));
+    }
+  }
+  if (!sets.empty()) {
+    pass.facts.progress = fmt::format(
+        "StatefulSet {} to be gone; if it has finalizers, remove them", fmt::join(sets, ", "));
+    co_return false;
+  }
+  std::string names;
+  for (const auto* pod : pass.services.store.of_cluster(pass.cluster.key, kube::kPods)) {
+    if (api::revision_of_pod(pass.cluster, pod->name()) ||
+        api::is_read_replica(pass.cluster, pod->name())) {
+      names.append(names.empty() ? "" : ", ").append(pod->name());
+    }
+  }
+  if (!names.empty()) {
+    pass.facts.progress = fmt::format(
+        "these pods to end: {}. Where a node is gone for good, kubectl "
+        "delete pod NAME --force lets it go on",
+        names);
+    pass.look_after(std::chrono::seconds{10});
+    co_return false;
+  }
+  auto& gone = pass.memory.stateful_set_gone;
+  const async::TimePoint now = pass.services.clock.now();
+  gone = gone.value_or(now);
+  if (now - *gone < kControllerLag) {
+    pass.wake_after(*gone + kControllerLag - now);
+    co_return false;
+  }
+  co_return co_await delete_claims(pass, whose);
+}
+
+/// After the volumes, or a volume could be left without its key. What an earlier cluster of this
+/// name retained goes, too: nobody else would ever delete it. False: not done yet.
+async::Task<bool> delete_secrets(Pass& pass, Whose whose) {
+  for (const auto& name : lasting_secrets(pass.cluster)) {
+    const auto read = co_await read_secret(pass, name);
+    if (read.state == SecretRead::State::Failed) {
+      co_return false;
+    }
+    const bool another =
+        !pass.cluster.has_uid(kube::annotation_of(read.object, api::kOwnerUidAnnotation));
+    if (read.state != SecretRead::State::Ours || kube::is_deleting(read.object) ||
+        (whose == Whose::Own && another)) {
+      continue;
+    }
+    telemetry::audit(
+        "SecretDeleted", pass.cluster.key.namespace_, pass.cluster.key.name, {{"secret", name}});
+    kube::Ref ref = pass.ref(kube::kSecrets, name);
+    std::string uid(kube::uid_of(read.object));
+    const bool done = co_await remove(pass, std::move(ref), std::move(uid));
+    if (!done) {
+      co_return false;
+    }
+  }
+  co_return true;
+}
+
+/// Without rights in the namespace the operator can neither keep nor delete anything. That holds
+/// nobody up where nothing was ever started, or where the namespace goes with all that is in it,
+/// and has taken the operator's RoleBinding first.
+async::Task<bool> may_go_as_it_is(Pass& pass) {
+  const kube::Store& store = pass.services.store;
+  if (!pass.workload.initialized && stateful_sets(pass).empty() &&
+      store.of_cluster(pass.cluster.key, kube::kPersistentVolumeClaims).empty()) {
+    co_return true;
+  }
+  const kube::Ref ref{kube::kNamespaces, {"", pass.cluster.key.namespace_}};
+  const auto found = co_await pass.services.api.get(ref);
+  co_return found&& kube::is_deleting(found.value());
+}
+
+async::Task<void> drop_finalizer(Pass& pass) {
+  kube::json::array kept;
+  for (const auto& finalizer : pass.cluster.finalizers) {
+    if (finalizer != api::kClusterFinalizer) {
+      kept.emplace_back(finalizer);
+    }
+  }
+  kube::Object patch;
+  kube::Object& metadata = kube::make_at(patch, {"metadata"});
+  metadata["uid"] = pass.cluster.uid;
+  metadata["resourceVersion"] = pass.cluster.resource_version;
+  metadata["finalizers"] = std::move(kept);
+  kube::Ref ref = pass.ref(kube::kOpenBaoClusters, pass.cluster.key.name);
+  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
+  const auto written =
+      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+  if (!written && !written.is(ErrorKind::NotFound)) {
+    pass.failed(written.error(), "The finalizer could not be removed");
+  }
+}
+
+}  // namespace
+
+async::Task<void> step_deletion(Pass& pass) {
+  if (!pass.cluster.has_finalizer(api::kClusterFinalizer)) {
+    co_return;  // somebody else's finalizer holds it
+  }
+  if (waits_for_move(pass)) {
+    co_return;
+  }
+  bool done = false;
+  const bool retain = pass.cluster.deletion_policy() == api::DeletionPolicy::Retain;
+  std::optional<bool> may_delete = true;
+  if (retain) {
+    may_delete = co_await prove_no_data(pass);
+  }
+  if (may_delete == false) {
+    co_await step_claims(pass);
+    done = co_await retain_secrets(pass);
+    done = done && !pass.error;  // the next cluster goes on from the record on the volumes
+  } else if (may_delete == true) {
+    const Whose whose = retain ? Whose::Own : Whose::Everybodys;
+    done = co_await delete_volumes(pass, whose);
+    if (done) {
+      done = co_await delete_secrets(pass, whose);
+    }
+  }
+  if (!done && pass.forbidden) {
+    done = co_await may_go_as_it_is(pass);
+  }
+  if (done && pass.may_write()) {
+    telemetry::audit("ClusterDeleted", pass.cluster.key.namespace_, pass.cluster.key.name);
+    co_await drop_finalizer(pass);
+  }
+}
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,450 @@
+#include "decide_trouble.hpp"
+
+#include "../raft/decide_membership.hpp"
+#include "../return/old_names.hpp"
+#include "../storage/decide_room.hpp"
+#include "active_server.hpp"
+
+#include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/seal.hpp"
+#include "baokeeper/api/seal_change.hpp"
+#include "baokeeper/api/seal_location.hpp"
+#include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/sentences.hpp"
+#include "baokeeper/servers/judge.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace baokeeper::workload {
+namespace {
+
+int wanted_pods(const Observation& seen) {
+  return seen.stateful_set ? seen.stateful_set->replicas : 0;
+}
+
+std::string pod_name(const Observation& seen, int ordinal) {
+  return fmt::format("{}-{}", api::stateful_set_name(seen.cluster), ordinal);
+}
+
+/// Answers, has data and cannot open it.
+bool is_sealed(const Observation& seen, int ordinal) {
+  const auto server = seen.servers.find(ordinal);
+  return server != seen.servers.end() && server->second.answered && server->second.initialized &&
+         server->second.sealed;
+}
+
+/// The servers that take no part, each with why.
+std::vector<std::string> away(const Observation& seen) {
+  std::vector<std::string> list;
+  for (int ordinal = 0; ordinal < wanted_pods(seen); ++ordinal) {
+    const auto pod = seen.pods.find(ordinal);
+    std::string why;
+    if (pod == seen.pods.end()) {
+      why = "no pod";
+    } else if (is_sealed(seen, ordinal)) {
+      why = "sealed";
+    } else if (pod->second.waits_for_name) {
+      why = "its volume is empty";
+    } else if (room_of(seen, ordinal) == VolumeRoom::Full) {
+      why = "its volume is full";
+    } else if (!pod->second.ready) {
+      why = pod_trouble(pod->second, seen.now);
+      why = why.empty() ? "not Ready" : why;
+    }
+    if (!why.empty()) {
+      list.push_back(fmt::format("{} ({})", pod_name(seen, ordinal), why));
+    }
+  }
+  return list;
+}
+
+void add_sealed(const Observation& seen, std::vector<Trouble>& found) {
+  const bool no_keys =
+      !kube::text_at(seen.cluster.status, {"workload", "initialization", "sealRefusal"}).empty();
+  if (api::with_former_seal(seen.cluster) || no_keys) {
+    return;  // it waits for a recovery key or a right PIN, which another step tells
+  }
+  std::vector<std::string> names;
+  for (const auto& [ordinal, pod] : seen.pods) {
+    if (is_sealed(seen, ordinal) && !pod.deleting) {
+      names.push_back(pod.name);
+    }
+  }
+  if (names.empty()) {
+    return;
+  }
+  const std::string list = listed(names);
+  const auto location = kube::text_at(seen.cluster.status, {"workload", "sealKeyLocation"});
+  if (!location.empty() && location != api::seal_key_location(seen.cluster)) {
+    found.push_back(
+        {"ServerSealed",
+         list,
+         fmt::format("Sealed: {}. The data is sealed with the key at \"{}\", and "
+                     "spec.unseal names another one. Set spec.unseal back; nothing is "
+                     "lost. Once every server is Ready, the data can move to another key.",
+                     list,
+                     location)});
+    return;
+  }
+  if (!api::has_static_seal(seen.cluster)) {
+    found.push_back(
+        {"ServerSealed",
+         list,
+         fmt::format("Sealed: {}. \"kubectl logs {} -c openbao\" says \"failed to unseal "
+                     "core\" where the key of spec.unseal may not be used or is "
+                     "another one; the server tries again by itself, with the credentials that it "
+                     "was started with. Where these were changed since, or somebody sealed it, "
+                     "delete its pod.",
+                     list,
+                     names.front())});
+    return;
+  }
+  found.push_back(
+      {"ServerSealed",
+       list,
+       fmt::format("Sealed: {0}. Either somebody sealed it, or key \"key\" of Secret {1} is not "
+                   "the one that its volume was sealed with: \"kubectl logs {2} -c openbao\" says "
+                   "\"failed to unseal core\" then. Put the right key back (the Secret is "
+                   "immutable: kubectl replace --force); a server reads it only when it starts, so "
+                   "delete the pod afterwards.",
+                   list,
+                   api::unseal_key_name(seen.cluster),
+                   names.front())});
+}
+
+/// The first one speaks for all: as a rule they have the same cause.
+void add_cannot_lead(const Observation& seen, std::vector<Trouble>& found) {
+  std::optional<servers::Trouble> first;
+  for (const auto& [ordinal, pod] : seen.pods) {
+    first = first ? first : servers::failed_setup(seen, ordinal);
+  }
+  for (const auto& [ordinal, pod] : seen.pods) {
+    first = first ? first : servers::cannot_lead(seen, ordinal);
+  }
+  if (!first) {
+    return;
+  }
+  found.push_back(
+      {first->reason,
+       "setup",
+       fmt::format("{}{} Correct the cause in spec, or take the last change back. If the cause was "
+                   "elsewhere and is gone, delete pod {}.",
+                   nobody_can_lead(seen) ? "No server leads. " : "",
+                   first->message,
+                   seen.pods.at(first->ordinal).name),
+       true});
+}
+
+/// Ready, as its own probe says, and silent towards the operator: such a server may well lead.
+bool is_unheard(const Observation& seen, const PodView& pod) {
+  const auto server = seen.servers.find(pod.ordinal);
+  return pod.ready && (server == seen.servers.end() || !server->second.answered);
+}
+
+/// Half of the volumes or more are empty, so the other servers can never elect a leader, although
+/// they may have all data. Empty servers only join a leader.
+std::optional<Trouble> lost_majority_of_volumes(const Observation& seen) {
+  std::vector<std::string> empty, others;
+  for (int ordinal = 0; ordinal < wanted_pods(seen); ++ordinal) {
+    const auto pod = seen.pods.find(ordinal);
+    const bool is_empty = pod != seen.pods.end() && pod->second.waits_for_name;
+    (is_empty ? empty : others).push_back(pod_name(seen, ordinal));
+  }
+  if (others.empty() || empty.size() < others.size()) {
+    return std::nullopt;
+  }
+  // Such a server hangs until its liveness probe fails, and has no last words before that.
+  const bool may_refuse = !seen.cluster.initialized() && seen.cluster.self_init() &&
+                          others == std::vector{pod_name(seen, 0)} && seen.pods.contains(0) &&
+                          !seen.pods.at(0).ready;
+  const std::string never_created = may_refuse
+                                        ? fmt::format(
+                                              " Only if \"kubectl logs {0} -c openbao\" says "
+                                              "\"self-initialization failed\", there is no "
+                                              "data: correct spec.selfInit, then delete "
+                                              "PersistentVolumeClaim data-{0} and pod {0}.",
+                                              others.front())
+                                        : "";
+  return Trouble{
+      "QuorumLost",
+      "no leader",
+      fmt::format(
+          "No server leads, and none can be elected: the volumes of {0} are empty. If those "
+          "disks are only not mounted, mount them and delete the pods. Otherwise keep the "
+          "volume of {1}, which may hold newer data than any backup, and go on from it: "
+          "docs/recovery/from-a-survivor.md.{2}",
+          listed(empty),
+          listed(others),
+          never_created),
+      true};
+}
+
+void add_lost_quorum(const Observation& seen, std::vector<Trouble>& found) {
+  const bool led = !active_pods(seen).empty();
+  const bool has_data = seen.cluster.initialized() || seen.lived_before;
+  if (!has_data || led || !seen.stateful_set || !advice_for_refused_volume(seen).empty()) {
+    return;
+  }
+  const std::vector<std::string> missing = away(seen);
+  if (may_have_old_names(seen)) {
+    found.push_back({kOldNames, "no leader", old_names_message(seen), true});
+    return;
+  }
+  if (auto lost = lost_majority_of_volumes(seen)) {
+    found.push_back(std::move(*lost));
+    return;
+  }
+  if (!seen.cluster.initialized()) {
+    return;  // servers that come back one after the other
+  }
+  if (const auto move = api::move_in_status(seen.cluster);
+      move && move->phase >= api::BlueGreenPhase::RollingBack) {
+    return;  // an old server is meant to lead, and the move reports it if none does
+  }
+  const bool majority_is_away = 2 * missing.size() >= static_cast<std::size_t>(wanted_pods(seen));
+  const bool unheard = std::any_of(seen.pods.begin(), seen.pods.end(), [&](const auto& entry) {
+    return is_unheard(seen, entry.second);
+  });
+  if (unheard && !majority_is_away) {
+    return;
+  }
+  const std::string who =
+      missing.empty() ? "Every pod is Ready, so look at the servers' logs and at the network "
+                        "between the pods (port 8201)."
+                      : fmt::format(
+                            "Away: {}. Bring them back (kubectl describe pod NAME says "
+                            "what each waits for).",
+                            listed(missing));
+  found.push_back(
+      {"QuorumLost",
+       "no leader",
+       fmt::format("No server leads, so nothing can be read or written: a majority of the servers "
+                   "has to run and to reach each other. {} Only when their volumes are lost for "
+                   "good, restore a snapshot into a new cluster.",
+                   who)});
+}
+
+void add_missing_pods(const Observation& seen, std::vector<Trouble>& found) {
+  const std::string list = listed(missing_pods(seen));
+  if (list.empty()) {
+    return;
+  }
+  found.push_back({"PodMissing",
+                   list,
+                   fmt::format("The StatefulSet does not get to make {}: a quota, Pod Security or "
+                               "an admission webhook may refuse it. Its Events say why: kubectl "
+                               "describe statefulset {}.",
+                               list,
+                               api::stateful_set_name(seen.cluster))});
+}
+
+/// As `kubectl get pods` says it.
+constexpr const char* kTerminating = "Terminating";
+constexpr const char* kOutOfMemory = "OOMKilled";
+
+/// A pod that was deleted and is still there after the time that it had to end.
+std::string terminating_message(const PodView& pod) {
+  const std::string start =
+      fmt::format("Pod {} was deleted, should have been gone by {} and is still there: ",
+                  pod.name,
+                  format_rfc3339(pod.ends_by));
+  if (!pod.finalizers.empty()) {
+    return start + fmt::format(
+                       "finalizer {0} holds it. The program that set it takes it off when its work "
+                       "is done. If that program is gone for good, do it yourself: kubectl -n {2} "
+                       "patch pod {1} --type=merge -p '{{\"metadata\":{{\"finalizers\":null}}}}'",
+                       listed(pod.finalizers),
+                       pod.name,
+                       pod.ns);
+  }
+  return start + fmt::format(
+                     "node {0} does not report that it ended. Look at the node: kubectl "
+                     "describe node {0}. Only if that machine is off for good: kubectl -n {2} "
+                     "delete pod {1} --force",
+                     pod.node.empty() ? "NAME" : pod.node,
+                     pod.name,
+                     pod.ns);
+}
+
+/// A server asks whoever has its seal key when it starts, and ends where that is away or refuses.
+constexpr const char* kSealUnavailable = "SealUnavailable";
+
+constexpr std::string_view kSealError = "Error configuring seal";
+
+/// The server's own reason, in one line.
+std::string seal_error(const PodView& pod) {
+  std::string words = pod.last_words.substr(pod.last_words.rfind(kSealError));
+  std::replace(words.begin(), words.end(), '\n', ' ');
+  return words.substr(0, 500);
+}
+
+std::string seal_message(const PodView& pod) {
+  return fmt::format(
+      "Pod {} cannot start, because the seal of spec.unseal does not open the data: {} Servers "
+      "that "
+      "run go on, also through an election. Restart none of them before that is mended; then this "
+      "one starts by itself.",
+      pod.name,
+      as_sentence(seal_error(pod)));
+}
+
+/// The server's log says nothing of this: the kernel ends a process without a word.
+std::string out_of_memory_message(const PodView& pod) {
+  const std::string start = fmt::format("Pod {} does not run: {}. ", pod.name, kOutOfMemory);
+  if (pod.memory_limit.empty()) {
+    return start + fmt::format(
+                       "Node {} ran out of memory. Raise spec.resources.requests.memory, so "
+                       "that the pod gets a node with room for it.",
+                       pod.node);
+  }
+  return start + fmt::format(
+                     "The server needs more memory than its limit of {}: raise "
+                     "spec.resources.limits.memory.",
+                     pod.memory_limit);
+}
+
+}  // namespace
+
+std::vector<std::string> missing_pods(const Observation& seen) {
+  std::vector<std::string> names;
+  for (int ordinal = 0; ordinal < wanted_pods(seen); ++ordinal) {
+    if (!seen.pods.contains(ordinal)) {
+      names.push_back(pod_name(seen, ordinal));
+    }
+  }
+  return names;
+}
+
+std::string listed(const std::vector<std::string>& names) {
+  return fmt::format("{}", fmt::join(names, ", "));
+}
+
+bool nobody_can_lead(const Observation& seen) {
+  int unable = 0;
+  for (const auto& [ordinal, pod] : seen.pods) {
+    const auto server = seen.servers.find(ordinal);
+    const bool unsealed =
+        server != seen.servers.end() && server->second.answered && !server->second.sealed;
+    if (servers::cannot_lead(seen, ordinal)) {
+      ++unable;
+    } else if (unsealed || pod.ready) {
+      return false;
+    }
+  }
+  // In a move one of the old servers leads.
+  return unable > 0 && active_pods(seen).empty() && !api::awaits_data(seen.cluster);
+}
+
+std::vector<Trouble> find_trouble(const Observation& seen) {
+  std::vector<Trouble> found;
+  add_cannot_lead(seen, found);
+  add_sealed(seen, found);
+  add_lost_quorum(seen, found);
+  add_missing_pods(seen, found);
+  return found;
+}
+
+bool cannot_unseal(const PodView& pod) {
+  return pod.last_words.find(kSealError) != std::string::npos;
+}
+
+std::string pod_trouble(const PodView& pod, WallTime now) {
+  const bool keeps_ending = pod.restarts >= 2 && pod.last_exit && *pod.last_exit != 0;
+  if (pod.deleting) {
+    const bool overdue = pod.ends_by != WallTime{} && now - pod.ends_by >= kTroublePatience;
+    return overdue ? kTerminating : "";
+  }
+  if (pod.ready) {
+    return {};
+  }
+  if (pod.waiting_reason == "CrashLoopBackOff" || keeps_ending) {
+    return !pod.end_reason.empty() ? pod.end_reason
+           : cannot_unseal(pod)    ? kSealUnavailable
+                                   : "CrashLoopBackOff";
+  }
+  if (servers::waits_for_node(pod) && now - pod.created_at < kSchedulingPatience) {
+    return {};
+  }
+  return pod.waiting_reason;
+}
+
+std::string failed_pod_start(const PodView& pod) {
+  return fmt::format("The node ended pod {}: ", pod.name);
+}
+
+std::string pod_trouble_start(const PodView& pod, const std::string& reason) {
+  if (pod.failed) {
+    return failed_pod_start(pod) + reason + ".";
+  }
+  if (reason != "ImagePullBackOff") {
+    return fmt::format("Pod {} does not run: {}.", pod.name, reason);
+  }
+  const std::string& image = pod.waiting_image.empty() ? pod.image : pod.waiting_image;
+  return fmt::format(
+      "Pod {} does not run: image {} cannot be pulled. Check {}, and spec.imagePullSecrets where "
+      "the registry asks for a login.",
+      pod.name,
+      image,
+      image == pod.image ? "spec.image and spec.version"
+                         : "spec.initContainer.image (the operator's own image where it is "
+                           "not set), or spec.plugins where it is a plugin's");
+}
+
+std::string volume_awaited(const PodView& pod, const ClaimView* claim, std::string_view field) {
+  // The scheduler says neither which claim nor which class: "pod has unbound immediate
+  // PersistentVolumeClaims. not found".
+  const bool waits = pod.waiting_reason == "Unschedulable" && claim != nullptr && !claim->bound &&
+                     claim->capacity.empty() &&
+                     (pod.waiting_message.find("PersistentVolumeClaim") != std::string::npos ||
+                      pod.waiting_message.find("storageclass") != std::string::npos);
+  if (!waits) {
+    return {};
+  }
+  const std::string look = fmt::format("kubectl describe pvc {} says why.", claim->name);
+  return claim->storage_class.empty()
+             ? fmt::format(
+                   "Pod {} waits for a volume: {} No class is named in "
+                   "{}.storageClassName, so the default one has to exist and to "
+                   "make volumes (kubectl get storageclass).",
+                   pod.name,
+                   look,
+                   field)
+             : fmt::format(
+                   "Pod {} waits for a volume of storage class {}: {} Look whether that "
+                   "class exists (kubectl get storageclass). As long as there is no "
+                   "volume, {}.storageClassName can be corrected.",
+                   pod.name,
+                   claim->storage_class,
+                   look,
+                   field);
+}
+
+std::string pod_trouble_message(const PodView& pod, const std::string& reason) {
+  if (reason == kTerminating) {
+    return terminating_message(pod);
+  }
+  if (reason == kOutOfMemory) {
+    return out_of_memory_message(pod);
+  }
+  if (reason == kSealUnavailable) {
+    return seal_message(pod);
+  }
+  std::string start = pod_trouble_start(pod, reason);
+  if (reason == "ImagePullBackOff") {
+    return start + " " + pod.waiting_message.substr(0, 600);
+  }
+  if (!pod.last_words.empty()) {
+    return start + fmt::format(" The server's last words: {}", pod.last_words.substr(0, 700));
+  }
+  // The kubelet's own words name how long it backs off, which grows with every try.
+  const std::string words = reason == "CrashLoopBackOff" ? "" : pod.waiting_message.substr(0, 700);
+  return start + (words.empty() ? fmt::format(" Look at it: kubectl describe pod {0}; kubectl logs "
+                                              "{0} --all-containers.",
+                                              pod.name)
+                                : " " + words);
+}
+
+}  // namespace baokeeper::workload

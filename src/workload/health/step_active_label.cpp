@@ -1,0 +1,102 @@
+// Service <c>-active selects the pod with the label openbao-active=true. OpenBao writes that label
+// only when its own state changes, so it stays wrong after somebody else has edited it, and is late
+// where the server's API token has expired. While exactly one server says that it leads, the
+// operator puts the labels right.
+#include "../pass.hpp"
+#include "active_server.hpp"
+
+#include "baokeeper/api/labels.hpp"
+#include "baokeeper/servers/ask.hpp"
+
+#include <fmt/format.h>
+
+#include <string>
+#include <vector>
+
+namespace baokeeper::workload {
+namespace {
+
+/// After an election the servers label their pods themselves, in well under a second.
+constexpr std::chrono::seconds kTimeToLabel{2};
+
+/// The leader first, so that the Service never has fewer pods than before. A server that gave no
+/// answer keeps its label.
+std::vector<PodView> mislabelled_pods(const Observation& seen, const PodView& leader) {
+  std::vector<PodView> wrong;
+  if (!leader.labelled_active) {
+    wrong.push_back(leader);
+  }
+  for (const servers::ServerSet* set :
+       {static_cast<const servers::ServerSet*>(&seen), &seen.green}) {
+    for (const auto& [ordinal, pod] : set->pods) {
+      const auto server = set->servers.find(ordinal);
+      const bool answered = server != set->servers.end() && server->second.answered;
+      if (pod.labelled_active && answered && !pod.deleting && pod.name != leader.name) {
+        wrong.push_back(pod);
+      }
+    }
+  }
+  return wrong;
+}
+
+async::Task<void> set_active_label(Pass& pass, PodView pod, bool leads) {
+  kube::Object patch;
+  kube::Object& metadata = kube::make_at(patch, {"metadata"});
+  metadata["uid"] = pod.uid;
+  metadata["resourceVersion"] = pod.resource_version;  // what the server wrote since then stays
+  kube::make_at(metadata, {"labels"})[api::kActiveLabel] = leads ? "true" : "false";
+  kube::Ref ref = pass.ref(kube::kPods, pod.name);
+  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
+  const auto written =
+      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+  if (!written) {
+    if (!written.is(ErrorKind::NotFound)) {
+      pass.failed(written.error(),
+                  fmt::format("Label {} of pod {} is wrong and could not be corrected",
+                              api::kActiveLabel,
+                              pod.name));
+    }
+    co_return;
+  }
+  pass.services.store.write_through(kube::kPods, written.value(), 0);
+  pass.event(
+      true,
+      "ActiveLabelCorrected",
+      "Repair",
+      fmt::format("{} {}, but its label {} said otherwise. The operator corrected it, because "
+                  "Services find the leader by that label.",
+                  pod.name,
+                  leads ? "leads" : "does not lead",
+                  api::kActiveLabel));
+}
+
+}  // namespace
+
+async::Task<void> step_active_label(Pass& pass) {
+  const Observation seen = pass.observe();
+  const auto leader = pass.facts.servers_known ? active_pod(seen) : std::nullopt;
+  const auto wrong =
+      leader && !leader->deleting ? mislabelled_pods(seen, *leader) : std::vector<PodView>();
+  std::string what;
+  for (const PodView& pod : wrong) {
+    what += pod.start() + " ";
+  }
+  const bool lasts = pass.lasts("ActiveLabel", what, kTimeToLabel);
+  if (!lasts || !leader) {
+    co_return;
+  }
+  // What is remembered of a leader can be old: not every server is asked in every pass.
+  const auto answer =
+      co_await servers::ask_server(pass.services.clock, pass.services.bao, pass.endpoint(*leader));
+  if (!answer.active) {
+    pass.look_after(kTimeToLabel);
+    co_return;
+  }
+  for (const PodView& pod : wrong) {
+    if (!pass.error) {
+      co_await set_active_label(pass, pod, pod.name == leader->name);
+    }
+  }
+}
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,263 @@
+// Asks the servers how they are, when something depends on it: while the cluster is not settled,
+// when leadership moved, and on the slow pass. A settled cluster is not asked: readiness and the
+// labels of service registration arrive by watch.
+#include "../pass.hpp"
+#include "../raft/decide_empty_volume.hpp"
+#include "../read_again.hpp"
+#include "../rollout/decide_rollout.hpp"
+#include "active_server.hpp"
+#include "decide_trouble.hpp"
+
+#include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/move_in.hpp"
+#include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/members.hpp"
+#include "baokeeper/servers/ask.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace baokeeper::workload {
+namespace {
+
+int labelled_active(const std::map<int, PodView>& pods) {
+  return static_cast<int>(std::count_if(
+      pods.begin(), pods.end(), [](const auto& entry) { return entry.second.labelled_active; }));
+}
+
+/// A Green server has won the lead since it was last asked.
+bool green_leader_changed(const Observation& seen) {
+  return std::ranges::any_of(seen.green.pods, [&seen](const auto& entry) {
+    const auto server = seen.green.servers.find(entry.first);
+    return entry.second.labelled_active &&
+           (server == seen.green.servers.end() || !server->second.active);
+  });
+}
+
+/// Something about the servers is unknown or on its way.
+bool unsettled(const Pass& pass, const Observation& seen) {
+  const int replicas = api::serving_colour(pass.cluster).replicas;
+  if (pass.full || pass.compares_indexes || !pass.workload.initialized ||
+      static_cast<int>(seen.pods.size()) != replicas) {
+    return true;
+  }
+  int labelled = labelled_active(seen.green.pods);
+  for (const auto& [ordinal, pod] : seen.pods) {
+    const auto server = seen.servers.find(ordinal);
+    const bool known = server != seen.servers.end() && server->second.answered;
+    labelled += pod.labelled_active ? 1 : 0;
+    if (!pod.ready || !known || pod.labelled_active != server->second.active ||
+        server->second.lacks_setup) {
+      return true;
+    }
+  }
+  const bool restarting =
+      seen.stateful_set && (!seen.stateful_set->status_is_current || rollout_pending(seen));
+  return labelled != 1 || restarting || green_leader_changed(seen);
+}
+
+/// `answer`, with what is known of the server from before it.
+ServerView with_memory(ServerView answer, const ServerView& before, WallTime now) {
+  answer.following = before.following;
+  answer.commit_after_start = before.commit_after_start;
+  answer.room = before.room;
+  answer.version = answer.version.empty() ? before.version : answer.version;
+  if (answer.active) {
+    answer.leads_since = before.active ? before.leads_since : now;
+    answer.fails_clients = before.fails_clients;
+  }
+  return answer;
+}
+
+using ServerMemories = std::map<int, ServerMemory>;
+
+/// Servers are about to be restarted or removed, or none has led for a while. A settled cluster is
+/// spared the question: there the pods report a failed setup.
+bool needs_setup(const Pass& pass, const Observation& seen) {
+  const bool shrinks =
+      seen.stateful_set && seen.stateful_set->replicas > api::serving_colour(pass.cluster).replicas;
+  return shrinks || rollout_pending(seen) || pass.memory.lasting.contains("QuorumLost");
+}
+
+/// `kept`: of those of the pod's kind; a member of the cluster's memory.
+async::Task<void> ask(Pass& pass, PodView pod, ServerMemories& kept, bool about_setup) {
+  ServerMemory& before = kept[pod.ordinal];
+  if (before.start != pod.start()) {
+    before = ServerMemory{};
+    before.start = pod.start();
+    pass.memory.waits = 0;
+  }
+  about_setup = about_setup || before.view.lacks_setup;
+  async::Clock& clock = pass.services.clock;
+  auto answer = co_await servers::ask_server(clock, pass.services.bao, pass.endpoint(pod));
+  if (about_setup) {
+    answer = co_await servers::ask_about_setup(
+        clock, pass.services.bao, pass.endpoint(pod), std::move(answer));
+  }
+  ServerMemory& server = kept[pod.ordinal];
+  if (!answer.answered || answer.initialized) {
+    server.uninitialized_since.reset();
+  } else if (!server.uninitialized_since) {
+    server.uninitialized_since = clock.now();
+  }
+  server.view = with_memory(std::move(answer), server.view, clock.wall_now());
+}
+
+/// Questions are close together right after a start, and rare when nothing comes of them.
+async::Duration next_question(unsigned waits) {
+  if (waits < 40) {
+    return std::chrono::milliseconds{150};
+  }
+  return waits < 80 ? std::chrono::seconds{1} : std::chrono::seconds{10};
+}
+
+/// New servers are opened with people's unseal keys, and the move says what it lacks.
+bool opened_by_move(const api::Cluster& cluster) {
+  const auto move = api::move_in_status(cluster);
+  return api::awaits_data(cluster) && move && move->seal == api::kShamir;
+}
+
+/// Only what lasts is told; what is over starts anew the next time.
+std::vector<Trouble> lasting_trouble(Pass& pass) {
+  const Observation seen = pass.observe();
+  // That every volume is empty says more than that nobody leads.
+  std::vector<Trouble> found =
+      is_everything_lost(seen) ? std::vector<Trouble>() : find_trouble(seen);
+  if (opened_by_move(pass.cluster)) {
+    std::erase_if(found, [](const Trouble& one) { return one.reason == "ServerSealed"; });
+  }
+  std::vector<Trouble> lasting;
+  for (const auto* reason :
+       {servers::kCannotLead, "ServerSealed", kOldNames, "QuorumLost", "PodMissing"}) {
+    const auto trouble = std::find_if(
+        found.begin(), found.end(), [&](const Trouble& one) { return one.reason == reason; });
+    const bool there = trouble != found.end();
+    // A server that cannot lead may be why nobody leads, so it is not reported later than that.
+    const bool of_setup = std::string_view(reason) == servers::kCannotLead;
+    if (pass.lasts(
+            reason, there ? trouble->what : "", of_setup ? kSetupPatience : kTroublePatience)) {
+      lasting.push_back(*trouble);
+    }
+  }
+  return lasting;
+}
+
+/// A pod whose last change the watch did not tell would have people look for the wrong fault, and
+/// an operator wait for hours.
+async::Task<void> read_pods_again(Pass& pass) {
+  const Observation seen = pass.observe();
+  for (const auto& [ordinal, pod] : seen.pods) {
+    if (!pod.ready) {
+      co_await read_again(pass, pass.ref(kube::kPods, pod.name));
+    }
+  }
+}
+
+async::Task<void> note_trouble(Pass& pass) {
+  std::vector<Trouble> lasting = lasting_trouble(pass);
+  bool is_new = false;
+  for (const Trouble& trouble : lasting) {
+    is_new = !std::exchange(pass.memory.lasting[trouble.reason].acted, true) || is_new;
+  }
+  if (is_new) {
+    co_await read_pods_again(pass);
+    lasting = lasting_trouble(pass);
+  }
+  // That says why nobody leads, and neither the network nor a restore would help.
+  if (!lasting.empty() && lasting.front().reason == servers::kCannotLead &&
+      nobody_can_lead(pass.observe())) {
+    std::erase_if(lasting, [](const Trouble& one) { return one.reason == "QuorumLost"; });
+    pass.memory.lasting.erase("QuorumLost");
+    pass.facts.leaderless = true;
+  }
+  for (const Trouble& trouble : lasting) {
+    pass.problem(trouble.reason, trouble.message, trouble.needs_person);
+    const bool leaderless = trouble.reason == kOldNames || trouble.reason == "QuorumLost";
+    pass.facts.leaderless = pass.facts.leaderless || leaderless;
+  }
+}
+
+/// A server that just started opens itself within seconds, and is not called sealed before.
+bool may_open(Pass& pass, const std::map<int, PodView>& pods, int ordinal, WallTime now) {
+  constexpr std::chrono::seconds kTimeToOpen{10};
+  const auto pod = pods.find(ordinal);
+  if (pod == pods.end()) {
+    return false;
+  }
+  const auto started = parse_rfc3339(pod->second.started_at);
+  if (!started || now - *started >= kTimeToOpen) {
+    return false;
+  }
+  pass.wake_after(kTimeToOpen);
+  return true;
+}
+
+}  // namespace
+
+async::Task<void> step_servers(Pass& pass) {
+  const bool tls_unknown = pass.cluster.tls_enabled() && !pass.memory.certificates.ca_pem;
+  const Observation seen = pass.observe();
+  std::erase_if(pass.memory.servers,
+                [&](const auto& entry) { return !seen.pods.contains(entry.first); });
+  std::erase_if(pass.memory.green_servers,
+                [&](const auto& entry) { return !seen.green.pods.contains(entry.first); });
+  if (tls_unknown) {
+    co_return;
+  }
+  const bool ask_all = unsettled(pass, seen);
+  const bool about_setup = needs_setup(pass, seen);
+  bool waiting = false;
+  if (ask_all) {
+    for (const auto& [ordinal, pod] : seen.pods) {
+      const bool starts_later = seen.named.contains(pod.name + std::string(kLaterMark));
+      if (servers::may_answer(pod) && !starts_later) {
+        co_await ask(pass, pod, pass.memory.servers, about_setup);
+        const ServerView& view = pass.memory.servers[ordinal].view;
+        // Its readiness arrives by watch; only what no watch tells is worth asking again soon.
+        waiting = waiting || !view.answered || !view.initialized;
+      }
+    }
+  }
+  // The upgrade asks its servers itself; here only whether one of them leads by now counts.
+  if (ask_all && (labelled_active(seen.green.pods) > 0 || active_pods(pass.observe()).empty())) {
+    for (const auto& [ordinal, pod] : seen.green.pods) {
+      if (servers::may_answer(pod)) {
+        co_await ask(pass, pod, pass.memory.green_servers, false);
+      }
+    }
+  }
+  if (!std::exchange(pass.memory.asked_servers, true) && pass.workload.last_error) {
+    // The steps before this one knew nothing of the servers, so they may have missed the trouble.
+    pass.knows_too_little = true;
+    pass.wake_after(std::chrono::milliseconds{100});
+  }
+  pass.facts.servers_known = true;
+  const Observation now = pass.observe();
+  const bool moved =
+      api::traffic_colour(pass.cluster).revision != api::serving_revision(pass.cluster);
+  const std::map<int, PodView>& pods = moved ? now.green.pods : now.pods;
+  for (const auto& [ordinal, server] : moved ? now.green.servers : now.servers) {
+    if (!server.answered) {
+      continue;
+    }
+    if (!server.version.empty()) {
+      pass.facts.versions.push_back(server.version);
+    }
+    const bool sealed = server.sealed && server.initialized;
+    pass.facts.sealed += sealed && !may_open(pass, pods, ordinal, now.now) ? 1 : 0;
+  }
+  for (const auto& pod : active_pods(now)) {
+    pass.facts.active.push_back(pod.name);
+  }
+  if (waiting) {
+    pass.look_after(next_question(pass.memory.waits++));
+  } else if (ask_all && pass.facts.active.size() != 1 && pass.workload.initialized) {
+    pass.look_after(
+        std::max<async::Duration>(std::chrono::seconds{1}, next_question(pass.memory.waits++)));
+  } else {
+    pass.memory.waits = 0;
+  }
+  co_await note_trouble(pass);
+}
+
+}  // namespace baokeeper::workload

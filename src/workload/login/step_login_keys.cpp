@@ -1,0 +1,254 @@
+// OpenBao believes service account tokens by the API server's signing keys, and those change: on
+// EKS every seven days. A cluster that initialised itself with spec.selfInit.oidc has no root
+// token, so once it knows none of today's keys, neither the operator nor backups, upgrades and
+// restores get in. The operator passes new keys on while its login still works. Where it may not,
+// or comes too late, a person is told the command that helps.
+//
+// OpenBao can also read the keys itself, with its provider `kubernetes`. But it asks the address
+// that the API server names, which on EKS no pod reaches. So that provider has a mount of its own,
+// which is never the only way in (docs/operations/login.md).
+#include "../health/active_server.hpp"
+#include "../pass.hpp"
+
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/policies.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+namespace baokeeper::workload {
+namespace {
+
+constexpr async::Duration kRetry = std::chrono::minutes{1};
+
+/// Said in every pass, tried again only now and then: each try is a login.
+void note_trouble(Pass& pass, std::string reason, std::string message) {
+  pass.memory.login_trouble = {
+      std::move(reason), std::move(message), pass.services.clock.now() + kRetry};
+}
+
+/// A command that works in any shell: neither issuer nor keys can hold a quote.
+std::string give_keys(const OidcIssuer& issuer) {
+  const kube::Object body{{"bound_issuer", issuer.issuer},
+                          {"jwt_validation_pubkeys", kube::json::value_from(issuer.jwks_pems)}};
+  return fmt::format(
+      "printf %s '{}' | bao write auth/{}/config -", kube::json::serialize(body), api::kLoginMount);
+}
+
+/// One line: conditions are read on a terminal.
+std::string give_policies(std::vector<api::Policy> policies) {
+  std::string commands;
+  for (auto& [name, text] : policies) {
+    std::replace(text.begin(), text.end(), '\n', ' ');
+    commands += fmt::format(
+        "{}echo '{}' | bao policy write {} -", commands.empty() ? "" : " && ", text, name);
+  }
+  return commands;
+}
+
+/// Some clusters let the operator write its own policies. False: this one does not.
+async::Task<bool> write_policies(Pass& pass, PodView active, bao::Token token) {
+  const auto policies = api::policies_to_replace();
+  for (const auto& policy : policies) {
+    const auto written = co_await pass.services.bao.write_policy(
+        pass.endpoint(active), token, std::string(policy.name), policy.text);
+    if (!written) {
+      co_return false;
+    }
+  }
+  pass.event(false,
+             "PoliciesReplaced",
+             "Reconcile",
+             "OpenBao's policies for the operator lacked rights and were replaced.");
+  co_return true;
+}
+
+void note_no_login(Pass& pass, const OidcIssuer& issuer, const Error& error) {
+  if (is_transient(error.kind)) {
+    pass.look_after(std::chrono::seconds{2});
+    return;
+  }
+  note_trouble(
+      pass,
+      "OperatorLoginRefused",
+      fmt::format("OpenBao refuses the operator's login: {}. Backups, upgrades and restores "
+                  "cannot log in either. Most often the API server's signing keys have "
+                  "changed: give OpenBao today's, with a token of your own: {}",
+                  error.message,
+                  give_keys(issuer)));
+}
+
+void note_refusal(Pass& pass, const Error& error) {
+  if (is_transient(error.kind)) {
+    pass.look_after(std::chrono::seconds{2});
+    return;
+  }
+  note_trouble(
+      pass,
+      "LoginKeysNotFollowed",
+      fmt::format("OpenBao did not take the API server's signing keys: {}. Once those that "
+                  "it has are out of use, the operator, backups, upgrades and restores "
+                  "cannot log in.",
+                  error.message));
+}
+
+/// What the checks before an upgrade to 2.7 read with the operator's token: path and capability.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 4> kRightsOfChecks{
+    {{"sys/plugins/catalog", "read"},
+     {"sys/namespaces", "scan"},
+     {"sys/mounts", "read"},
+     {"sys/auth", "read"}}};
+
+/// The operator may not pass the keys on. Asks what else its token lacks, and names only that.
+async::Task<void> note_lacking_rights(Pass& pass, PodView active, bao::Token token) {
+  std::vector<std::string> paths;
+  paths.reserve(kRightsOfChecks.size());
+  for (const auto& right : kRightsOfChecks) {
+    paths.emplace_back(right.first);
+  }
+  const auto granted = co_await pass.services.bao.capabilities(
+      pass.endpoint(active), std::move(token), std::move(paths));
+  if (!granted && is_transient(granted.error().kind)) {
+    pass.look_after(std::chrono::seconds{2});
+    co_return;
+  }
+  std::vector<std::string> lacking;
+  for (const auto& right : kRightsOfChecks) {
+    const auto has_it = [&right](const bao::Capabilities& at) {
+      return at.path == right.first && at.has(right.second);
+    };
+    if (granted && std::ranges::none_of(*granted, has_it)) {
+      lacking.push_back(fmt::format("{} on {}", right.second, right.first));
+    }
+  }
+  auto policies = api::policies_to_replace();
+  if (granted && lacking.empty()) {  // an earlier release's: those of the Jobs are as today
+    std::erase_if(policies, [](const auto& policy) { return policy.name != "openbao-operator"; });
+  }
+  const std::string more =
+      lacking.empty()
+          ? std::string()
+          : fmt::format(
+                " It also lacks {}, so upgrades from before 2.7 to 2.7 or later stop at "
+                "their checks.",
+                fmt::join(lacking, ", "));
+  note_trouble(pass,
+               "LoginKeysNotFollowed",
+               fmt::format("The operator's policy in OpenBao lacks update on auth/{}/config: an "
+                           "earlier release or another operator wrote it. When the API server's "
+                           "signing keys change (on EKS every 7 days), the operator, backups, "
+                           "upgrades and restores can no longer log in.{} Run this with a token of "
+                           "your own: {}",
+                           api::kLoginMount,
+                           more,
+                           give_policies(std::move(policies))));
+}
+
+/// Logs in, and gives OpenBao the keys. REQUIRES: `active` leads.
+async::Task<void> send(Pass& pass, PodView active, OidcIssuer issuer) {
+  auto token = co_await operator_token(pass, pass.endpoint(active));
+  if (!token) {
+    note_no_login(pass, issuer, token.error());
+    co_return;
+  }
+  const std::string hash = issuer.hash();
+  const bao::JwtIssuer wanted{std::move(issuer.issuer), std::move(issuer.jwks_pems)};
+  const std::string mount(api::kLoginMount);
+  auto sent =
+      co_await pass.services.bao.configure_jwt(pass.endpoint(active), *token, mount, wanted);
+  if (sent.is(ErrorKind::Forbidden)) {
+    const bool replaced = co_await write_policies(pass, active, *token);
+    if (replaced) {
+      sent = co_await pass.services.bao.configure_jwt(pass.endpoint(active), *token, mount, wanted);
+    }
+  }
+  if (sent) {
+    pass.workload.login_keys = hash;
+    pass.memory.login_trouble = {};
+  } else if (sent.is(ErrorKind::Forbidden)) {
+    co_await note_lacking_rights(pass, active, *token);
+  } else {
+    note_refusal(pass, sent.error());
+  }
+}
+
+/// Whether a Job has failed since the last pass. A new signing key may be why.
+bool job_has_failed(Pass& pass) {
+  std::set<std::string> failed;
+  for (const auto* job : pass.services.store.of_cluster(pass.cluster.key, kube::kJobs)) {
+    if (kube::number_at(kube::Store::parse(*job), {"status", "failed"}) > 0) {
+      failed.emplace(job->uid());
+    }
+  }
+  const bool news = !std::ranges::includes(pass.memory.failed_jobs, failed);
+  pass.memory.failed_jobs = std::move(failed);
+  return news;
+}
+
+async::Task<void> follow(Pass& pass, bool keys_in_doubt) {
+  if (keys_in_doubt) {
+    pass.services.oidc.look_again();
+  }
+  auto issuer = co_await pass.services.oidc.facts();
+  if (!issuer) {
+    if (!is_transient(issuer.error().kind)) {
+      note_trouble(pass,
+                   "LoginKeysNotFollowed",
+                   fmt::format("The operator cannot read the API server's signing keys: {}. When "
+                               "they change, it, backups, upgrades and restores can no longer log "
+                               "in. Bind ClusterRole system:service-account-issuer-discovery to "
+                               "the operator's ServiceAccount.",
+                               issuer.error().message));
+    }
+    pass.look_after(kRetry);
+    co_return;
+  }
+  if (issuer->hash() == pass.workload.login_keys) {
+    pass.memory.login_trouble = {};
+    co_return;
+  }
+  const Observation seen = pass.observe();
+  const auto active = active_pod(seen);
+  if (!active) {
+    pass.look_after(std::chrono::seconds{1});
+    co_return;
+  }
+  co_await send(pass, *active, std::move(issuer).value());
+}
+
+/// What the operator before this one found holds until a try of this one says otherwise.
+void inherit_trouble(Pass& pass) {
+  const bool told = pass.has_told("LoginKeysNotFollowed") || pass.has_told("OperatorLoginRefused");
+  const auto& error = pass.workload.last_error;
+  if (told && error && pass.memory.seen_generation == 0 &&
+      pass.memory.login_trouble.reason.empty()) {
+    pass.memory.login_trouble = {error->reason, error->message, {}};
+  }
+}
+
+}  // namespace
+
+async::Task<void> step_login_keys(Pass& pass) {
+  const bool has_login =
+      pass.workload.initialized && pass.workload.self_initialized && pass.cluster.oidc();
+  if (!has_login) {
+    co_return;
+  }
+  inherit_trouble(pass);
+  const LoginTrouble& before = pass.memory.login_trouble;
+  const bool retry = !before.reason.empty() && pass.services.clock.now() >= before.next_try;
+  const bool unknown = before.reason.empty() && pass.workload.login_keys.empty();
+  const bool keys_in_doubt = job_has_failed(pass) || pass.asked;
+  if (pass.full || retry || unknown || keys_in_doubt) {
+    co_await follow(pass, keys_in_doubt);
+  }
+  const LoginTrouble& now = pass.memory.login_trouble;
+  if (!now.reason.empty()) {
+    pass.problem(now.reason, now.message);
+    pass.look_after(kRetry);
+  }
+}
+
+}  // namespace baokeeper::workload

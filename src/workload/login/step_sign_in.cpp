@@ -1,0 +1,86 @@
+// A cluster that initialises itself keeps no root token. Where spec.selfInit creates no login, it
+// runs well and nobody can ever use it: that is said from the first pass on. It is not refused,
+// because a snapshot that is restored into it brings the logins of its cluster.
+#include "../health/active_server.hpp"
+#include "../pass.hpp"
+
+#include "baokeeper/api/names.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace baokeeper::workload {
+namespace {
+
+bool is_first_login(const bao::Mount& mount) {
+  return mount.path == "token/" || mount.path == std::string(api::kLoginMount) + "/" ||
+         mount.path == std::string(api::kDiscoveryMount) + "/";
+}
+
+/// Looks for auth methods that came later. What cannot be read changes nothing.
+async::Task<void> look_for_others(Pass& pass) {
+  const Observation seen = pass.observe();
+  const auto active = active_pod(seen);
+  if (!active) {
+    co_return;
+  }
+  const PodView leader = *active;
+  auto token = co_await operator_token(pass, pass.endpoint(leader));
+  if (!token) {
+    co_return;
+  }
+  const auto mounts =
+      co_await pass.services.bao.auth_mounts(pass.endpoint(leader), std::move(token).value(), {});
+  pass.memory.others_sign_in =
+      mounts && !std::all_of(mounts->begin(), mounts->end(), is_first_login);
+}
+
+std::string example(const api::Cluster& cluster, const std::string& audience) {
+  return fmt::format(
+      "requests: [{{name: admin-policy, operation: update, path: sys/policies/acl/admin, policy: "
+      "{{policy: 'path \"*\" {{ capabilities = [\"create\", \"read\", \"update\", \"patch\", "
+      "\"delete\", \"list\", \"sudo\"] }}'}}}}, {{name: admin, operation: update, path: "
+      "auth/{}/role/admin, data: {{role_type: jwt, user_claim: sub, bound_audiences: [{}], "
+      "bound_subject: 'system:serviceaccount:{}:openbao-admin', token_policies: [admin]}}}}]",
+      api::kLoginMount,
+      audience,
+      cluster.key.namespace_);
+}
+
+}  // namespace
+
+async::Task<void> step_sign_in(Pass& pass) {
+  // Requests are not kept with the accepted spec.
+  if (pass.as_accepted || !pass.cluster.self_init() || api::creates_login(pass.cluster)) {
+    co_return;
+  }
+  if (pass.full && pass.workload.initialized && pass.cluster.oidc() &&
+      !pass.memory.others_sign_in) {
+    co_await look_for_others(pass);
+  }
+  if (pass.memory.others_sign_in) {
+    co_return;
+  }
+  const std::string audience =
+      api::executor_audience(pass.cluster, pass.services.settings.jwt_audience);
+  const Observation seen = pass.observe();
+  if (!pass.workload.initialized && !seen.stateful_set && seen.claims.empty()) {
+    pass.problem(
+        "NobodyCanSignIn",
+        fmt::format("Nobody will be able to sign in: spec.selfInit.requests creates no login. "
+                    "Add one first, because the servers read it only once, at their first start: "
+                    "for example oidc.enabled: true and {}. If you will restore a snapshot into "
+                    "this cluster, you need none.",
+                    example(pass.cluster, audience)));
+    co_return;
+  }
+  pass.problem("NobodyCanSignIn",
+               fmt::format("Nobody can sign in: spec.selfInit.requests creates no login, and it is "
+                           "read only once. Delete the cluster with its volumes and make it again, "
+                           "for example with oidc.enabled: true and {}. Only if you restore a "
+                           "snapshot into this cluster, the logins of the snapshot are there.",
+                           example(pass.cluster, audience)));
+}
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,38 @@
+#include "../pass.hpp"
+
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/servers/operator_login.hpp"
+
+namespace baokeeper::workload {
+
+async::Task<Result<bao::Token>> operator_token(Pass& pass, bao::Endpoint at) {
+  if (!pass.memory.new_root_token.empty()) {
+    bao::Token token = std::move(pass.memory.new_root_token);
+    co_return token;
+  }
+  const Settings& settings = pass.services.settings;
+  servers::OperatorIdentity identity{
+      settings.operator_namespace, settings.operator_service_account, settings.jwt_audience};
+  // What this pass knows may be newer than the object that it began with.
+  api::Cluster cluster = pass.cluster;
+  cluster.status["selfInitialized"] = pass.workload.self_initialized;
+  auto login = co_await servers::operator_login(
+      pass.services.api, pass.services.bao, std::move(cluster), std::move(identity), std::move(at));
+  if (!pass.workload.self_initialized && (login || login.is(ErrorKind::NotFound))) {
+    pass.memory.root_token_gone = !login;
+  }
+  if (login) {
+    if (login->keys_outdated) {
+      pass.workload.login_keys.clear();
+      pass.services.oidc.look_again();
+    }
+    co_return std::move(login->token);
+  }
+  if (!pass.workload.self_initialized && !login.is(ErrorKind::NotFound)) {
+    pass.failed(login.error(),
+                "Secret " + api::root_token_name(pass.cluster) + " could not be read");
+  }
+  co_return login.error();
+}
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,350 @@
+// What has to be so before anything is made: the finalizer is on, the spec can work, and the
+// release that pods run is decided and persisted. Under a refused spec a running cluster is
+// repaired as the last accepted one says.
+#include "../bootstrap/decide_initialization.hpp"
+#include "../objects/live_set.hpp"
+#include "../pass.hpp"
+#include "../report/restore_facts.hpp"
+#include "../return/decide_return.hpp"
+#include "../return/former_life.hpp"
+#include "../return/step_return.hpp"
+#include "../rollout/decide_rollout.hpp"
+#include "decide_adopted_upgrade.hpp"
+
+#include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/kept_fields.hpp"
+#include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_target.hpp"
+#include "baokeeper/api/supported.hpp"
+#include "baokeeper/base/image_reference.hpp"
+#include "baokeeper/base/version.hpp"
+#include "baokeeper/resources/accepted.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace baokeeper::workload {
+namespace {
+
+async::Task<bool> ensure_finalizer(Pass& pass) {
+  if (pass.cluster.has_finalizer(api::kClusterFinalizer)) {
+    co_return true;
+  }
+  kube::Object patch;
+  kube::Object& metadata = kube::make_at(patch, {"metadata"});
+  metadata["resourceVersion"] = pass.cluster.resource_version;
+  metadata["uid"] = pass.cluster.uid;
+  kube::json::array finalizers;
+  for (const auto& finalizer : pass.cluster.finalizers) {
+    finalizers.emplace_back(finalizer);
+  }
+  finalizers.emplace_back(api::kClusterFinalizer);
+  metadata["finalizers"] = std::move(finalizers);
+  kube::Ref ref = pass.ref(kube::kOpenBaoClusters, pass.cluster.key.name);
+  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
+  auto written =
+      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+  if (!written) {
+    pass.failed(written.error(), "The finalizer could not be set");
+    co_return false;
+  }
+  pass.services.store.write_through(kube::kOpenBaoClusters, written.value(), 0);
+  auto parsed = api::parse_cluster(std::move(written).value());
+  if (!parsed) {
+    co_return false;
+  }
+  pass.take(std::move(parsed).value());
+  co_return true;
+}
+
+/// What a StatefulSet runs that was made by another operator: the servers are as it says, whatever
+/// spec asks for by now. Its Raft timings are its own.
+api::Release adopted_release(const Pass& pass, const kube::Object& live, api::Release wanted) {
+  const std::string image = server_image(live);
+  wanted.fast_raft_timings = false;
+  if (image.empty() || same_image(image, wanted.image)) {
+    wanted.image = image.empty() ? wanted.image : image;  // as the pods spell it
+    return wanted;
+  }
+  const std::string current = pass.cluster.current_version();
+  const std::string tag(image_tag(image));
+  if (!current.empty() || !tag.empty()) {
+    wanted.version = !current.empty() ? current : tag;
+    wanted.image = image;
+  }
+  return wanted;
+}
+
+/// A rolling upgrade that another operator left half done.
+void take_up_upgrade(Pass& pass, api::Release& release, kube::Object& fields) {
+  const auto upgrade = adopted_upgrade(pass.observe(), pass.services.clock.wall_now());
+  if (!upgrade) {
+    return;
+  }
+  release.version = upgrade->target_version;
+  release.image = upgrade->target_image;
+  fields["upgrade"] = api::to_json(*upgrade);
+  pass.event(false,
+             "UpgradeTakenUp",
+             "Upgrade",
+             fmt::format("Another operator began the upgrade from {} to {} and did not end it: it "
+                         "goes on with the servers that are left.",
+                         upgrade->from_version,
+                         upgrade->target_version));
+}
+
+/// Nothing has lived yet: a mistake in the first version or image is simply corrected.
+bool may_choose_again(const Pass& pass, const api::Release& running, const api::Release& wanted) {
+  const bool differs = running.version != wanted.version || running.image != wanted.image;
+  if (differs && pass.workload.returning) {
+    return takes_spec_directly(pass.cluster, *pass.workload.returning, wanted);
+  }
+  // Servers of a move have data long before the cluster is initialized, also while none runs.
+  const auto move = api::move_in_status(pass.cluster);
+  const bool joined = move && move->phase > api::BlueGreenPhase::DeployingGreen;
+  // The checks of a move have passed for one version. Only its image may still be corrected.
+  const bool unchecked = move && move->phase == api::BlueGreenPhase::DeployingGreen &&
+                         !move->version.empty() && !same_version(move->version, wanted.version);
+  if (!differs || is_paced(pass.cluster) || joined || unchecked) {
+    return false;
+  }
+  const Observation seen = pass.observe();
+  const bool lives = std::any_of(seen.servers.begin(),
+                                 seen.servers.end(),
+                                 [](const auto& entry) {
+                                   return entry.second.answered && entry.second.initialized;
+                                 }) ||
+                     std::any_of(seen.pods.begin(), seen.pods.end(), [](const auto& entry) {
+                       return entry.second.labelled_initialized;
+                     });
+  return !lives;
+}
+
+/// No volumes are in the way of a cluster that begins under a name that was used before. A restore
+/// makes its own cluster, and looks itself.
+bool may_begin(Pass& pass) {
+  if (api::blue_green_colours(pass.cluster) ||
+      !pass.cluster.annotation(api::kRestoreTargetAnnotation).empty()) {
+    return true;
+  }
+  std::vector<std::string> claims;
+  for (const auto* claim :
+       pass.services.store.of_cluster(pass.cluster.key, kube::kPersistentVolumeClaims)) {
+    if (!claim->deleting()) {
+      claims.emplace_back(claim->name());
+    }
+  }
+  std::string why = obstacle(pass.cluster, revisions_with_volumes(pass.cluster, claims));
+  if (why.empty()) {
+    return true;
+  }
+  pass.problem("VolumesOfAnotherLife", std::move(why), true);
+  return false;
+}
+
+/// Decides what the pods run, once: a cluster that we make starts with what spec asks for.
+async::Task<bool> ensure_release(Pass& pass) {
+  const auto running = pass.cluster.release();
+  if (!running && !pass.cluster.initialized()) {
+    const bool is_new = co_await step_return(pass);
+    if (!is_new) {
+      co_return false;
+    }
+  }
+  api::Release release =
+      api::wanted_release(pass.cluster, pass.services.settings.openbao_repository);
+  if (running && !may_choose_again(pass, *running, release)) {
+    co_return true;
+  }
+  const auto* live = pass.services.store.find(
+      kube::kStatefulSets, {pass.cluster.key.namespace_, api::stateful_set_name(pass.cluster)});
+  // One of an earlier cluster of this name, that a watch has not taken from the store yet, is not
+  // this one's.
+  const bool adopted = !running && live != nullptr && live->controller_uid() == pass.cluster.uid;
+  if (!running && !adopted && !may_begin(pass)) {
+    co_return false;
+  }
+  release.fast_raft_timings = !running || running->fast_raft_timings;
+  kube::Object fields;
+  // What the operator before this one knew of backups stays known, and which servers serve.
+  for (const auto member : status::members_of(status::kOperationsManager)) {
+    const auto* known = pass.cluster.status.if_contains(member);
+    if (known != nullptr && member != "upgrade") {  // that is taken up below
+      fields[member] = *known;
+    }
+  }
+  if (adopted) {
+    release = adopted_release(pass, kube::Store::parse(*live), std::move(release));
+    take_up_upgrade(pass, release, fields);
+  }
+  fields["release"] = api::to_json(release);
+  auto written = co_await pass.services.status.write(
+      pass.cluster, std::string(status::kOperationsManager), std::move(fields));
+  if (!written) {
+    pass.failed(written.error(), "The release to run could not be recorded");
+    co_return false;
+  }
+  pass.first_life = !running && live == nullptr && !pass.cluster.initialized();
+  pass.take(std::move(written).value());
+  co_return true;
+}
+
+/// While a restore holds the cluster it is only looked at. What was sent to the servers before is
+/// sent again after it, because the restored data has its own.
+void note_restore(Pass& pass) {
+  std::vector<api::Restore> restores;
+  for (const auto* cached :
+       pass.services.store.of_cluster(pass.cluster.key, kube::kOpenBaoRestores)) {
+    auto parsed = api::parse_restore(kube::Store::parse(*cached));
+    if (parsed) {
+      restores.push_back(std::move(parsed).value());
+    }
+  }
+  using State = status::Restoring::State;
+  pass.facts.restoring = restore_facts(pass.cluster, restores);
+  const State state = pass.facts.restoring.state;
+  const bool returns =
+      !pass.cluster.initialized() && (!pass.cluster.release() || pass.workload.returning);
+  if (returns && (state == State::Orphaned || state == State::Unknown)) {
+    pass.facts.restoring = {};  // a person is to check the data, and needs servers for that
+  }
+  pass.held = pass.facts.restoring.state != State::None;
+  if (pass.held) {
+    pass.workload.autopilot_hash.clear();
+  }
+  if (pass.facts.restoring.state == State::Unknown) {
+    pass.problem("RestoreUnknown", pass.facts.restoring.message, true);
+  } else if (pass.facts.restoring.state == State::Orphaned) {
+    pass.problem("RestoreHoldOrphaned", pass.facts.restoring.message, true);
+  }
+}
+
+/// Goes on with the spec that was accepted last, so that a field that cannot work keeps nobody from
+/// being repaired. What a person says about the operator itself counts at once. Of a cluster that
+/// another operator made, none was accepted yet: there today's spec counts without the fields that
+/// `problems` are about.
+async::Task<bool> take_accepted_spec(Pass& pass, std::vector<api::FieldProblem> problems) {
+  if (!pass.cluster.initialized()) {
+    co_return false;
+  }
+  const auto map = co_await pass.services.api.get(
+      pass.ref(kube::kConfigMaps,
+               api::accepted_map_name(pass.cluster, api::serving_revision(pass.cluster))));
+  if (map.is(ErrorKind::NotFound) && !problems.empty()) {
+    auto rest = api::without_unsupported(pass.cluster, problems);
+    if (!rest) {
+      co_return false;
+    }
+    pass.cluster.spec = std::move(*rest);
+    co_return true;
+  }
+  if (!map) {
+    co_return false;
+  }
+  api::Cluster accepted = pass.cluster;
+  accepted.spec = resources::accepted_spec(*map);
+  for (const auto* said : {"paused", "deletionPolicy", "maintenance"}) {
+    accepted.spec.erase(said);
+    if (const auto* value = pass.cluster.spec.if_contains(said)) {
+      accepted.spec[said] = *value;
+    }
+  }
+  if (!is_ours(*map, pass.cluster) || !api::validate(accepted).empty()) {
+    co_return false;
+  }
+  pass.cluster = std::move(accepted);
+  co_return true;
+}
+
+/// What spec is refused for. Fields that only a rule of this release refuses are noted in status
+/// first, because the next edit takes away the proof that they were accepted.
+async::Task<std::vector<api::FieldProblem>> problems_of_spec(Pass& pass) {
+  const auto broken = api::broken_rules(pass.cluster);
+  std::vector<std::string> kept = api::fields_to_keep(pass.cluster, broken);
+  auto refused = api::without_kept(pass.cluster, broken, kept);
+  const auto news = api::without_kept(pass.cluster, broken, pass.workload.kept_fields);
+  if (news.size() == refused.size()) {
+    if (refused.empty()) {  // an edit that is refused may be taken back
+      pass.workload.kept_fields = std::move(kept);
+    }
+    co_return refused;
+  }
+  pass.workload.kept_fields = std::move(kept);
+  const bool noted = co_await persist(pass);
+  if (noted) {
+    pass.event(true,
+               "FieldKept",
+               "Reconcile",
+               "This release of the operator has a new rule. The cluster goes on as it is; the "
+               "rule applies when you change the field. " +
+                   api::summary(news));
+  }
+  co_return refused;
+}
+
+}  // namespace
+
+async::Task<bool> step_admission(Pass& pass) {
+  pass.facts.paused = pass.cluster.paused();
+  const auto problems = co_await problems_of_spec(pass);
+  if (!problems.empty()) {
+    pass.facts.refused = true;
+    for (const auto& refused : problems) {
+      pass.problem(refused.reason, refused.message, true);
+    }
+    pass.as_accepted = co_await take_accepted_spec(pass, problems);
+    if (!pass.as_accepted) {
+      co_return false;
+    }
+  }
+  if (pass.facts.paused || pass.error) {
+    co_return false;
+  }
+  const bool ours = co_await step_former_group(pass);
+  if (!ours) {
+    co_return false;
+  }
+  if (!pass.as_accepted) {
+    bool may_start = co_await step_images(pass);
+    if (may_start) {
+      may_start = co_await step_plugins(pass);
+    }
+    pass.as_accepted = !may_start && !pass.error && co_await take_accepted_spec(pass, {});
+    if (!may_start && !pass.as_accepted) {
+      co_return false;
+    }
+  }
+  note_restore(pass);
+  if (pass.held) {
+    co_return true;
+  }
+  const bool finalizer = co_await ensure_finalizer(pass);
+  if (!finalizer) {
+    co_return false;
+  }
+  const bool release = co_await ensure_release(pass);
+  if (!release) {
+    co_return false;
+  }
+  const bool seal_known = co_await step_seal_change(pass);
+  if (!seal_known) {
+    co_return false;
+  }
+  co_await update_records(pass);
+  if (pass.error) {
+    co_return false;
+  }
+  const bool rotated = pass.workload.key_rotation.has_value();
+  const bool keys_in_place = co_await step_key_rotation(pass);
+  if (!rotated && pass.workload.key_rotation) {
+    co_await update_records(pass);
+  }
+  if (!keys_in_place) {
+    pass.look_after(std::chrono::seconds{1});
+  }
+  co_return !pass.error && keys_in_place;
+}
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,109 @@
+#include "outsiders.hpp"
+
+#include "../health/active_server.hpp"
+#include "decide_membership.hpp"
+#include "read_peers.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace baokeeper::workload {
+namespace {
+
+constexpr const char* kNotInCluster = "ServerNotInCluster";
+
+/// Between two looks at the servers' applied indexes.
+constexpr async::Duration kIndexPatience = std::chrono::minutes{1};
+
+/// Notes where each server is, and gives where those were that were noted long enough ago.
+std::map<int, std::uint64_t> note_indexes(Pass& pass) {
+  const async::TimePoint now = pass.services.clock.now();
+  std::map<int, std::uint64_t> before;
+  for (auto& [ordinal, server] : pass.memory.servers) {
+    if (server.index_before != 0 && now - server.index_at < kIndexPatience) {
+      continue;
+    }
+    if (server.index_before != 0) {
+      before[ordinal] = server.index_before;
+    }
+    server.index_before = server.view.applied_index;
+    server.index_at = now;
+  }
+  return before;
+}
+
+/// Status tells of an outsider, and this process has not judged every server yet: it is new, or a
+/// server has restarted. The trouble is only over if the leader lists them all.
+async::Task<void> confirm_outsiders(Pass& pass) {
+  const bool unjudged = std::ranges::any_of(pass.memory.servers, [](const auto& entry) {
+    return !entry.second.outsider && entry.second.view.answered && !entry.second.view.sealed;
+  });
+  if (!pass.has_told(kNotInCluster) || !unjudged) {
+    co_return;
+  }
+  const std::string unknown = co_await read_peers(pass);
+  const Observation seen = pass.observe();
+  if (!active_pod(seen)) {
+    pass.knows_too_little = true;  // step_servers looks again until somebody leads
+    co_return;
+  }
+  // Without the configuration, a server that is behind is taken to be the one that was told of.
+  const std::vector<int> outsiders = unknown.empty() ? find_outsiders(seen) : find_behind(seen);
+  for (auto& [ordinal, server] : pass.memory.servers) {
+    if (server.view.answered && !server.view.sealed) {
+      server.outsider = std::ranges::find(outsiders, ordinal) != outsiders.end();
+    }
+  }
+  pass.memory.peers.clear();
+}
+
+/// A server that was removed from Raft looks healthy and answers reads with the data of that moment
+/// for ever. It is told by its applied index, which every slow pass knows anyway; only one that
+/// stands still is worth a login and a look at the configuration.
+async::Task<void> compare_indexes(Pass& pass) {
+  const std::map<int, std::uint64_t> before = note_indexes(pass);
+  const std::vector<int> still = find_standing_still(pass.observe(), before);
+  const async::TimePoint now = pass.services.clock.now();
+  if (!pass.compares_indexes && find_behind(pass.observe()).size() > still.size()) {
+    pass.memory.next_index_look = now + kIndexPatience;  // sooner than the next slow pass
+  }
+  std::string unknown;
+  if (!still.empty()) {
+    unknown = co_await read_peers(pass);
+  }
+  if (unknown.empty()) {
+    const std::vector<int> outsiders =
+        still.empty() ? std::vector<int>() : find_outsiders(pass.observe());
+    for (const auto& [ordinal, index] : before) {
+      pass.memory.servers[ordinal].outsider =
+          std::find(outsiders.begin(), outsiders.end(), ordinal) != outsiders.end();
+    }
+  }
+  pass.memory.peers.clear();
+}
+
+}  // namespace
+
+async::Task<void> look_for_outsiders(Pass& pass) {
+  co_await confirm_outsiders(pass);
+  if (pass.full || pass.compares_indexes) {
+    co_await compare_indexes(pass);
+  }
+  if (pass.memory.next_index_look) {
+    pass.wake_after(*pass.memory.next_index_look - pass.services.clock.now());
+  }
+  const Observation seen = pass.observe();
+  for (const auto& [ordinal, server] : pass.memory.servers) {
+    const auto pod = seen.pods.find(ordinal);
+    if (server.outsider == true && pod != seen.pods.end()) {
+      pass.problem(kNotInCluster,
+                   fmt::format("{0} runs, but it was removed from Raft, so it answers reads with "
+                               "old data. Delete PersistentVolumeClaim data-{0} and pod {0}: the "
+                               "server comes back empty and joins again.",
+                               pod->second.name));
+    }
+  }
+}
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,169 @@
+// Raft autopilot settings: sent when they changed, not on every pass. What was accepted is
+// remembered in status by its hash. Where the operator has no login, a person sends them, and says
+// so in an annotation.
+#include "../health/active_server.hpp"
+#include "../pass.hpp"
+
+#include "baokeeper/api/autopilot.hpp"
+#include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_target.hpp"
+#include "baokeeper/base/hash.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::workload {
+namespace {
+
+bao::AutopilotConfiguration wanted(const api::Autopilot& settings) {
+  bao::AutopilotConfiguration configuration;
+  configuration.cleanup_dead_servers = settings.cleanup_dead_servers;
+  configuration.dead_server_last_contact_threshold = settings.dead_server_last_contact_threshold;
+  configuration.last_contact_threshold = settings.last_contact_threshold;
+  configuration.max_trailing_logs = settings.max_trailing_logs;
+  configuration.min_quorum = settings.min_quorum;
+  configuration.server_stabilization_time = settings.server_stabilization_time;
+  return configuration;
+}
+
+/// The settings are not with the servers and the operator cannot bring them there; `why` is a
+/// clause.
+void ask_to_send(Pass& pass,
+                 const api::Autopilot& settings,
+                 const std::string& hash,
+                 const std::string& why) {
+  pass.problem(
+      "AutopilotNotSent",
+      fmt::format("The Raft autopilot settings changed (spec.configuration.raft.autopilot, or its "
+                  "minQuorum with spec.replicas) and were not sent, because {}. Send them with a "
+                  "token of your own: bao operator raft autopilot set-config "
+                  "-cleanup-dead-servers={} -dead-server-last-contact-threshold={} "
+                  "-last-contact-threshold={} -max-trailing-logs={} -min-quorum={} "
+                  "-server-stabilization-time={}; then say so: kubectl -n {} annotate --overwrite "
+                  "openbaocluster {} {}={}",
+                  why,
+                  settings.cleanup_dead_servers,
+                  settings.dead_server_last_contact_threshold,
+                  settings.last_contact_threshold,
+                  settings.max_trailing_logs,
+                  settings.min_quorum,
+                  settings.server_stabilization_time,
+                  pass.cluster.key.namespace_,
+                  pass.cluster.key.name,
+                  api::kAutopilotSentAnnotation,
+                  hash));
+}
+
+std::string token_hint(const Pass& pass) {
+  return fmt::format(
+      "(a Secret {} with another token, as key \"token\" and with label {}={}, is used "
+      "as well)",
+      api::root_token_name(pass.cluster),
+      api::kClusterLabel,
+      pass.cluster.key.name);
+}
+
+/// The operator has no token for the servers.
+void note_no_login(Pass& pass,
+                   const api::Autopilot& settings,
+                   const std::string& hash,
+                   const Error& error) {
+  if (is_transient(error.kind)) {
+    pass.look_after(std::chrono::seconds{2});
+    return;
+  }
+  pass.look_after(std::chrono::minutes{1});
+  if (!pass.workload.self_initialized) {
+    const std::string why = fmt::format("Secret {} is not there or has no token {}",
+                                        api::root_token_name(pass.cluster),
+                                        token_hint(pass));
+    ask_to_send(pass, settings, hash, why);
+    return;
+  }
+  pass.problem("AutopilotConfigJWTPrerequisitesMissing",
+               fmt::format("The Raft autopilot settings could not be sent, because the "
+                           "operator cannot log in: {}. Check role openbao-operator of the "
+                           "auth mount jwt-operator, its audience and its subject.",
+                           error.message));
+}
+
+/// The servers did not take them.
+void note_refusal(Pass& pass,
+                  const api::Autopilot& settings,
+                  const std::string& hash,
+                  const Error& error) {
+  if (is_transient(error.kind)) {
+    pass.look_after(std::chrono::seconds{2});
+    return;
+  }
+  pass.look_after(std::chrono::minutes{5});
+  if (error.kind != ErrorKind::Forbidden) {
+    pass.problem("AutopilotRefused",
+                 fmt::format("The servers refused the Raft autopilot settings of "
+                             "spec.configuration.raft.autopilot: {}",
+                             error.message));
+  } else if (pass.workload.self_initialized) {
+    pass.problem(
+        "AutopilotConfigJWTPrerequisitesMissing",
+        "The Raft autopilot settings could not be sent: the operator's login may not write "
+        "them. Give policy openbao-operator the capability update on "
+        "sys/storage/raft/autopilot/configuration.");
+  } else {
+    const std::string why = fmt::format(
+        "the servers do not accept the token in Secret {}, which "
+        "was revoked or may not write them {}",
+        api::root_token_name(pass.cluster),
+        token_hint(pass));
+    ask_to_send(pass, settings, hash, why);
+  }
+}
+
+}  // namespace
+
+async::Task<void> step_autopilot(Pass& pass) {
+  if (!pass.workload.initialized || is_frozen(pass.cluster)) {
+    co_return;  // what an upgrade counts on stays as it is
+  }
+  const api::Autopilot settings = api::autopilot(pass.cluster);
+  const std::string hash =
+      sha256_hex(kube::canonical_text(kube::json::value(api::to_json(settings)))).substr(0, 16);
+  if (pass.workload.autopilot_hash == hash) {
+    co_return;
+  }
+  if (pass.cluster.annotation(api::kAutopilotSentAnnotation) == hash) {
+    pass.workload.autopilot_hash = hash;
+    co_return;
+  }
+  const bool no_login = pass.workload.self_initialized && !pass.cluster.oidc();
+  const bool restored = !pass.cluster.annotation(api::kRestoreTargetAnnotation).empty();
+  if (pass.workload.autopilot_hash.empty() && (no_login || restored)) {
+    pass.workload.autopilot_hash = hash;  // the self-init file carried them, or the snapshot does
+    co_return;
+  }
+  if (no_login) {
+    const std::string why =
+        "the cluster was made without spec.selfInit.oidc, so that the operator has no login";
+    ask_to_send(pass, settings, hash, why);
+    co_return;
+  }
+  const Observation seen = pass.observe();
+  const auto active = active_pod(seen);
+  if (!active) {
+    pass.look_after(std::chrono::seconds{1});
+    co_return;
+  }
+  auto token = co_await operator_token(pass, pass.endpoint(*active));
+  if (!token) {
+    note_no_login(pass, settings, hash, token.error());
+    co_return;
+  }
+  const auto sent = co_await pass.services.bao.configure_autopilot(
+      pass.endpoint(*active), std::move(token).value(), wanted(settings));
+  if (sent) {
+    pass.workload.autopilot_hash = hash;
+  } else {
+    note_refusal(pass, settings, hash, sent.error());
+  }
+}
+
+}  // namespace baokeeper::workload

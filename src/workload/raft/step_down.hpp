@@ -1,0 +1,19 @@
+// Asks the leader to hand over to another server, before it is restarted or removed.
+#pragma once
+
+#include "../pass.hpp"
+
+#include <string>
+
+namespace baokeeper::workload {
+
+enum class HandOver {
+  Asked,    // another server leads within a second, or this one leads on: look again
+  NotNow,   // a server that gave leadership up sits out ten seconds, or did not answer the login
+  Refused,  // the operator cannot log in, or lacks the right
+};
+
+/// `reason`: for the audit log.
+async::Task<HandOver> step_down(Pass& pass, PodView leader, std::string reason);
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,151 @@
+// Lets servers in that wait in front of an empty volume: tells those that are named, and for a
+// server that lost its volume takes its old peer out of Raft first. See decide_empty_volume.hpp.
+#include "../bootstrap/accept_loss.hpp"
+#include "../health/decide_trouble.hpp"
+#include "../pass.hpp"
+#include "decide_empty_volume.hpp"
+#include "read_peers.hpp"
+#include "remove_peer.hpp"
+
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/base/duration.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace baokeeper::workload {
+namespace {
+
+using EmptyVolumeKind = EmptyVolumeDecision::Kind;
+
+/// The kubelet reads the ConfigMap anew for a pod that changes; else the server would wait for it
+/// up to a minute longer.
+async::Task<void> tell_admitted(Pass& pass, PodView pod) {
+  kube::Object patch;
+  kube::Object& metadata = kube::make_at(patch, {"metadata"});
+  metadata["uid"] = pod.uid;
+  kube::make_at(metadata, {"annotations"})[api::kAdmittedAnnotation] =
+      format_rfc3339(pass.services.clock.wall_now());
+  kube::Ref ref = pass.ref(kube::kPods, pod.name);
+  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
+  const auto written =
+      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+  if (!written && !written.is(ErrorKind::NotFound)) {
+    pass.failed(written.error(), "Pod " + pod.name + " could not be told that it may start");
+  }
+}
+
+/// How long a new server takes to answer at most. One that was not told, because the operator
+/// ended, waits longer.
+constexpr std::chrono::seconds kTimeToAnswer{5};
+
+/// It was named for later, and its time has come.
+bool awaits_its_turn(const Observation& seen, const PodView& pod) {
+  const auto started = parse_rfc3339(pod.started_at);
+  const auto server = seen.servers.find(pod.ordinal);
+  const bool answers = server != seen.servers.end() && server->second.answered;
+  return pod.found_no_data && pod.running && !pod.ready && !answers && started &&
+         seen.now - *started > kTimeToAnswer;
+}
+
+void admit(Pass& pass, const std::string& name) {
+  pass.memory.admitted.insert(name);
+  pass.again = true;  // the ConfigMap says it, then the pod is told
+}
+
+/// The old peer goes by its exact id, and its absence is read back from the leader.
+async::Task<void> remove_old_peer(Pass& pass, std::string name) {
+  const PeerRemoval removal = co_await remove_peer(pass, name, "EmptyVolume");
+  if (!removal.gone) {
+    pass.problem("JoinWaitsForLeader",
+                 fmt::format("The volume of {} is empty, and its old entry is still in Raft{}{}.",
+                             name,
+                             removal.why.empty() ? "" : ": ",
+                             removal.why));
+    pass.look_after(removal.refused ? std::chrono::seconds{60} : std::chrono::seconds{2});
+    co_return;
+  }
+  pass.event(
+      true,
+      "EmptyVolume",
+      "Repair",
+      fmt::format("{} lost its volume. Its old entry has left Raft; it joins as a new server "
+                  "and gets all data from the others.",
+                  name));
+  admit(pass, name);
+}
+
+async::Task<void> let_in(Pass& pass, int ordinal) {
+  EmptyVolumeDecision decision = decide_empty_volume(pass.observe(), ordinal);
+  std::string unknown;
+  if (decision.kind == EmptyVolumeKind::ReadPeers) {
+    unknown = co_await read_peers(pass);
+    decision = decide_empty_volume(pass.observe(), ordinal);
+  }
+  if (decision.kind == EmptyVolumeKind::Nothing) {
+    co_return;
+  }
+  std::string name = pass.observe().pods.at(ordinal).name;
+  if (decision.kind == EmptyVolumeKind::Admit) {
+    admit(pass, name);
+  } else if (decision.kind == EmptyVolumeKind::RemovePeer) {
+    co_await remove_old_peer(pass, std::move(name));
+  } else {
+    const bool unread = decision.kind == EmptyVolumeKind::ReadPeers;
+    const std::string reason = unread ? "JoinWaitsForLeader" : decision.reason;
+    if (pass.lasts_as("EmptyVolume", reason, name + reason, kTroublePatience)) {
+      pass.problem(reason,
+                   unread ? fmt::format("The volume of {} is empty, and the operator cannot see "
+                                        "whether the server may start on it: {}.",
+                                        name,
+                                        unknown)
+                          : decision.message);
+    }
+    pass.look_after(std::chrono::seconds{5});
+  }
+}
+
+}  // namespace
+
+async::Task<void> step_named(Pass& pass) {
+  const Observation seen = pass.observe();
+  const std::set<std::string> called = std::exchange(pass.memory.called, {});
+  std::vector<PodView> waiting;
+  for (const auto* pods : {&seen.pods, &seen.green.pods}) {
+    for (const auto& [ordinal, pod] : *pods) {
+      const bool waits =
+          pod.waits_for_name || called.contains(pod.name) || awaits_its_turn(seen, pod);
+      if (waits && !pod.admitted && !pod.deleting && seen.named.contains(pod.name)) {
+        waiting.push_back(pod);
+      }
+    }
+  }
+  for (PodView& pod : waiting) {
+    PodView told = std::move(pod);
+    co_await tell_admitted(pass, std::move(told));
+  }
+}
+
+async::Task<void> step_empty_volumes(Pass& pass) {
+  const Observation seen = pass.observe();
+  std::erase_if(pass.memory.admitted, [&](const std::string& name) {
+    return std::any_of(seen.pods.begin(), seen.pods.end(), [&](const auto& entry) {
+      return entry.second.name == name && entry.second.ready;
+    });
+  });
+  const bool lost = is_everything_lost(seen);
+  co_await ask_about_loss(pass, lost);
+  if (lost || !pass.workload.initialized || !votes_as_ever(pass.cluster)) {
+    co_return;
+  }
+  pass.memory.peers.clear();
+  for (const auto& [ordinal, pod] : seen.pods) {
+    if (pod.waits_for_name && !pass.again && !pass.error) {  // one at a time
+      co_await let_in(pass, ordinal);
+    }
+  }
+  pass.memory.peers.clear();
+}
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,164 @@
+// Ends servers that spec does not ask for any more, one at a time. Effects of decide_shrink.hpp.
+#include "../health/active_server.hpp"
+#include "../pass.hpp"
+#include "../read_again.hpp"
+#include "../rollout/restart_pod.hpp"
+#include "decide_shrink.hpp"
+#include "following.hpp"
+#include "read_peers.hpp"
+#include "remove_peer.hpp"
+#include "replace_volume.hpp"
+#include "step_down.hpp"
+
+#include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/operation.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::workload {
+namespace {
+
+using Kind = ShrinkDecision::Kind;
+
+constexpr async::Duration kShrinkPatience = std::chrono::seconds{30};
+/// From the change of its label until no client is sent to a server any more.
+constexpr async::Duration kLeavePatience = std::chrono::seconds{2};
+
+/// An operation reckons with the servers that it began with.
+bool is_occupied(const api::Cluster& cluster) {
+  return api::operation_lock(cluster) || upgrade_holds_replicas(cluster) || is_frozen(cluster);
+}
+
+async::Task<void> label(Pass& pass, PodView pod, std::string component) {
+  kube::Object patch;
+  kube::Object& metadata = kube::make_at(patch, {"metadata"});
+  metadata["uid"] = pod.uid;
+  kube::make_at(metadata, {"labels"})[api::kComponentLabel] = component;
+  kube::Ref ref = pass.ref(kube::kPods, pod.name);
+  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
+  const auto written =
+      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+  if (!written && !written.is(ErrorKind::NotFound)) {
+    pass.failed(written.error(), "Pod " + pod.name + " could not be labelled");
+  }
+}
+
+async::Task<void> leave_raft(Pass& pass, std::string name) {
+  const async::TimePoint now = pass.services.clock.now();
+  const auto left = pass.memory.left_services.try_emplace(name, now).first->second;
+  if (now < left + kLeavePatience) {
+    pass.wake_after(left + kLeavePatience - now);
+    co_return;
+  }
+  const PeerRemoval removal = co_await remove_peer(pass, name, "Shrink");
+  if (!removal.gone) {
+    pass.look_after(removal.refused ? std::chrono::seconds{60} : std::chrono::seconds{2});
+    if (pass.lasts("ShrinkBlocked", name, kShrinkPatience)) {
+      pass.problem(
+          "ShrinkBlocked",
+          fmt::format("{} is to be removed, and is still in Raft: {}.", name, removal.why));
+    }
+    co_return;
+  }
+  pass.memory.left_services.erase(name);
+  pass.event(false,
+             "ServerRemoved",
+             "Shrink",
+             fmt::format("{} was removed from Raft, because spec.replicas is {}. Its pod and its "
+                         "volume are deleted next.",
+                         name,
+                         pass.cluster.replicas()));
+  pass.again = true;
+}
+
+/// A pod that has left and is still shown: its end may have been missed.
+async::Task<void> forget_ended(Pass& pass, Observation seen) {
+  std::string names;
+  for (const auto& [ordinal, pod] : seen.pods) {
+    const bool left = seen.stateful_set && ordinal >= seen.stateful_set->replicas;
+    names += left ? pod.name + " " : "";
+  }
+  if (!pass.lasts("PodEnding", names, kShrinkPatience)) {
+    co_return;
+  }
+  for (const auto& [ordinal, pod] : seen.pods) {
+    if (ordinal >= seen.stateful_set->replicas) {
+      co_await read_again(pass, pass.ref(kube::kPods, pod.name));
+    }
+  }
+  pass.look_after(std::chrono::seconds{10});
+}
+
+async::Task<void> perform(Pass& pass, ShrinkDecision decision) {
+  const Observation seen = pass.observe();
+  std::string name =
+      api::pod_name(pass.cluster, api::serving_revision(pass.cluster), decision.ordinal);
+  const auto pod = seen.pods.find(decision.ordinal);
+  const auto claim = seen.claims.find(decision.ordinal);
+  if (decision.kind == Kind::StepDown) {
+    if (auto leader = active_pod(seen)) {
+      co_await step_down(pass, std::move(*leader), "Shrink");
+    }
+  } else if (decision.kind == Kind::RemovePeer) {
+    co_await leave_raft(pass, std::move(name));
+  } else if (decision.kind == Kind::Scale) {
+    pass.scale_to = decision.ordinal;
+    pass.again = true;
+  } else if (decision.kind == Kind::RemoveVolume && claim != seen.claims.end()) {
+    co_await remove_volume(pass, claim->second, "Shrink");
+    pass.look_after(std::chrono::seconds{1});
+  } else if (decision.kind == Kind::Replace) {
+    co_await restart_pod(pass,
+                         pod->second,
+                         fmt::format("{} was removed from Raft, and spec.replicas asks for it "
+                                     "again: it joins with an empty volume.",
+                                     name));
+  } else if (pod != seen.pods.end()) {
+    const bool leaves = decision.kind == Kind::Leave;
+    co_await label(
+        pass, pod->second, std::string(leaves ? api::kLeavingComponent : api::kServerComponent));
+    pass.look_after(std::chrono::seconds{1});
+  }
+}
+
+}  // namespace
+
+async::Task<void> step_shrink(Pass& pass) {
+  Observation seen = pass.observe();
+  const bool pending = shrink_pending(seen);
+  co_await forget_ended(pass, std::move(seen));
+  if (!pass.workload.initialized || is_occupied(pass.cluster) || !pending) {
+    pass.memory.left_services.clear();
+    pass.lasts("ShrinkBlocked", {}, kShrinkPatience);
+    co_return;
+  }
+  co_await confirm_following(pass);
+  pass.memory.peers.clear();
+  std::string why = co_await read_peers(pass);
+  ShrinkDecision decision = decide_shrink(pass.observe());
+  if (decision.kind == Kind::Wait) {
+    why = decision.message;
+  }
+  const bool waits = decision.kind == Kind::Wait || decision.kind == Kind::ReadPeers;
+  if (waits) {
+    pass.look_after(std::chrono::seconds{1});
+    if (pass.lasts("ShrinkBlocked", why, kShrinkPatience)) {
+      pass.problem(
+          "ShrinkBlocked",
+          fmt::format(
+              "spec.replicas is {}, and more servers run: {}", pass.cluster.replicas(), why));
+    }
+  } else if (decision.kind == Kind::Settled) {
+    pass.lasts("ShrinkBlocked", {}, kShrinkPatience);
+  } else {
+    const bool current = co_await is_spec_current(pass);
+    if (current) {
+      co_await perform(pass, std::move(decision));
+    }
+  }
+  pass.memory.peers.clear();
+}
+
+}  // namespace baokeeper::workload

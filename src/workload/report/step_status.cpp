@@ -1,0 +1,491 @@
+// Says how the cluster is: status by field owner, an Event for each transition that a person cares
+// for, metrics. Nothing is written when nothing changed.
+#include "../health/decide_trouble.hpp"
+#include "../pass.hpp"
+#include "../read_replicas/read_replica_facts.hpp"
+#include "../rollout/decide_rollout.hpp"
+#include "backup_facts.hpp"
+#include "measure.hpp"
+#include "move_facts.hpp"
+#include "upgrade_facts.hpp"
+
+#include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/seal.hpp"
+#include "baokeeper/api/supported.hpp"
+#include "baokeeper/base/duration.hpp"
+#include "baokeeper/resources/audit_history.hpp"
+#include "baokeeper/telemetry/log.hpp"
+
+#include <fmt/format.h>
+
+#include <set>
+
+namespace baokeeper::workload {
+namespace {
+
+/// How long a server that has never been ready is "joining", not "lost".
+constexpr std::chrono::minutes kTimeToJoin{5};
+
+/// The pods that clients are sent to.
+const std::map<int, PodView>& serving_pods(const Observation& seen) {
+  const std::string revision = api::traffic_colour(seen.cluster).revision;
+  return revision == api::serving_revision(seen.cluster) ? seen.pods : seen.green.pods;
+}
+
+/// An election, a restart and a node that is drained take servers away for seconds: that is no
+/// trouble before it lasts.
+void note_what_lasts(Pass& pass) {
+  const bool lacks = pass.workload.initialized && status::lacks_servers(pass.cluster, pass.facts);
+  pass.facts.lacks_for_long = pass.lasts("ServersAway", lacks ? "away" : "", kTroublePatience);
+  const bool several = pass.facts.active.size() > 1;
+  const bool lasts = pass.lasts("MultipleLeaders", several ? "several" : "", kTroublePatience);
+  pass.facts.leadership_moves = several && !lasts;
+}
+
+void count_ready(Pass& pass, const Observation& seen) {
+  pass.facts.replicas = api::traffic_colour(pass.cluster).replicas;
+  pass.facts.initialized = pass.workload.initialized;
+  pass.facts.root_token_kept =
+      pass.workload.initialized && !pass.workload.self_initialized && !pass.memory.root_token_gone;
+  const std::map<int, PodView>& pods = serving_pods(seen);
+  for (const auto& [ordinal, pod] : pods) {
+    pass.facts.ready += pod.ready ? 1 : 0;
+    if (pod.ready) {
+      pass.memory.served.insert(ordinal);
+    }
+  }
+  std::erase_if(pass.memory.served, [&](int ordinal) { return ordinal >= pass.facts.replicas; });
+  for (int ordinal = 0; ordinal < pass.facts.replicas; ++ordinal) {
+    const auto pod = pods.find(ordinal);
+    const bool lost =
+        pod != pods.end() && pod->second.waits_for_name && !seen.named.contains(pod->second.name);
+    const bool is_new =
+        !lost && (pod == pods.end() || seen.now - pod->second.created_at < kTimeToJoin);
+    pass.facts.joining += is_new && !pass.memory.served.contains(ordinal) ? 1 : 0;
+  }
+}
+
+/// The sentence of a pod's trouble. A registry's answer differs with every try (ports, wording),
+/// and says the same: the first one stays.
+std::string trouble_message(const Pass& pass,
+                            const Observation& seen,
+                            const PodView& pod,
+                            const std::string& reason) {
+  const auto claim = seen.claims.find(pod.ordinal);
+  if (std::string volume =
+          volume_awaited(pod, claim == seen.claims.end() ? nullptr : &claim->second);
+      !volume.empty()) {
+    return volume;
+  }
+  const auto& before = pass.workload.last_error;
+  const bool told = before && before->reason == reason &&
+                    before->message.starts_with(pod_trouble_start(pod, reason));
+  return reason == "ImagePullBackOff" && told ? before->message : pod_trouble_message(pod, reason);
+}
+
+/// A pod that its node ended is replaced at once, again and again where the reason stays. Until the
+/// new one had time to start, what was said of the one before still holds.
+bool replaces_a_failed_one(const Pass& pass, const PodView& pod, WallTime now) {
+  const auto& before = pass.workload.last_error;
+  return before && before->message.starts_with(failed_pod_start(pod)) && !pod.ready &&
+         now - pod.created_at < kSchedulingPatience;
+}
+
+/// Trouble that only the pods know: an image that cannot be pulled, a container that keeps ending,
+/// no node that fits.
+void note_pod_trouble(Pass& pass, const Observation& seen) {
+  std::set<std::string> missing_images;
+  for (const auto& [ordinal, pod] : serving_pods(seen)) {
+    const std::string reason = pod_trouble(pod, seen.now);
+    if (reason == "ImagePullBackOff" && !missing_images.insert(pod.waiting_image).second) {
+      continue;  // one pod is enough to say it
+    }
+    if (!reason.empty()) {
+      pass.problem(reason, trouble_message(pass, seen, pod, reason));
+      continue;
+    }
+    if (pod.deleting) {
+      pass.wake_after(std::max<async::Duration>(pod.ends_by + kTroublePatience - seen.now,
+                                                std::chrono::seconds{1}));
+      continue;
+    }
+    const bool replaced = replaces_a_failed_one(pass, pod, seen.now);
+    if (replaced) {
+      pass.problem(pass.workload.last_error->reason, pass.workload.last_error->message);
+    }
+    if (replaced || (!pod.waiting_reason.empty() && !pod.ready)) {
+      pass.wake_after(kSchedulingPatience);
+    }
+  }
+}
+
+/// Whether a node refuses a pod for its AppArmor profile. Where the container is refused and not
+/// the pod, the kubelet gives no other sign than its words.
+void look_at_app_armor(Pass& pass, const Observation& seen) {
+  pass.facts.app_armor_wanted =
+      kube::flag_at(pass.cluster.spec, {"workloadHardening", "appArmorEnabled"});
+  for (const auto& [ordinal, pod] : seen.pods) {
+    const bool refused = pod.failed && pod.waiting_reason == "AppArmor";
+    const bool not_made = pod.waiting_reason == "CreateContainerError" &&
+                          (pod.waiting_message.find("apparmor") != std::string::npos ||
+                           pod.waiting_message.find("AppArmor") != std::string::npos);
+    if (refused || not_made) {
+      pass.facts.app_armor_refused = fmt::format(
+          "The node of pod {} has no AppArmor: {} Set spec.workloadHardening.appArmorEnabled to "
+          "false, or keep the pods to nodes that have it.",
+          pod.name,
+          pod.waiting_message.substr(0, 300));
+      return;
+    }
+  }
+}
+
+constexpr async::Duration kBlockedPatience = std::chrono::minutes{5};
+
+/// After what is wrong with the pods, which is why it stands still more often than not.
+void note_blocked_restart(Pass& pass) {
+  if (pass.lasts("RestartBlocked", pass.restart_waits, kBlockedPatience)) {
+    pass.problem(
+        "RestartBlocked",
+        fmt::format(
+            "The servers restart for a changed template, and that has been waiting for minutes: {} "
+            "It goes on by itself afterwards. To see more: kubectl describe statefulset {}.",
+            pass.restart_waits,
+            api::stateful_set_name(pass.cluster)));
+  }
+}
+
+/// The steps that make those Secrets say what is wrong with them; this is for the case that none
+/// did.
+void note_missing_prerequisites(Pass& pass) {
+  const bool silent = pass.held_back && pass.facts.problems.empty();
+  if (pass.lasts("PrerequisitesMissing", silent ? "held back" : "", kTroublePatience)) {
+    pass.problem("PrerequisitesMissing",
+                 fmt::format("The StatefulSet waits for Secrets that its pods mount: {} (key "
+                             "\"key\"){}. The operator makes them. If this lasts, look at its log "
+                             "and at its rights on Secrets in this namespace.",
+                             api::unseal_key_name(pass.cluster),
+                             pass.cluster.tls_enabled()
+                                 ? fmt::format(" and {}", api::tls_server_secret_name(pass.cluster))
+                                 : std::string()));
+  }
+}
+
+void remember_error(Pass& pass) {
+  if (pass.facts.problems.empty()) {
+    if (!pass.error && !pass.knows_too_little) {
+      pass.workload.last_error.reset();
+    }
+    return;
+  }
+  const auto& first = pass.facts.problems.front();
+  const auto& before = pass.workload.last_error;
+  if (before && before->reason == first.reason && before->message == first.message) {
+    return;
+  }
+  pass.workload.last_error = status::LastError{
+      first.reason, first.message, format_rfc3339(pass.services.clock.wall_now())};
+}
+
+/// Events for what changed between the status that was there and the one that is written now.
+void tell_transitions(Pass& pass, const kube::Object& before, const kube::Object& after) {
+  const auto phase_before = kube::text_at(before, {"phase"});
+  const auto phase_now = kube::text_at(after, {"phase"});
+  // Upgrades and backups tell themselves how they begin and end.
+  const auto told = [](std::string_view phase) {
+    return phase == "Upgrading" || phase == "BackingUp";
+  };
+  const bool stopped = !pass.facts.upgrade.degraded_reason.empty();
+  const bool begins = phase_before.empty() && phase_now == "Initializing";  // as everybody expects
+  if (!phase_now.empty() && phase_before != phase_now && !told(phase_before) && !told(phase_now) &&
+      !stopped && !begins) {
+    const bool bad = phase_now == "Failed" || phase_now == "Recovering";
+    pass.event(bad,
+               std::string(phase_now),
+               "Reconcile",
+               phase_before.empty()
+                   ? fmt::format("The cluster is {}.", phase_now)
+                   : fmt::format("The cluster went from {} to {}.", phase_before, phase_now));
+  }
+  const auto find = [](const kube::Object& status, std::string_view type) {
+    const auto list = api::parse_conditions(kube::at(status, {"conditions"}));
+    const auto* found = api::find(list, type);
+    return found == nullptr ? api::Condition{} : *found;
+  };
+  const auto degraded_before = find(before, api::condition::kDegraded);
+  const auto degraded = find(after, api::condition::kDegraded);
+  if (stopped && degraded.reason == pass.facts.upgrade.degraded_reason) {
+    // told with its end
+  } else if (degraded.status == api::ConditionStatus::True &&
+             (degraded_before.status != degraded.status ||
+              degraded_before.reason != degraded.reason ||
+              (pass.facts.refused && degraded_before.message != degraded.message))) {
+    pass.event(true, degraded.reason, "Reconcile", degraded.message);
+  } else if (degraded_before.status == api::ConditionStatus::True &&
+             degraded.status != api::ConditionStatus::True && !pass.facts.paused) {
+    pass.event(false, "Recovered", "Reconcile", fmt::format("{} is over.", degraded_before.reason));
+  }
+  const auto images = find(after, api::condition::kImagesVerified);
+  if (images.status == api::ConditionStatus::False && images.reason != degraded.reason &&
+      images.message != find(before, api::condition::kImagesVerified).message) {
+    pass.event(true, images.reason, "VerifyImages", images.message);
+  }
+  const auto is_true = [&find, &after](std::string_view type) {
+    return find(after, type).status == api::ConditionStatus::True;
+  };
+  // The last server is back a moment after nothing is left to restart.
+  pass.memory.restarted = pass.memory.restarted || is_true(api::condition::kRestarting);
+  if (pass.memory.restarted && is_true(api::condition::kReady)) {
+    pass.memory.restarted = false;
+    pass.event(
+        false,
+        "ServersRestarted",
+        "Restart",
+        pass.facts.replicas == 1
+            ? std::string("The server runs with the changed settings.")
+            : fmt::format("All {} servers run with the changed settings.", pass.facts.replicas));
+  }
+  const auto upgrading = find(after, api::condition::kUpgrading);
+  if (upgrading.reason == "UpgradePending" &&
+      find(before, api::condition::kUpgrading).message != upgrading.message) {
+    pass.event(true, upgrading.reason, "Upgrade", upgrading.message);
+  }
+}
+
+/// What is done otherwise than spec says, once for each generation.
+void tell_notices(Pass& pass, const kube::Object& before) {
+  if (!pass.facts.observed ||
+      kube::number_at(before, {"observedGeneration"}) == pass.cluster.generation) {
+    return;
+  }
+  for (const auto& notice : api::notices(pass.cluster)) {
+    pass.event(true, notice.reason, "Reconcile", notice.message);
+  }
+}
+
+/// The other servers of a new cluster come in within a moment of each other: one write tells of
+/// all.
+bool more_are_coming(Pass& pass, const kube::Object& before, const kube::Object& after) {
+  constexpr std::chrono::seconds kMoment{3};
+  const auto same = [&](std::string_view member) {
+    return kube::text_at(before, {member}) == kube::text_at(after, {member});
+  };
+  const bool few = pass.facts.problems.empty() && pass.facts.joining > 0 && pass.facts.ready > 1 &&
+                   kube::text_at(after, {"phase"}) == "Initializing" && same("phase") &&
+                   same("activeLeader");
+  return few && !pass.lasts("ServersJoining", "joining", kMoment);
+}
+
+/// The edit that is being looked at is not carried out yet: this pass came to nothing, the
+/// StatefulSet's controller has not seen what it changed, or pods lack it.
+bool rolls_out(const Pass& pass, const Observation& seen) {
+  const auto conditions = api::parse_conditions(kube::at(pass.cluster.status, {"conditions"}));
+  const auto* reconciling = api::find(conditions, api::condition::kReconciling);
+  const bool is_news =
+      kube::number_at(pass.cluster.status, {"observedGeneration"}) != pass.cluster.generation ||
+      (reconciling != nullptr && reconciling->status == api::ConditionStatus::True);
+  const bool pending = seen.stateful_set && (!seen.stateful_set->status_is_current ||
+                                             rollout_pending(seen) || pass.error.has_value());
+  return is_news && pass.workload.initialized && pending;
+}
+
+/// Operations and pods need a moment to answer an edit of a stalled cluster.
+bool edit_may_mend(Pass& pass) {
+  constexpr std::chrono::seconds kMoment{15};
+  const auto conditions = api::parse_conditions(kube::at(pass.cluster.status, {"conditions"}));
+  const auto* stalled = api::find(conditions, api::condition::kStalled);
+  const bool edited =
+      stalled != nullptr && (stalled->status == api::ConditionStatus::True
+                                 ? stalled->observed_generation != pass.cluster.generation
+                                 : stalled->reason == "SpecChanged");
+  const std::string edit = edited ? std::to_string(pass.cluster.generation) : "";
+  return !pass.lasts("EditedWhileStalled", edit, kMoment) && edited;
+}
+
+status::Ingress ingress_facts(const Pass& pass) {
+  const api::Cluster& cluster = pass.cluster;
+  if (!kube::flag_at(cluster.spec, {"ingress", "enabled"})) {
+    return status::Ingress::Unwanted;
+  }
+  const auto* found = pass.services.store.find(
+      kube::kIngresses, {cluster.key.namespace_, api::ingress_name(cluster)});
+  if (found == nullptr) {
+    return status::Ingress::Awaited;
+  }
+  const bool is_ready =
+      kube::text_at(cluster.spec, {"ingress", "readinessMode"}) == "Created" ||
+      !kube::array_at(kube::Store::parse(*found), {"status", "loadBalancer", "ingress"}).empty();
+  return is_ready ? status::Ingress::Ready : status::Ingress::Awaited;
+}
+
+/// An upgrade to a version that has the seal only as a plugin waits for this.
+void note_seal_plugin(Pass& pass) {
+  if (api::seal_plugin(pass.cluster) == nullptr) {
+    pass.workload.seal_plugin.clear();
+    return;
+  }
+  const Observation seen = pass.observe();
+  if (pass.as_spec_says && seen.stateful_set && seen.stateful_set->status_is_current &&
+      !rollout_pending(seen)) {
+    pass.workload.seal_plugin = api::seal_name(pass.cluster);
+  }
+}
+
+/// A rolling upgrade waits for this. Only a leader opens a new device, and a 2.7 that fails there
+/// has already changed the data so that 2.6 cannot lead.
+void note_audit_devices(Pass& pass) {
+  std::string wanted = resources::audit_devices_hash(pass.cluster);
+  if (!pass.rendered || wanted == pass.workload.audit_devices) {
+    return;
+  }
+  const Observation seen = pass.observe();
+  const bool settled = pass.settings_in_place && seen.stateful_set &&
+                       seen.stateful_set->status_is_current && !rollout_pending(seen);
+  // Devices that are taken back also have to leave the servers that got them.
+  pass.workload.audit_devices = settled ? std::move(wanted) : "restarting";
+}
+
+/// An upgrade that begins tells it itself, and takes one server after the other away for a moment:
+/// what lasts longer is told.
+bool is_upgrade_at_work(Pass& pass, const kube::Object& after) {
+  constexpr std::chrono::seconds kMoment{4};
+  const bool begins = pass.facts.upgrade.begins && pass.facts.problems.empty();
+  const bool stuck = pass.lasts("UpgradeBegins", begins ? "begins" : "", kMoment);
+  if (begins && !stuck) {
+    return true;
+  }
+  const kube::Object& before = pass.cluster.status;
+  const auto is_same = [&](std::string_view member) {
+    return kube::at(before, {member}) == kube::at(after, {member});
+  };
+  const bool away = pass.facts.upgrade.state == status::Upgrade::State::Running &&
+                    pass.facts.problems.empty() && is_same("phase") &&
+                    is_same("observedGeneration") &&
+                    !status::already_so(before, after, status::kStatusManager);
+  const bool lasts = pass.lasts("ServerUpdated", away ? "away" : "", kMoment);
+  return away && !lasts;
+}
+
+/// A pass that broke off has not looked at everything, so it cannot know that all is well again.
+/// The same holds for a pass that waits for an answer.
+bool recovers_unseen(const Pass& pass, const kube::Object& before, const kube::Object& after) {
+  const auto is_true = [](const kube::Object& status, std::string_view type) {
+    const auto list = api::parse_conditions(kube::at(status, {"conditions"}));
+    const auto* found = api::find(list, type);
+    return found != nullptr && found->status == api::ConditionStatus::True;
+  };
+  using api::condition::kDegraded;
+  using api::condition::kReady;
+  return (pass.error || pass.knows_too_little) &&
+         ((is_true(before, kDegraded) && !is_true(after, kDegraded)) ||
+          (!is_true(before, kReady) && is_true(after, kReady)));
+}
+
+/// Trouble that passes is told by whoever tries again. Other trouble a status that cannot be
+/// written may not be able to say: the log does, once. True: no Event has said it yet.
+bool note_unwritten(Pass& pass, const Error& why) {
+  pass.failed(why, "Status could not be written");
+  const bool news = !pass.error && pass.memory.unwritten != why.message;
+  if (news) {
+    pass.memory.unwritten = why.message;
+    telemetry::log(telemetry::Level::Warning,
+                   "status could not be written",
+                   {{"cluster_namespace", pass.cluster.key.namespace_},
+                    {"cluster_name", pass.cluster.key.name},
+                    {"reason", why.shown_reason()},
+                    {"error", why.message}});
+  }
+  if (news && why.reason == status::kStatusRefused) {
+    pass.event(true, why.reason, "Reconcile", why.message);  // no condition will get through
+    return false;
+  }
+  return news;
+}
+
+}  // namespace
+
+async::Task<void> step_status(Pass& pass) {
+  const Observation seen = pass.observe();
+  count_ready(pass, seen);
+  count_read_replicas(pass);
+  const bool idle = (pass.facts.refused && !pass.as_accepted) || pass.facts.paused;
+  if (!idle) {
+    note_pod_trouble(pass, seen);
+    look_at_app_armor(pass, seen);
+    note_blocked_restart(pass);
+    note_missing_prerequisites(pass);
+  }
+  if (idle) {
+    pass.facts.servers_known = false;
+  } else {
+    note_what_lasts(pass);
+  }
+  pass.facts.upgrade = upgrade_facts(pass.cluster,
+                                     pass.services.settings.openbao_repository,
+                                     pass.facts.refused,
+                                     !pass.facts.restarting.empty());
+  pass.facts.backup = backup_facts(pass.cluster);
+  pass.facts.moving = move_facts(pass.cluster);
+  pass.facts.ingress = ingress_facts(pass);
+  if (auto trouble = move_trouble(pass.cluster)) {
+    pass.problem(std::move(trouble->reason), std::move(trouble->message), true);
+  }
+  remember_error(pass);
+  pass.memory.troubled = !pass.facts.problems.empty() || pass.error.has_value();
+  const bool undecided = pass.facts.images.asking && pass.as_accepted;
+  pass.facts.observed = (pass.rendered && !undecided) || pass.facts.refused || pass.facts.paused;
+  note_seal_plugin(pass);
+  note_audit_devices(pass);
+  note_seal_change(pass);
+  note_key_rotation(pass);
+  pass.facts.seal_changes = pass.workload.seal_change || pass.workload.key_rotation;
+  pass.facts.edit_may_mend = edit_may_mend(pass);
+  pass.facts.rolls_out = rolls_out(pass, seen);
+  pass.facts.shrinks =
+      seen.stateful_set && seen.stateful_set->replicas > api::serving_colour(pass.cluster).replicas;
+  const kube::Object before = pass.cluster.status;
+  kube::Object fields =
+      status::summarize(pass.cluster, pass.facts, format_rfc3339(pass.services.clock.wall_now()));
+  kube::Object after = fields;
+  if (!pass.may_write()) {
+    co_return;
+  }
+  const bool in_doubt = recovers_unseen(pass, before, after);
+  if (!in_doubt) {
+    measure(pass, seen, after);
+  }
+  auto workload = co_await pass.services.status.write(
+      pass.cluster, std::string(status::kWorkloadManager), status::to_json(pass.workload));
+  const bool kept = workload.ok();
+  if (kept) {
+    pass.cluster = std::move(workload).value();
+  } else {
+    note_unwritten(pass, workload.error());
+    if (pass.error) {
+      co_return;
+    }
+    fields =
+        status::summarize(pass.cluster, pass.facts, format_rfc3339(pass.services.clock.wall_now()));
+    after = fields;
+  }
+  if (in_doubt || more_are_coming(pass, before, after) || is_upgrade_at_work(pass, after)) {
+    co_return;
+  }
+  auto written = co_await pass.services.status.write(
+      pass.cluster, std::string(status::kStatusManager), std::move(fields));
+  if (!written) {
+    const bool news = note_unwritten(pass, written.error());
+    if (news) {
+      pass.event(true, written.error().shown_reason(), "Reconcile", written.error().message);
+    }
+    co_return;
+  }
+  if (kept) {
+    pass.memory.unwritten.clear();
+  }
+  tell_transitions(pass, before, after);
+  tell_notices(pass, before);
+}
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,14 @@
+// Ends one pod, which its StatefulSet makes anew.
+#pragma once
+
+#include "../pass.hpp"
+
+#include <string>
+
+namespace baokeeper::workload {
+
+/// Deletes exactly this pod as it was seen. `why`: a sentence for an Event. REQUIRES: the caller
+/// has found that the others bear it, or that it does not serve anyway.
+async::Task<void> restart_pod(Pass& pass, PodView pod, std::string why);
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,198 @@
+// Restarts servers for a changed template, one by one, never more than the quorum bears. Effects of
+// decide_rollout.hpp.
+#include "../objects/live_set.hpp"
+#include "../pass.hpp"
+#include "../raft/decide_shrink.hpp"
+#include "../raft/following.hpp"
+#include "../raft/step_down.hpp"
+#include "decide_rollout.hpp"
+#include "restart_pod.hpp"
+#include "template_doubt.hpp"
+
+#include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/operation.hpp"
+#include "baokeeper/telemetry/log.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace baokeeper::workload {
+namespace {
+
+using RolloutDecisionKind = RolloutDecision::Kind;
+
+constexpr async::Duration kTellPatience = std::chrono::seconds{30};
+/// A leader that leads on for so long, although it was asked, restarts as it is.
+constexpr async::Duration kHandOverPatience = std::chrono::minutes{1};
+/// One that got leadership back so often is not asked again. Each time nobody serves for ten
+/// seconds.
+constexpr int kReturns = 2;
+/// Once it is told, a restart that waits is in no hurry.
+constexpr std::chrono::seconds kRarely{10};
+constexpr const char* kShrinkFirst = "ShrinkFirst";
+
+/// A restart that stands still is told where every server is Ready, too: nothing else shows it.
+/// `why`: "" while it goes on.
+void note_waiting(Pass& pass, const std::string& why) {
+  pass.restart_waits = why;
+  pass.facts.restart_blocked = pass.lasts("RestartWaits", why, kTellPatience);
+}
+
+/// Whether the leader, which is to restart last, has led again each time after it handed over.
+bool leads_again(Pass& pass, const Observation& seen, int leader) {
+  HandOverMemory& before = pass.memory.restart_hand_over;
+  if (before.revision != seen.stateful_set->update_revision) {
+    before = {seen.stateful_set->update_revision, {}, 0};
+  }
+  if (before.asked_at && seen.servers.at(leader).leads_since > *before.asked_at) {
+    before.asked_at.reset();
+    ++before.returns;
+  }
+  return before.returns >= kReturns;
+}
+
+/// A blue-green upgrade whose checks have begun waits for restarts that are due: settings that were
+/// changed together with the version reach the pods then.
+bool waits_for_restarts(const api::Cluster& cluster) {
+  const auto colours = api::blue_green_colours(cluster);
+  const auto lock = api::operation_lock(cluster);
+  return colours && colours->phase == api::BlueGreenPhase::Preflight &&
+         (!lock || lock->operation == api::kUpgradeOperation);
+}
+
+/// A removal and a restart together can cost the quorum, so restart_goes_first() orders them. A
+/// shrink that makes no progress does not hold the restart back: it may need the changed template.
+bool waits_for_shrink(Pass& pass, const Observation& seen) {
+  constexpr std::chrono::minutes kLongestStep{1};
+  const int running = seen.stateful_set ? seen.stateful_set->replicas : 0;
+  const bool shrinks =
+      running > api::serving_colour(seen.cluster).replicas && !restart_goes_first(seen);
+  const auto leaving = std::ranges::count_if(
+      seen.pods, [](const auto& entry) { return entry.second.labelled_leaving; });
+  const std::string progress = shrinks ? fmt::format("{} {}", running, leaving) : "";
+  return !pass.lasts(kShrinkFirst, progress, kLongestStep) && shrinks;
+}
+
+/// Another key or seal takes several rounds of restarts, which would look like a loop otherwise.
+std::string purpose_of(const status::WorkloadStatus& workload) {
+  const auto& rotation = workload.key_rotation;
+  if (rotation && rotation->stage != api::KeyRotation::Stage::Over) {
+    return fmt::format("for the new unseal key, round {} of 3",
+                       static_cast<int>(rotation->stage) + 1);
+  }
+  if (workload.seal_change) {
+    return fmt::format("for the new seal, round {} of 2", workload.seal_change->both ? 1 : 2);
+  }
+  return "with changed settings";
+}
+
+/// How far a restart has come, for whoever watches one that is only routine.
+std::string progress_of(const Pass& pass, const Observation& seen) {
+  const auto done = std::count_if(seen.pods.begin(), seen.pods.end(), [&](const auto& entry) {
+    return entry.second.ready && entry.second.revision == seen.stateful_set->update_revision;
+  });
+  return fmt::format("Servers restart one by one {}: {} of {} done.",
+                     purpose_of(pass.workload),
+                     done,
+                     seen.stateful_set->replicas);
+}
+
+}  // namespace
+
+async::Task<void> step_rollout(Pass& pass) {
+  // An operation restarts servers by its own rules, and never two of them at once.
+  const bool occupied = (api::operation_lock(pass.cluster) || api::upgrade_status(pass.cluster) ||
+                         is_frozen(pass.cluster)) &&
+                        !waits_for_restarts(pass.cluster);
+  if (occupied || !rollout_pending(pass.observe())) {
+    note_waiting(pass, {});
+    pass.lasts(kShrinkFirst, {}, {});
+    co_return;
+  }
+  if (pass.workload.initialized && !prerequisites_met(pass)) {
+    note_waiting(pass, {});  // the step that reads those Secrets reports what is wrong
+    pass.facts.restarting =
+        progress_of(pass, pass.observe()) +
+        " The next one waits until the Secrets that it starts with can be used.";
+    co_return;
+  }
+  if (pass.workload.initialized) {
+    pass.facts.restarting = progress_of(pass, pass.observe());
+    co_await confirm_following(pass);
+  }
+  const Observation seen = pass.observe();
+  RolloutDecision decision = decide_rollout(seen);
+  if (waits_for_shrink(pass, seen) && (decision.kind == RolloutDecisionKind::Lower ||
+                                       decision.kind == RolloutDecisionKind::HandOver)) {
+    note_waiting(pass, {});
+    pass.facts.restarting += " The next one waits until the surplus servers have left.";
+    co_return;
+  }
+  if (decision.kind == RolloutDecisionKind::HandOver &&
+      leads_again(pass, seen, decision.partition)) {
+    decision = nobody_else_leads(seen, decision.partition);
+  }
+  if (decision.kind == RolloutDecisionKind::Wait && restart_goes_first(seen)) {
+    decision.message +=
+        " The servers beyond spec.replicas leave after the restart, or when the change that needs "
+        "it is taken back.";
+  }
+  const bool hands_over = decision.kind == RolloutDecisionKind::HandOver;
+  const bool leads_on = pass.lasts("HandOver", hands_over ? "asked" : "", kHandOverPatience);
+  if (hands_over && !leads_on) {
+    PodView leader = seen.pods.at(decision.partition);
+    const HandOver outcome = co_await step_down(pass, std::move(leader), "Restart");
+    if (outcome == HandOver::Asked) {
+      pass.memory.restart_hand_over.asked_at = pass.services.clock.wall_now();
+    }
+    if (outcome != HandOver::Refused) {
+      note_waiting(pass, {});
+      pass.facts.restarting += " The leader is the last, and hands over to another server first.";
+      co_return;
+    }
+  }
+  if (hands_over) {
+    decision.kind = RolloutDecisionKind::Lower;
+  }
+  note_waiting(pass, decision.kind == RolloutDecisionKind::Wait ? decision.message : std::string());
+  if (decision.kind == RolloutDecisionKind::Lower) {
+    const StatefulSetView& set = *seen.stateful_set;
+    // A partition that was raised for another reason falls without restarting anybody.
+    const auto pod = seen.pods.find(decision.partition);
+    const bool restarts = pod == seen.pods.end() || pod->second.revision != set.update_revision;
+    if (restarts && decision.partition < set.replicas &&
+        decision.partition + 1 == std::min(set.partition, set.replicas)) {
+      pass.event(false,
+                 "RestartingServer",
+                 "Restart",
+                 fmt::format("{}-{} restarts with the changed template.",
+                             api::stateful_set_name(pass.cluster),
+                             decision.partition));
+    }
+    // Rendering writes it, so that the StatefulSet has one writer.
+    pass.partition = decision.partition;
+    pass.again = true;
+  } else if (decision.kind == RolloutDecisionKind::Admit) {
+    pass.partition = seen.stateful_set->partition;
+    pass.on_delete = true;
+    pass.again = true;
+  } else if (decision.kind == RolloutDecisionKind::Delete) {
+    co_await restart_pod(pass, seen.pods.at(decision.ordinal), decision.message);
+    pass.wake_after(std::chrono::seconds{1});
+  } else if (decision.kind == RolloutDecisionKind::Wait) {
+    pass.facts.restarting = fmt::format("{} {}", progress_of(pass, seen), decision.message);
+    pass.facts.settings_fail = decision.reason == kTemplateFails;
+    if (pass.memory.blind_restarts && decision.reason == "ServerNotBack") {
+      pass.facts.restarting +=
+          " The operator has no login to OpenBao that works, so it waits 30 s after each restart.";
+    }
+    const bool soon = decision.reason == "ServerNotBack" || decision.reason == "LeaderUnknown";
+    pass.look_after(pass.facts.restart_blocked && !pass.memory.blind_restarts ? kRarely
+                    : soon ? std::chrono::seconds{1}
+                           : std::chrono::seconds{5});
+  }
+}
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,172 @@
+// Restarts servers whose caches are older than their data, one in a pass. Effects of
+// decide_stale_cache.hpp. It also runs during an upgrade or a move, which would wait for ever for a
+// pod that is not Ready; for the same reason they take no other server down meanwhile.
+#include "../health/active_server.hpp"
+#include "../objects/live_set.hpp"
+#include "../pass.hpp"
+#include "../raft/read_peers.hpp"
+#include "decide_stale_cache.hpp"
+#include "restart_pod.hpp"
+
+#include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/restore.hpp"
+#include "baokeeper/servers/ask.hpp"
+#include "baokeeper/servers/read.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace baokeeper::workload {
+namespace {
+
+constexpr const char* kStaleCache = "StaleCache";
+/// Where the log moves on faster than a server restarts, it needs a snapshot after every restart.
+constexpr std::chrono::minutes kBetweenCacheRestarts{5};
+/// Two standbys restart one after the other in less.
+constexpr std::chrono::seconds kStaleCachePatience{90};
+/// An operation that has just decided to take another server down has done so by then.
+constexpr std::chrono::seconds kTimeToBeNoticed{5};
+/// A follower applies a commit with the leader's next message.
+constexpr std::chrono::milliseconds kTimeToApply{300};
+
+/// It has another image, or the partition has let it through, and Kubernetes has yet to act.
+bool is_about_to_restart(const ServerSet& set, const PodView& pod) {
+  const auto& made = set.stateful_set;
+  const bool let_through = made && !made->on_delete && pod.ordinal >= made->partition &&
+                           pod.revision != made->update_revision;
+  return let_through || (pod.running && !pod.runs_spec_image);
+}
+
+/// Who votes, as far as status tells.
+StaleCaches list_servers(const Pass& pass) {
+  const Observation seen = pass.observe();
+  const bool moves_in = api::awaits_data(pass.cluster) && !api::are_votes_moving(pass.cluster);
+  const bool green_votes = !votes_as_ever(pass.cluster);
+  StaleCaches found;
+  found.now = seen.now;
+  const auto add = [&found](const ServerSet& set, bool votes) {
+    for (const auto& [ordinal, pod] : set.pods) {
+      found.servers.push_back({pod, {}, votes});
+      found.servers.back().pod.deleting = pod.deleting || is_about_to_restart(set, pod);
+    }
+    found.voters += votes && set.stateful_set ? set.stateful_set->replicas : 0;
+  };
+  add(seen, !moves_in);
+  add(seen.green, green_votes);
+  if (kube::at(pass.cluster.spec, {"readReplicas"}).is_object()) {
+    add(servers::read_replica_set(pass.services.store, pass.cluster), false);
+  }
+  return found;
+}
+
+async::Task<void> learn_voters(Pass& pass, StaleCaches& seen) {
+  co_await read_peers(pass);
+  const std::vector<servers::Peer> peers = std::exchange(pass.memory.peers, {});
+  if (peers.empty()) {
+    co_return;
+  }
+  seen.knows_voters = true;
+  seen.voters = servers::voters_in(peers);
+  for (RaftServer& server : seen.servers) {
+    const servers::Peer* peer = servers::find_peer(peers, server.pod.name);
+    server.votes = peer != nullptr && peer->voter;
+  }
+}
+
+/// False: the operator has a login, and the leader does not commit.
+async::Task<bool> ask_voters(Pass& pass, PodView leader, StaleCaches& seen) {
+  if (seen.knows_voters) {
+    auto token = co_await operator_token(pass, pass.endpoint(leader));
+    if (!token) {
+      co_return false;
+    }
+    const auto commit =
+        co_await servers::make_commit(pass.services.bao,
+                                      std::make_shared<const api::Cluster>(pass.cluster),
+                                      pass.endpoint(leader),
+                                      std::move(token).value());
+    if (!commit && !commit.is(ErrorKind::Forbidden)) {
+      co_return false;
+    }
+    seen.commit = commit ? std::optional(*commit) : std::nullopt;
+    co_await pass.services.clock.sleep_for(kTimeToApply);
+  }
+  for (RaftServer& server : seen.servers) {
+    if (server.votes && servers::may_answer(server.pod)) {
+      server.answer = co_await servers::ask_server(
+          pass.services.clock, pass.services.bao, pass.endpoint(server.pod));
+    }
+  }
+  co_return true;
+}
+
+std::string restart_key(const PodView& pod) { return std::string(kStaleCache) + " " + pod.name; }
+
+bool restarted_lately(const Pass& pass, const PodView& pod) {
+  const auto last = pass.memory.lasting.find(restart_key(pod));
+  return last != pass.memory.lasting.end() &&
+         pass.services.clock.now() - last->second.since < kBetweenCacheRestarts;
+}
+
+bool is_stale(const RaftServer& server) { return server.pod.stale_cache && !server.pod.deleting; }
+
+/// The pod that may restart now.
+async::Task<std::optional<PodView>> choose_stale_pod(Pass& pass, StaleCaches seen) {
+  const auto is_due = [&pass](const RaftServer& server) {
+    return is_stale(server) && !restarted_lately(pass, server.pod);
+  };
+  const auto leader = active_pod(pass.observe());
+  // The leader of servers that move in is not one of ours.
+  if (std::ranges::none_of(seen.servers, is_due) || (!leader && !api::awaits_data(pass.cluster))) {
+    co_return std::nullopt;
+  }
+  co_await learn_voters(pass, seen);
+  const auto next = std::ranges::find_if(seen.servers, [&](const RaftServer& server) {
+    return is_due(server) && may_spare(seen, server);
+  });
+  if (next == seen.servers.end()) {
+    co_return std::nullopt;
+  }
+  if (next->votes && leader) {
+    const bool asked = co_await ask_voters(pass, *leader, seen);
+    if (!asked) {
+      co_return std::nullopt;
+    }
+  }
+  co_return can_spare(seen, *next) ? std::optional(next->pod) : std::nullopt;
+}
+
+}  // namespace
+
+async::Task<void> step_stale_cache(Pass& pass) {
+  StaleCaches seen = list_servers(pass);
+  const auto stale = std::ranges::find_if(seen.servers, is_stale);
+  // A restore restarts servers by its own rules: some can only come back together.
+  const auto lock = api::operation_lock(pass.cluster);
+  const bool waits =
+      stale != seen.servers.end() && !(lock && lock->operation == api::kRestoreOperation);
+  if (pass.lasts(kStaleCache, waits ? stale->pod.uid : "", kStaleCachePatience)) {
+    pass.problem(kStaleCache, stale_cache_message(stale->pod));
+  }
+  if (!pass.lasts("StaleCacheSeen", waits ? stale->pod.uid : "", kTimeToBeNoticed)) {
+    co_return;
+  }
+  pass.look_after(std::chrono::seconds{2});
+  const auto pod = co_await choose_stale_pod(pass, std::move(seen));
+  if (!pod || !prerequisites_met(pass)) {
+    co_return;
+  }
+  co_await restart_pod(
+      pass,
+      *pod,
+      fmt::format("{} restarts, because it caught up by a snapshot and has old data in its cache.",
+                  pod->name));
+  if (!pass.error) {
+    pass.memory.lasting[restart_key(*pod)] = {pod->uid, pass.services.clock.now()};
+  }
+}
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,488 @@
+// Moves the data of a running cluster to the seal that spec.unseal names by now. The servers
+// restart as for any changed template, twice: what they restart with follows from
+// status.workload.sealChange (api/seal_change.hpp), which this step and the end of a pass write. In
+// between, a server that was started with both seals is opened with the recovery key that the
+// operator keeps, or by people who have one.
+#include "../health/active_server.hpp"
+#include "../health/decide_trouble.hpp"
+#include "../pass.hpp"
+#include "../raft/read_peers.hpp"
+#include "../raft/replace_volume.hpp"
+#include "../return/decide_return.hpp"
+#include "../secrets.hpp"
+#include "decide_seal_change.hpp"
+#include "seal_credentials.hpp"
+
+#include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/seal.hpp"
+#include "baokeeper/api/seal_location.hpp"
+#include "baokeeper/resources/accepted.hpp"
+#include "baokeeper/telemetry/log.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace baokeeper::workload {
+namespace {
+
+constexpr std::chrono::seconds kLookAgain{1};
+/// A KMS that is away for a moment gives the same refusal as a volume that is half moved.
+constexpr std::chrono::seconds kOldSealPatience{30};
+constexpr const char* kSealChanged = "SealChanged";
+
+/// spec.unseal as it was when the servers' configuration was made last.
+async::Task<bool> read_unseal_before(Pass& pass) {
+  if (pass.memory.unseal_before) {
+    co_return true;
+  }
+  const auto map = co_await pass.services.api.get(
+      pass.ref(kube::kConfigMaps,
+               api::accepted_map_name(pass.cluster, api::serving_revision(pass.cluster))));
+  if (!map) {
+    pass.failed(map.error(), "The seal that the servers have could not be read");
+    co_return false;
+  }
+  pass.memory.unseal_before = kube::object_at(resources::accepted_spec(*map), {"unseal"});
+  co_return true;
+}
+
+/// The pass goes on with the seal that the servers have; what waits is told when it lasts.
+void go_on_with(Pass& pass, const kube::Object& unseal, const std::string& message) {
+  pass.cluster = api::with_seal(pass.cluster, unseal);
+  if (pass.lasts(kSealChanged, message, kTroublePatience)) {
+    pass.problem(kSealChanged, message);
+  }
+  pass.look_after(kLookAgain);
+}
+
+async::Task<void> begin_change(Pass& pass) {
+  const kube::Object before = *pass.memory.unseal_before;
+  const api::Cluster wanted = pass.cluster;
+  const api::Cluster former = api::with_seal(pass.cluster, before);
+  // Until status has both seals, the servers keep the one that they have.
+  pass.cluster = former;
+  pass.look_after(kLookAgain);
+  const auto overwrites = co_await overwrites_credentials(pass, former, wanted);
+  if (overwrites == true) {
+    go_on_with(pass, before, kNeedsOwnSecret);
+  }
+  if (overwrites != false) {
+    co_return;
+  }
+  const CredentialsLook next = co_await look_at_credentials(pass, wanted);
+  const CredentialsLook now = co_await look_at_credentials(pass, former);
+  if (next.unread || now.unread) {
+    co_return;
+  }
+  if (!next.trouble.empty()) {
+    pass.problem("SealCredentialsInvalid", next.trouble, true);
+    co_return;
+  }
+  const auto can_open = co_await has_recovery_key(pass);
+  if (can_open == false) {
+    go_on_with(
+        pass, before, kNeedsRecoveryKey + same_key_advice(wanted, pass.workload.seal_key_location));
+  }
+  if (can_open != true) {
+    co_return;
+  }
+  const kube::Object& after = kube::object_at(wanted.spec, {"unseal"});
+  pass.workload.seal_change =
+      api::SealChange{true, before, api::without_credentials(after), now.keys};
+  const bool persisted = co_await persist(pass);
+  if (!persisted) {
+    pass.workload.seal_change.reset();
+    co_return;
+  }
+  pass.cluster = api::with_seal(pass.cluster, after);
+  pass.memory.unseal_before.reset();
+  std::string from = api::seal_name(former);
+  std::string to = api::seal_name(pass.cluster);
+  if (from == to) {
+    from = api::describe_seal(from, api::seal_key_location(former));
+    to = api::describe_seal(to, api::seal_key_location(pass.cluster));
+  }
+  telemetry::audit("SealChangeBegun",
+                   pass.cluster.key.namespace_,
+                   pass.cluster.key.name,
+                   {{"from", from}, {"to", to}});
+  pass.event(false,
+             "SealChangeBegun",
+             "Reconcile",
+             fmt::format("The data moves from the seal {} to {}. Every server restarts twice, one "
+                         "after the other.",
+                         from,
+                         to));
+}
+
+constexpr const char* kCredentialsWait =
+    "The credentials in spec.unseal would replace those that the old seal still needs, so they are "
+    "used only after the data has moved. To use them now, put them into a Secret, and name it in "
+    "spec.unseal.credentialsSecretRef.";
+
+/// Whether an edit in the first round would replace credentials that only the old seal uses. Where
+/// both seals share them, they must stay replaceable: a token may expire. Nothing: a read failed.
+async::Task<std::optional<bool>> endangers_old_credentials(Pass& pass) {
+  const auto& change = pass.workload.seal_change;
+  if (!change || !change->both) {
+    co_return false;
+  }
+  const api::Cluster former = api::with_seal(pass.cluster, change->before);
+  const api::Cluster next = api::with_seal(pass.cluster, change->after);
+  if (is_same_seal(pass.cluster, former) ||
+      api::seal_secret_name(next) == api::seal_secret_name(former)) {
+    co_return false;
+  }
+  co_return co_await overwrites_credentials(pass, former, pass.cluster);
+}
+
+/// Servers that return start with the seal that the move now leads to.
+async::Task<bool> persist_change(Pass& pass) {
+  if (pass.workload.returning) {
+    const kube::Object& after = pass.workload.seal_change->after;
+    pass.workload.returning->unseal = after.empty() ? kube::Object{{"type", "static"}} : after;
+  }
+  co_return co_await persist(pass);
+}
+
+async::Task<bool> reverse_change(Pass& pass, bool both_seals) {
+  api::SealChange& change = *pass.workload.seal_change;
+  std::swap(change.before, change.after);
+  change.both = both_seals;
+  change.taken_back = !both_seals;
+  co_return co_await persist_change(pass);
+}
+
+/// The move goes on towards what spec names now.
+async::Task<bool> correct_change(Pass& pass) {
+  pass.workload.seal_change->after =
+      api::without_credentials(kube::object_at(pass.cluster.spec, {"unseal"}));
+  co_return co_await persist_change(pass);
+}
+
+async::Task<bool> drop_change(Pass& pass) {
+  pass.workload.seal_change.reset();
+  const bool persisted = co_await persist(pass);
+  if (persisted) {
+    pass.event(false,
+               "SealChangeDropped",
+               "Reconcile",
+               fmt::format("Annotation {} says that the seal's new address reaches the same key. "
+                           "The data does not move, and the servers restart with that address.",
+                           api::kSameSealKeyAnnotation));
+  }
+  co_return persisted;
+}
+
+/// A server with both seals starts only while both addresses answer.
+void report_failing_address(Pass& pass) {
+  const auto& change = pass.workload.seal_change;
+  if (!change || !change->both) {
+    return;
+  }
+  const std::string advice = same_key_advice(pass.cluster, pass.workload.seal_key_location);
+  const Observation seen = pass.observe();
+  const bool fails = std::ranges::any_of(seen.pods, [](const auto& entry) {
+    return !entry.second.ready && cannot_unseal(entry.second);
+  });
+  if (fails && !advice.empty()) {
+    pass.problem(kSealChanged,
+                 "The data moves to the seal's new address, and a server starts only while the old "
+                 "and the new address both work." +
+                     advice);
+  }
+}
+
+void report_dropped_seal(Pass& pass) {
+  if (pass.workload.seal_change && needs_dropped_seal(pass.observe(), pass.workload)) {
+    const api::Cluster other = api::with_seal(pass.cluster, pass.workload.seal_change->before);
+    pass.problem(
+        kSealChanged,
+        fmt::format("{}, so the data may have the other seal of its "
+                    "last move: {}. Set spec.unseal to that seal; nothing is lost.",
+                    pass.workload.returning ? "No server is unsealed"
+                                            : "A restarted server is not unsealed",
+                    api::describe_seal(api::seal_name(other), api::seal_key_location(other))),
+        true);
+  }
+}
+
+/// An earlier release recorded only the seal's name. The location is taken from the spec that
+/// running servers were rendered from, never from today's, which may have been edited since. False:
+/// the API server gave no answer.
+async::Task<bool> learn_key_location(Pass& pass) {
+  if (!pass.workload.initialized || pass.workload.seal_change ||
+      !pass.workload.seal_key_location.empty() || api::seal_key_location(pass.cluster).empty()) {
+    co_return true;
+  }
+  const Observation seen = pass.observe();
+  if (!newest_template_unseals(seen)) {
+    co_return true;
+  }
+  const auto map = co_await pass.services.api.get(
+      pass.ref(kube::kConfigMaps,
+               api::accepted_map_name(pass.cluster, api::serving_revision(pass.cluster))));
+  if (!map && !map.is(ErrorKind::NotFound)) {
+    pass.failed(map.error(), "The seal that the servers have could not be read");
+    co_return false;
+  }
+  const auto accepted = map ? resources::parse_accepted(*map) : std::nullopt;
+  if (!accepted || resources::template_hash(accepted->pods) != seen.stateful_set->template_hash) {
+    co_return true;
+  }
+  const kube::Object spec = resources::accepted_spec(*map);
+  const api::Cluster running = api::with_seal(pass.cluster, kube::object_at(spec, {"unseal"}));
+  if (api::seal_name(running) != seal_of_data(pass.cluster, pass.workload)) {
+    co_return true;
+  }
+  pass.workload.seal_key_location = api::seal_key_location(running);
+  co_return true;
+}
+
+/// Outside of a move, a server that is Ready with today's settings proves which seal the data has.
+void note_proven_seal(Pass& pass) {
+  if (pass.workload.initialized && !api::has_static_seal(pass.cluster) &&
+      newest_template_unseals(pass.observe())) {
+    pass.workload.seal = api::seal_name(pass.cluster);
+    pass.workload.seal_key_location = api::seal_key_location(pass.cluster);
+  }
+}
+
+/// The recovery key of a cluster that the operator initialised; nothing where people have it.
+async::Task<std::optional<Sensitive<std::string>>> kept_recovery_key(Pass& pass) {
+  const auto read = co_await read_secret(pass, api::root_token_name(pass.cluster));
+  co_return read.state == SecretRead::State::Ours ? secret_value(read.object, "recovery-key")
+                                                  : std::nullopt;
+}
+
+void ask_people(Pass& pass, const PodView& pod, const bao::SealStatus& seal) {
+  // Certificates that people bring need not name localhost.
+  const bool external = pass.cluster.tls_mode() == api::TlsMode::External;
+  const std::string tls =
+      pass.cluster.tls_enabled()
+          ? " -address=https://127.0.0.1:8200 -ca-cert=/etc/bao/tls/ca.crt -tls-server-name=" +
+                (external ? api::tls_server_name(pass.cluster) : std::string("localhost"))
+          : " -address=http://127.0.0.1:8200";
+  pass.problem("SealKeysAwaited",
+               fmt::format("The data moves to another seal, and {0} waits for recovery keys "
+                           "({1} of {2} given). Whoever has one runs: kubectl -n {3} exec -it {0} "
+                           "-c {4} -- bao operator unseal{5}{6}",
+                           pod.name,
+                           seal.progress,
+                           seal.threshold,
+                           pass.cluster.key.namespace_,
+                           api::kServerContainer,
+                           seal.migration ? " -migrate" : "",
+                           tls),
+               true);
+}
+
+/// Whether this start of the server has refused the key for long enough. Any other answer in
+/// between starts the wait again.
+bool keeps_refusing(Pass& pass, const PodView& pod, bool refuses) {
+  return pass.lasts("SealHalfMoved " + pod.name, refuses ? pod.start() : "", kOldSealPatience);
+}
+
+async::Task<void> help_half_moved(Pass& pass, PodView pod) {
+  using Kind = MembershipDecision::Kind;
+  const std::string unknown = co_await read_peers(pass);
+  MembershipDecision decision = decide_half_moved(pass.observe(), pod);
+  pass.memory.peers.clear();
+  if (decision.kind == Kind::ReplaceVolume) {
+    co_await replace_volume(pass, std::move(decision));
+    co_return;
+  }
+  const std::string why = unknown.empty() ? "" : " The operator cannot see them: " + unknown + ".";
+  pass.problem(decision.reason, decision.message + why);
+  pass.look_after(decision.again);
+}
+
+async::Task<void> open_server(Pass& pass, PodView pod) {
+  auto seal = co_await pass.services.bao.seal_status(pass.endpoint(pod));
+  if (!seal || !seal->sealed) {
+    co_return;
+  }
+  auto key = co_await kept_recovery_key(pass);
+  if (pass.error) {
+    co_return;
+  }
+  // The kept key is a whole one. Where it takes several, people have made new keys, and the old one
+  // would spoil the shares that they give.
+  if (key && seal->progress == 0 && seal->threshold <= 1) {
+    const auto opened =
+        co_await pass.services.bao.unseal(pass.endpoint(pod), std::move(*key), seal->migration);
+    const bool refuses = !opened && seal->migration &&
+                         is_half_moved(pass.observe(), pass.workload, opened.error().message);
+    const bool for_long = keeps_refusing(pass, pod, refuses);
+    // The answer to the right key can be lost, or be a 500. So one failure calls nobody.
+    // Whether a volume is half moved is known only once a server leads.
+    const bool unclear =
+        !opened && (!opened.is(ErrorKind::Invalid) || seal_cannot_decrypt(opened.error().message));
+    const bool stays_unclear =
+        pass.lasts("SealKeysAwaited " + pod.name, unclear ? pod.start() : "", kOldSealPatience);
+    if (opened && !opened->sealed) {
+      pass.wake_after(std::chrono::milliseconds{200});
+      co_return;
+    }
+    if (for_long && !pod.deleting) {
+      co_await help_half_moved(pass, std::move(pod));
+      co_return;
+    }
+    if (refuses) {
+      pass.look_after(std::chrono::seconds{5});
+      co_return;
+    }
+    if (unclear && !stays_unclear) {
+      pass.look_after(kLookAgain);
+      co_return;
+    }
+  }
+  // A server that is joining does not know of any recovery key yet.
+  if (seal->threshold == 0) {
+    pass.look_after(kLookAgain);
+    co_return;
+  }
+  ask_people(pass, pod, *seal);
+}
+
+}  // namespace
+
+async::Task<std::optional<bool>> has_recovery_key(Pass& pass) {
+  const auto leader = active_pod(pass.observe());
+  if (!leader) {
+    co_return std::nullopt;
+  }
+  const auto seal = co_await pass.services.bao.seal_status(pass.endpoint(*leader));
+  co_return seal ? std::optional(seal->threshold > 0) : std::nullopt;
+}
+
+async::Task<bool> step_seal_change(Pass& pass) {
+  using Kind = SealDecision::Kind;
+  const bool learned = co_await learn_key_location(pass);
+  if (!learned) {
+    co_return false;
+  }
+  const auto endangers = co_await endangers_old_credentials(pass);
+  if (!endangers) {
+    co_return false;
+  }
+  if (*endangers) {
+    go_on_with(pass, pass.workload.seal_change->after, kCredentialsWait);
+    co_return true;
+  }
+  const SealDecision decision = decide_seal_change(pass.observe(), pass.workload);
+  if (decision.kind == Kind::Keep) {
+    if (const auto unseal = unseal_of_return(pass.cluster, pass.workload)) {
+      pass.cluster = api::with_seal(pass.cluster, *unseal);
+    }
+    pass.lasts(kSealChanged, {}, {});
+    pass.memory.unseal_before.reset();
+    report_failing_address(pass);
+    report_dropped_seal(pass);
+    co_return true;
+  }
+  if (decision.kind == Kind::TakeBack || decision.kind == Kind::Resume) {
+    co_return co_await reverse_change(pass, decision.kind == Kind::Resume);
+  }
+  if (decision.kind == Kind::Correct) {
+    co_return co_await correct_change(pass);
+  }
+  if (decision.kind == Kind::SameKey) {
+    co_return co_await drop_change(pass);
+  }
+  const auto& change = pass.workload.seal_change;
+  if (change &&
+      api::seal_name(api::with_seal(pass.cluster, change->after)) != api::seal_name(pass.cluster)) {
+    go_on_with(pass, change->after, decision.message);
+    co_return true;
+  }
+  const bool known = co_await read_unseal_before(pass);
+  if (!known) {
+    co_return false;
+  }
+  // The servers have been given this seal already: as a new address of the same key, or by an
+  // earlier release, which did not note in status what was corrected during a move.
+  if (is_same_seal(api::with_seal(pass.cluster, *pass.memory.unseal_before), pass.cluster)) {
+    pass.memory.unseal_before.reset();
+    if (change) {
+      co_return co_await correct_change(pass);
+    }
+    co_return true;
+  }
+  if (decision.kind == Kind::Begin) {
+    co_await begin_change(pass);
+  } else if (change) {
+    pass.memory.unseal_before.reset();  // the move changes it
+    go_on_with(pass, change->after, decision.message);
+  } else {
+    go_on_with(pass, *pass.memory.unseal_before, decision.message);
+  }
+  co_return true;
+}
+
+async::Task<void> step_unseal(Pass& pass) {
+  if (!pass.workload.seal_change || !pass.workload.seal_change->both) {
+    co_return;
+  }
+  const Observation seen = pass.observe();
+  for (const auto& [ordinal, server] : seen.servers) {
+    const auto pod = seen.pods.find(ordinal);
+    if (server.answered && server.initialized && server.sealed && pod != seen.pods.end()) {
+      co_await open_server(pass, pod->second);
+    }
+  }
+}
+
+void note_seal_of_data(Pass& pass) {
+  const auto& change = pass.workload.seal_change;
+  if (!change || !pass.settings_in_place) {
+    return;
+  }
+  const Observation seen = pass.observe();
+  const api::Cluster next = api::with_seal(pass.cluster, change->after);
+  const std::string name = api::seal_name(next);
+  if (change->both && data_has_new_seal(seen)) {
+    const bool is_static = name == "static";
+    pass.workload.seal = is_static ? std::string() : name;
+    pass.workload.seal_key_location = api::seal_key_location(next);
+    if (is_static && pass.memory.seal_key_known) {
+      pass.workload.seal_key = seal_key_fingerprint(pass.cluster, pass.memory.seal_key);
+    }
+  }
+}
+
+void note_seal_change(Pass& pass) {
+  auto& change = pass.workload.seal_change;
+  if (!pass.settings_in_place) {
+    return;
+  }
+  if (!change) {
+    note_proven_seal(pass);
+    return;
+  }
+  const Observation seen = pass.observe();
+  const std::string name = api::seal_name(api::with_seal(pass.cluster, change->after));
+  note_seal_of_data(pass);
+  if (!all_serve_with_newest(seen)) {
+    return;
+  }
+  if (change->both) {
+    change->both = false;
+    pass.wake_after(std::chrono::milliseconds{100});
+    return;
+  }
+  change.reset();
+  telemetry::audit(
+      "SealChangeCompleted", pass.cluster.key.namespace_, pass.cluster.key.name, {{"seal", name}});
+  pass.event(false,
+             "SealChangeCompleted",
+             "Reconcile",
+             fmt::format("The data is sealed with {}, and every server starts with that alone. "
+                         "Keep the key of an earlier seal as long as you keep a snapshot from its "
+                         "time.",
+                         name));
+}
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,180 @@
+#include "decide_room.hpp"
+
+#include "../health/active_server.hpp"
+#include "../health/decide_trouble.hpp"
+
+#include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/restore.hpp"
+#include "baokeeper/servers/judge.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace baokeeper::workload {
+namespace {
+
+// Entries that a busy cluster commits while its servers are asked.
+
+constexpr std::string_view kMakeRoom =
+    "Raise spec.storage.size; where audit logs are on the volume, move old ones away.";
+
+std::string claim_of(const PodView& pod) { return "data-" + pod.name; }
+
+bool fails_clients(const Observation& seen, const PodView& pod) {
+  const auto server = seen.servers.find(pod.ordinal);
+  return server != seen.servers.end() && server->second.fails_clients;
+}
+
+std::string away_from(const Observation& seen, const PodView& pod) {
+  return fmt::format("kubectl -n {} delete pod {}", seen.cluster.key.namespace_, pod.name);
+}
+
+/// Could lead in the leader's place: Ready (which a server that was away is only when it follows
+/// again), caught up by its own index, and with room.
+bool is_successor(const Observation& seen, const PodView& leader, const PodView& pod) {
+  const auto server = seen.servers.find(pod.ordinal);
+  const auto* peer = servers::find_peer(seen.peers, pod.name);
+  const VolumeRoom room = room_of(seen, pod.ordinal);
+  return pod.ordinal != leader.ordinal && pod.ready && peer != nullptr && peer->voter &&
+         server != seen.servers.end() && server->second.answered && !server->second.sealed &&
+         server->second.applied_index + servers::kMaxLag >=
+             seen.servers.at(leader.ordinal).applied_index &&
+         room != VolumeRoom::Full && room != VolumeRoom::NearlyFull;
+}
+
+/// The leader answers every request with an error.
+RoomTrouble dead_leader(const Observation& seen, const PodView& leader) {
+  const VolumeRoom room = room_of(seen, leader.ordinal);
+  const bool others = std::any_of(seen.pods.begin(), seen.pods.end(), [&](const auto& entry) {
+    return entry.first != leader.ordinal && entry.second.ready &&
+           room_of(seen, entry.first) != VolumeRoom::Full;
+  });
+  const std::string cause =
+      room == VolumeRoom::Full
+          ? fmt::format("Its volume {} is full, so it can write no audit log.", claim_of(leader))
+          : fmt::format(
+                "It can probably write no audit log: look whether its volume {} is full "
+                "(kubectl logs {} -c openbao).",
+                claim_of(leader),
+                leader.name);
+  const std::string way_out =
+      others ? fmt::format("Let another server lead: {}. ", away_from(seen, leader))
+             : std::string();
+  return {"LeaderCannotServe",
+          fmt::format("{} leads and answers every request with an error. {} {}{}",
+                      leader.name,
+                      cause,
+                      way_out,
+                      kMakeRoom)};
+}
+
+}  // namespace
+
+VolumeRoom room_of(const Observation& seen, int ordinal) {
+  const auto pod = seen.pods.find(ordinal);
+  const auto server = seen.servers.find(ordinal);
+  const VolumeRoom told = pod == seen.pods.end() ? VolumeRoom::Unknown : pod->second.room;
+  return told != VolumeRoom::Unknown || server == seen.servers.end() ? told : server->second.room;
+}
+
+bool leader_lacks_room(const Observation& seen) {
+  const auto leader = active_pod(seen);
+  return leader && seen.pods.contains(leader->ordinal) &&
+         seen.pods.at(leader->ordinal).name == leader->name &&
+         room_of(seen, leader->ordinal) == VolumeRoom::Full;
+}
+
+bool leader_fails_clients(const Observation& seen) {
+  const auto leader = active_pod(seen);
+  return leader && fails_clients(seen, *leader);
+}
+
+HandOverDecision decide_hand_over(const Observation& seen) {
+  if (!leader_lacks_room(seen)) {
+    return {};
+  }
+  const PodView leader = *active_pod(seen);
+  if (seen.stateful_set && seen.stateful_set->replicas <= 1) {
+    return {false, "There is no other server that could lead."};
+  }
+  if (!servers::names_leader(seen.peers)) {
+    return {false, "The leader's Raft configuration could not be read."};
+  }
+  // Raft chooses who leads next, and a volume without a free block takes no more part in a quorum.
+  std::size_t voters = 0, successors = 0;
+  for (const auto& peer : seen.peers) {
+    voters += peer.voter ? 1 : 0;
+  }
+  for (const auto& [ordinal, pod] : seen.pods) {
+    successors += is_successor(seen, leader, pod) ? 1 : 0;
+  }
+  if (successors < voters / 2 + 1) {
+    return {
+        false,
+        fmt::format("{} goes on leading, because too few of the other servers are Ready, caught "
+                    "up and have room.",
+                    leader.name)};
+  }
+  return {true, {}};
+}
+
+bool leadership_is_taken(const api::Cluster& cluster) {
+  const auto colours = api::blue_green_colours(cluster);
+  if (colours && (!colours->phase || api::is_active(*colours))) {
+    return true;
+  }
+  const auto lock = api::operation_lock(cluster);
+  if (lock && lock->operation == api::kRestoreOperation) {
+    return true;
+  }
+  const auto upgrade = api::upgrade_status(cluster);
+  if (!upgrade || upgrade->failure) {
+    return false;
+  }
+  // An upgrade that waits for room has touched nothing, and begins only when there is some.
+  const bool waits_for_room =
+      upgrade->phase.value_or(api::UpgradePhase::Preflight) == api::UpgradePhase::Preflight &&
+      std::any_of(upgrade->checks.begin(), upgrade->checks.end(), [](const auto& check) {
+        return check.name == "ClaimsBound" && check.verdict == api::CheckVerdict::Refused;
+      });
+  return !waits_for_room;
+}
+
+std::vector<RoomTrouble> room_troubles(const Observation& seen, const std::string& why_not) {
+  std::vector<RoomTrouble> found;
+  const auto active = active_pod(seen);
+  std::vector<std::string> full, nearly;
+  for (const auto& [ordinal, pod] : seen.pods) {
+    const bool leads = active && active->name == pod.name;
+    if (leads && fails_clients(seen, pod)) {
+      found.insert(found.begin(), dead_leader(seen, pod));
+      continue;
+    }
+    const VolumeRoom room = room_of(seen, ordinal);
+    if (room == VolumeRoom::Full) {
+      full.push_back(claim_of(pod));
+    } else if (room == VolumeRoom::NearlyFull) {
+      nearly.push_back(claim_of(pod));
+    }
+  }
+  if (!full.empty()) {
+    found.push_back(
+        {"VolumeFull",
+         fmt::format("Less than 5 % is free on volume {}. A server whose volume is full "
+                     "answers every request with an error. {}{}{}",
+                     listed(full),
+                     why_not,
+                     why_not.empty() ? "" : " ",
+                     kMakeRoom)});
+  }
+  if (!nearly.empty()) {
+    found.push_back(
+        {"VolumeNearlyFull",
+         fmt::format("Less than 10 % is free on volume {}. {}", listed(nearly), kMakeRoom)});
+  }
+  return found;
+}
+
+}  // namespace baokeeper::workload

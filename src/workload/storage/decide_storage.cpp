@@ -1,0 +1,137 @@
+#include "decide_storage.hpp"
+
+#include "../health/decide_trouble.hpp"
+
+#include "baokeeper/base/quantity.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::workload {
+namespace {
+
+using StorageDecisionKind = StorageDecision::Kind;
+
+std::string wanted_class(const api::Cluster& cluster) {
+  return std::string(kube::text_at(cluster.spec, {"storage", "storageClassName"}));
+}
+
+std::string wanted_size(const api::Cluster& cluster) {
+  return std::string(kube::text_at(cluster.spec, {"storage", "size"}));
+}
+
+StorageDecision report(std::string reason, std::string message) {
+  return {StorageDecisionKind::Report, std::move(reason), std::move(message), {}};
+}
+
+/// The claim asks for more than spec does.
+StorageDecision decide_surplus(const ClaimView& claim,
+                               const std::string& size,
+                               double wanted,
+                               double requested,
+                               std::string_view field) {
+  const auto capacity = parse_quantity(claim.capacity);
+  const double has = capacity ? *capacity : requested;
+  // A request that is taken back has to stay above what the volume has: one byte more will do.
+  const double least = has + 1;
+  if (requested <= wanted + 1) {
+    return {};
+  }
+  if (wanted >= has && requested > least) {
+    return {
+        StorageDecisionKind::TakeBack, {}, {}, wanted > has ? size : fmt::format("{:.0f}", least)};
+  }
+  const std::string& smallest = claim.capacity.empty() ? claim.request : claim.capacity;
+  return report("StorageShrinkNotSupported",
+                fmt::format("The volume of PersistentVolumeClaim {0} has {1}, {3}.size "
+                            "asks for {2}. A volume cannot become smaller: set {3}.size "
+                            "to {1} or more.",
+                            claim.name,
+                            smallest,
+                            size,
+                            field));
+}
+
+}  // namespace
+
+StorageDecision decide_storage(const api::Cluster& cluster,
+                               const ClaimView& claim,
+                               const PodView* pod,
+                               WallTime now,
+                               std::string_view field) {
+  const std::string size = wanted_size(cluster);
+  const std::string storage_class = wanted_class(cluster);
+  const auto wanted = parse_quantity(size);
+  const auto requested = parse_quantity(claim.request);
+  // The operator itself deletes the claim of a server that leaves.
+  if (claim.deleting && pod != nullptr && pod->ready && !pod->deleting && !pod->labelled_leaving) {
+    return report("VolumeBeingDeleted",
+                  fmt::format("Somebody deleted PersistentVolumeClaim {0}. Its server loses the "
+                              "volume when pod {1} ends. Take a backup now. Then delete pod {1}, "
+                              "but only if most servers are Ready and keep their volumes: it gets "
+                              "the data back from them.",
+                              claim.name,
+                              pod->name));
+  }
+  if (claim.deleting || !wanted || !requested) {
+    return {};
+  }
+  const bool other_class = !storage_class.empty() && !claim.storage_class.empty() &&
+                           storage_class != claim.storage_class;
+  if (claim.never_bound) {
+    // One that is filled from elsewhere is as whoever restores it wants it.
+    const bool other_size = *requested < *wanted || *requested > *wanted + 1;
+    return !claim.is_filled && (other_class || other_size)
+               ? StorageDecision{StorageDecisionKind::MakeAnew, {}, {}, {}}
+               : StorageDecision{};
+  }
+  if (*requested < *wanted) {
+    return {StorageDecisionKind::Grow, {}, {}, size};
+  }
+  if (other_class) {
+    return report("StorageClassChangeNotSupported",
+                  fmt::format("PersistentVolumeClaim {0} has storage class {1}, {3} asks "
+                              "for {2}. A volume keeps its class: set "
+                              "{3}.storageClassName back to {1}.",
+                              claim.name,
+                              claim.storage_class,
+                              storage_class,
+                              field));
+  }
+  if (*requested > *wanted) {
+    return decide_surplus(claim, size, *wanted, *requested, field);
+  }
+  if (claim.resize_failed) {
+    return report("StorageResizeFailed",
+                  fmt::format("The volume of PersistentVolumeClaim {0} has {1} and cannot become "
+                              "as large as {2}; kubectl describe pvc {0} says why. Set "
+                              "{3}.size to what it can have; {1} will do.",
+                              claim.name,
+                              claim.capacity,
+                              size,
+                              field));
+  }
+  if (claim.resize_needs_restart && pod != nullptr && !pod_trouble(*pod, now).empty()) {
+    return {StorageDecisionKind::Remount,
+            {},
+            fmt::format("{} does not run, and its volume has grown: it starts again with the "
+                        "larger file system.",
+                        pod->name),
+            {}};
+  }
+  if (claim.resize_needs_restart) {
+    return report("StorageRestartRequired",
+                  fmt::format("The file system of PersistentVolumeClaim {} grows when its pod "
+                              "starts again: set spec.runtime.restartAt to a new value, and the "
+                              "servers restart one by one.",
+                              claim.name));
+  }
+  return {};
+}
+
+bool claims_are_as_wanted(const api::Cluster& cluster, const StatefulSetView& set) {
+  const auto wanted = parse_quantity(wanted_size(cluster));
+  const auto made = parse_quantity(set.claim_size);
+  return set.claim_class == wanted_class(cluster) && wanted && made && *wanted == *made;
+}
+
+}  // namespace baokeeper::workload

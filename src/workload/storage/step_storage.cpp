@@ -1,0 +1,204 @@
+// Brings data volumes to what spec.storage says, as far as Kubernetes lets it. A StatefulSet
+// cannot: its claim templates are immutable. Volumes never shrink, and what the storage class
+// cannot do is said with the API server's words.
+#include "../objects/live_set.hpp"
+#include "../objects/write_object.hpp"
+#include "../pass.hpp"
+#include "../read_again.hpp"
+#include "../rollout/restart_pod.hpp"
+#include "decide_storage.hpp"
+
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/read_replicas.hpp"
+#include "baokeeper/servers/read.hpp"
+#include "baokeeper/telemetry/log.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace baokeeper::workload {
+namespace {
+
+using StorageDecisionKind = StorageDecision::Kind;
+
+/// Why the API server did not take the request, and what to do.
+void tell_refusal(Pass& pass,
+                  const ClaimView& claim,
+                  const StorageDecision& wanted,
+                  std::string_view field,
+                  Error error) {
+  if (wanted.kind == StorageDecisionKind::TakeBack) {
+    pass.problem("StorageShrinkNotSupported",
+                 fmt::format("PersistentVolumeClaim {0} asks for {1}, its volume has {2}, and this "
+                             "Kubernetes does not let it ask for less: {3} Kubernetes 1.32 and "
+                             "later do. The server goes on with the volume that it has.",
+                             claim.name,
+                             claim.request,
+                             claim.capacity,
+                             error.message),
+                 true);
+  } else {
+    pass.problem(
+        "StorageResizeNotSupported",
+        fmt::format("PersistentVolumeClaim {} could not grow to {}: {} Use a storage class "
+                    "that allows expansion, or set {}.size back to {}.",
+                    claim.name,
+                    wanted.size,
+                    error.message,
+                    field,
+                    claim.request),
+        true);
+  }
+  pass.look_after(std::chrono::minutes{5});
+}
+
+async::Task<void> resize(Pass& pass, ClaimView claim, StorageDecision wanted, std::string field) {
+  kube::Object patch;
+  kube::make_at(patch, {"metadata"})["uid"] = claim.uid;
+  kube::make_at(patch, {"spec", "resources", "requests"})["storage"] = wanted.size;
+  kube::Ref ref = pass.ref(kube::kPersistentVolumeClaims, claim.name);
+  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
+  const auto written =
+      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+  if (written) {
+    pass.services.store.write_through(kube::kPersistentVolumeClaims, written.value(), 0);
+    pass.event(false,
+               "PVCResize",
+               "Resize",
+               wanted.kind == StorageDecisionKind::Grow
+                   ? fmt::format("PersistentVolumeClaim {} grows from {} to {}.",
+                                 claim.name,
+                                 claim.request,
+                                 wanted.size)
+                   : fmt::format("PersistentVolumeClaim {} does not ask for {} any more; its "
+                                 "volume has {}.",
+                                 claim.name,
+                                 claim.request,
+                                 claim.capacity));
+  } else if (written.is(ErrorKind::Invalid) || written.is(ErrorKind::Forbidden)) {
+    tell_refusal(pass, claim, wanted, field, written.error());
+  } else {
+    pass.failed(written.error(), "PersistentVolumeClaim " + claim.name + " could not be changed");
+  }
+}
+
+/// True when it is gone or on its way.
+async::Task<bool> remove(Pass& pass, kube::Ref ref, kube::DeleteOptions options) {
+  forget_made(pass, ref);
+  const std::string what = ref.text() + " could not be deleted";
+  const auto gone = co_await pass.services.api.remove(std::move(ref), std::move(options));
+  if (!gone && !gone.is(ErrorKind::NotFound)) {
+    pass.failed(gone.error(), what);
+    co_return false;
+  }
+  co_return true;
+}
+
+/// Removes a claim that never had a volume, so that the StatefulSet makes it as spec says now. One
+/// with the old claim template in it goes first, its pods stay, and the next pass makes it again.
+async::Task<void> make_anew(Pass& pass, ClaimView claim) {
+  if (api::operation_lock(pass.cluster) || is_frozen(pass.cluster)) {
+    co_return;
+  }
+  // The StatefulSet goes first, and an old list shows no volume where there is one by now.
+  kube::Ref again = pass.ref(kube::kPersistentVolumeClaims, claim.name);
+  co_await read_again(pass, std::move(again));
+  const Observation seen = pass.observe();
+  const bool as_before =
+      std::any_of(seen.claims.begin(), seen.claims.end(), [&claim](const auto& entry) {
+        return entry.second.uid == claim.uid &&
+               entry.second.resource_version == claim.resource_version;
+      });
+  if (!as_before) {
+    pass.again = true;
+    co_return;
+  }
+  if (seen.stateful_set && !claims_are_as_wanted(pass.cluster, *seen.stateful_set)) {
+    const StatefulSetView set = *seen.stateful_set;
+    kube::DeleteOptions options;
+    options.uid = set.uid;
+    options.propagation = "Orphan";
+    kube::Ref ref = pass.ref(kube::kStatefulSets, api::stateful_set_name(pass.cluster));
+    const bool gone = co_await remove(pass, std::move(ref), std::move(options));
+    if (!gone) {
+      co_return;
+    }
+  }
+  kube::DeleteOptions options;
+  options.uid = claim.uid;
+  options.resource_version = claim.resource_version;  // it may have got a volume meanwhile
+  const bool gone = co_await remove(
+      pass, pass.ref(kube::kPersistentVolumeClaims, claim.name), std::move(options));
+  if (gone) {
+    telemetry::audit("VolumeDeleted",
+                     pass.cluster.key.namespace_,
+                     pass.cluster.key.name,
+                     {{"claim", claim.name}, {"reason", "NeverBound"}});
+    pass.event(false,
+               "PVCMadeAnew",
+               "Repair",
+               fmt::format("PersistentVolumeClaim {} never had a volume; it is made anew as "
+                           "spec.storage says now.",
+                           claim.name));
+  }
+}
+
+/// Whether the API server knows that the pod was deleted. The watch of claims may be ahead of the
+/// watch of pods.
+async::Task<bool> was_deleted(Pass& pass, PodView pod) {
+  const auto live = co_await pass.services.api.get(pass.ref(kube::kPods, pod.name));
+  co_return live ? kube::uid_of(*live) != pod.uid || kube::is_deleting(*live)
+                 : live.is(ErrorKind::NotFound);
+}
+
+/// `asking`: the cluster whose spec.storage these servers have; `field`: what people call that.
+async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, std::string field) {
+  const WallTime now = pass.services.clock.wall_now();
+  const bool of_voters = set.name != api::read_set_name(pass.cluster);
+  for (const auto& [ordinal, claim] : set.claims) {
+    const auto pod = set.pods.find(ordinal);
+    if (!of_voters && (pod == set.pods.end() || claim.deleting)) {
+      continue;  // it is about to be deleted
+    }
+    StorageDecision decision =
+        decide_storage(asking, claim, pod == set.pods.end() ? nullptr : &pod->second, now, field);
+    ClaimView changing = claim;
+    if (decision.kind == StorageDecisionKind::Grow ||
+        decision.kind == StorageDecisionKind::TakeBack) {
+      co_await resize(pass, std::move(changing), std::move(decision), field);
+    } else if (decision.kind == StorageDecisionKind::MakeAnew && of_voters) {
+      co_await make_anew(pass, std::move(changing));  // read replicas begin anew in their own step
+    } else if (decision.kind == StorageDecisionKind::Remount && prerequisites_met(pass)) {
+      co_await restart_pod(pass, pod->second, std::move(decision.message));
+    } else if (decision.kind == StorageDecisionKind::Report) {
+      bool outdated = false;
+      if (claim.deleting) {
+        outdated = co_await was_deleted(pass, pod->second);
+      }
+      if (!outdated) {
+        pass.problem(std::move(decision.reason), std::move(decision.message));
+      }
+    }
+  }
+}
+
+}  // namespace
+
+async::Task<void> step_storage(Pass& pass) {
+  Observation voters = pass.observe();
+  api::Cluster asking = std::move(voters.cluster);
+  ServerSet set = std::move(static_cast<ServerSet&>(voters));
+  co_await keep_volumes(pass, std::move(set), std::move(asking), "spec.storage");
+  if (api::read_replicas(pass.cluster) > 0) {
+    const bool own = !kube::object_at(pass.cluster.spec, {"readReplicas", "storage"}).empty();
+    std::string field = own ? "spec.readReplicas.storage" : "spec.storage";
+    co_await keep_volumes(pass,
+                          servers::read_replica_set(pass.services.store, pass.cluster),
+                          api::as_read_replicas(pass.cluster),
+                          std::move(field));
+  }
+}
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,50 @@
+// The Job controller: one pod after the other until one succeeds, the back-off limit is passed or
+// the deadline comes; TTL afterwards. A test decides how Jobs end by `outcome`; without it the pods
+// wait for whoever plays the node. Source: pkg/controller/job. Not here: the job-tracking finalizer
+// of pods, indexed Jobs, restartPolicy OnFailure inside one pod, podFailurePolicy.
+#pragma once
+
+#include "sim/kube/controllers/controller.hpp"
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace baokeeper::sim {
+
+/// On a pod whose end is played: no simulated node runs its program.
+inline constexpr std::string_view kPlayedAnnotation = "sim.baokeeper.io/played";
+
+struct JobOutcome {
+  bool succeeded = true;
+  async::Duration after = std::chrono::seconds{1};     // from the start of the pod
+  std::string message;                                 // the container's termination message
+  int exit_code = 1;                                   // of a failure
+  std::function<void(const std::string& uid)> begins;  // with the pod's UID; may be empty
+};
+
+class JobController final : public Controller {
+ public:
+  JobController(ApiServer& server, async::TaskGroup& group, ReactionTime delay);
+
+  /// How the next pod of `job` ends; nullopt leaves it to the simulated node. `attempt` counts
+  /// from 1. Empty by default.
+  std::function<std::optional<JobOutcome>(const Object& job, int attempt)> outcome;
+
+ private:
+  struct Count;
+
+  void notice(const Change& change) override;
+  void reconcile(const Ref& ref) override;
+  Count count_pods(const Object& job) const;
+  void start_pod(const Object& job, int attempt);
+  async::Task<void> play_pod(Ref pod, JobOutcome outcome);
+  void finish(const Ref& ref, std::string type, std::string reason, const Count& count);
+  void set_counts(const Ref& ref, const Count& count);
+  void expire(const Ref& ref, const Object& job);
+
+  async::TaskGroup& players_;
+};
+
+}  // namespace baokeeper::sim
