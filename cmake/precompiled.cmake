@@ -2,7 +2,7 @@
 # serve such files to another clone, so dev/build asks for this only where there is no cache yet.
 # No others: a file that lacks an include, or has a name that one more header takes, would compile in one build only.
 set(common <algorithm> <chrono> <functional> <map> <memory> <set> <sstream> <variant> <boost/json.hpp> <fmt/format.h>
-  <baokeeper/async/deadline.hpp> <baokeeper/kube/object.hpp>)
+  <baokeeper/async/deadline.hpp> <baokeeper/kube/object.hpp> ${CMAKE_SOURCE_DIR}/cmake/precompiled.hpp)
 # A precompiled header serves one set of options: these have -O2 in every preset (test/presets_test.py).
 set(optimised baokeeper_kube_types sim_kube)
 foreach(name precompiled precompiled_optimised)

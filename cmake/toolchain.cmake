@@ -70,4 +70,7 @@ if(BAOKEEPER_STATIC)
   target_compile_definitions(baokeeper_flags INTERFACE _FORTIFY_SOURCE=3 _GLIBCXX_ASSERTIONS)
   target_link_options(baokeeper_flags INTERFACE -Wl,-z,relro,-z,now,-z,noexecstack,-z,pack-relative-relocs)
 endif()
+# The same reason as for optimised_strings: cmake/precompiled.cmake is not part of every build.
+add_library(precompiled_for_linters OBJECT EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/cmake/precompiled.cpp)
+target_link_libraries(precompiled_for_linters PRIVATE baokeeper_flags)
 target_link_libraries(baokeeper_flags INTERFACE OpenSSL::SSL OpenSSL::Crypto ZLIB::ZLIB Threads::Threads)

@@ -1,20 +1,12 @@
 #include "member_codec.hpp"
 
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/text.hpp"
 
 #include <algorithm>
 #include <limits>
 
 namespace baokeeper::api {
-
-std::string trimmed(std::string_view text) {
-  constexpr std::string_view kBlanks = " \t\r\n";
-  const auto first = text.find_first_not_of(kBlanks);
-  if (first == std::string_view::npos) {
-    return {};
-  }
-  return std::string(text.substr(first, text.find_last_not_of(kBlanks) - first + 1));
-}
 
 std::string text(const Object& object, std::string_view member) {
   return std::string(kube::text_at(object, {member}));

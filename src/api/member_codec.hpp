@@ -3,6 +3,7 @@
 #pragma once
 
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/base/text.hpp"
 
 #include <optional>
 #include <string>
@@ -31,9 +32,6 @@ std::string_view name_of(const Table& table, Value wanted) {
   }
   return {};
 }
-
-/// Without blanks around it.
-std::string trimmed(std::string_view text);
 
 std::string text(const Object& object, std::string_view member);
 std::optional<WallTime> time(const Object& object, std::string_view member);

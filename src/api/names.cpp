@@ -68,22 +68,12 @@ std::string pod_host(const Cluster& cluster, std::int64_t ordinal) {
   return pod_host(cluster, serving_revision(cluster), ordinal);
 }
 
-std::string pod_url(const Cluster& cluster, std::int64_t ordinal) {
-  return (cluster.tls_enabled() ? "https://" : "http://") + pod_host(cluster, ordinal) + ":" +
-         std::to_string(kApiPort);
-}
-
 std::string tls_server_name(const Cluster& cluster) {
   return "openbao-cluster-" + cluster.key.name + ".local";
 }
 
 std::string config_map_name(const Cluster& cluster, std::string_view config_hash) {
   return cluster.key.name + "-config-" + std::string(config_hash.substr(0, kDigits));
-}
-
-std::optional<std::string> hash_of_config_map(const Cluster& cluster, std::string_view name) {
-  auto hash = revision_after(name, cluster.key.name + "-config");
-  return hash && !hash->empty() ? hash : std::nullopt;
 }
 
 bool is_config_map_name(const Cluster& cluster, std::string_view name) {

@@ -109,7 +109,12 @@ Operator::Operator(Dependencies dependencies, OperatorOptions options)
           [this] { return may_operate(); }),
       platform_known_(!options_.detect_platform) {
   tenants_ = std::make_unique<tenants::Tenants>(
-      api_, dependencies_.clock, options_, dependencies_.notify, [this] { return may_write(); });
+      api_,
+      dependencies_.clock,
+      tenants::TenantOptions{
+          options_.tenants, options_.watch_namespace, options_.watch_length, options_.settings},
+      dependencies_.notify,
+      [this] { return may_write(); });
   if (!options_.schema_repair.empty()) {
     schema_ =
         std::make_unique<crds::SchemaCheck>(api_, dependencies_.clock, options_.schema_repair);
@@ -232,9 +237,7 @@ async::Task<Result<runtime::Requeue>> Operator::reconcile(ClusterKey key) {
   ClusterKey same = key;
   const bool was_there = store_.find(kube::kOpenBaoClusters, key) != nullptr;
   const auto next = co_await reconciler_.reconcile(std::move(key));
-  if (!next) {
-    co_return next.error();
-  }
+  CO_RETURN_IF_ERROR(next);
   if (store_.find(kube::kOpenBaoClusters, same) == nullptr) {
     changes_.forget(same);
     dependencies_.deleted({kube::kOpenBaoClusters, same});
@@ -250,9 +253,7 @@ async::Task<Result<runtime::Requeue>> Operator::operate(ClusterKey key) {
     co_return runtime::Requeue::after(rest);
   }
   const auto ours = co_await share_->operates(key);
-  if (!ours) {
-    co_return ours.error();
-  }
+  CO_RETURN_IF_ERROR(ours);
   if (!*ours && !restores_under_way(key).empty()) {
     co_return runtime::Requeue::after(kNotOurs);
   }
@@ -275,9 +276,7 @@ async::Task<Result<runtime::Requeue>> Operator::operate(ClusterKey key) {
   if (!after && after.error().reason == status::kStatusRefused) {
     tell_of_schema(key, after.error().reason, after.error().message);
   }
-  if (!after) {
-    co_return after.error();
-  }
+  CO_RETURN_IF_ERROR(after);
   co_return is_there() ? runtime::Requeue::after(*after) : after_its_end(was_there);
 }
 

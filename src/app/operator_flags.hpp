@@ -1,5 +1,5 @@
 // Flags and environment of `baokeeper operator`. Names are those that installations of this API
-// already use (spec operations-lifecycle §1), so that their values carry over.
+// already use, so that their values carry over.
 #pragma once
 
 #include "baokeeper/app/operator.hpp"

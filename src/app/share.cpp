@@ -81,9 +81,7 @@ async::Task<Result<bool>> Share::operates(ClusterKey key) {
   if (live.is(ErrorKind::NotFound)) {
     co_return true;
   }
-  if (!live) {
-    co_return live.error();
-  }
+  CO_RETURN_IF_ERROR(live);
   co_return false;  // another's; or ours, and the watch is about to tell
 }
 

@@ -23,9 +23,7 @@ async::Task<Result<Answer>> whole(StreamedAnswer answer) {
   std::string text;
   while (text.size() < kLongestRefusal) {
     const Result<std::string> piece = co_await answer.body->next();
-    if (!piece.ok()) {
-      co_return piece.error();
-    }
+    CO_RETURN_IF_ERROR(piece);
     if (piece->empty()) {
       break;
     }
@@ -52,18 +50,14 @@ Request write(Endpoint at, std::string verb, std::string path, Token token, std:
 async::Task<Result<Health>> ApiClient::health(Endpoint at) {
   auto request = read(std::move(at), "sys/health");
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_health(*answer);
 }
 
 async::Task<Result<LeaderStatus>> ApiClient::leader(Endpoint at) {
   auto request = read(std::move(at), "sys/leader");
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_leader(*answer);
 }
 
@@ -71,27 +65,21 @@ async::Task<Result<InitResponse>> ApiClient::initialize(Endpoint at, InitRequest
   auto request = write(std::move(at), "PUT", "sys/init", {}, encode(wanted));
   request.timeout = kInitTimeout;
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_init(*answer);
 }
 
 async::Task<Result<RaftConfiguration>> ApiClient::raft_configuration(Endpoint at, Token token) {
   auto request = read(std::move(at), "sys/storage/raft/configuration", std::move(token));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_raft_configuration(*answer);
 }
 
 async::Task<Result<AutopilotState>> ApiClient::autopilot_state(Endpoint at, Token token) {
   auto request = read(std::move(at), "sys/storage/raft/autopilot/state", std::move(token));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_autopilot_state(*answer);
 }
 
@@ -99,9 +87,7 @@ async::Task<Result<AutopilotConfiguration>> ApiClient::autopilot_configuration(E
                                                                                Token token) {
   auto request = read(std::move(at), "sys/storage/raft/autopilot/configuration", std::move(token));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_autopilot_configuration(*answer);
 }
 
@@ -114,9 +100,7 @@ async::Task<Result<Done>> ApiClient::configure_autopilot(Endpoint at,
                        std::move(token),
                        encode(wanted));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_done(*answer);
 }
 
@@ -127,9 +111,7 @@ async::Task<Result<Login>> ApiClient::login_jwt(Endpoint at,
   auto request =
       write(std::move(at), "POST", "auth/" + mount + "/login", {}, encode_login(role, jwt));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_login(*answer);
 }
 
@@ -140,9 +122,7 @@ async::Task<Result<Done>> ApiClient::configure_jwt(Endpoint at,
   auto request =
       write(std::move(at), "POST", "auth/" + mount + "/config", std::move(token), encode(wanted));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_done(*answer);
 }
 
@@ -156,18 +136,14 @@ async::Task<Result<Done>> ApiClient::write_policy(Endpoint at,
                        std::move(token),
                        boost::json::serialize(boost::json::object{{"policy", policy}}));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_done(*answer);
 }
 
 async::Task<Result<Done>> ApiClient::lookup_self(Endpoint at, Token token) {
   auto request = read(std::move(at), "auth/token/lookup-self", std::move(token));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_done(*answer);
 }
 
@@ -179,18 +155,14 @@ async::Task<Result<Done>> ApiClient::read_padding(Endpoint at, Token token, std:
   request.mutating = false;
   request.timeout = kPaddingTimeout;
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_done(*answer);
 }
 
 async::Task<Result<Done>> ApiClient::serves(Endpoint at) {
   auto request = read(std::move(at), "sys/internal/ui/mounts");
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_done(*answer);
 }
 
@@ -198,9 +170,7 @@ async::Task<Result<bool>> ApiClient::lacks_setup(Endpoint at) {
   auto request = read(std::move(at), "sys/host-info");
   request.ns = kUnknownNamespace;
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   // Any other answer counts for the server: a version that answers differently must not stop every
   // restart.
   co_return answer->status == 400 &&
@@ -210,36 +180,28 @@ async::Task<Result<bool>> ApiClient::lacks_setup(Endpoint at) {
 async::Task<Result<std::vector<FileSystem>>> ApiClient::file_systems(Endpoint at, Token token) {
   auto request = read(std::move(at), "sys/host-info", std::move(token));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_file_systems(*answer);
 }
 
 async::Task<Result<VersionHistory>> ApiClient::version_history(Endpoint at, Token token) {
   auto request = read(std::move(at), "sys/version-history?list=true", std::move(token));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_version_history(*answer);
 }
 
 async::Task<Result<Done>> ApiClient::join(Endpoint at, JoinRequest wanted) {
   auto request = write(std::move(at), "PUT", "sys/storage/raft/join", {}, encode(wanted));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_done(*answer);
 }
 
 async::Task<Result<Done>> ApiClient::step_down(Endpoint at, Token token) {
   auto request = write(std::move(at), "PUT", "sys/step-down", std::move(token), {});
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_done(*answer);
 }
 
@@ -277,27 +239,21 @@ async::Task<Result<std::vector<Mount>>> ApiClient::mounts(Endpoint at,
   auto request = read(std::move(at), std::move(path), std::move(token));
   request.ns = std::move(ns);
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_mounts(*answer);
 }
 
 async::Task<Result<std::vector<std::string>>> ApiClient::namespaces(Endpoint at, Token token) {
   auto request = read(std::move(at), "sys/namespaces?scan=true", std::move(token));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_namespaces(*answer);
 }
 
 async::Task<Result<PluginCatalog>> ApiClient::plugin_catalog(Endpoint at, Token token) {
   auto request = read(std::move(at), "sys/plugins/catalog", std::move(token));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_plugin_catalog(*answer);
 }
 
@@ -306,18 +262,14 @@ async::Task<Result<PluginRegistration>> ApiClient::plugin_registration(Endpoint 
                                                                        CatalogEntry entry) {
   auto request = read(std::move(at), plugin_path(entry), std::move(token));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_plugin_registration(*answer);
 }
 
 async::Task<Result<SealStatus>> ApiClient::seal_status(Endpoint at) {
   auto request = read(std::move(at), "sys/seal-status");
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_seal_status(*answer);
 }
 
@@ -327,18 +279,14 @@ async::Task<Result<SealStatus>> ApiClient::unseal(Endpoint at,
   auto request = write(std::move(at), "PUT", "sys/unseal", {}, encode_recovery_key(key, migrate));
   request.timeout = kUnsealTimeout;
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_seal_status(*answer);
 }
 
 async::Task<Result<std::vector<AuditDevice>>> ApiClient::audit_devices(Endpoint at, Token token) {
   auto request = read(std::move(at), "sys/audit", std::move(token));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_audit_devices(*answer);
 }
 
@@ -350,9 +298,7 @@ async::Task<Result<std::vector<Capabilities>>> ApiClient::capabilities(
       write(std::move(at), "POST", "sys/capabilities-self", std::move(token), std::move(body));
   request.mutating = false;
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_capabilities(*answer, paths);
 }
 
@@ -363,9 +309,7 @@ async::Task<Result<Done>> ApiClient::write_at(Endpoint at,
   auto request =
       write(std::move(at), "POST", std::move(path), std::move(token), boost::json::serialize(body));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_done(*answer);
 }
 
@@ -373,9 +317,7 @@ async::Task<Result<std::unique_ptr<Stream>>> ApiClient::snapshot(Endpoint at, To
   auto request = read(std::move(at), "sys/storage/raft/snapshot", std::move(token));
   request.timeout = kSnapshotTimeout;
   auto opened = co_await transport_.open(std::move(request));
-  if (!opened.ok()) {
-    co_return opened.error();
-  }
+  CO_RETURN_IF_ERROR(opened);
   if (opened->status == 200) {
     co_return std::move(opened->body);
   }
@@ -393,9 +335,7 @@ async::Task<Result<Done>> ApiClient::restore(
                        {});
   request.timeout = kRestoreTimeout;
   const auto answer = co_await transport_.upload(std::move(request), snapshot, size);
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_done(*answer);
 }
 
@@ -406,9 +346,7 @@ async::Task<Result<Done>> ApiClient::post_server_id(Endpoint at,
   auto request =
       write(std::move(at), "POST", std::move(path), std::move(token), encode_server_id(node_id));
   const auto answer = co_await transport_.send(std::move(request));
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return decode_done(*answer);
 }
 

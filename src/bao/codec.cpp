@@ -2,6 +2,8 @@
 
 #include "baokeeper/base/bounded_seconds.hpp"
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/json.hpp"
+#include "baokeeper/base/text.hpp"
 
 #include <fmt/format.h>
 
@@ -15,8 +17,6 @@ namespace json = boost::json;
 
 // OpenBao puts long Go error chains into one string; nobody needs more than this in a condition.
 constexpr std::size_t kMaxErrorText = 400;
-
-const json::object kEmpty;
 
 Result<json::object> parse(const Answer& answer) {
   boost::system::error_code failed;
@@ -33,25 +33,15 @@ Result<json::object> parse(const Answer& answer) {
 bool succeeded(const Answer& answer) { return answer.status >= 200 && answer.status < 300; }
 
 std::string text(const json::object& from, std::string_view name) {
-  const auto* value = from.if_contains(name);
-  const auto* string = value ? value->if_string() : nullptr;
-  return string ? std::string(*string) : std::string();
+  return std::string(json_members::text_at(from, {name}));
 }
 
 bool flag(const json::object& from, std::string_view name, bool otherwise = false) {
-  const auto* value = from.if_contains(name);
-  const auto* found = value ? value->if_bool() : nullptr;
-  return found ? *found : otherwise;
+  return json_members::flag_at(from, {name}, otherwise);
 }
 
 std::int64_t number(const json::object& from, std::string_view name) {
-  const auto* value = from.if_contains(name);
-  if (!value || !value->is_number()) {
-    return 0;
-  }
-  boost::system::error_code failed;
-  const auto found = value->to_number<std::int64_t>(failed);
-  return failed ? 0 : found;
+  return json_members::number_at(from, {name});
 }
 
 std::uint64_t index(const json::object& from, std::string_view name) {
@@ -60,9 +50,7 @@ std::uint64_t index(const json::object& from, std::string_view name) {
 }
 
 const json::object& object(const json::object& from, std::string_view name) {
-  const auto* value = from.if_contains(name);
-  const auto* found = value ? value->if_object() : nullptr;
-  return found ? *found : kEmpty;
+  return json_members::object_at(from, {name});
 }
 
 std::vector<std::string> texts(const json::object& from, std::string_view name) {
@@ -125,9 +113,7 @@ Result<T> decode_body(const Answer& answer, Decode decode) {
     return error_from_answer(answer);
   }
   const auto body = parse(answer);
-  if (!body.ok()) {
-    return body.error();
-  }
+  RETURN_IF_ERROR(body);
   return decode(*body);
 }
 
@@ -156,9 +142,7 @@ Result<Health> decode_health(const Answer& answer) {
       return error_from_answer(answer);
   }
   const auto body = parse(answer);
-  if (!body.ok()) {
-    return body.error();
-  }
+  RETURN_IF_ERROR(body);
   Health health;
   health.initialized = flag(*body, "initialized");
   health.sealed = flag(*body, "sealed", true);
@@ -369,20 +353,11 @@ Result<PluginRegistration> decode_plugin_registration(const Answer& answer) {
 }
 
 std::string plugin_path(const CatalogEntry& entry) {
-  const auto escaped = [](std::string_view part) {
-    std::string text;
-    for (const char c : part) {
-      const auto byte = static_cast<unsigned char>(c);
-      const bool plain = std::isalnum(byte) != 0 || c == '-' || c == '.' || c == '_';
-      text += plain ? std::string(1, c) : fmt::format("%{:02X}", byte);
-    }
-    return text;
-  };
   return fmt::format("sys/plugins/catalog/{}/{}{}{}",
-                     escaped(entry.type),
-                     escaped(entry.name),
+                     percent_encoded(entry.type),
+                     percent_encoded(entry.name),
                      entry.version.empty() ? "" : "?version=",
-                     escaped(entry.version));
+                     percent_encoded(entry.version));
 }
 
 Result<std::vector<FileSystem>> decode_file_systems(const Answer& answer) {

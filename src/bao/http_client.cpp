@@ -38,9 +38,7 @@ class Upload final : public net::OutgoingBody {
   std::optional<std::uint64_t> size() const override { return size_; }
   async::Task<Result<std::string_view>> next() override {
     auto piece = co_await stream_.next();
-    if (!piece.ok()) {
-      co_return piece.error();
-    }
+    CO_RETURN_IF_ERROR(piece);
     piece_ = std::move(*piece);
     co_return std::string_view(piece_);
   }
@@ -71,48 +69,36 @@ HttpClient::HttpClient(net::HttpClient& http, async::Clock& clock)
 
 async::Task<Result<Answer>> HttpClient::send(Request request) {
   auto origin = origin_of(request.at);
-  if (!origin.ok()) {
-    co_return origin.error();
-  }
+  CO_RETURN_IF_ERROR(origin);
   auto http = to_http(request);
   const net::SendOptions options{.deadline = clock_.now() + request.timeout,
                                  .idempotent = !request.mutating};
   auto response = co_await http_.send(std::move(*origin), std::move(http), options);
-  if (!response.ok()) {
-    co_return response.error();
-  }
+  CO_RETURN_IF_ERROR(response);
   co_return Answer{response->status, Sensitive<std::string>(std::move(response->body))};
 }
 
 async::Task<Result<Answer>> HttpClient::upload(Request request, Stream& body, std::uint64_t size) {
   auto origin = origin_of(request.at);
-  if (!origin.ok()) {
-    co_return origin.error();
-  }
+  CO_RETURN_IF_ERROR(origin);
   auto http = to_http(request);
   http.headers.add("Content-Type", "application/octet-stream");
   Upload outgoing(body, size);
   // A server that refuses the request at once can say so before the body drowns its answer.
   const net::SendOptions options{.deadline = clock_.now() + request.timeout, .ask_first = true};
   auto response = co_await http_.send(std::move(*origin), std::move(http), outgoing, options);
-  if (!response.ok()) {
-    co_return response.error();
-  }
+  CO_RETURN_IF_ERROR(response);
   co_return Answer{response->status, Sensitive<std::string>(std::move(response->body))};
 }
 
 async::Task<Result<StreamedAnswer>> HttpClient::open(Request request) {
   auto origin = origin_of(request.at);
-  if (!origin.ok()) {
-    co_return origin.error();
-  }
+  CO_RETURN_IF_ERROR(origin);
   auto http = to_http(request);
   const net::SendOptions options{.deadline = clock_.now() + request.timeout,
                                  .idempotent = !request.mutating};
   auto stream = co_await http_.open_stream(std::move(*origin), std::move(http), options);
-  if (!stream.ok()) {
-    co_return stream.error();
-  }
+  CO_RETURN_IF_ERROR(stream);
   const int status = (*stream)->status();
   co_return StreamedAnswer{status, std::make_unique<HttpBody>(std::move(*stream))};
 }
@@ -122,9 +108,7 @@ Result<net::Origin> HttpClient::origin_of(const Endpoint& at) {
       .address = at.address, .port = at.port, .server_name = at.server_name, .group = at.cluster};
   if (at.tls) {
     auto tls = tls_for(at);
-    if (!tls.ok()) {
-      return tls.error();
-    }
+    RETURN_IF_ERROR(tls);
     origin.tls = std::move(*tls);
   }
   return origin;

@@ -1,6 +1,7 @@
 #include "baokeeper/base/server_report.hpp"
 
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/text.hpp"
 
 #include <algorithm>
 #include <array>
@@ -27,9 +28,7 @@ std::string as_one_ascii_line(std::string_view text) {
 
 /// Where the first value begins that may be a secret. Nothing tells where it ends.
 std::size_t start_of_secret(std::string text) {
-  std::ranges::transform(text, text.begin(), [](unsigned char character) {
-    return static_cast<char>(std::tolower(character));
-  });
+  text = lower(text);
   std::size_t first = std::string::npos;
   const auto after = [&text, &first](const std::string& mark) {
     const auto at = text.find(mark);

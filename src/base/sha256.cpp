@@ -1,5 +1,7 @@
 #include "baokeeper/base/sha256.hpp"
 
+#include "baokeeper/base/text.hpp"
+
 #include <openssl/evp.h>
 
 #include <new>
@@ -27,17 +29,10 @@ void Sha256::update(std::string_view bytes) {
 }
 
 std::string Sha256::finish_hex() {
-  static constexpr char kDigits[] = "0123456789abcdef";
   unsigned char digest[EVP_MAX_MD_SIZE];
   unsigned size = 0;
   EVP_DigestFinal_ex(cast(context_.get()), digest, &size);
-  std::string text;
-  text.reserve(std::size_t{size} * 2);
-  for (unsigned i = 0; i < size; ++i) {
-    text += kDigits[digest[i] >> 4];
-    text += kDigits[digest[i] & 15];
-  }
-  return text;
+  return to_hex(std::span(digest, size));
 }
 
 }  // namespace baokeeper

@@ -105,9 +105,7 @@ async::Task<Result<Installed>> DefinitionInstaller::put(Object definition) {
   }
   kube::WriteOptions options{.field_manager = "baokeeper-crds", .force = true};
   const auto applied = co_await api_.apply(ref, std::move(definition), std::move(options));
-  if (!applied) {
-    co_return applied.error();
-  }
+  CO_RETURN_IF_ERROR(applied);
   if (!live) {
     co_return Installed::Created;
   }

@@ -126,9 +126,7 @@ async::Task<Result<std::string>> SchemaCheck::doubt() {
     if (served.is(ErrorKind::NotFound)) {
       continue;  // served all the same: this server has no schemas that could drop a field
     }
-    if (!served) {
-      co_return served.error();
-    }
+    CO_RETURN_IF_ERROR(served);
     std::string found = schema_doubt(*served, wanted);
     if (!found.empty()) {
       co_return found;

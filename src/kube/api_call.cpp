@@ -1,9 +1,41 @@
 #include "api_call.hpp"
 
 #include "api_answer.hpp"
-#include "query.hpp"
+
+#include "baokeeper/base/text.hpp"
+
+#include <string>
+#include <string_view>
 
 namespace baokeeper::kube {
+namespace {
+
+// The query part of a URL. Pure.
+
+class Query {
+ public:
+  /// Appends name=value with value percent-encoded; nothing when `value` is empty, which Kubernetes
+  /// takes as absent.
+  Query& add(std::string_view name, std::string_view value);
+  /// "?a=b&c=d", or "" without parameters.
+  const std::string& text() const { return text_; }
+
+ private:
+  std::string text_;
+};
+
+Query& Query::add(std::string_view name, std::string_view value) {
+  if (value.empty()) {
+    return *this;
+  }
+  text_ += text_.empty() ? '?' : '&';
+  text_ += name;
+  text_ += '=';
+  text_ += percent_encoded(value);
+  return *this;
+}
+
+}  // namespace
 
 std::string list_query(const ListOptions& options) {
   Query query;

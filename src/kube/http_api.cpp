@@ -64,9 +64,7 @@ Result<std::unique_ptr<HttpApi>> HttpApi::open(async::Clock& clock,
   std::unique_ptr<net::TlsContextStore> certificates;
   if (config.tls) {
     auto opened = net::TlsContextStore::open(config.certificates);
-    if (!opened.ok()) {
-      return opened.error();
-    }
+    RETURN_IF_ERROR(opened);
     certificates = std::move(*opened);
   }
   return std::unique_ptr<HttpApi>(
@@ -98,9 +96,7 @@ Result<net::HttpRequest> HttpApi::request(const ApiCall& call) {
     request.headers.add("Content-Type", call.content_type);
   }
   const auto token = token_.token(clock_.now());
-  if (!token.ok()) {
-    return token.error();
-  }
+  RETURN_IF_ERROR(token);
   if (!token->empty()) {
     request.headers.add("Authorization", "Bearer " + token->reveal());
   }
@@ -119,9 +115,7 @@ async::Task<Result<net::HttpResponse>> HttpApi::send(ApiCall call) {
   bool renewed = false;
   for (int tries = 1;; ++tries) {
     Result<net::HttpRequest> made = request(call);
-    if (!made.ok()) {
-      co_return made.error();
-    }
+    CO_RETURN_IF_ERROR(made);
     const Sensitive<std::string> shown = credentials(*made);
     net::Origin to = origin();
     const net::SendOptions options{call.deadline, call.idempotent};
@@ -147,9 +141,7 @@ async::Task<Result<net::HttpResponse>> HttpApi::send(ApiCall call) {
 async::Task<Result<Object>> HttpApi::send_for_object(ApiCall call) {
   const bool is_write = call.method != "GET";
   Result<net::HttpResponse> response = co_await send(std::move(call));
-  if (!response.ok()) {
-    co_return response.error();
-  }
+  CO_RETURN_IF_ERROR(response);
   co_return object_from(*response, is_write);
 }
 
@@ -173,9 +165,7 @@ async::Task<Result<ListPage>> HttpApi::list(Resource resource,
                collection_path(resource, ns) + list_query(options),
                clock_.now() + options_.list_timeout);
   Result<net::HttpResponse> response = co_await send(std::move(call));
-  if (!response.ok()) {
-    co_return response.error();
-  }
+  CO_RETURN_IF_ERROR(response);
   co_return page_from(*response, resource);
 }
 
@@ -250,17 +240,13 @@ async::Task<Result<std::unique_ptr<WatchStream>>> HttpApi::watch(Resource resour
   bool renewed = false;
   for (int tries = 1;; ++tries) {
     Result<net::HttpRequest> made = request(call);
-    if (!made.ok()) {
-      co_return made.error();
-    }
+    CO_RETURN_IF_ERROR(made);
     const Sensitive<std::string> shown = credentials(*made);
     net::Origin to = origin();
     const net::SendOptions send_options{call.deadline, true};
     Result<std::unique_ptr<net::HttpStream>> stream =
         co_await http_.open_stream(std::move(to), std::move(*made), send_options);
-    if (!stream.ok()) {
-      co_return stream.error();
-    }
+    CO_RETURN_IF_ERROR(stream);
     if ((*stream)->status() == 200) {
       co_return make_watch_stream(
           clock_, std::move(*stream), silent_after, options.borrows_objects);
@@ -268,9 +254,7 @@ async::Task<Result<std::unique_ptr<WatchStream>>> HttpApi::watch(Resource resour
     auto reading = read_refusal(**stream);
     const Result<net::HttpResponse> refusal =
         co_await async::with_deadline(clock_, call.deadline, std::move(reading));
-    if (!refusal.ok()) {
-      co_return refusal.error();
-    }
+    CO_RETURN_IF_ERROR(refusal);
     if (refusal->status == 401 && !renewed) {
       renewed = has_other_token(call, shown);
       if (renewed) {

@@ -1,19 +1,13 @@
 #include "baokeeper/kube/label_selector.hpp"
 
+#include "baokeeper/base/text.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
 
 namespace baokeeper::kube {
 namespace {
-
-std::string_view trimmed(std::string_view text) {
-  const auto begin = text.find_first_not_of(" \t");
-  if (begin == std::string_view::npos) {
-    return {};
-  }
-  return text.substr(begin, text.find_last_not_of(" \t") - begin + 1);
-}
 
 /// At commas; those in parentheses belong to a list of values.
 std::vector<std::string_view> split(std::string_view text) {
@@ -22,7 +16,7 @@ std::vector<std::string_view> split(std::string_view text) {
   int depth = 0;
   for (std::size_t i = 0; i <= text.size(); ++i) {
     if (i == text.size() || (text[i] == ',' && depth == 0)) {
-      parts.push_back(trimmed(text.substr(begin, i - begin)));
+      parts.push_back(trimmed_view(text.substr(begin, i - begin)));
       begin = i + 1;
     } else if (text[i] == '(') {
       ++depth;
@@ -65,10 +59,10 @@ Result<LabelSelector::Requirement> LabelSelector::read(std::string_view text) {
   bool ok = true;
   if (text.ends_with(')') && text.find('(') != std::string_view::npos) {
     const auto open = text.find('(');
-    const auto before = trimmed(text.substr(0, open));
+    const auto before = trimmed_view(text.substr(0, open));
     const auto space = before.find_first_of(" \t");
     const auto word =
-        space == std::string_view::npos ? std::string_view() : trimmed(before.substr(space));
+        space == std::string_view::npos ? std::string_view() : trimmed_view(before.substr(space));
     ok = word == "in" || word == "notin";
     found.key = before.substr(0, space);
     found.op = word == "in" ? Operator::In : Operator::NotIn;
@@ -78,12 +72,12 @@ Result<LabelSelector::Requirement> LabelSelector::read(std::string_view text) {
   } else if (const auto equals = text.find('='); equals != std::string_view::npos) {
     const bool differs = equals > 0 && text[equals - 1] == '!';
     const bool twice = text.substr(equals).starts_with("==");
-    found.key = trimmed(text.substr(0, equals - (differs ? 1 : 0)));
+    found.key = trimmed_view(text.substr(0, equals - (differs ? 1 : 0)));
     found.op = differs ? Operator::NotIn : Operator::In;
-    found.values.emplace_back(trimmed(text.substr(equals + (twice ? 2 : 1))));
+    found.values.emplace_back(trimmed_view(text.substr(equals + (twice ? 2 : 1))));
   } else {
     const bool absent = text.starts_with('!');
-    found.key = trimmed(text.substr(absent ? 1 : 0));
+    found.key = trimmed_view(text.substr(absent ? 1 : 0));
     found.op = absent ? Operator::DoesNotExist : Operator::Exists;
   }
   if (!ok || !is_key(found.key) ||
@@ -99,14 +93,12 @@ Result<LabelSelector::Requirement> LabelSelector::read(std::string_view text) {
 
 Result<LabelSelector> LabelSelector::parse(std::string_view text) {
   LabelSelector selector;
-  if (trimmed(text).empty()) {
+  if (trimmed_view(text).empty()) {
     return selector;
   }
   for (const auto part : split(text)) {
     auto requirement = read(part);
-    if (!requirement) {
-      return requirement.error();
-    }
+    RETURN_IF_ERROR(requirement);
     selector.requirements_.push_back(std::move(requirement).value());
   }
   return selector;

@@ -17,9 +17,7 @@ Object spec_of(const LeaseRecord& record) {
 }
 
 Result<LeaseRecord> record_of(const Result<Object>& answer) {
-  if (!answer.ok()) {
-    return answer.error();
-  }
+  RETURN_IF_ERROR(answer);
   return lease_record(*answer);
 }
 
@@ -52,9 +50,7 @@ async::Task<Result<std::optional<LeaseRecord>>> get_lease(Api& api, ObjectKey ke
   if (answer.is(ErrorKind::NotFound)) {
     co_return std::optional<LeaseRecord>{};
   }
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return std::optional<LeaseRecord>{lease_record(*answer)};
 }
 

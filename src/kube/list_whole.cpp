@@ -13,9 +13,7 @@ async::Task<Result<ListPage>> list_whole(Api& api,
   options.label_selector = std::move(selector);
   do {
     auto page = co_await api.list(resource, ns, options);
-    if (!page) {
-      co_return page.error();
-    }
+    CO_RETURN_IF_ERROR(page);
     std::move(page->items.begin(), page->items.end(), std::back_inserter(whole.items));
     whole.resource_version = page->resource_version;
     options.continue_token = page->continue_token;

@@ -8,8 +8,6 @@ namespace baokeeper::kube {
 namespace {
 
 const json::value kNull;
-const Object kEmptyObject;
-const json::array kEmptyArray;
 
 void write_escaped(char c, std::string& out) {
   constexpr std::string_view kNamed = "\"\\\b\f\n\r\t";
@@ -133,66 +131,6 @@ bool arrays_match(const json::array& live, const json::array& desired) {
 }
 
 }  // namespace
-
-const json::value& at(const Object& object, std::initializer_list<std::string_view> path) {
-  const Object* current = &object;
-  const json::value* value = nullptr;
-  for (const auto name : path) {
-    if (current == nullptr) {
-      return kNull;
-    }
-    value = current->if_contains(name);
-    if (value == nullptr) {
-      return kNull;
-    }
-    current = value->if_object();
-  }
-  return value == nullptr ? kNull : *value;
-}
-
-std::string_view text_at(const Object& object, std::initializer_list<std::string_view> path) {
-  const auto* text = at(object, path).if_string();
-  return text == nullptr ? std::string_view{} : std::string_view(text->data(), text->size());
-}
-
-std::int64_t number_at(const Object& object,
-                       std::initializer_list<std::string_view> path,
-                       std::int64_t otherwise) {
-  const json::value& value = at(object, path);
-  if (!value.is_number()) {
-    return otherwise;
-  }
-  boost::system::error_code error;
-  const auto number = value.to_number<std::int64_t>(error);
-  return error ? otherwise : number;
-}
-
-bool flag_at(const Object& object, std::initializer_list<std::string_view> path, bool otherwise) {
-  const auto* flag = at(object, path).if_bool();
-  return flag == nullptr ? otherwise : *flag;
-}
-
-const Object& object_at(const Object& object, std::initializer_list<std::string_view> path) {
-  const auto* inner = at(object, path).if_object();
-  return inner == nullptr ? kEmptyObject : *inner;
-}
-
-const json::array& array_at(const Object& object, std::initializer_list<std::string_view> path) {
-  const auto* inner = at(object, path).if_array();
-  return inner == nullptr ? kEmptyArray : *inner;
-}
-
-Object& make_at(Object& object, std::initializer_list<std::string_view> path) {
-  Object* current = &object;
-  for (const auto name : path) {
-    json::value& value = (*current)[name];
-    if (!value.is_object()) {
-      value.emplace_object();
-    }
-    current = &value.get_object();
-  }
-  return *current;
-}
 
 ObjectKey key_of(const Object& object) {
   return {std::string(text_at(object, {"metadata", "namespace"})),

@@ -164,9 +164,7 @@ async::Task<Result<std::unique_ptr<Connection>>> dial(asio::io_context& context,
                                                       Origin origin,
                                                       async::TimePoint deadline) {
   const Result<Endpoints> endpoints = co_await resolve(context, dialled(origin));
-  if (!endpoints.ok()) {
-    co_return endpoints.error();
-  }
+  CO_RETURN_IF_ERROR(endpoints);
   std::string cause;
   std::size_t left = endpoints->size();
   for (const tcp::endpoint& endpoint : *endpoints) {
@@ -187,9 +185,7 @@ async::Task<Result<std::unique_ptr<Connection>>> dial(asio::io_context& context,
     if (origin.tunnel) {
       auto opening = open_tunnel(socket, *origin.tunnel, origin.address, origin.port);
       const Result<Done> opened = co_await std::move(opening);
-      if (!opened.ok()) {
-        co_return opened.error();
-      }
+      CO_RETURN_IF_ERROR(opened);
     }
     if (!origin.tls) {
       co_return std::unique_ptr<Connection>(std::make_unique<PlainConnection>(std::move(socket)));

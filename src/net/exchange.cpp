@@ -139,9 +139,7 @@ async::Task<Result<Done>> Exchange::send_body(Connection& connection) {
   std::string chunk;
   for (;;) {
     const Result<std::string_view> piece = co_await body->next();
-    if (!piece.ok()) {
-      co_return piece.error();
-    }
+    CO_RETURN_IF_ERROR(piece);
     total += piece->size();
     if (size && (total > *size || (piece->empty() && total != *size))) {
       co_return make_error(ErrorKind::Internal, "a body is not as long as it was said to be");

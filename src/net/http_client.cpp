@@ -1,14 +1,79 @@
 #include "baokeeper/net/http_client.hpp"
 
+#include "connection.hpp"
 #include "connection_pool.hpp"
 #include "exchange.hpp"
-#include "http_stream.hpp"
+#include "message_parser.hpp"
 #include "request_text.hpp"
 
 #include "baokeeper/async/deadline.hpp"
 
+#include <boost/asio/buffer.hpp>
+#include <boost/asio/error.hpp>
+
+#include <memory>
+#include <string>
+
 namespace baokeeper::net {
 namespace {
+
+// The stream over one connection whose answer's header has been read.
+
+constexpr std::size_t kFirstRead = 4u << 10;     // most events of a watch; a silent one holds it
+constexpr std::size_t kLongestRead = 64u << 10;  // for streams that fill the reads before
+
+class ConnectionStream final : public HttpStream {
+ public:
+  ConnectionStream(std::unique_ptr<Connection> connection, ResponseParser parser, std::string from)
+      : connection_(std::move(connection)), parser_(std::move(parser)), from_(std::move(from)) {}
+
+  int status() const override { return parser_.parts().status; }
+  const Headers& headers() const override { return parser_.parts().headers; }
+
+  async::Task<Result<std::string>> next_chunk() override {
+    std::string chunk = parser_.take_body();
+    while (chunk.empty() && !parser_.done()) {
+      const Transferred read = co_await connection_->read_some(boost::asio::buffer(buffer_));
+      if (read.error) {
+        const auto incomplete = parser_.feed_end();
+        if (read.error == boost::asio::error::eof && !incomplete) {
+          break;
+        }
+        co_return make_error(ErrorKind::Unreachable,
+                             "the stream from " + from_ + " broke off: " + read.error.message(),
+                             "StreamBroken");
+      }
+      const auto malformed = parser_.feed(std::string_view(buffer_).substr(0, read.bytes));
+      if (malformed) {
+        co_return make_error(
+            ErrorKind::Malformed,
+            "the stream from " + from_ + " is not valid HTTP: " + malformed.message());
+      }
+      chunk = parser_.take_body();
+      if (read.bytes == buffer_.size() && buffer_.size() < kLongestRead) {
+        buffer_.resize(buffer_.size() * 2);
+      } else if (read.bytes < buffer_.size() / 4 && buffer_.size() > kFirstRead) {
+        buffer_.resize(kFirstRead);  // the burst is over, and the next read may take a minute
+        buffer_.shrink_to_fit();
+      }
+    }
+    co_return chunk;
+  }
+
+ private:
+  std::unique_ptr<Connection> connection_;
+  ResponseParser parser_;
+  std::string from_;
+  std::string buffer_ = std::string(kFirstRead, '\0');
+};
+
+/// `from` names the origin in messages. REQUIRES: parser.header_done()
+std::unique_ptr<HttpStream> make_stream(std::unique_ptr<Connection> connection,
+                                        ResponseParser parser,
+                                        std::string from) {
+  return std::make_unique<ConnectionStream>(
+      std::move(connection), std::move(parser), std::move(from));
+}
 
 constexpr std::chrono::seconds kSweepEvery{5};
 
@@ -39,15 +104,11 @@ async::Task<Result<HttpResponse>> attempt(boost::asio::io_context& context,
   for (bool fresh = false;; fresh = true) {
     Result<ConnectionPool::Lease> lease =
         co_await pool.acquire(key, fresh, exchange.options.deadline);
-    if (!lease.ok()) {
-      co_return lease.error();
-    }
+    CO_RETURN_IF_ERROR(lease);
     if (!lease->connection) {
       Result<std::unique_ptr<Connection>> dialled =
           co_await dial_within(context, clock, exchange, dial_timeout);
-      if (!dialled.ok()) {
-        co_return dialled.error();
-      }
+      CO_RETURN_IF_ERROR(dialled);
       lease->connection = std::move(*dialled);
     }
     const bool reused = lease->reused;
@@ -76,13 +137,9 @@ async::Task<Result<std::unique_ptr<HttpStream>>> open(boost::asio::io_context& c
                                                       async::Duration dial_timeout) {
   Result<std::unique_ptr<Connection>> dialled =
       co_await dial_within(context, clock, exchange, dial_timeout);
-  if (!dialled.ok()) {
-    co_return dialled.error();
-  }
+  CO_RETURN_IF_ERROR(dialled);
   const Result<Done> answered = co_await exchange.run(**dialled, false);
-  if (!answered.ok()) {
-    co_return answered.error();
-  }
+  CO_RETURN_IF_ERROR(answered);
   co_return make_stream(std::move(*dialled), std::move(exchange.parser), exchange.origin.text());
 }
 
@@ -130,9 +187,7 @@ async::Task<Result<HttpResponse>> HttpClient::send_body(Origin origin,
   const std::string host = exchange.origin.host_header();
   Result<std::string> text = body == nullptr ? request_text(exchange.request, host)
                                              : request_head(exchange.request, host, body->size());
-  if (!text.ok()) {
-    co_return text.error();
-  }
+  CO_RETURN_IF_ERROR(text);
   exchange.text = std::move(*text);
   auto task = attempt(context_, clock_, *pool_, exchange, limits_.dial_timeout);
   Result<HttpResponse> response =
@@ -150,9 +205,7 @@ async::Task<Result<std::unique_ptr<HttpStream>>> HttpClient::open_stream(Origin 
   const async::TimePoint started = clock_.now();
   Exchange exchange(clock_, std::move(origin), std::move(request), options, std::nullopt);
   Result<std::string> text = request_text(exchange.request, exchange.origin.host_header());
-  if (!text.ok()) {
-    co_return text.error();
-  }
+  CO_RETURN_IF_ERROR(text);
   exchange.text = std::move(*text);
   auto task = open(context_, clock_, exchange, limits_.dial_timeout);
   Result<std::unique_ptr<HttpStream>> stream =

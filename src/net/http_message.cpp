@@ -1,11 +1,11 @@
 #include "baokeeper/net/http_message.hpp"
 
+#include "baokeeper/base/text.hpp"
+
 #include <algorithm>
 
 namespace baokeeper::net {
 namespace {
-
-char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
 
 bool same_name(std::string_view a, std::string_view b) {
   return std::equal(

@@ -12,23 +12,17 @@ Result<TlsMaterial> load(const TlsSource& source) {
   TlsMaterial material = source.material;
   if (!source.ca_file.empty()) {
     auto text = read_text_file(source.ca_file);
-    if (!text.ok()) {
-      return text.error();
-    }
+    RETURN_IF_ERROR(text);
     material.ca = std::move(*text);
   }
   if (!source.certificate_file.empty()) {
     auto text = read_text_file(source.certificate_file);
-    if (!text.ok()) {
-      return text.error();
-    }
+    RETURN_IF_ERROR(text);
     material.certificate = std::move(*text);
   }
   if (!source.key_file.empty()) {
     auto text = read_text_file(source.key_file);
-    if (!text.ok()) {
-      return text.error();
-    }
+    RETURN_IF_ERROR(text);
     material.key = Sensitive<std::string>(std::move(*text));
   }
   return material;
@@ -49,18 +43,14 @@ Result<std::unique_ptr<TlsContextStore>> TlsContextStore::open(TlsSource source)
     return make_error(ErrorKind::Misconfigured, source.ca_file + " is empty");
   }
   auto context = make_client_tls(*material);
-  if (!context.ok()) {
-    return context.error();
-  }
+  RETURN_IF_ERROR(context);
   return std::unique_ptr<TlsContextStore>(
       new TlsContextStore(std::move(source), std::move(*material), std::move(*context)));
 }
 
 Result<bool> TlsContextStore::refresh() {
   auto material = load(source_);
-  if (!material.ok()) {
-    return material.error();
-  }
+  RETURN_IF_ERROR(material);
   if (*material == loaded_) {
     return false;
   }
@@ -68,9 +58,7 @@ Result<bool> TlsContextStore::refresh() {
     return make_error(ErrorKind::Misconfigured, source_.ca_file + " is empty");
   }
   auto context = make_client_tls(*material);
-  if (!context.ok()) {
-    return context.error();
-  }
+  RETURN_IF_ERROR(context);
   loaded_ = std::move(*material);
   current_ = std::move(*context);
   return true;

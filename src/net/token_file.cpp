@@ -1,18 +1,12 @@
 #include "baokeeper/net/token_file.hpp"
 
+#include "baokeeper/base/text.hpp"
 #include "baokeeper/net/text_file.hpp"
 
 namespace baokeeper::net {
 namespace {
 
 constexpr std::chrono::seconds kReadAgainAfter{60};
-
-std::string trimmed(std::string text) {
-  const char* const kBlank = " \t\r\n";
-  text.erase(text.find_last_not_of(kBlank) + 1);
-  text.erase(0, text.find_first_not_of(kBlank));
-  return text;
-}
 
 }  // namespace
 
@@ -22,7 +16,8 @@ Result<Sensitive<std::string>> TokenFile::token(async::TimePoint now) {
   }
   auto text = read_text_file(path_);
   if (text.ok()) {
-    Sensitive<std::string> read(trimmed(std::move(*text)));
+    const Sensitive<std::string> whole(std::move(*text));
+    Sensitive<std::string> read(trimmed(whole.reveal()));
     if (!read.empty()) {
       token_ = std::move(read);
       read_at_ = now;

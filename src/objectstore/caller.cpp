@@ -115,9 +115,7 @@ net::SendOptions Caller::options(const Call& call) const {
 async::Task<Result<net::HttpResponse>> Caller::exchange(const Call& call, Attempt& attempt) {
   Result<net::HttpRequest> request = co_await dialect_.prepare(call);
   attempt.not_signed = !request.ok();
-  if (!request.ok()) {
-    co_return request.error();
-  }
+  CO_RETURN_IF_ERROR(request);
   const net::Headers sent = request->headers;
   Result<net::HttpResponse> answer;
   if (call.body) {
@@ -162,9 +160,7 @@ async::Task<Result<std::unique_ptr<net::HttpStream>>> Caller::open(Call call) {
   Attempt attempt(backoff());
   for (;;) {
     Result<net::HttpRequest> request = co_await dialect_.prepare(call);
-    if (!request.ok()) {
-      co_return request.error();
-    }
+    CO_RETURN_IF_ERROR(request);
     const net::Headers sent = request->headers;
     net::SendOptions how = options(call);
     how.deadline = clock_.now() + patience_.stall;

@@ -4,6 +4,7 @@
 #include "wording.hpp"
 
 #include "baokeeper/async/backoff.hpp"
+#include "baokeeper/base/json.hpp"
 #include "baokeeper/net/text_file.hpp"
 #include "baokeeper/net/tls_context.hpp"
 #include "baokeeper/objectstore/proxies.hpp"
@@ -55,7 +56,7 @@ std::string code_in(const boost::json::object& answer, const std::string& name) 
   return inner == nullptr ? text_member(answer, name) : text_member(*inner, "status");
 }
 
-Problem problem_of_status(int status, std::string_view code) {
+Problem problem_of_refusal(int status, std::string_view code) {
   if (code == "ExpiredTokenException" || code == "ExpiredToken") {
     return Problem::CredentialsExpired;
   }
@@ -86,7 +87,7 @@ Error CredentialService::refusal(const std::string& url,
                                  int status,
                                  std::string_view code,
                                  std::string_view right) {
-  const Problem problem = problem_of_status(status, code);
+  const Problem problem = problem_of_refusal(status, code);
   const bool forbidden = problem == Problem::AccessDenied && !right.empty();
   return describe_sign_in(problem,
                           host_of(url),
@@ -102,9 +103,7 @@ Result<net::Origin> CredentialService::origin(const Question& question, std::str
                               ? std::string::npos
                               : question.url.find_first_of("/?", scheme + 3);
   const Result<Endpoint> endpoint = parse_endpoint(question.url.substr(0, end), question.rules);
-  if (!endpoint.ok()) {
-    return endpoint.error();
-  }
+  RETURN_IF_ERROR(endpoint);
   path = end == std::string::npos ? "/" : question.url.substr(end);
   net::Origin origin;
   origin.address = endpoint->host;
@@ -113,9 +112,7 @@ Result<net::Origin> CredentialService::origin(const Question& question, std::str
     return may_reach(address, rules);
   };
   auto tunnel = tunnel_for(target_, *endpoint);
-  if (!tunnel.ok()) {
-    return tunnel.error();
-  }
+  RETURN_IF_ERROR(tunnel);
   origin.tunnel = std::move(*tunnel);
   if (endpoint->tls) {
     net::TlsMaterial material;
@@ -136,9 +133,7 @@ async::Task<Result<net::HttpResponse>> CredentialService::ask(Question question)
   request.headers = question.headers;
   request.body = question.body;
   const Result<net::Origin> origin = this->origin(question, request.target);
-  if (!origin.ok()) {
-    co_return origin.error();
-  }
+  CO_RETURN_IF_ERROR(origin);
   async::BackoffPolicy policy;
   const Patience& patience = target_.patience;
   policy.first = patience.first_pause;
@@ -175,9 +170,7 @@ async::Task<Result<boost::json::object>> CredentialService::ask_json(Question qu
   const std::string_view right = question.right;
   auto asking = ask(std::move(question));
   Result<net::HttpResponse> answer = co_await std::move(asking);
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   boost::system::error_code error_code;
   boost::json::value value = boost::json::parse(answer->body, error_code);
   boost::json::object* object = error_code ? nullptr : value.if_object();
@@ -216,9 +209,7 @@ Result<Sensitive<std::string>> read_token(const std::string& path) {
 }
 
 std::string text_member(const boost::json::object& object, std::string_view name) {
-  const boost::json::value* value = object.if_contains({name.data(), name.size()});
-  const boost::json::string* text = value == nullptr ? nullptr : value->if_string();
-  return text == nullptr ? std::string() : std::string(text->data(), text->size());
+  return std::string(json_members::text_at(object, {name}));
 }
 
 std::optional<std::int64_t> number_member(const boost::json::object& object,

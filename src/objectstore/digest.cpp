@@ -12,6 +12,8 @@
 #if defined(__x86_64__)
 #include <nmmintrin.h>
 #elif defined(__aarch64__) && defined(__linux__)
+#include "baokeeper/base/text.hpp"
+
 #include <arm_acle.h>
 #include <asm/hwcap.h>
 #include <sys/auxv.h>
@@ -181,17 +183,6 @@ std::string hmac_sha256(std::string_view key, std::string_view bytes) {
   HMAC(
       EVP_sha256(), key.data(), static_cast<int>(key.size()), raw(bytes), bytes.size(), out, &size);
   return std::string(reinterpret_cast<const char*>(out), size);
-}
-
-std::string to_hex(std::string_view raw_bytes) {
-  static constexpr char kDigits[] = "0123456789abcdef";
-  std::string text;
-  text.reserve(raw_bytes.size() * 2);
-  for (const char c : raw_bytes) {
-    text += kDigits[static_cast<unsigned char>(c) >> 4];
-    text += kDigits[static_cast<unsigned char>(c) & 15];
-  }
-  return text;
 }
 
 std::string from_hex(std::string_view hex) {

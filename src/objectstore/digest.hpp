@@ -1,6 +1,8 @@
 // Digests over bytes that come piece by piece, and keyed ones for signatures. Pure.
 #pragma once
 
+#include "baokeeper/base/text.hpp"
+
 #include <cstdint>
 #include <memory>
 #include <string>
@@ -31,8 +33,6 @@ class Digest {
 std::string digest_of(Algorithm algorithm, std::string_view bytes);
 /// Raw HMAC-SHA256.
 std::string hmac_sha256(std::string_view key, std::string_view bytes);
-/// Lower-case hex.
-std::string to_hex(std::string_view raw);
 /// Raw bytes of hex of either case; "" for anything else.
 std::string from_hex(std::string_view hex);
 

@@ -1,6 +1,7 @@
 #include "baokeeper/objectstore/endpoint.hpp"
 
 #include "baokeeper/base/digits.hpp"
+#include "baokeeper/base/text.hpp"
 #include "baokeeper/objectstore/problem.hpp"
 #include "baokeeper/objectstore/store.hpp"
 
@@ -27,7 +28,7 @@ bool is_label(std::string_view label) {
 }
 
 /// A name that no resolver takes for a number: its last label begins with a letter.
-bool is_name(std::string_view host) {
+bool is_host_name(std::string_view host) {
   if (host.empty() || host.size() > 253) {
     return false;
   }
@@ -41,13 +42,6 @@ bool is_name(std::string_view host) {
     begin = end + 1;
   }
   return !is_digit(last.front());
-}
-
-std::string lower(std::string text) {
-  std::transform(text.begin(), text.end(), text.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  return text;
 }
 
 Result<Endpoint> with_host(Endpoint endpoint, std::string host, bool bracketed) {
@@ -65,7 +59,7 @@ Result<Endpoint> with_host(Endpoint endpoint, std::string host, bool bracketed) 
   }
   const auto address = ip::make_address_v4(host, error);
   const bool is_address = !error && address.to_string() == host;
-  if (!is_address && !is_name(host)) {
+  if (!is_address && !is_host_name(host)) {
     return refused("names a host that is neither a DNS name nor an ordinary address");
   }
   endpoint.host = std::move(host);
@@ -179,7 +173,7 @@ Result<Endpoint> parse_endpoint(const std::string& url, EndpointRules rules) {
     }
     endpoint.port = *port;
   }
-  Result<Endpoint> done = with_host(std::move(endpoint), lower(std::move(host)), bracketed);
+  Result<Endpoint> done = with_host(std::move(endpoint), lower(host), bracketed);
   if (!done.ok()) {
     return done;
   }

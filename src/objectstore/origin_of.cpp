@@ -14,9 +14,7 @@ Result<net::Origin> origin_of(const Target& target, const Endpoint& endpoint) {
     return may_reach(address, rules);
   };
   auto tunnel = tunnel_for(target, endpoint);
-  if (!tunnel.ok()) {
-    return tunnel.error();
-  }
+  RETURN_IF_ERROR(tunnel);
   origin.tunnel = std::move(*tunnel);
   if (endpoint.tls) {
     net::TlsMaterial material;

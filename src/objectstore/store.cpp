@@ -28,9 +28,7 @@ async::Task<Result<std::vector<ObjectInfo>>> list_all(Store& store,
   std::string from;
   do {
     Result<Listing> page = co_await store.list(prefix, from);
-    if (!page.ok()) {
-      co_return page.error();
-    }
+    CO_RETURN_IF_ERROR(page);
     all.insert(all.end(),
                std::make_move_iterator(page->objects.begin()),
                std::make_move_iterator(page->objects.end()));

@@ -2,24 +2,9 @@
 
 #include "digest.hpp"
 
-namespace baokeeper::objectstore {
+#include "baokeeper/base/text.hpp"
 
-std::string escape(std::string_view text, bool keep_slash) {
-  static constexpr char kDigits[] = "0123456789ABCDEF";
-  std::string escaped;
-  for (const char c : text) {
-    const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-                       c == '-' || c == '_' || c == '.' || c == '~' || (keep_slash && c == '/');
-    if (plain) {
-      escaped += c;
-    } else {
-      escaped += '%';
-      escaped += kDigits[static_cast<unsigned char>(c) >> 4];
-      escaped += kDigits[static_cast<unsigned char>(c) & 15];
-    }
-  }
-  return escaped;
-}
+namespace baokeeper::objectstore {
 
 std::string unescape(std::string_view text) {
   std::string plain;
@@ -35,7 +20,7 @@ std::string unescape(std::string_view text) {
 std::string query_text(const Query& query) {
   std::string text;
   for (const auto& [name, value] : query) {
-    text += (text.empty() ? "" : "&") + escape(name) + "=" + escape(value);
+    text += (text.empty() ? "" : "&") + percent_encoded(name) + "=" + percent_encoded(value);
   }
   return text;
 }

@@ -2,6 +2,8 @@
 // outside the unreserved set escaped with upper-case digits. Pure.
 #pragma once
 
+#include "baokeeper/base/text.hpp"
+
 #include <string>
 #include <string_view>
 #include <utility>
@@ -11,9 +13,6 @@ namespace baokeeper::objectstore {
 
 /// Names and values, not escaped.
 using Query = std::vector<std::pair<std::string, std::string>>;
-
-/// One path segment or query part; with `keep_slash` a whole path.
-std::string escape(std::string_view text, bool keep_slash = false);
 
 /// The other way round, "+" being a "+"; what is no escape stays.
 std::string unescape(std::string_view text);

@@ -22,17 +22,13 @@ async::Task<Result<Done>> ClusterTurn::store(bool exclusive) {
                                                        std::string(status::kOperationsManager),
                                                        to_fields(next_),
                                                        exclusive ? cluster_->resource_version : "");
-  if (!written) {
-    co_return written.error();
-  }
+  CO_RETURN_IF_ERROR(written);
   co_return Done{};
 }
 
 async::Task<Result<bool>> play(Turn& turn, const std::function<bool()>& may_write) {
   const auto looked = co_await turn.look();
-  if (!looked) {
-    co_return looked.error();
-  }
+  CO_RETURN_IF_ERROR(looked);
   if (!may_write()) {
     co_return make_error(ErrorKind::Cancelled, "leadership was lost");
   }
@@ -44,9 +40,7 @@ async::Task<Result<bool>> play(Turn& turn, const std::function<bool()>& may_writ
   const bool news = turn.conclude(outcome);
   if (news) {
     const auto stored = co_await turn.store(outcome.lock.has_value());
-    if (!stored) {
-      co_return stored.error();
-    }
+    CO_RETURN_IF_ERROR(stored);
   }
   turn.tell(news);
   co_return outcome.kind == Outcome::Kind::Failed || outcome.kind == Outcome::Kind::Unknown;
@@ -75,9 +69,7 @@ async::Task<Result<async::Duration>> Driver::reconcile(ClusterKey key) {
     if (played.is(ErrorKind::Conflict)) {
       co_return kAfterFailure;  // something moved; the watch tells what
     }
-    if (!played) {
-      co_return played.error();
-    }
+    CO_RETURN_IF_ERROR(played);
     const Rest rest = *played ? Rest{kAfterFailure} : turn->rest();
     if (!rest.after) {
       continue;

@@ -46,9 +46,7 @@ async::Task<Result<Done>> read_workload(kube::Api& api,
   options.label_selector = fmt::format("{}={}", api::kClusterLabel, cluster.key.name);
   for (const kube::Resource& kind : {kube::kPods, kube::kPersistentVolumeClaims}) {
     const auto listed = co_await api.list(kind, cluster.key.namespace_, options);
-    if (!listed) {
-      co_return listed.error();
-    }
+    CO_RETURN_IF_ERROR(listed);
     for (const auto& object : listed->items) {
       store.write_through(kind, object, 0);
     }

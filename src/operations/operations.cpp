@@ -74,9 +74,7 @@ async::Task<Result<async::Duration>> Operations::reconcile(ClusterKey key) {
   const auto trial = co_await kinds_->trials.reconcile(key);
   async::Duration after = kNever;
   for (const auto& rest : {move, upgrade, two_colours, backup, restore, drill, trial}) {
-    if (!rest) {
-      co_return rest.error();
-    }
+    CO_RETURN_IF_ERROR(rest);
     after = std::min(after, *rest);
   }
   co_return after;

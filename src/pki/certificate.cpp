@@ -4,6 +4,7 @@
 
 #include "baokeeper/base/bounded_seconds.hpp"
 #include "baokeeper/base/hash.hpp"
+#include "baokeeper/base/text.hpp"
 #include "baokeeper/pki/key.hpp"
 
 #include <fmt/format.h>
@@ -18,17 +19,11 @@ namespace {
 
 constexpr std::string_view kNoCertificate = "not a PEM certificate";
 
-std::string hex(const unsigned char* bytes, int size) {
-  std::string text;
-  for (int i = 0; i < size; ++i) {
-    text += fmt::format("{:02x}", bytes[i]);
-  }
-  return text;
-}
-
 std::string octets_hex(const ASN1_OCTET_STRING* octets) {
-  return octets == nullptr ? std::string()
-                           : hex(ASN1_STRING_get0_data(octets), ASN1_STRING_length(octets));
+  return octets == nullptr
+             ? std::string()
+             : to_hex(std::span(ASN1_STRING_get0_data(octets),
+                                static_cast<std::size_t>(ASN1_STRING_length(octets))));
 }
 
 std::string name_text(const X509_NAME* name) {
@@ -44,7 +39,7 @@ std::string serial_text(const X509* certificate) {
   }
   std::string bytes(static_cast<std::size_t>(BN_num_bytes(number.get())), '\0');
   BN_bn2bin(number.get(), reinterpret_cast<unsigned char*>(bytes.data()));
-  return hex(reinterpret_cast<const unsigned char*>(bytes.data()), static_cast<int>(bytes.size()));
+  return to_hex(bytes);
 }
 
 std::optional<Time> time_of(const ASN1_TIME* asn1) {
@@ -180,23 +175,7 @@ bool key_belongs_to(std::string_view certificate_pem, const Sensitive<std::strin
   return x509 && belongs(x509.get(), key_pem);
 }
 
-std::string_view to_string(ReissueReason reason) {
-  switch (reason) {
-    case ReissueReason::CertificateMalformed:
-      return "CertificateMalformed";
-    case ReissueReason::KeyMismatch:
-      return "KeyMismatch";
-    case ReissueReason::AuthorityChanged:
-      return "AuthorityChanged";
-    case ReissueReason::NameMissing:
-      return "NameMissing";
-    case ReissueReason::NotYetValid:
-      return "NotYetValid";
-    case ReissueReason::RotationDue:
-      return "RotationDue";
-  }
-  return "Unknown";
-}
+std::string_view to_string(ReissueReason reason) { return enum_name(reason); }
 
 std::optional<Reissue> needs_reissue(std::string_view certificate_pem,
                                      const Sensitive<std::string>& key_pem,

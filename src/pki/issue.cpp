@@ -168,9 +168,7 @@ Result<KeyPair> certify(const Plan& plan,
     return cannot("its extensions");
   }
   const auto named = add_names(certificate, plan.names);
-  if (!named) {
-    return named.error();
-  }
+  RETURN_IF_ERROR(named);
   EVP_PKEY* signer = self_signed ? key.get() : issuer_key->get();
   if (X509_sign(certificate, signer, EVP_sha256()) == 0) {
     return cannot("its signature");
@@ -188,9 +186,7 @@ Result<KeyPair> certify(const Plan& plan,
 /// The same with a new key.
 Result<KeyPair> make(const Plan& plan, X509* issuer, const PrivateKey* issuer_key) {
   const auto key = generate_key();
-  if (!key) {
-    return key.error();
-  }
+  RETURN_IF_ERROR(key);
   return certify(plan, key.value(), issuer, issuer_key);
 }
 
@@ -265,15 +261,11 @@ Result<KeyPair> issue_server_certificate(const KeyPair& ca,
   auto opened = ca.opened;
   if (!opened) {
     auto read = open_authority(ca);
-    if (!read) {
-      return read.error();
-    }
+    RETURN_IF_ERROR(read);
     opened = std::move(read).value();
   }
   const auto authority = describe(opened->certificate.get());
-  if (!authority) {
-    return authority.error();
-  }
+  RETURN_IF_ERROR(authority);
   if (!authority->is_authority) {
     return make_error(ErrorKind::Misconfigured, "the CA's certificate is not that of a CA");
   }

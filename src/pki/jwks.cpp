@@ -3,6 +3,7 @@
 #include "openssl.hpp"
 
 #include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/json.hpp"
 
 #include <openssl/core_names.h>
 #include <openssl/pem.h>
@@ -24,15 +25,9 @@ constexpr Curve kCurves[] = {
     {"P-256", "P-256", 32}, {"P-384", "P-384", 48}, {"P-521", "P-521", 66}};
 constexpr std::size_t kModulusLimit = 2048;  // bytes
 
-std::string_view text_of(const json::object& key, std::string_view member) {
-  const auto* value = key.if_contains(member);
-  return value != nullptr && value->is_string() ? std::string_view(value->get_string())
-                                                : std::string_view();
-}
-
 /// The bytes of a member in base64url, or "" when there are none.
 std::string bytes_of(const json::object& key, std::string_view member) {
-  auto bytes = base64url_decode(text_of(key, member));
+  auto bytes = base64url_decode(json_members::text_at(key, {member}));
   return bytes ? std::move(*bytes) : std::string();
 }
 
@@ -70,7 +65,7 @@ OwnedKey rsa_key(const json::object& key) {
 
 OwnedKey ec_key(const json::object& key) {
   for (const Curve& curve : kCurves) {
-    if (text_of(key, "crv") != curve.jwk) {
+    if (json_members::text_at(key, {"crv"}) != curve.jwk) {
       continue;
     }
     const std::string x = bytes_of(key, "x");
@@ -107,8 +102,8 @@ Result<std::vector<std::string>> jwks_to_pems(const json::object& key_set) {
     if (jwk == nullptr) {
       return make_error(ErrorKind::Malformed, "a JSON Web Key is not an object");
     }
-    const std::string_view type = text_of(*jwk, "kty");
-    const std::string_view use = text_of(*jwk, "use");
+    const std::string_view type = json_members::text_at(*jwk, {"kty"});
+    const std::string_view use = json_members::text_at(*jwk, {"use"});
     if ((type != "RSA" && type != "EC") || (!use.empty() && use != "sig")) {
       continue;
     }
@@ -116,7 +111,7 @@ Result<std::vector<std::string>> jwks_to_pems(const json::object& key_set) {
     const OwnedBio bio = writer();
     if (!key || !is_sound(key.get()) || PEM_write_bio_PUBKEY(bio.get(), key.get()) != 1) {
       return make_error(ErrorKind::Malformed,
-                        "the JSON Web Key \"" + std::string(text_of(*jwk, "kid")) +
+                        "the JSON Web Key \"" + std::string(json_members::text_at(*jwk, {"kid"})) +
                             "\" is not a valid " + std::string(type) + " public key");
     }
     pems.push_back(written(bio.get()));

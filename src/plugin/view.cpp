@@ -90,29 +90,7 @@ std::string certificate_until(const Object& cluster) {
 
 }  // namespace
 
-std::string_view to_string(State state) {
-  switch (state) {
-    case State::Ready:
-      return "Ready";
-    case State::Busy:
-      return "Busy";
-    case State::Starting:
-      return "Starting";
-    case State::Warning:
-      return "Warning";
-    case State::NeedsYou:
-      return "NeedsYou";
-    case State::Down:
-      return "Down";
-    case State::Paused:
-      return "Paused";
-    case State::Deleting:
-      return "Deleting";
-    case State::Unknown:
-      break;
-  }
-  return "Unknown";
-}
+std::string_view to_string(State state) { return enum_name(state); }
 
 const Object& condition_of(const Object& object, std::string_view type) {
   static const Object kNone;

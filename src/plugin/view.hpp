@@ -2,6 +2,7 @@
 // what to do. Made from the object alone, so that a hundred clusters cost no more than one. Pure.
 #pragma once
 
+#include "baokeeper/base/enum_names.hpp"
 #include "baokeeper/kube/object.hpp"
 
 #include <string>
@@ -35,17 +36,17 @@ struct Warning {
   std::string since;
 };
 
-enum class State {
-  Ready,     // serves, and nothing is to be done
-  Busy,      // serves, and something goes on
-  Starting,  // never served yet
-  Warning,   // serves, and something is wrong
-  NeedsYou,  // an operation waits for a person
-  Down,      // does not serve
-  Paused,
-  Deleting,
-  Unknown,  // the operator has said nothing yet
-};
+BOOST_DEFINE_ENUM_CLASS(State,
+                        Ready,     // serves, and nothing is to be done
+                        Busy,      // serves, and something goes on
+                        Starting,  // never served yet
+                        Warning,   // serves, and something is wrong
+                        NeedsYou,  // an operation waits for a person
+                        Down,      // does not serve
+                        Paused,
+                        Deleting,
+                        Unknown  // the operator has said nothing yet
+)
 std::string_view to_string(State state);
 
 struct View {

@@ -23,9 +23,7 @@ Result<Done> tell_operator(VolumeRoom room, const std::string& account) {
   std::string patch = R"({"metadata":{"annotations":{")" + std::string(kVolumeRoomAnnotation) +
                       "\":" + (word.empty() ? "null" : "\"" + word + "\"") + "}}}";
   const auto status = patch_own_pod(std::move(patch), account, Countdown(kTellingTime));
-  if (!status) {
-    return status.error();
-  }
+  RETURN_IF_ERROR(status);
   return *status == 200
              ? Result<Done>(Done{})
              : make_error(ErrorKind::ServerError,

@@ -151,9 +151,7 @@ Result<std::size_t> Stream::read(char* buffer, std::size_t size) {
       return std::size_t{0};
     }
     const auto settled = settle(result, POLLIN, "no answer");
-    if (!settled) {
-      return settled.error();
-    }
+    RETURN_IF_ERROR(settled);
   }
 }
 
@@ -248,15 +246,11 @@ namespace {
 /// Connected, verified, and asked.
 Result<Stream> request(const Target& target, const Request& wanted, const Countdown& time) {
   auto socket = connect(target, time);
-  if (!socket) {
-    return socket.error();
-  }
+  RETURN_IF_ERROR(socket);
   Stream stream(std::move(*socket), time);
   if (target.tls) {
     const auto secured = stream.secure(target);
-    if (!secured) {
-      return secured.error();
-    }
+    RETURN_IF_ERROR(secured);
   }
   const std::string& host = target.server_name.empty() ? target.host : target.server_name;
   const std::string length =
@@ -275,16 +269,12 @@ Result<int> get_status(const Target& target, const std::string& path, const Coun
 
 Result<int> get_status(const Target& target, const Request& wanted, const Countdown& time) {
   auto stream = request(target, wanted, time);
-  if (!stream) {
-    return stream.error();
-  }
+  RETURN_IF_ERROR(stream);
   std::string answer;
   char buffer[1024];
   while (answer.find("\r\n") == std::string::npos && answer.size() < 4096) {
     const auto size = stream->read(buffer, sizeof buffer);
-    if (!size) {
-      return size.error();
-    }
+    RETURN_IF_ERROR(size);
     if (*size == 0) {
       return make_error(ErrorKind::Unreachable, "the connection ended before an answer");
     }
@@ -303,16 +293,12 @@ Result<std::string> get_text(const Target& target, const std::string& path, cons
 
 Result<std::string> get_text(const Target& target, const Request& wanted, const Countdown& time) {
   auto stream = request(target, wanted, time);
-  if (!stream) {
-    return stream.error();
-  }
+  RETURN_IF_ERROR(stream);
   std::string answer;
   char buffer[1024];
   while (answer.size() < 4096) {
     const auto size = stream->read(buffer, sizeof buffer);
-    if (!size) {
-      return size.error();
-    }
+    RETURN_IF_ERROR(size);
     if (*size == 0) {
       break;
     }

@@ -16,9 +16,7 @@ std::chrono::milliseconds uptime() {
 
 Result<Done> hold(const std::string& file) {
   auto written = AtomicFile::create(file, 0644);
-  if (!written) {
-    return written.error();
-  }
+  RETURN_IF_ERROR(written);
   const auto done = written->write(std::to_string((uptime() + kHold).count()));
   return done ? written->commit() : done;
 }

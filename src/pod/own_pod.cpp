@@ -24,9 +24,7 @@ Target api_server(const std::string& account) {
 /// `headers`: beside the token, each with its end of line.
 Result<Request> request_for_pod(const std::string& account, std::string headers) {
   const auto token = read_file(account + "/token");
-  if (!token) {
-    return token.error();
-  }
+  RETURN_IF_ERROR(token);
   Request request;
   request.path = "/api/v1/namespaces/" + variable("BAO_K8S_NAMESPACE") + "/pods/" +
                  variable("BAO_K8S_POD_NAME");
@@ -43,9 +41,7 @@ bool knows_own_pod() {
 Result<int> patch_own_pod(std::string patch, const std::string& account, const Countdown& time) {
   auto request = request_for_pod(
       account, "Content-Type: application/merge-patch+json\r\nAccept: application/json\r\n");
-  if (!request) {
-    return request.error();
-  }
+  RETURN_IF_ERROR(request);
   request->method = "PATCH";
   request->body = std::move(patch);
   return get_status(api_server(account), *request, time);

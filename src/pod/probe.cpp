@@ -46,9 +46,7 @@ Result<Done> listens(const Target& target, const Countdown& time) {
 Result<std::uint64_t> applied_index(const Target& target, const Countdown& time) {
   constexpr std::string_view kField = "\"raft_applied_index\":";
   const auto answer = get_text(target, "/v1/sys/leader", time);
-  if (!answer) {
-    return answer.error();
-  }
+  RETURN_IF_ERROR(answer);
   const auto at = answer->find(kField);
   std::uint64_t index = 0;
   if (at != std::string::npos) {
@@ -186,9 +184,7 @@ std::optional<ProbeMode> parse_probe_mode(std::string_view text) {
 
 Result<Done> ask(const ProbeOptions& options) {
   auto target = parse_target(options.address);
-  if (!target) {
-    return target.error();
-  }
+  RETURN_IF_ERROR(target);
   if (options.timeout.count() <= 0) {
     return make_error(ErrorKind::Invalid, "a timeout must be longer than nothing");
   }

@@ -1,5 +1,7 @@
 #include "challenge.hpp"
 
+#include "baokeeper/base/text.hpp"
+
 #include <boost/algorithm/string/case_conv.hpp>
 #include <boost/algorithm/string/predicate.hpp>
 
@@ -23,24 +25,12 @@ std::string take_value(std::string_view& rest) {
   return value;
 }
 
-std::string escaped(std::string_view text) {
-  constexpr std::string_view kDigits = "0123456789ABCDEF";
-  std::string out;
-  for (const char c : text) {
-    const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-                       std::string_view("-._~/:,").find(c) != std::string_view::npos;
-    const auto byte = static_cast<unsigned char>(c);
-    out += plain ? std::string(1, c) : std::string{'%', kDigits[byte >> 4], kDigits[byte & 15]};
-  }
-  return out;
-}
-
 }  // namespace
 
 std::string Challenge::url() const {
   std::string url = realm + (realm.find('?') == std::string::npos ? "?" : "&");
-  url += "service=" + escaped(service);
-  return scope.empty() ? url : url + "&scope=" + escaped(scope);
+  url += "service=" + percent_encoded(service, "/:,");
+  return scope.empty() ? url : url + "&scope=" + percent_encoded(scope, "/:,");
 }
 
 Challenge parse_challenge(std::string_view header) {

@@ -6,6 +6,7 @@
 #include "signature.hpp"
 
 #include "baokeeper/base/hash.hpp"
+#include "baokeeper/base/json.hpp"
 
 #include <boost/json.hpp>
 #include <fmt/format.h>
@@ -42,9 +43,7 @@ net::HttpClientLimits limits() {
 }
 
 std::string text_in(const json::object& object, std::string_view name) {
-  const auto* value = object.if_contains(name);
-  const auto* text = value == nullptr ? nullptr : value->if_string();
-  return text == nullptr ? std::string() : std::string(*text);
+  return std::string(json_members::text_at(object, {name}));
 }
 
 /// The objects of an array in a JSON text, at most as many as are looked at.
@@ -88,9 +87,7 @@ class Look {
     }
     std::string path = "manifests/" + image_.tag;
     const auto manifest = co_await session_.read(std::move(path), std::string(kImages));
-    if (!manifest) {
-      co_return manifest.error();
-    }
+    CO_RETURN_IF_ERROR(manifest);
     co_return "sha256:" + sha256_hex(*manifest);
   }
 
@@ -111,18 +108,14 @@ class Look {
   async::Task<Result<Done>> look_beside(std::string tag, std::string digest, Signatures& found) {
     std::string path = "manifests/" + tag + ".sig";
     const auto manifest = or_nothing(co_await session_.read(std::move(path), std::string(kImages)));
-    if (!manifest) {
-      co_return manifest.error();
-    }
+    CO_RETURN_IF_ERROR(manifest);
     for (const auto& layer : entries_in(*manifest, "layers")) {
       const auto* notes = layer.if_contains("annotations");
       if (text_in(layer, "mediaType") != kPayload || notes == nullptr || !notes->is_object()) {
         continue;
       }
       const auto payload = co_await session_.blob(text_in(layer, "digest"));
-      if (!payload) {
-        co_return payload.error();
-      }
+      CO_RETURN_IF_ERROR(payload);
       ++found.seen;
       found.fits =
           payload_vouches(key_, *payload, text_in(notes->get_object(), kSignature), digest);
@@ -155,9 +148,7 @@ class Look {
                                          std::set<std::string>& read,
                                          Signatures& found) {
     const auto list = or_nothing(co_await session_.read(path, std::string(kImages)));
-    if (!list) {
-      co_return list.error();
-    }
+    CO_RETURN_IF_ERROR(list);
     for (const auto& entry : entries_in(*list, "manifests")) {
       path = "manifests/" + text_in(entry, "digest");
       if (!read.insert(path).second) {
@@ -165,9 +156,7 @@ class Look {
       }
       const auto manifest =
           or_nothing(co_await session_.read(std::move(path), std::string(kImages)));
-      if (!manifest) {
-        co_return manifest.error();
-      }
+      CO_RETURN_IF_ERROR(manifest);
       const auto looked = co_await look_at_bundles(*manifest, digest, found);
       if (!looked || found.fits) {
         co_return looked;
@@ -184,9 +173,7 @@ class Look {
         continue;
       }
       const auto bundle = co_await session_.blob(text_in(layer, "digest"));
-      if (!bundle) {
-        co_return bundle.error();
-      }
+      CO_RETURN_IF_ERROR(bundle);
       ++found.seen;
       found.fits = found.fits || bundle_vouches(key_, *bundle, digest);
     }
@@ -254,9 +241,7 @@ class RegistryChecker : public Checker {
       co_return digest;
     }
     const auto found = co_await look.signatures(*digest);
-    if (!found) {
-      co_return found.error();
-    }
+    CO_RETURN_IF_ERROR(found);
     if (found->fits) {
       co_return digest;
     }

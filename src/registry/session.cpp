@@ -111,9 +111,7 @@ async::Task<Result<net::HttpResponse>> Session::get(std::string url, net::Header
   net::HttpRequest request;
   request.headers = std::move(headers);
   auto origin = origin_of(url, request.target);
-  if (!origin) {
-    co_return origin.error();
-  }
+  CO_RETURN_IF_ERROR(origin);
   net::SendOptions options;
   options.deadline = deadline_;
   options.idempotent = true;
@@ -160,9 +158,7 @@ async::Task<Result<Done>> Session::sign_in(std::string header) {
     headers.set("Authorization", basic.reveal());
   }
   auto answer = co_await get(challenge.url(), std::move(headers));
-  if (!answer) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   authorization_ = answer->status == 200 ? token_in(answer->body) : Sensitive<std::string>();
   if (authorization_.empty()) {
     co_return refusal(image_.registry, answer->status == 200 ? 401 : answer->status);
@@ -178,14 +174,10 @@ async::Task<Result<std::string>> Session::read(std::string path, std::string acc
   if (answer && answer->status == 401 && authorization_.empty()) {
     std::string challenge(answer->headers.get("WWW-Authenticate"));
     const auto signed_in = co_await sign_in(std::move(challenge));
-    if (!signed_in) {
-      co_return signed_in.error();
-    }
+    CO_RETURN_IF_ERROR(signed_in);
     answer = co_await follow(url, headers);
   }
-  if (!answer) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   if (answer->status != 200) {
     co_return refusal(image_.registry, answer->status);
   }

@@ -1,6 +1,7 @@
 #include "signature.hpp"
 
 #include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/json.hpp"
 
 #include <boost/json.hpp>
 
@@ -23,16 +24,7 @@ json::value parsed(std::string_view text) {
 
 /// The text at a path of member names, or "".
 std::string_view text_at(const json::value& value, std::initializer_list<std::string_view> path) {
-  const json::value* at = &value;
-  for (const auto name : path) {
-    const auto* object = at->if_object();
-    at = object == nullptr ? nullptr : object->if_contains(name);
-    if (at == nullptr) {
-      return {};
-    }
-  }
-  const auto* text = at->if_string();
-  return text == nullptr ? std::string_view() : std::string_view(*text);
+  return value.is_object() ? json_members::text_at(value.get_object(), path) : std::string_view();
 }
 
 const json::array* array_in(const json::value& value, std::string_view name) {

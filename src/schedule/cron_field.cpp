@@ -1,5 +1,7 @@
 #include "cron_field.hpp"
 
+#include "baokeeper/base/text.hpp"
+
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -11,8 +13,6 @@ namespace {
 constexpr std::string_view kMonthNames[] = {
     "jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"};
 constexpr std::string_view kWeekdayNames[] = {"sun", "mon", "tue", "wed", "thu", "fri", "sat"};
-
-char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
 
 std::optional<unsigned> number(std::string_view text) {
   constexpr std::size_t kMostDigits = 9;
@@ -28,7 +28,7 @@ std::optional<unsigned> number(std::string_view text) {
 
 std::optional<unsigned> number_or_name(const FieldKind& kind, std::string_view text) {
   std::string spelled(text);
-  std::transform(spelled.begin(), spelled.end(), spelled.begin(), lower);
+  std::transform(spelled.begin(), spelled.end(), spelled.begin(), [](char c) { return lower(c); });
   const auto* const found =
       std::find(kind.names.data(), kind.names.data() + kind.names.size(), spelled);
   const auto index = static_cast<unsigned>(found - kind.names.data());
@@ -115,9 +115,7 @@ Result<FieldValues> parse_field(const FieldKind& kind, std::string_view text) {
   while (rest) {
     const auto [element, more] = halves(*rest, ',');
     const auto values = Element(kind, element).read();
-    if (!values.ok()) {
-      return values.error();
-    }
+    RETURN_IF_ERROR(values);
     all.bits |= values->bits;
     all.any = all.any || values->any;
     rest = more;

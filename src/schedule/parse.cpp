@@ -100,9 +100,7 @@ Result<Schedule> parse_schedule(std::string_view text) {
   std::array<FieldValues, kFields> fields;
   for (std::size_t i = 0; i < kFields; ++i) {
     auto values = parse_field(*kinds[i], words[i]);
-    if (!values.ok()) {
-      return values.error();
-    }
+    RETURN_IF_ERROR(values);
     fields[i] = *values;
   }
   schedule.minutes_ = fields[0].bits;

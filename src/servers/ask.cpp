@@ -230,9 +230,7 @@ async::Task<Result<bao::Token>> token_for(const Sources& sources,
   }
   auto login = co_await operator_login(
       sources.api, sources.bao, *cluster, sources.identity, std::move(leader));
-  if (!login) {
-    co_return login.error();
-  }
+  CO_RETURN_IF_ERROR(login);
   access.token = login->token;
   access.token_until = login->lease.count() == 0
                            ? async::TimePoint::max()
@@ -247,13 +245,9 @@ async::Task<Result<std::uint64_t>> make_commit(bao::Client& bao,
   bao::AutopilotConfiguration same;
   same.max_trailing_logs = api::autopilot(*cluster).max_trailing_logs;
   const auto written = co_await bao.configure_autopilot(leader, std::move(token), same);
-  if (!written) {
-    co_return written.error();
-  }
+  CO_RETURN_IF_ERROR(written);
   const auto index = co_await bao.leader(std::move(leader));
-  if (!index) {
-    co_return index.error();
-  }
+  CO_RETURN_IF_ERROR(index);
   co_return index->applied_index;
 }
 
@@ -262,9 +256,7 @@ async::Task<Result<std::uint64_t>> commit_now(const Sources& sources,
                                               bao::Endpoint leader,
                                               Access& access) {
   const auto token = co_await token_for(sources, cluster, leader, access);
-  if (!token) {
-    co_return token.error();
-  }
+  CO_RETURN_IF_ERROR(token);
   auto index = co_await make_commit(sources.bao, std::move(cluster), std::move(leader), *token);
   if (!index) {
     access.token.reset();

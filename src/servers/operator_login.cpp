@@ -29,9 +29,7 @@ async::Task<Result<OperatorLogin>> root_login(kube::Api& api, api::Cluster clust
   if (secret.is(ErrorKind::NotFound)) {
     co_return no_root_token();
   }
-  if (!secret) {
-    co_return secret.error();
-  }
+  CO_RETURN_IF_ERROR(secret);
   const auto encoded = kube::text_at(*secret, {"data", "token"});
   auto token = base64_decode(encoded);
   if (!is_ours(*secret, cluster) || !token || token.value().empty()) {
@@ -56,9 +54,7 @@ async::Task<Result<Sensitive<std::string>>> own_jwt(kube::Api& api,
   std::string subresource = "token";
   const auto answer =
       co_await api.post(std::move(account), std::move(subresource), std::move(body));
-  if (!answer) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return Sensitive<std::string>(std::string(kube::text_at(*answer, {"status", "token"})));
 }
 
@@ -82,9 +78,7 @@ async::Task<Result<OperatorLogin>> operator_login(kube::Api& api,
   }
   std::string audience = api::operator_audience(cluster, identity.audience);
   auto jwt = co_await own_jwt(api, std::move(audience), std::move(identity));
-  if (!jwt) {
-    co_return jwt.error();
-  }
+  CO_RETURN_IF_ERROR(jwt);
   std::string first_mount(api::kLoginMount);
   std::string role(kRole);
   auto answer = co_await bao.login_jwt(at, std::move(first_mount), std::move(role), *jwt);
@@ -98,9 +92,7 @@ async::Task<Result<OperatorLogin>> operator_login(kube::Api& api,
       answer = std::move(second);
     }
   }
-  if (!answer) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   OperatorLogin login;
   login.keys_outdated = refused;
   login.token = std::move(answer->token);

@@ -62,17 +62,7 @@ void add_lonely_manifests(const KeyScope& scope,
 
 }  // namespace
 
-std::string_view to_string(DeletionReason reason) {
-  switch (reason) {
-    case DeletionReason::TooMany:
-      return "TooMany";
-    case DeletionReason::TooOld:
-      return "TooOld";
-    case DeletionReason::LonelyManifest:
-      return "LonelyManifest";
-  }
-  return "";
-}
+std::string_view to_string(DeletionReason reason) { return enum_name(reason); }
 
 bool is_verified(const KeyScope& scope, const StoredObject& object) {
   const auto& manifest = object.manifest;

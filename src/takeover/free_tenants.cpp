@@ -22,9 +22,7 @@ async::Task<Result<Done>> TakeOver::free_tenants_of(kube::Resource kind) {
   if (tenants.is(ErrorKind::NotFound)) {
     co_return Done{};  // the API server does not know the kind
   }
-  if (!tenants) {
-    co_return tenants.error();
-  }
+  CO_RETURN_IF_ERROR(tenants);
   for (const auto& tenant : *tenants) {
     auto patch = tenants::without_others_finalizer(tenant);
     if (!patch) {

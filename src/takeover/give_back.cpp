@@ -31,9 +31,7 @@ Object marks_of(const Object& account) {
 
 async::Task<Result<Done>> TakeOver::give_back_once() {
   auto noted = co_await read_note();
-  if (!noted) {
-    co_return noted.error();
-  }
+  CO_RETURN_IF_ERROR(noted);
   if (noted->empty()) {
     say("Nothing was taken over: there is nothing to give back.");
     co_return Done{};
@@ -85,9 +83,7 @@ async::Task<Result<Done>> TakeOver::await_own_end() {
                                  "app.kubernetes.io/component=controller,"
                                  "app.kubernetes.io/instance=" +
                                      release_.name);
-  if (!pods) {
-    co_return pods.error();
-  }
+  CO_RETURN_IF_ERROR(pods);
   co_return pods->empty() ? Result<Done>(Done{})
                           : Result<Done>(not_ended("pod " + kube::key_of(pods->front()).name +
                                                    " of this release has not ended yet"));
@@ -102,9 +98,7 @@ async::Task<Result<Done>> TakeOver::bind_again(Object bindings) {
     Object body = entry.value().get_object();
     const auto made =
         co_await api_.apply(Ref{api::kAdmissionBindings, {"", name}}, std::move(body), as_helm());
-    if (!made) {
-      co_return made.error();
-    }
+    CO_RETURN_IF_ERROR(made);
     say("Binding " + name + " of an admission policy is back.");
   }
   co_return Done{};

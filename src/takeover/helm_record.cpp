@@ -213,9 +213,7 @@ Result<std::string> record_keeping(std::string_view release,
   }
   record.get_object()["manifest"] = after;
   const auto again = zipped(kube::json::serialize(record));
-  if (!again) {
-    return again.error();
-  }
+  RETURN_IF_ERROR(again);
   return base64_encode(base64_encode(*again));
 }
 

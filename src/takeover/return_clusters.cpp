@@ -125,9 +125,7 @@ async::Task<Result<Done>> TakeOver::return_cluster(ObjectKey key) {
 async::Task<Result<Done>> TakeOver::return_servers(ObjectKey cluster) {
   std::string selector = std::string(api::kClusterLabel) + "=" + cluster.name;
   const auto sets = co_await all(kube::kStatefulSets, cluster.namespace_, std::move(selector));
-  if (!sets) {
-    co_return sets.error();
-  }
+  CO_RETURN_IF_ERROR(sets);
   for (const auto& listed : *sets) {
     const kube::Ref ref{kube::kStatefulSets, kube::key_of(listed)};
     auto set = co_await api_.get(ref);

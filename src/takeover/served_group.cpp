@@ -13,9 +13,7 @@ async::Task<Result<Done>> TakeOver::check_group() {
   if (others.is(ErrorKind::NotFound)) {
     co_return Done{};  // the API server does not know the group
   }
-  if (!others) {
-    co_return others.error();
-  }
+  CO_RETURN_IF_ERROR(others);
   if (others->empty()) {
     co_return Done{};
   }

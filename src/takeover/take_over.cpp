@@ -80,9 +80,7 @@ async::Task<Result<Done>> TakeOver::repeat(Step step) {
 
 async::Task<Result<Done>> TakeOver::take_once() {
   auto deployments = co_await all(api::kDeployments, "", "");
-  if (!deployments) {
-    co_return deployments.error();
-  }
+  CO_RETURN_IF_ERROR(deployments);
   OtherDeployments found = other_deployments(std::move(deployments).value(), release_);
   const auto identity = check_identity(found, release_);
   if (!identity) {
@@ -95,9 +93,7 @@ async::Task<Result<Done>> TakeOver::take_once() {
     }
   }
   auto bindings = co_await all(api::kAdmissionBindings, "", "");
-  if (!bindings) {
-    co_return bindings.error();
-  }
+  CO_RETURN_IF_ERROR(bindings);
   std::erase_if(*bindings, [](const Object& one) { return !api::is_others_policy(one); });
   const auto account =
       co_await api_.get(Ref{kube::kServiceAccounts, {release_.ns, release_.service_account}});
@@ -106,9 +102,7 @@ async::Task<Result<Done>> TakeOver::take_once() {
   }
   const bool foreign = account && belongs_to_other(*account, found, release_);
   auto noted = co_await read_note();
-  if (!noted) {
-    co_return noted.error();
-  }
+  CO_RETURN_IF_ERROR(noted);
   if (account && !foreign && !noted->account.empty()) {  // an earlier run has taken it
     const auto released = co_await release_account_fields(*account);
     if (!released) {
@@ -212,9 +206,7 @@ async::Task<Result<Done>> TakeOver::await_end(std::vector<Object> deployments) {
     co_return Done{};
   }
   const auto pods = co_await all(kube::kPods, release_.ns, "");
-  if (!pods) {
-    co_return pods.error();
-  }
+  CO_RETURN_IF_ERROR(pods);
   for (const auto& deployment : deployments) {
     const auto left = pods_of(deployment, *pods);
     if (!left.empty()) {
@@ -247,9 +239,7 @@ async::Task<Result<Done>> TakeOver::unbind(std::vector<Object> bindings) {
 async::Task<Result<Done>> TakeOver::free_lease(std::vector<Object> deployments) {
   const ObjectKey key{release_.ns, std::string(kLease)};
   auto lease = co_await kube::get_lease(api_, key);
-  if (!lease) {
-    co_return lease.error();
-  }
+  CO_RETURN_IF_ERROR(lease);
   if (!*lease || !is_held_by((*lease)->holder, deployments)) {
     co_return Done{};
   }
@@ -267,9 +257,7 @@ async::Task<Result<std::vector<Object>>> TakeOver::all(kube::Resource resource,
                                                        std::string ns,
                                                        std::string selector) {
   auto listed = co_await kube::list_whole(api_, resource, std::move(ns), std::move(selector));
-  if (!listed) {
-    co_return listed.error();
-  }
+  CO_RETURN_IF_ERROR(listed);
   co_return std::move(listed->items);
 }
 

@@ -44,12 +44,12 @@ void log_tenant_trouble(const Error& error) {
 
 Tenants::Tenants(kube::Api& api,
                  async::Clock& clock,
-                 const OperatorOptions& options,
+                 TenantOptions options,
                  std::function<void(workload::Notice)> notify,
                  std::function<bool()> may_write)
     : api_(api),
       clock_(clock),
-      options_(options),
+      options_(std::move(options)),
       notify_(std::move(notify)),
       may_write_(std::move(may_write)) {}
 
@@ -73,9 +73,7 @@ async::Task<void> Tenants::run() {
 async::Task<Result<Done>> Tenants::work_and_watch() {
   auto listed =
       co_await kube::list_whole(api_, kube::kOpenBaoTenants, options_.watch_namespace, "");
-  if (!listed) {
-    co_return listed.error();
-  }
+  CO_RETURN_IF_ERROR(listed);
   kube::WatchOptions watch;
   watch.resource_version = listed->resource_version;
   const auto worked = co_await round(std::move(listed->items));
@@ -88,9 +86,7 @@ async::Task<Result<Done>> Tenants::work_and_watch() {
                                            : options_.watch_length;
   watch.timeout = std::min(longest, options_.watch_length);
   auto stream = co_await api_.watch(kube::kOpenBaoTenants, options_.watch_namespace, watch);
-  if (!stream) {
-    co_return stream.error();
-  }
+  CO_RETURN_IF_ERROR(stream);
   while (true) {
     const auto event = co_await stream.value()->next();
     if (!event) {
@@ -142,9 +138,7 @@ async::Task<Result<Done>> Tenants::look() {
   for (const auto& part : parts) {
     std::string selector(kTenantPartSelector);
     auto listed = co_await kube::list_whole(api_, part.resource, "", std::move(selector));
-    if (!listed) {
-      co_return listed.error();
-    }
+    CO_RETURN_IF_ERROR(listed);
     for (auto& object : listed->items) {
       kube::Ref ref{part.resource, kube::key_of(object)};
       if (ref.key.name == part.name) {
@@ -155,9 +149,7 @@ async::Task<Result<Done>> Tenants::look() {
   if (options_.tenants == TenantWork::All) {
     std::string selector = restricted_selector();
     const auto listed = co_await kube::list_whole(api_, kube::kNamespaces, "", std::move(selector));
-    if (!listed) {
-      co_return listed.error();
-    }
+    CO_RETURN_IF_ERROR(listed);
     for (const auto& object : listed->items) {
       found_.restricted.insert(kube::key_of(object).name);
     }
@@ -210,9 +202,7 @@ async::Task<Result<Done>> Tenants::write_part(kube::Ref ref, kube::Object wanted
   kube::WriteOptions options = as_provisioner();
   options.force = true;
   const auto applied = co_await api_.apply(ref, wanted, std::move(options));
-  if (!applied) {
-    co_return applied.error();
-  }
+  CO_RETURN_IF_ERROR(applied);
   written_[ref] = digest_of_part(wanted, *applied);
   co_return Done{};
 }

@@ -137,9 +137,7 @@ async::Task<Result<NextPass>> Reconciler::reconcile(ClusterKey key) {
     co_return NextPass{std::chrono::hours{24 * 365}};
   }
   auto cluster = api::parse_cluster(kube::Store::parse(*cached));
-  if (!cluster) {
-    co_return cluster.error();
-  }
+  CO_RETURN_IF_ERROR(cluster);
   auto& slot = memories_[key];
   if (slot == nullptr || slot->uid != cluster->uid) {
     if (slot != nullptr) {

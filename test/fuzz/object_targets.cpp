@@ -1,6 +1,5 @@
 // Kubernetes objects, without the schema that an API server would apply first: it may be outdated,
 // and it does not look into free-form fields.
-#include "app/commands/yaml_text.hpp"
 #include "fuzz/target.hpp"
 #include "job/snapshot/upload_time.hpp"
 #include "plugin/report/gzip.hpp"
@@ -17,6 +16,7 @@
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/async/changes.hpp"
 #include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/yaml.hpp"
 #include "baokeeper/kube/store.hpp"
 #include "baokeeper/resources/accepted.hpp"
 #include "baokeeper/resources/catalog.hpp"
@@ -122,7 +122,7 @@ void watched_object(std::string_view bytes) {
   const kube::Object object = object_in(bytes);
   (void)resources::parse_accepted(object);
   (void)job::reading_time_of(object);
-  (void)app::yaml_text(plugin::redacted_object(object));
+  (void)yaml_text(plugin::redacted_object(object));
   boost::asio::io_context context{1};
   async::Changes changes(context);
   kube::Store store(changes);

@@ -9,6 +9,7 @@ function(baokeeper_simulation name)
     return()
   endif()
   add_library(sim_${name} STATIC ${sources})
+  set_target_properties(sim_${name} PROPERTIES UNITY_BUILD_BATCH_SIZE 0)  # one unit, as for a module
   target_include_directories(sim_${name} PUBLIC ${CMAKE_SOURCE_DIR}/test)
   target_link_libraries(sim_${name} PUBLIC ${S_DEPENDS})
 endfunction()

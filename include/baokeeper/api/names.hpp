@@ -29,7 +29,6 @@ inline constexpr std::string_view kSealKeyAcceptedAnnotation = "openbao.org/seal
 inline constexpr std::string_view kPodAwaitedAnnotation = "openbao.org/pod-awaited";
 /// A person's word that they sent the Raft autopilot settings with this hash themselves.
 inline constexpr std::string_view kAutopilotSentAnnotation = "openbao.org/autopilot-sent";
-inline constexpr std::string_view kTlsCertHashAnnotation = "openbao.org/tls-cert-hash";
 /// 16 hex digits of the SHA-256 of an object as we rendered it (its data left out for Secrets):
 /// equal means nothing to apply.
 inline constexpr std::string_view kRenderedHashAnnotation = "openbao.org/rendered-hash";
@@ -107,16 +106,12 @@ std::string pod_host(const Cluster& cluster, std::string_view revision, std::int
 std::string pod_host(const Cluster& cluster, std::int64_t ordinal);
 /// What follows the pod's name in it: <c>.<ns>.svc
 std::string raft_domain(const Cluster& cluster);
-/// https://<pod host>:8200, or http:// without TLS.
-std::string pod_url(const Cluster& cluster, std::int64_t ordinal);
 /// The server name in every server's certificate, for those who dial pod addresses:
 /// openbao-cluster-<c>.local
 std::string tls_server_name(const Cluster& cluster);
 
 /// <c>-config-<16 digits of the configuration's hash>: what a pod reads never changes under it.
 std::string config_map_name(const Cluster& cluster, std::string_view config_hash);
-/// The digits in such a name; nothing in another one.
-std::optional<std::string> hash_of_config_map(const Cluster& cluster, std::string_view name);
 /// Whether a configuration of servers has this name: such a one, or one that another operator gave.
 bool is_config_map_name(const Cluster& cluster, std::string_view name);
 /// <c>-accepted, or <c>-accepted-<revision>: the pod template and the configuration that a

@@ -20,11 +20,8 @@ enum class Naming { None, Voter, NonVoter, Later };
 /// `members`: names with blanks between them.
 Naming naming_of(std::string_view members, std::string_view name);
 
-/// Where a server's pod has the blocks of `retry_join` for servers elsewhere.
-inline constexpr std::string_view kJoinFile = "/etc/bao/members/join";
-
 /// The server's configuration with the line that makes it join without a vote, and with `join`, the
-/// blocks of that file. One that has data does not read them.
+/// `retry_join` blocks for servers elsewhere. One that has data does not read them.
 std::string joining_without_vote(std::string config, std::string_view join = {});
 
 }  // namespace baokeeper

@@ -58,3 +58,20 @@ struct Done {
 };
 
 }  // namespace baokeeper
+
+/// Leaves the function with the error of `result`, if it has one. `result` must be a variable:
+/// taking its address rejects a call, which would run twice.
+#define RETURN_IF_ERROR(result) \
+  do {                          \
+    if (!(&(result))->ok()) {   \
+      return (result).error();  \
+    }                           \
+  } while (false)
+
+/// The same in a coroutine.
+#define CO_RETURN_IF_ERROR(result) \
+  do {                             \
+    if (!(&(result))->ok()) {      \
+      co_return (result).error();  \
+    }                              \
+  } while (false)

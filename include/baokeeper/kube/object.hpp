@@ -4,6 +4,7 @@
 #pragma once
 
 #include "baokeeper/base/cluster_key.hpp"
+#include "baokeeper/base/json.hpp"
 
 #include <boost/json.hpp>
 
@@ -15,24 +16,13 @@ namespace baokeeper::kube {
 namespace json = boost::json;
 using Object = json::object;
 
-/// The value at a path of member names, or null: at(object, {"metadata", "labels", "app"}). Never
-/// throws.
-const json::value& at(const Object& object, std::initializer_list<std::string_view> path);
-/// The string at `path`, or "" when absent or of another type.
-std::string_view text_at(const Object& object, std::initializer_list<std::string_view> path);
-/// The integer at `path`, or `otherwise`.
-std::int64_t number_at(const Object& object,
-                       std::initializer_list<std::string_view> path,
-                       std::int64_t otherwise = 0);
-/// The boolean at `path`, or `otherwise`.
-bool flag_at(const Object& object,
-             std::initializer_list<std::string_view> path,
-             bool otherwise = false);
-/// The object or array at `path`, or an empty one.
-const Object& object_at(const Object& object, std::initializer_list<std::string_view> path);
-const json::array& array_at(const Object& object, std::initializer_list<std::string_view> path);
-/// The object at `path`, made (with all parents) where absent or of another type.
-Object& make_at(Object& object, std::initializer_list<std::string_view> path);
+using json_members::array_at;
+using json_members::at;
+using json_members::flag_at;
+using json_members::make_at;
+using json_members::number_at;
+using json_members::object_at;
+using json_members::text_at;
 
 /// metadata.namespace and metadata.name.
 ObjectKey key_of(const Object& object);

@@ -2,6 +2,7 @@
 // nothing in it can do worse than an Error.
 #pragma once
 
+#include "baokeeper/base/enum_names.hpp"
 #include "baokeeper/base/result.hpp"
 #include "baokeeper/base/sensitive.hpp"
 
@@ -39,14 +40,15 @@ Result<Certificate> parse_certificate(std::string_view pem);
 /// True when `key_pem` is the private key of the first certificate of `certificate_pem`.
 bool key_belongs_to(std::string_view certificate_pem, const Sensitive<std::string>& key_pem);
 
-enum class ReissueReason {
-  CertificateMalformed,  // not a certificate
-  KeyMismatch,           // the key is not the certificate's, or none
-  AuthorityChanged,      // not signed by the CA that clients are told to trust
-  NameMissing,           // an expected name is absent; more names than expected do no harm
-  NotYetValid,           // the clock went back, or somebody else made it
-  RotationDue,           // the remaining life is shorter than the rotation period
-};
+BOOST_DEFINE_ENUM_CLASS(
+    ReissueReason,
+    CertificateMalformed,  // not a certificate
+    KeyMismatch,           // the key is not the certificate's, or none
+    AuthorityChanged,      // not signed by the CA that clients are told to trust
+    NameMissing,           // an expected name is absent; more names than expected do no harm
+    NotYetValid,           // the clock went back, or somebody else made it
+    RotationDue            // the remaining life is shorter than the rotation period
+)
 
 std::string_view to_string(ReissueReason reason);
 

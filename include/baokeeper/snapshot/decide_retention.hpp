@@ -3,6 +3,7 @@
 // of their own, of the same size, so that a week of upgrades does not push out the nightly ones.
 #pragma once
 
+#include "baokeeper/base/enum_names.hpp"
 #include "baokeeper/snapshot/manifest.hpp"
 #include "baokeeper/snapshot/object_key.hpp"
 
@@ -28,11 +29,11 @@ struct StoredObject {
   std::optional<Manifest> manifest;
 };
 
-enum class DeletionReason {
-  TooMany,         // enough verified ones are newer
-  TooOld,          // older than it may get
-  LonelyManifest,  // a manifest whose snapshot is gone
-};
+BOOST_DEFINE_ENUM_CLASS(DeletionReason,
+                        TooMany,        // enough verified ones are newer
+                        TooOld,         // older than it may get
+                        LonelyManifest  // a manifest whose snapshot is gone
+)
 
 std::string_view to_string(DeletionReason reason);
 

@@ -1,6 +1,8 @@
 // What the bytes of a snapshot turned out to be. Pure.
 #pragma once
 
+#include "baokeeper/base/enum_names.hpp"
+
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -9,21 +11,22 @@
 namespace baokeeper::snapshot {
 
 /// Why bytes are not a snapshot that a server would take back. A closed set.
-enum class Doubt {
-  NotGzip,           // does not begin as a snapshot does
-  Damaged,           // cannot be decompressed, or gives other bytes than were compressed
-  Truncated,         // ends too early
-  TrailingBytes,     // goes on after its end
-  NotTar,            // what is compressed is no tar archive, or a damaged one
-  UnexpectedMember,  // holds a file that a snapshot does not have
-  DuplicateMember,   // holds a file twice
-  MissingMember,     // lacks a file
-  TooLarge,          // larger than is allowed, as a whole or in one file
-  MetaUnreadable,    // meta.json does not say what it must
-  SizeMismatch,      // state.bin has another size than meta.json says
-  SumsUnreadable,    // SHA256SUMS does not name meta.json and state.bin, and nothing else
-  SumMismatch,       // a file has another checksum than SHA256SUMS says
-};
+BOOST_DEFINE_ENUM_CLASS(
+    Doubt,
+    NotGzip,           // does not begin as a snapshot does
+    Damaged,           // cannot be decompressed, or gives other bytes than were compressed
+    Truncated,         // ends too early
+    TrailingBytes,     // goes on after its end
+    NotTar,            // what is compressed is no tar archive, or a damaged one
+    UnexpectedMember,  // holds a file that a snapshot does not have
+    DuplicateMember,   // holds a file twice
+    MissingMember,     // lacks a file
+    TooLarge,          // larger than is allowed, as a whole or in one file
+    MetaUnreadable,    // meta.json does not say what it must
+    SizeMismatch,      // state.bin has another size than meta.json says
+    SumsUnreadable,    // SHA256SUMS does not name meta.json and state.bin, and nothing else
+    SumMismatch        // a file has another checksum than SHA256SUMS says
+)
 
 /// CamelCase name, fit for a condition reason.
 std::string_view to_string(Doubt doubt);

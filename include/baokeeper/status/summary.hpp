@@ -1,6 +1,6 @@
 // What status says about a cluster: phase, conditions, counts. Pure: facts in, status out; equal
 // facts give an equal status, so that nothing is written when nothing changed. Types and reasons:
-// api/conditions.hpp; order of precedence: spec operations-lifecycle §10.
+// api/conditions.hpp. Where several problems are found, Degraded has the reason of the first.
 #pragma once
 
 #include "baokeeper/api/cluster.hpp"

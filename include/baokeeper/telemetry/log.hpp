@@ -26,8 +26,8 @@ void set_level(Level level);
 /// For tests: lines go to `sink` instead of stderr until reset with nullptr.
 void capture(std::vector<std::string>* sink);
 
-/// The audit line of spec operations-lifecycle §6: message "Operator audit event", audit="true",
-/// event_type, cluster_namespace, cluster_name.
+/// The audit line that log filters of this API expect: message "Operator audit event",
+/// audit="true", event_type, cluster_namespace, cluster_name.
 void audit(std::string_view event_type,
            std::string_view cluster_namespace,
            std::string_view cluster_name,

@@ -1,5 +1,5 @@
 // Metrics: rows of a catalogue, values in a registry, text exposition format 0.0.4. Names and
-// labels: spec operations-lifecycle §12. Adding one = one row in src/telemetry/catalog.cpp. Reactor
+// labels: docs/metrics.md. Adding one = one row in src/telemetry/catalog.cpp. Reactor
 // thread only.
 #pragma once
 

@@ -16,11 +16,18 @@
 
 namespace baokeeper::tenants {
 
+struct TenantOptions {
+  TenantWork tenants = TenantWork::None;
+  std::string watch_namespace;  // "" = all namespaces
+  std::chrono::seconds watch_length{};
+  workload::Settings settings;
+};
+
 class Tenants {
  public:
   Tenants(kube::Api& api,
           async::Clock& clock,
-          const OperatorOptions& options,
+          TenantOptions options,
           std::function<void(workload::Notice)> notify,
           std::function<bool()> may_write);
 
@@ -45,7 +52,7 @@ class Tenants {
 
   kube::Api& api_;
   async::Clock& clock_;
-  const OperatorOptions& options_;
+  TenantOptions options_;
   std::function<void(workload::Notice)> notify_;
   std::function<bool()> may_write_;
   Found found_;

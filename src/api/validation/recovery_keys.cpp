@@ -5,6 +5,7 @@
 #include "pgp_key.hpp"
 
 #include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/text.hpp"
 
 #include <fmt/format.h>
 
@@ -13,14 +14,6 @@
 
 namespace baokeeper::api {
 namespace {
-
-std::string lower(std::string_view text) {
-  std::string result(text);
-  std::transform(result.begin(), result.end(), result.begin(), [](unsigned char c) {
-    return static_cast<char>(std::tolower(c));
-  });
-  return result;
-}
 
 void check_recipient(const Object& recipient,
                      const std::string& path,

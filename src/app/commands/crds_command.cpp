@@ -2,8 +2,8 @@
 // runs `apply` before each installation and upgrade. Exit codes: 0: served; 1: not.
 #include "../api_group_flag.hpp"
 #include "api_command.hpp"
-#include "yaml_text.hpp"
 
+#include "baokeeper/base/yaml.hpp"
 #include "baokeeper/crds/definition_installer.hpp"
 #include "baokeeper/crds/definitions.hpp"
 
@@ -58,7 +58,7 @@ int apply_definitions(JobProcess& process, kube::Api& api, async::Duration patie
 
 int print_definitions() {
   for (const auto& definition : crds::definitions()) {
-    const std::string text = yaml_text(definition);
+    const std::string text = "---\n" + yaml_text(definition, YamlStyle::Quoted);
     std::fwrite(text.data(), 1, text.size(), stdout);
   }
   return std::fflush(stdout) == 0 ? 0 : 1;

@@ -19,13 +19,9 @@ std::string from_environment(std::string_view name) {
 Result<std::unique_ptr<objectstore::Store>> open_job_store(JobProcess& process,
                                                            const job::StoreFlags& flags) {
   const auto files = job::read_credential_files(flags.credentials_dir);
-  if (!files.ok()) {
-    return files.error();
-  }
+  RETURN_IF_ERROR(files);
   auto target = job::make_target(flags, *files, from_environment);
-  if (!target.ok()) {
-    return target.error();
-  }
+  RETURN_IF_ERROR(target);
   for (const auto& warning : job::warnings(flags)) {
     telemetry::log(telemetry::Level::Warning, warning);
   }

@@ -60,20 +60,14 @@ class Process {
   Result<Done> assemble() {
     auto config =
         kube::load_config({flags_.kubeconfig, flags_.context}, kube::process_environment());
-    if (!config) {
-      return config.error();
-    }
+    RETURN_IF_ERROR(config);
     kube::HttpApiOptions api_options;
     api_options.seed = seed_;
     auto api = kube::HttpApi::open(clock_, api_http_, config.value(), api_options);
-    if (!api) {
-      return api.error();
-    }
+    RETURN_IF_ERROR(api);
     api_ = std::move(api).value();
     auto lease_api = kube::HttpApi::open(clock_, lease_http_, config.value(), api_options);
-    if (!lease_api) {
-      return lease_api.error();
-    }
+    RETURN_IF_ERROR(lease_api);
     lease_api_ = std::move(lease_api).value();
     metrics_access_ = std::make_unique<MetricsAccess>(*api_, clock_);
     options_.seed = seed_;
@@ -103,28 +97,20 @@ class Process {
 
   Result<Done> open_endpoints() {
     auto health = listen_options(flags_.health_bind_address);
-    if (!health) {
-      return health.error();
-    }
+    RETURN_IF_ERROR(health);
     if (health->port != 0) {
       HealthAnswers answers{[this] { return program_->synced(); }};
       health_server_ = std::make_unique<net::HttpServer>(
           context_, clock_, std::move(*health), health_handler(std::move(answers)));
       const auto bound = health_server_->listen();
-      if (!bound) {
-        return bound.error();
-      }
+      RETURN_IF_ERROR(bound);
     }
     auto metrics = listen_options(flags_.metrics_bind_address);
-    if (!metrics) {
-      return metrics.error();
-    }
+    RETURN_IF_ERROR(metrics);
     if (metrics->port != 0) {
       if (flags_.metrics_secure) {
         auto certificate = MetricsCertificate::open(clock_, certificate_files());
-        if (!certificate) {
-          return certificate.error();
-        }
+        RETURN_IF_ERROR(certificate);
         metrics_certificate_ = std::move(certificate).value();
         metrics->tls = metrics_certificate_->current();
       }
@@ -134,9 +120,7 @@ class Process {
           std::move(*metrics),
           metrics_handler(metrics_, flags_.metrics_secure ? metrics_access_.get() : nullptr));
       const auto bound = metrics_server_->listen();
-      if (!bound) {
-        return bound.error();
-      }
+      RETURN_IF_ERROR(bound);
     }
     return Done{};
   }

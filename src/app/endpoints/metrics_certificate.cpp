@@ -27,9 +27,7 @@ Result<std::unique_ptr<MetricsCertificate>> MetricsCertificate::open(async::Cloc
                                                                      CertificateFiles files) {
   std::unique_ptr<MetricsCertificate> made(new MetricsCertificate(clock, std::move(files)));
   const auto first = made->refresh();
-  if (!first) {
-    return first.error();
-  }
+  RETURN_IF_ERROR(first);
   return made;
 }
 
@@ -37,13 +35,9 @@ Result<net::TlsMaterial> MetricsCertificate::material() {
   net::TlsMaterial material;
   if (!files_.certificate.empty()) {
     auto certificate = read(files_.certificate);
-    if (!certificate) {
-      return certificate.error();
-    }
+    RETURN_IF_ERROR(certificate);
     auto key = read(files_.key);
-    if (!key) {
-      return key.error();
-    }
+    RETURN_IF_ERROR(key);
     material.certificate = std::move(certificate).value();
     material.key = Sensitive<std::string>(std::move(key).value());
     return material;
@@ -54,13 +48,9 @@ Result<net::TlsMaterial> MetricsCertificate::material() {
   }
   const pki::SubjectNames names{{"localhost", "baokeeper-metrics"}, {"127.0.0.1"}};
   auto made = pki::self_signed_certificate(names, "baokeeper-metrics", now);
-  if (!made) {
-    return made.error();
-  }
+  RETURN_IF_ERROR(made);
   const auto certificate = pki::parse_certificate(made->certificate_pem);
-  if (!certificate) {
-    return certificate.error();
-  }
+  RETURN_IF_ERROR(certificate);
   remake_at_ = now + (certificate->not_after - now) * 2 / 3;
   material.certificate = made->certificate_pem;
   material.key = made->key_pem;
@@ -69,9 +59,7 @@ Result<net::TlsMaterial> MetricsCertificate::material() {
 
 Result<bool> MetricsCertificate::refresh() {
   auto found = material();
-  if (!found) {
-    return found.error();
-  }
+  RETURN_IF_ERROR(found);
   if (context_ != nullptr && found.value() == loaded_) {
     return false;
   }

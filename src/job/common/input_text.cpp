@@ -11,7 +11,7 @@ Error bad_input(std::string message) {
   return make_error(ErrorKind::Misconfigured, std::move(message), "BadInput");
 }
 
-std::string trimmed(std::string text) {
+std::string without_outer_controls(std::string text) {
   const auto blank = [](unsigned char c) { return c <= ' '; };
   text.erase(std::find_if_not(text.rbegin(), text.rend(), blank).base(), text.end());
   text.erase(text.begin(), std::find_if_not(text.begin(), text.end(), blank));
@@ -23,7 +23,7 @@ Result<std::string> text_of(const std::string& path, const std::string& flag) {
   if (!read.ok()) {
     return bad_input(flag + ": " + read.error().message);
   }
-  auto text = trimmed(std::move(read).value());
+  auto text = without_outer_controls(std::move(read).value());
   if (text.empty()) {
     return bad_input(flag + ": " + path + " is empty");
   }

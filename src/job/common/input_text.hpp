@@ -12,7 +12,7 @@ namespace baokeeper::job {
 Error bad_input(std::string message);
 
 /// Without blanks around it.
-std::string trimmed(std::string text);
+std::string without_outer_controls(std::string text);
 
 /// The file's text, trimmed; an error where that is nothing. `flag` is for the message, which never
 /// names content.

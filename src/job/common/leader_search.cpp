@@ -50,9 +50,7 @@ async::Task<Result<bao::Health>> LeaderSearch::confirm(bao::Endpoint at, bao::He
   auto asking = client_.leader(at);
   const auto leader =
       co_await async::with_deadline(clock_, clock_.now() + kSearchLook, std::move(asking));
-  if (!leader.ok()) {
-    co_return leader.error();
-  }
+  CO_RETURN_IF_ERROR(leader);
   if (!leader->is_self) {
     co_return no_leader("NoLeader", at.text() + " is active, but does not lead");
   }

@@ -11,9 +11,7 @@ Result<LoginInputs> read_login(const LoginFlags& flags) {
   }
   auto secret = by_role ? text_of(flags.token_file, "--token-file")
                         : text_of(flags.bao_token_file, "--bao-token-file");
-  if (!secret.ok()) {
-    return secret.error();
-  }
+  RETURN_IF_ERROR(secret);
   return LoginInputs{flags.mount, flags.role, Sensitive<std::string>(std::move(secret).value())};
 }
 

@@ -50,9 +50,7 @@ Result<std::shared_ptr<const std::string>> read_roots(const ServerFlags& flags) 
   std::shared_ptr<const std::string> roots;
   if (flags.tls) {
     auto pem = text_of(flags.ca_file, "--ca-file");
-    if (!pem.ok()) {
-      return pem.error();
-    }
+    RETURN_IF_ERROR(pem);
     roots = std::make_shared<const std::string>(std::move(pem).value());
   }
   return roots;

@@ -43,15 +43,11 @@ async::Task<Result<std::string>> get_text(objectstore::Store& store,
                                           std::string key,
                                           std::size_t limit) {
   const auto download = co_await store.get_stream(key);
-  if (!download.ok()) {
-    co_return download.error();
-  }
+  CO_RETURN_IF_ERROR(download);
   std::string text;
   for (;;) {
     const auto piece = co_await (*download)->next();
-    if (!piece.ok()) {
-      co_return piece.error();
-    }
+    CO_RETURN_IF_ERROR(piece);
     if (piece->empty()) {
       co_return text;
     }

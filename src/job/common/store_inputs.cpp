@@ -215,7 +215,7 @@ Result<CredentialFiles> read_credential_files(const std::string& directory) {
     if (!read.ok()) {
       return bad_input("--credentials-dir: " + read.error().message);
     }
-    auto text = trimmed(std::move(read).value());
+    auto text = without_outer_controls(std::move(read).value());
     if (!text.empty()) {
       files.emplace(name, Sensitive<std::string>(std::move(text)));
     }
@@ -239,9 +239,7 @@ Result<objectstore::Target> make_target(const StoreFlags& flags,
     return *error;
   }
   auto signed_with = credentials(*provider, flags, files, environment);
-  if (!signed_with.ok()) {
-    return signed_with.error();
-  }
+  RETURN_IF_ERROR(signed_with);
   const auto& region = content(files, "region");
   const bool of_file = flags.region.empty() || (flags.region == kUsualRegion && !region.empty());
   objectstore::Target target;

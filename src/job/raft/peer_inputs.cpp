@@ -60,13 +60,9 @@ Result<PeerInputs> make_inputs(const PeerFlags& flags,
   auto pods = flags.blue;
   pods.insert(pods.end(), flags.green.begin(), flags.green.end());
   auto servers = make_servers(flags.servers, pods, ca_pem);
-  if (!servers.ok()) {
-    return servers.error();
-  }
+  RETURN_IF_ERROR(servers);
   const auto timeout = parse_timeout(flags.timeout);
-  if (!timeout.ok()) {
-    return timeout.error();
-  }
+  RETURN_IF_ERROR(timeout);
   return PeerInputs{.action = flags.action,
                     .operation = flags.operation,
                     .servers = std::move(servers).value(),
@@ -86,13 +82,9 @@ Result<PeerInputs> read_inputs(const PeerFlags& flags) {
     return bad_input("--role is missing");
   }
   auto login = read_login(flags.login);
-  if (!login.ok()) {
-    return login.error();
-  }
+  RETURN_IF_ERROR(login);
   auto roots = read_roots(flags.servers);
-  if (!roots.ok()) {
-    return roots.error();
-  }
+  RETURN_IF_ERROR(roots);
   return make_inputs(flags, std::move(login).value(), std::move(roots).value());
 }
 

@@ -13,7 +13,7 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 
-constexpr seconds kCall{5};                  // one question before the step-down
+constexpr seconds kStepDownCall{5};          // one question before the step-down
 constexpr seconds kStepDownLook{1};          // one look at one server afterwards
 constexpr milliseconds kStepDownPause{250};  // between two looks, and before a retry
 
@@ -88,14 +88,14 @@ async::Task<void> StepDown::drive() {
 
 async::Task<void> StepDown::read_health() {
   auto call = client_.health(target());
-  const auto until = std::min(deadline_, clock_.now() + kCall);
+  const auto until = std::min(deadline_, clock_.now() + kStepDownCall);
   const auto health = co_await async::with_deadline(clock_, until, std::move(call));
   fsm_->health(active(health));
 }
 
 async::Task<void> StepDown::log_in() {
   auto call = client_.login_jwt(target(), inputs_.mount, inputs_.role, inputs_.jwt);
-  const auto until = std::min(deadline_, clock_.now() + kCall);
+  const auto until = std::min(deadline_, clock_.now() + kStepDownCall);
   auto login = co_await async::with_deadline(clock_, until, std::move(call));
   if (login.ok()) {
     token_ = std::move(login->token);
@@ -105,14 +105,14 @@ async::Task<void> StepDown::log_in() {
 
 async::Task<void> StepDown::read_leader() {
   auto call = client_.leader(target());
-  const auto until = std::min(deadline_, clock_.now() + kCall);
+  const auto until = std::min(deadline_, clock_.now() + kStepDownCall);
   const auto leader = co_await async::with_deadline(clock_, until, std::move(call));
   fsm_->leader(leader.ok() ? Result<bool>(leader->is_self) : Result<bool>(leader.error()));
 }
 
 async::Task<void> StepDown::send() {
   auto call = client_.step_down(target(), token_);
-  const auto until = std::min(deadline_, clock_.now() + kCall);
+  const auto until = std::min(deadline_, clock_.now() + kStepDownCall);
   const auto answer = co_await async::with_deadline(clock_, until, std::move(call));
   fsm_->stepped_down(answer);
 }

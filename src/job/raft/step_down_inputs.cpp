@@ -37,13 +37,9 @@ Result<StepDownInputs> make_inputs(const StepDownFlags& flags,
                                .server_name = flags.server_name,
                                .tls = flags.tls},
                               ca_pem);
-  if (!servers.ok()) {
-    return servers.error();
-  }
+  RETURN_IF_ERROR(servers);
   const auto timeout = parse_timeout(flags.timeout);
-  if (!timeout.ok()) {
-    return timeout.error();
-  }
+  RETURN_IF_ERROR(timeout);
   if (!servers->contains(flags.pod)) {
     return bad_input("--pod: " + flags.pod + " is none of the " + std::to_string(flags.servers) +
                      " servers of " +
@@ -60,13 +56,9 @@ Result<StepDownInputs> make_inputs(const StepDownFlags& flags,
 
 Result<StepDownInputs> read_inputs(const StepDownFlags& flags) {
   auto jwt = text_of(flags.token_file, "--token-file");
-  if (!jwt.ok()) {
-    return jwt.error();
-  }
+  RETURN_IF_ERROR(jwt);
   auto roots = read_roots({.ca_file = flags.ca_file, .tls = flags.tls});
-  if (!roots.ok()) {
-    return roots.error();
-  }
+  RETURN_IF_ERROR(roots);
   return make_inputs(
       flags, Sensitive<std::string>(std::move(jwt).value()), std::move(roots).value());
 }

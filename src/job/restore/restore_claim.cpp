@@ -146,9 +146,7 @@ async::Task<Result<api::Restore>> RestoreClaim::read_request() {
     const auto ask = [this, ref] { return kube_.get(ref); };
     auto asking = patiently(clock_, ask, kTriesAtApiServer);
     auto found = co_await std::move(asking);
-    if (!found.ok()) {
-      co_return found.error();
-    }
+    CO_RETURN_IF_ERROR(found);
     auto restore = api::parse_restore(std::move(found).value());
     if (!restore.ok() || !is_about_to_be_noted(*restore, inputs_) || clock_.now() >= until) {
       co_return restore;

@@ -36,9 +36,7 @@ Result<RestoreInputs> make_inputs(const RestoreFlags& flags,
     return *error;
   }
   auto servers = make_servers(flags.servers, ca_pem);
-  if (!servers.ok()) {
-    return servers.error();
-  }
+  RETURN_IF_ERROR(servers);
   if (!objectstore::is_key(flags.key)) {
     return bad_input("--key: \"" + flags.key + "\" is not a key of an object");
   }
@@ -51,9 +49,7 @@ Result<RestoreInputs> make_inputs(const RestoreFlags& flags,
                      " is not a time such as 2027-01-15T03:00:00Z");
   }
   const auto timeout = parse_timeout(flags.timeout);
-  if (!timeout.ok()) {
-    return timeout.error();
-  }
+  RETURN_IF_ERROR(timeout);
   return RestoreInputs{.operation = flags.operation,
                        .request = {flags.servers.ns, flags.request},
                        .ns = flags.servers.ns,
@@ -77,13 +73,9 @@ Result<RestoreInputs> make_inputs(const RestoreFlags& flags,
 
 Result<RestoreInputs> read_inputs(const RestoreFlags& flags) {
   auto login = read_login(flags.login);
-  if (!login.ok()) {
-    return login.error();
-  }
+  RETURN_IF_ERROR(login);
   auto roots = read_roots(flags.servers);
-  if (!roots.ok()) {
-    return roots.error();
-  }
+  RETURN_IF_ERROR(roots);
   return make_inputs(flags, std::move(login).value(), std::move(roots).value());
 }
 

@@ -30,9 +30,7 @@ async::Task<Result<Done>> Retention::run() {
     co_return Done{};
   }
   const auto objects = co_await look();
-  if (!objects.ok()) {
-    co_return objects.error();
-  }
+  CO_RETURN_IF_ERROR(objects);
   const auto now = std::chrono::floor<std::chrono::seconds>(clock_.wall_now());
   const auto deletions =
       snapshot::decide_retention(inputs_.scope, *objects, inputs_.in_use, inputs_.policy, now);
@@ -60,9 +58,7 @@ async::Task<Result<Done>> Retention::run() {
 async::Task<Result<std::vector<snapshot::StoredObject>>> Retention::look() {
   auto listing = objectstore::list_all(store_, snapshot::list_prefix(inputs_.scope), kMostObjects);
   const auto listed = co_await std::move(listing);
-  if (!listed.ok()) {
-    co_return listed.error();
-  }
+  CO_RETURN_IF_ERROR(listed);
   std::set<std::string> keys;
   for (const auto& info : *listed) {
     keys.insert(info.key);

@@ -47,22 +47,16 @@ Result<SnapshotInputs> make_inputs(const SnapshotFlags& flags,
     return bad_input("--type must be scheduled, manual or pre-upgrade");
   }
   auto servers = make_servers(flags.servers, ca_pem);
-  if (!servers.ok()) {
-    return servers.error();
-  }
+  RETURN_IF_ERROR(servers);
   snapshot::KeyScope scope{flags.store.path_prefix, flags.servers.ns, flags.servers.cluster};
   if (!objectstore::is_key(flags.key) || !snapshot::parse_object_key(scope, flags.key)) {
     return bad_input("--key: \"" + flags.key + "\" is not a key of a snapshot below " +
                      snapshot::list_prefix(scope));
   }
   auto policy = make_policy(flags);
-  if (!policy.ok()) {
-    return policy.error();
-  }
+  RETURN_IF_ERROR(policy);
   const auto timeout = parse_timeout(flags.timeout);
-  if (!timeout.ok()) {
-    return timeout.error();
-  }
+  RETURN_IF_ERROR(timeout);
   return SnapshotInputs{.operation = flags.operation,
                         .run = std::move(run),
                         .type = *type,
@@ -78,13 +72,9 @@ Result<SnapshotInputs> make_inputs(const SnapshotFlags& flags,
 
 Result<SnapshotInputs> read_inputs(const SnapshotFlags& flags) {
   auto login = read_login(flags.login);
-  if (!login.ok()) {
-    return login.error();
-  }
+  RETURN_IF_ERROR(login);
   auto roots = read_roots(flags.servers);
-  if (!roots.ok()) {
-    return roots.error();
-  }
+  RETURN_IF_ERROR(roots);
   return make_inputs(flags, std::move(login).value(), std::move(roots).value(), random_run());
 }
 

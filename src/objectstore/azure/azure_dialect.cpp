@@ -16,9 +16,7 @@ async::Task<Result<net::HttpRequest>> AzureDialect::prepare(const Call& call) {
   headers.add("x-ms-date", http_date(clock_.wall_now()));
   headers.add("x-ms-version", kVersion);
   const Result<Done> done = co_await sign_->sign(signed_call, headers);
-  if (!done.ok()) {
-    co_return done.error();
-  }
+  CO_RETURN_IF_ERROR(done);
   net::HttpRequest request;
   request.method = call.method;
   request.target = call.path;

@@ -3,6 +3,7 @@
 #include "digest.hpp"
 
 #include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/text.hpp"
 #include "baokeeper/objectstore/problem.hpp"
 
 #include <algorithm>
@@ -10,14 +11,6 @@
 
 namespace baokeeper::objectstore {
 namespace {
-
-std::string lower(std::string_view text) {
-  std::string result(text);
-  std::transform(result.begin(), result.end(), result.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  return result;
-}
 
 std::string canonical_headers(const net::Headers& headers) {
   std::map<std::string, std::string> ours;
@@ -95,9 +88,7 @@ class TokenSign final : public AzureSign {
       : token_(context, clock, std::move(tokens)) {}
   async::Task<Result<Done>> sign(Call&, net::Headers& headers) override {
     const Result<Sensitive<std::string>> token = co_await token_.current();
-    if (!token.ok()) {
-      co_return token.error();
-    }
+    CO_RETURN_IF_ERROR(token);
     headers.add("Authorization", "Bearer " + token->reveal());
     co_return Done{};
   }

@@ -24,7 +24,7 @@ Call AzureStore::call(const char* purpose, const char* method, const std::string
   made.purpose = purpose;
   made.key = key;
   made.method = method;
-  made.path = container_ + "/" + escape(key, true);
+  made.path = container_ + "/" + percent_encoded(key, "/");
   return made;
 }
 
@@ -65,9 +65,7 @@ async::Task<Result<std::unique_ptr<Download>>> AzureStore::get_stream(std::strin
   };
   const auto info = [key](const net::Headers& headers) -> Result<Told> {
     Result<ObjectInfo> told = read_azure_info(key, headers);
-    if (!told.ok()) {
-      return told.error();
-    }
+    RETURN_IF_ERROR(told);
     return Told{tidy(std::move(*told)), nullptr};
   };
   auto opening = open_download(caller_, read, info);

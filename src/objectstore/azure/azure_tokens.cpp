@@ -25,9 +25,7 @@ async::Task<Result<Lent<Token>>> ask(CredentialService& service,
   const std::string url = question.url;
   auto asking = service.ask_json(std::move(question), "error");
   const Result<boost::json::object> answer = co_await std::move(asking);
-  if (!answer.ok()) {
-    co_return answer.error();
-  }
+  CO_RETURN_IF_ERROR(answer);
   co_return read_answer(*answer, url, service.clock().wall_now());
 }
 
@@ -55,14 +53,12 @@ class ApplicationTokens : public Fetcher<Token> {
     while (url_.ends_with("/")) {
       url_.pop_back();
     }
-    url_ += "/" + escape(tenant) + "/oauth2/v2.0/token";
+    url_ += "/" + percent_encoded(tenant) + "/oauth2/v2.0/token";
   }
 
   async::Task<Result<Lent<Token>>> fetch() override {
     const Result<Query> proven = proof();
-    if (!proven.ok()) {
-      co_return proven.error();
-    }
+    CO_RETURN_IF_ERROR(proven);
     Query query{{"client_id", client_},
                 {"scope", "https://storage.azure.com/.default"},
                 {"grant_type", "client_credentials"}};
@@ -100,9 +96,7 @@ class WorkloadTokens final : public ApplicationTokens {
  private:
   Result<Query> proof() const override {
     const Result<Token> assertion = read_token(token_file_);
-    if (!assertion.ok()) {
-      return assertion.error();
-    }
+    RETURN_IF_ERROR(assertion);
     return Query{
         {"client_assertion_type", "urn:ietf:params:oauth:client-assertion-type:jwt-bearer"},
         {"client_assertion", assertion->reveal()}};

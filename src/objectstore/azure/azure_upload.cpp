@@ -54,9 +54,7 @@ std::string AzureUpload::block_id(unsigned number) const {
 
 async::Task<Result<ObjectInfo>> AzureUpload::run() {
   Result<Part> first = co_await filler_.fill();
-  if (!first.ok()) {
-    co_return first.error();
-  }
+  CO_RETURN_IF_ERROR(first);
   const bool is_whole = filler_.ended();
   auto putting = is_whole ? put_whole(std::move(*first)) : put_blocks(std::move(*first));
   Result<ObjectInfo> done = co_await std::move(putting);
@@ -76,9 +74,7 @@ async::Task<Result<ObjectInfo>> AzureUpload::put_blocks(Part first) {
   PartSender sender(context_, filler_, *this, inputs_.concurrency);
   auto sending = sender.run(std::move(first));
   const Result<Done> sent = co_await std::move(sending);
-  if (!sent.ok()) {
-    co_return sent.error();
-  }
+  CO_RETURN_IF_ERROR(sent);
   std::vector<std::string> ids;
   for (unsigned number = 1; number <= blocks_; ++number) {
     ids.push_back(block_id(number));

@@ -34,9 +34,7 @@ struct Signing {
                 const Sensitive<std::string>& key,
                 std::string endpoint) const {
     Result<std::unique_ptr<AzureSign>> sign = sign_with_account_key(account, key);
-    if (!sign.ok()) {
-      return sign.error();
-    }
+    RETURN_IF_ERROR(sign);
     return Means{std::move(*sign), account, std::move(endpoint)};
   }
   Made operator()(const Anonymous&) const { return Means{sign_nothing(), target.account, ""}; }
@@ -45,9 +43,7 @@ struct Signing {
   }
   Made operator()(const AzureConnectionString& string) const {
     Result<ConnectionString> parsed = parse_connection_string(string.text);
-    if (!parsed.ok()) {
-      return parsed.error();
-    }
+    RETURN_IF_ERROR(parsed);
     if (parsed->key.empty()) {
       const std::string account = parsed->account.empty() ? target.account : parsed->account;
       return Means{sign_with_signature(parsed->signature), account, parsed->endpoint, true};
@@ -81,9 +77,7 @@ Result<AzureStore::Way> azure_way(const Target& target,
   const std::string url =
       endpoint.empty() ? "https://" + account + ".blob.core.windows.net" : endpoint;
   const Result<Endpoint> parsed = parse_endpoint(url, target.rules);
-  if (!parsed.ok()) {
-    return parsed.error();
-  }
+  RETURN_IF_ERROR(parsed);
   std::string base = parsed->path;
   // The account is in the host name, or else it leads the path, as emulators and proxies have it.
   const bool is_named = parsed->host.starts_with(account + ".") || base.ends_with("/" + account);
@@ -91,9 +85,7 @@ Result<AzureStore::Way> azure_way(const Target& target,
     base += "/" + account;
   }
   Result<net::Origin> origin = origin_of(target, *parsed);
-  if (!origin.ok()) {
-    return origin.error();
-  }
+  RETURN_IF_ERROR(origin);
   AzureStore::Way way{std::move(*origin), {}, base + "/" + target.bucket};
   way.place = Place{way.origin.host_header(), target.bucket};
   return way;
@@ -103,18 +95,14 @@ Result<std::unique_ptr<Store>> open_azure(boost::asio::io_context& context,
                                           async::Clock& clock,
                                           Target target) {
   Result<Means> means = std::visit(Signing{context, clock, target}, target.credentials);
-  if (!means.ok()) {
-    return means.error();
-  }
+  RETURN_IF_ERROR(means);
   if (!is_account(means->account) && !(means->needs_no_account && means->account.empty())) {
     return make_problem(Problem::RequestInvalid,
                         "the object store's storageAccount is a name that no account can have");
   }
   const std::string endpoint = target.endpoint.empty() ? means->endpoint : target.endpoint;
   Result<AzureStore::Way> way = azure_way(target, means->account, endpoint);
-  if (!way.ok()) {
-    return way.error();
-  }
+  RETURN_IF_ERROR(way);
   return std::unique_ptr<Store>(std::make_unique<AzureStore>(
       context, clock, std::move(target), std::move(*way), std::move(means->sign)));
 }

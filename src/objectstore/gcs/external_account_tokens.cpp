@@ -39,9 +39,7 @@ class ExternalAccountTokens final : public TokenFetcher {
 
   async::Task<Result<Lent<Token>>> fetch() override {
     const Result<Token> subject = subject_token();
-    if (!subject.ok()) {
-      co_return subject.error();
-    }
+    CO_RETURN_IF_ERROR(subject);
     const char* scope =
         account_url_.empty() ? kGcsScope : "https://www.googleapis.com/auth/cloud-platform";
     CredentialService::Question question;
@@ -58,9 +56,7 @@ class ExternalAccountTokens final : public TokenFetcher {
                     {"subject_token", subject->reveal()}});
     auto asking = service_.ask_json(std::move(question));
     const Result<boost::json::object> answer = co_await std::move(asking);
-    if (!answer.ok()) {
-      co_return answer.error();
-    }
+    CO_RETURN_IF_ERROR(answer);
     Result<Lent<Token>> token = read_google_token(*answer, url_, service_.clock().wall_now());
     if (!token.ok() || account_url_.empty()) {
       co_return token;
@@ -100,9 +96,7 @@ class ExternalAccountTokens final : public TokenFetcher {
     question.body = boost::json::serialize(wanted);
     auto asking = service_.ask_json(std::move(question));
     const Result<boost::json::object> answer = co_await std::move(asking);
-    if (!answer.ok()) {
-      co_return answer.error();
-    }
+    CO_RETURN_IF_ERROR(answer);
     const auto expires = parse_iso_date(text_member(*answer, "expireTime"));
     const std::string of_account = text_member(*answer, "accessToken");
     if (!expires || of_account.empty()) {

@@ -131,9 +131,7 @@ Result<Listing> read_gcs_list(const std::string& body) {
   }
   for (const json::value& item : items->get_array()) {
     Result<GcsObject> object = read_object(item);
-    if (!object.ok()) {
-      return object.error();
-    }
+    RETURN_IF_ERROR(object);
     page.objects.push_back(std::move(object->info));
   }
   return page;

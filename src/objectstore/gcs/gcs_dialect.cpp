@@ -22,9 +22,7 @@ async::Task<Result<net::HttpRequest>> GcsDialect::prepare(const Call& call) {
   request.headers = call.headers;
   if (token_) {
     const Result<Sensitive<std::string>> token = co_await token_->current();
-    if (!token.ok()) {
-      co_return token.error();
-    }
+    CO_RETURN_IF_ERROR(token);
     request.headers.add("Authorization", "Bearer " + token->reveal());
   }
   co_return request;

@@ -24,7 +24,7 @@ Call GcsStore::call(const char* purpose, const char* method, const std::string& 
   made.purpose = purpose;
   made.key = key;
   made.method = method;
-  made.path = way_.objects + "/" + escape(key);
+  made.path = way_.objects + "/" + percent_encoded(key);
   return made;
 }
 
@@ -67,9 +67,7 @@ async::Task<Result<std::unique_ptr<Download>>> GcsStore::get_stream(std::string 
     const bool no_bucket = !bucket.ok() && problem_of(bucket.error()) == Problem::BucketMissing;
     co_return no_bucket ? bucket.error() : object.error();
   }
-  if (!object.ok()) {
-    co_return object.error();
-  }
+  CO_RETURN_IF_ERROR(object);
   Call plain = call("read", "GET", key);
   plain.query = {{"alt", "media"}, {"generation", object->generation}};
   const auto read = [plain](std::uint64_t offset, const net::Headers&) {
@@ -89,9 +87,7 @@ async::Task<Result<std::unique_ptr<Download>>> GcsStore::get_stream(std::string 
 
 async::Task<Result<ObjectInfo>> GcsStore::look_up(std::string key) {
   Result<GcsObject> object = co_await resource(std::move(key));
-  if (!object.ok()) {
-    co_return object.error();
-  }
+  CO_RETURN_IF_ERROR(object);
   co_return std::move(object->info);
 }
 

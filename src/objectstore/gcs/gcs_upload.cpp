@@ -80,9 +80,7 @@ std::string GcsUpload::resource() const {
 
 async::Task<Result<ObjectInfo>> GcsUpload::run() {
   Result<Part> first = co_await filler_.fill();
-  if (!first.ok()) {
-    co_return first.error();
-  }
+  CO_RETURN_IF_ERROR(first);
   Result<ObjectInfo> result;
   std::exception_ptr thrown;
   try {
@@ -105,9 +103,7 @@ async::Task<Result<ObjectInfo>> GcsUpload::run() {
 
 async::Task<Result<ObjectInfo>> GcsUpload::put(Part first) {
   const Result<Done> begun = co_await begin();
-  if (!begun.ok()) {
-    co_return begun.error();
-  }
+  CO_RETURN_IF_ERROR(begun);
   // Two at once: one on its way, and one that waits for its turn or is being filled.
   PartSender sender(context_, filler_, *this, std::min(inputs_.concurrency, 2u));
   auto sending = sender.run(std::move(first));
@@ -195,9 +191,7 @@ async::Task<Result<Done>> GcsUpload::send_bytes(std::shared_ptr<const std::strin
     const async::Duration pause = backoff.next(caller_.clock().now());
     co_await caller_.clock().sleep_for(pause);
     const Result<Done> asked = co_await ask_how_far();
-    if (!asked.ok()) {
-      co_return asked.error();
-    }
+    CO_RETURN_IF_ERROR(asked);
     tries = kept_ > before ? 0 : tries;
   }
   at_ = end;
@@ -240,9 +234,7 @@ async::Task<Result<Done>> GcsUpload::ask_how_far() {
 Result<Done> GcsUpload::read_step(const net::HttpResponse& answer) {
   if (answer.status != 308) {
     Result<GcsObject> object = read_gcs_object(answer.body);
-    if (!object.ok()) {
-      return object.error();
-    }
+    RETURN_IF_ERROR(object);
     object_ = std::move(*object);
     return Done{};
   }

@@ -25,9 +25,7 @@ class MetadataTokens final : public TokenFetcher {
     const std::string url = question.url;
     auto asking = service_.ask_json(std::move(question));
     const Result<boost::json::object> answer = co_await std::move(asking);
-    if (!answer.ok()) {
-      co_return answer.error();
-    }
+    CO_RETURN_IF_ERROR(answer);
     co_return read_google_token(*answer, url, service_.clock().wall_now());
   }
 

@@ -34,19 +34,15 @@ Result<GcsStore::Way> gcs_way(const Target& target) {
   const std::string url =
       target.endpoint.empty() ? "https://storage.googleapis.com" : target.endpoint;
   const Result<Endpoint> endpoint = parse_endpoint(url, target.rules);
-  if (!endpoint.ok()) {
-    return endpoint.error();
-  }
+  RETURN_IF_ERROR(endpoint);
   std::string base = endpoint->path;
   constexpr std::string_view kApi = "/storage/v1";
   if (base.ends_with(kApi)) {
     base.resize(base.size() - kApi.size());
   }
   Result<net::Origin> origin = origin_of(target, *endpoint);
-  if (!origin.ok()) {
-    return origin.error();
-  }
-  const std::string bucket = "/storage/v1/b/" + escape(target.bucket) + "/o";
+  RETURN_IF_ERROR(origin);
+  const std::string bucket = "/storage/v1/b/" + percent_encoded(target.bucket) + "/o";
   GcsStore::Way way{std::move(*origin), {}, base + bucket, base + "/upload" + bucket};
   way.place = Place{way.origin.host_header(), target.bucket};
   return way;
@@ -56,13 +52,9 @@ Result<std::unique_ptr<Store>> open_gcs(boost::asio::io_context& context,
                                         async::Clock& clock,
                                         Target target) {
   Result<GcsStore::Way> way = gcs_way(target);
-  if (!way.ok()) {
-    return way.error();
-  }
+  RETURN_IF_ERROR(way);
   Tokens::Made tokens = std::visit(Tokens{context, clock, target}, target.credentials);
-  if (!tokens.ok()) {
-    return tokens.error();
-  }
+  RETURN_IF_ERROR(tokens);
   return std::unique_ptr<Store>(std::make_unique<GcsStore>(
       context, clock, std::move(target), std::move(*way), std::move(*tokens)));
 }

@@ -84,9 +84,7 @@ class ServiceAccountTokens final : public TokenFetcher {
 
   async::Task<Result<Lent<Sensitive<std::string>>>> fetch() override {
     const Result<Sensitive<std::string>> signed_text = assertion();
-    if (!signed_text.ok()) {
-      co_return signed_text.error();
-    }
+    CO_RETURN_IF_ERROR(signed_text);
     CredentialService::Question question;
     question.url = url_;
     question.method = "POST";
@@ -96,9 +94,7 @@ class ServiceAccountTokens final : public TokenFetcher {
                                 {"assertion", signed_text->reveal()}});
     auto asking = service_.ask_json(std::move(question));
     const Result<boost::json::object> answer = co_await std::move(asking);
-    if (!answer.ok()) {
-      co_return answer.error();
-    }
+    CO_RETURN_IF_ERROR(answer);
     co_return read_google_token(*answer, url_, service_.clock().wall_now());
   }
 
@@ -132,9 +128,7 @@ Result<Sensitive<std::string>> signed_assertion(const std::string& account,
   const std::string text =
       base64url(boost::json::serialize(header)) + "." + base64url(boost::json::serialize(claims));
   const Result<std::string> signature = sign_rs256(key, text);
-  if (!signature.ok()) {
-    return signature.error();
-  }
+  RETURN_IF_ERROR(signature);
   return Sensitive<std::string>(text + "." + base64url(*signature));
 }
 
@@ -144,9 +138,7 @@ Result<std::unique_ptr<TokenFetcher>> service_account_tokens(boost::asio::io_con
                                                              const boost::json::object& file) {
   auto tokens = std::make_unique<ServiceAccountTokens>(context, clock, target, file);
   const Result<Sensitive<std::string>> tried = tokens->assertion();
-  if (!tried.ok()) {
-    return tried.error();
-  }
+  RETURN_IF_ERROR(tried);
   if (text_member(file, "client_email").empty()) {
     return make_problem(Problem::CredentialsRefused,
                         "credentials.json of the object store has no client_email");

@@ -33,18 +33,14 @@ class ContainerKeys final : public Fetcher<AccessKey> {
     const std::size_t path =
         role_.uri.find_first_of("/?", std::min(role_.uri.size(), role_.uri.find("://") + 3));
     const Result<Endpoint> endpoint = parse_endpoint(role_.uri.substr(0, path), kCloudRules);
-    if (!endpoint.ok()) {
-      co_return endpoint.error();
-    }
+    CO_RETURN_IF_ERROR(endpoint);
     if (!is_agent(*endpoint)) {
       co_return CredentialService::error(Problem::EndpointRefused, role_.uri);
     }
     Sensitive<std::string> token = role_.constant_token;
     if (!role_.token_file.empty()) {
       Result<Sensitive<std::string>> read = read_token(role_.token_file);
-      if (!read.ok()) {
-        co_return read.error();
-      }
+      CO_RETURN_IF_ERROR(read);
       token = std::move(*read);
     }
     if (!token.empty()) {
@@ -52,9 +48,7 @@ class ContainerKeys final : public Fetcher<AccessKey> {
     }
     auto asking = service_.ask_json(std::move(question), "code");
     const Result<boost::json::object> keys = co_await std::move(asking);
-    if (!keys.ok()) {
-      co_return keys.error();
-    }
+    CO_RETURN_IF_ERROR(keys);
     co_return read_json_keys(*keys, role_.uri);
   }
 

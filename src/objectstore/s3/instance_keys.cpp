@@ -21,23 +21,17 @@ class InstanceKeys final : public Fetcher<AccessKey> {
     question.method = "PUT";
     question.headers.add("X-aws-ec2-metadata-token-ttl-seconds", "600");
     const Result<std::string> session = co_await text(std::move(question));
-    if (!session.ok()) {
-      co_return session.error();
-    }
+    CO_RETURN_IF_ERROR(session);
     question = about(kRoles);
     question.headers.add("X-aws-ec2-metadata-token", *session);
     const Result<std::string> roles = co_await text(std::move(question));
-    if (!roles.ok()) {
-      co_return roles.error();
-    }
-    question = about(kRoles + escape(roles->substr(0, roles->find('\n'))));
+    CO_RETURN_IF_ERROR(roles);
+    question = about(kRoles + percent_encoded(roles->substr(0, roles->find('\n'))));
     question.headers.add("X-aws-ec2-metadata-token", *session);
     const std::string url = question.url;
     auto asking = service_.ask_json(std::move(question), "Code");
     const Result<boost::json::object> keys = co_await std::move(asking);
-    if (!keys.ok()) {
-      co_return keys.error();
-    }
+    CO_RETURN_IF_ERROR(keys);
     co_return read_json_keys(*keys, url);
   }
 
@@ -53,9 +47,7 @@ class InstanceKeys final : public Fetcher<AccessKey> {
     const std::string url = question.url;
     auto asking = service_.ask(std::move(question));
     Result<net::HttpResponse> answer = co_await std::move(asking);
-    if (!answer.ok()) {
-      co_return answer.error();
-    }
+    CO_RETURN_IF_ERROR(answer);
     if (answer->status != 200) {
       co_return CredentialService::refusal(url, answer->status, {});
     }

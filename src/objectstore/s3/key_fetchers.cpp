@@ -6,9 +6,7 @@ namespace baokeeper::objectstore {
 
 async::Task<Result<std::optional<AccessKey>>> LentKeys::current() {
   Result<AccessKey> key = co_await keys_.current();
-  if (!key.ok()) {
-    co_return key.error();
-  }
+  CO_RETURN_IF_ERROR(key);
   co_return std::optional<AccessKey>(std::move(*key));
 }
 

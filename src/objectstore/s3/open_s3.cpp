@@ -60,9 +60,7 @@ Result<S3Store::Way> s3_way(const Target& target) {
                               ? "https://s3." + target.region + "." + aws_domain(target.region)
                               : target.endpoint;
   const Result<Endpoint> endpoint = parse_endpoint(url, target.rules);
-  if (!endpoint.ok()) {
-    return endpoint.error();
-  }
+  RETURN_IF_ERROR(endpoint);
   Endpoint reached = *endpoint;
   boost::system::error_code not_address;
   boost::asio::ip::make_address(reached.host, not_address);
@@ -76,9 +74,7 @@ Result<S3Store::Way> s3_way(const Target& target) {
     reached.host = target.bucket + "." + reached.host;
   }
   Result<net::Origin> origin = origin_of(target, reached);
-  if (!origin.ok()) {
-    return origin.error();
-  }
+  RETURN_IF_ERROR(origin);
   S3Store::Way way{std::move(*origin), {}, std::move(base)};
   way.place = Place{way.origin.host_header(), target.bucket};
   return way;
@@ -96,15 +92,11 @@ Result<std::unique_ptr<Store>> open_s3(boost::asio::io_context& context,
     return make_problem(Problem::RequestInvalid, "the object store's region is not a valid name");
   }
   Result<S3Store::Way> way = s3_way(target);
-  if (!way.ok()) {
-    return way.error();
-  }
+  RETURN_IF_ERROR(way);
   target.region = s3_region(target, *way);
   Result<std::unique_ptr<KeySource>> keys =
       std::visit(Keys{context, clock, target}, target.credentials);
-  if (!keys.ok()) {
-    return keys.error();
-  }
+  RETURN_IF_ERROR(keys);
   return std::unique_ptr<Store>(std::make_unique<S3Store>(
       context, clock, std::move(target), std::move(*way), std::move(*keys)));
 }

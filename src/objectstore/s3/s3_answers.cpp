@@ -14,7 +14,7 @@
 namespace baokeeper::objectstore {
 namespace {
 
-constexpr std::array kCodes{
+constexpr std::array kS3Codes{
     CodeRow{"NoSuchKey", Problem::ObjectMissing},
     CodeRow{"NoSuchUpload", Problem::ObjectMissing},
     CodeRow{"NoSuchBucket", Problem::BucketMissing},
@@ -110,7 +110,7 @@ std::optional<Verdict> judge_s3(const Call& call, const net::HttpResponse& answe
   if (success && code.empty()) {
     return std::nullopt;
   }
-  const auto known = problem_of_code(kCodes, code);
+  const auto known = problem_of_code(kS3Codes, code);
   const Problem guess = success ? Problem::StoreFailing : problem_of_s3_status(answer.status);
   return Verdict{known.value_or(guess), code};
 }

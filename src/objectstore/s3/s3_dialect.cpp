@@ -26,9 +26,7 @@ bool has_checksum(const net::Headers& headers) {
 
 async::Task<Result<net::HttpRequest>> S3Dialect::prepare(const Call& call) {
   const Result<std::optional<AccessKey>> key = co_await keys_->current();
-  if (!key.ok()) {
-    co_return key.error();
-  }
+  CO_RETURN_IF_ERROR(key);
   co_return request(call, *key);
 }
 

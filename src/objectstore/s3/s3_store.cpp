@@ -48,7 +48,9 @@ S3Store::S3Store(boost::asio::io_context& context,
                way.origin.tls != nullptr),
       caller_(clock, http_, dialect_, way.origin, std::move(way.place), target_.patience) {}
 
-std::string S3Store::path(const std::string& key) const { return base_ + "/" + escape(key, true); }
+std::string S3Store::path(const std::string& key) const {
+  return base_ + "/" + percent_encoded(key, "/");
+}
 
 Call S3Store::call(const char* purpose, const char* method, const std::string& key) const {
   Call made;
@@ -97,9 +99,7 @@ async::Task<Result<std::unique_ptr<Download>>> S3Store::get_stream(std::string k
   };
   const auto info = [key](const net::Headers& headers) -> Result<Told> {
     Result<ObjectInfo> told = read_s3_info(key, headers);
-    if (!told.ok()) {
-      return told.error();
-    }
+    RETURN_IF_ERROR(told);
     auto verifier = verify_parts(*told, headers);
     return Told{tidy(std::move(*told)), std::move(verifier)};
   };

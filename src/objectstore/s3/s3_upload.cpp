@@ -19,7 +19,7 @@ constexpr const char* kPurpose = "store";
 // CRC32C is what most stores take: Cloudflare R2 refuses SHA-256 on parts. The snapshot's own
 // SHA-256 is in its manifest.
 constexpr const char* kChecksum = "x-amz-checksum-crc32c";
-constexpr std::chrono::seconds kGrace{15};  // for taking an upload back
+constexpr std::chrono::seconds kS3Grace{15};  // for taking an upload back
 constexpr std::array<std::chrono::milliseconds, 4> kAbortPauses{std::chrono::milliseconds{50},
                                                                 std::chrono::milliseconds{200},
                                                                 std::chrono::milliseconds{1000},
@@ -62,9 +62,7 @@ net::Headers S3Upload::object_headers() const {
 
 async::Task<Result<ObjectInfo>> S3Upload::run() {
   Result<Part> first = co_await filler_.fill();
-  if (!first.ok()) {
-    co_return first.error();
-  }
+  CO_RETURN_IF_ERROR(first);
   if (filler_.ended()) {
     auto putting = put_whole(std::move(*first));
     Result<ObjectInfo> put = co_await std::move(putting);
@@ -82,7 +80,7 @@ async::Task<Result<ObjectInfo>> S3Upload::run() {
     co_await boost::asio::this_coro::reset_cancellation_state(
         boost::asio::enable_terminal_cancellation());
     auto taking_back = take_back();
-    co_await async::with_grace(context_, caller_.clock(), kGrace, std::move(taking_back));
+    co_await async::with_grace(context_, caller_.clock(), kS3Grace, std::move(taking_back));
   }
   if (thrown) {
     std::rethrow_exception(thrown);
@@ -114,15 +112,11 @@ async::Task<Result<ObjectInfo>> S3Upload::put_whole(Part only) {
 
 async::Task<Result<ObjectInfo>> S3Upload::put_parts(Part first) {
   const Result<Done> created = co_await create();
-  if (!created.ok()) {
-    co_return created.error();
-  }
+  CO_RETURN_IF_ERROR(created);
   PartSender sender(context_, filler_, *this, inputs_.concurrency);
   auto sending = sender.run(std::move(first));
   const Result<Done> sent = co_await std::move(sending);
-  if (!sent.ok()) {
-    co_return sent.error();
-  }
+  CO_RETURN_IF_ERROR(sent);
   Result<ObjectInfo> done = co_await complete();
   co_return done;
 }
@@ -140,9 +134,7 @@ async::Task<Result<Done>> S3Upload::create() {
     co_return outcome.answer.error();
   }
   Result<std::string> id = read_upload_id(outcome.answer->body);
-  if (!id.ok()) {
-    co_return id.error();
-  }
+  CO_RETURN_IF_ERROR(id);
   upload_id_ = std::move(*id);
   co_return Done{};
 }

@@ -2,6 +2,8 @@
 
 #include "digest.hpp"
 
+#include "baokeeper/base/text.hpp"
+
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 
@@ -11,16 +13,8 @@
 namespace baokeeper::objectstore {
 namespace {
 
-std::string lower(std::string_view text) {
-  std::string result(text);
-  std::transform(result.begin(), result.end(), result.begin(), [](char c) {
-    return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
-  });
-  return result;
-}
-
 /// Without white space around it, and with one space for each run of it.
-std::string trimmed(std::string_view value) {
+std::string with_single_spaces(std::string_view value) {
   std::string result;
   bool pending = false;
   for (const char c : value) {
@@ -42,9 +36,9 @@ using SignedHeaders = std::map<std::string, std::string>;
 SignedHeaders signed_headers(const net::Headers& headers) {
   SignedHeaders result;
   for (const auto& [name, value] : headers) {
-    const auto [place, is_new] = result.try_emplace(lower(name), trimmed(value));
+    const auto [place, is_new] = result.try_emplace(lower(name), with_single_spaces(value));
     if (!is_new) {
-      place->second += "," + trimmed(value);
+      place->second += "," + with_single_spaces(value);
     }
   }
   return result;
@@ -61,7 +55,7 @@ std::string names(const SignedHeaders& headers) {
 std::string canonical_query(const Query& query) {
   std::vector<std::pair<std::string, std::string>> escaped;
   for (const auto& [name, value] : query) {
-    escaped.emplace_back(escape(name), escape(value));
+    escaped.emplace_back(percent_encoded(name), percent_encoded(value));
   }
   std::sort(escaped.begin(), escaped.end());
   std::string text;

@@ -37,9 +37,7 @@ class WebIdentityKeys final : public Fetcher<AccessKey> {
 
   async::Task<Result<Lent<AccessKey>>> fetch() override {
     const Result<Sensitive<std::string>> token = read_token(identity_.token_file);
-    if (!token.ok()) {
-      co_return token.error();
-    }
+    CO_RETURN_IF_ERROR(token);
     CredentialService::Question question;
     question.url = identity_.sts_endpoint + (identity_.sts_endpoint.ends_with("/") ? "" : "/");
     question.method = "POST";
@@ -55,9 +53,7 @@ class WebIdentityKeys final : public Fetcher<AccessKey> {
     const std::string url = question.url;
     auto asking = service_.ask(std::move(question));
     const Result<net::HttpResponse> answer = co_await std::move(asking);
-    if (!answer.ok()) {
-      co_return answer.error();
-    }
+    CO_RETURN_IF_ERROR(answer);
     co_return read(*answer, url);
   }
 

@@ -11,9 +11,7 @@ async::Task<Result<Part>> PartFiller::fill() {
   while (bytes->size() < size && !ended_) {
     if (left_at_ == left_.size()) {
       Result<std::string> piece = co_await content_.next();
-      if (!piece.ok()) {
-        co_return piece.error();
-      }
+      CO_RETURN_IF_ERROR(piece);
       ended_ = piece->empty();
       left_ = std::move(*piece);
       left_at_ = 0;

@@ -44,9 +44,7 @@ class ResumingDownload final : public Download {
     for (;;) {
       if (!stream_) {
         const Result<Done> reopened = co_await reopen();
-        if (!reopened.ok()) {
-          co_return reopened.error();
-        }
+        CO_RETURN_IF_ERROR(reopened);
       }
       auto reading = gather();
       async::Clock& clock = caller_.clock();
@@ -99,9 +97,7 @@ class ResumingDownload final : public Download {
     if (!stream.ok() && problem_of(stream.error()) == Problem::ObjectExists) {
       co_return failure(Problem::ChecksumMismatch, "it was replaced while it was read");
     }
-    if (!stream.ok()) {
-      co_return stream.error();
-    }
+    CO_RETURN_IF_ERROR(stream);
     if (at_ != 0 && (*stream)->status() != 206) {
       co_return failure(Problem::AnswerMalformed,
                         "the store cannot continue a transfer that broke off");
@@ -153,13 +149,9 @@ async::Task<Result<std::unique_ptr<Download>>> open_download(Caller& caller,
                                                              ReadInfo info) {
   Call first = call(0, {});
   Result<std::unique_ptr<net::HttpStream>> stream = co_await caller.open(std::move(first));
-  if (!stream.ok()) {
-    co_return stream.error();
-  }
+  CO_RETURN_IF_ERROR(stream);
   Result<Told> told = info((*stream)->headers());
-  if (!told.ok()) {
-    co_return told.error();
-  }
+  CO_RETURN_IF_ERROR(told);
   co_return std::unique_ptr<Download>(std::make_unique<ResumingDownload>(
       caller, std::move(call), std::move(*told), std::move(*stream)));
 }

@@ -167,9 +167,7 @@ async::Task<Result<Done>> BackupTurn::look() {
   if (step_.kind == Step::Kind::Fail) {
     auto snapshot = co_await with_words(
         services_.api, cluster_, resources::order_of(*record_.backup.active), seen_.snapshot);
-    if (!snapshot) {
-      co_return snapshot.error();
-    }
+    CO_RETURN_IF_ERROR(snapshot);
     seen_.snapshot = std::move(snapshot).value();
     step_ = decide(record_, seen_);
   }

@@ -15,11 +15,11 @@ using JobReadingKind = JobReading::Kind;
 
 /// What no further attempt changes: either it is against the input, or against what the servers
 /// have done already.
-constexpr std::array kPermanent{job::Reason::BadInput,
-                                job::Reason::AlreadyVoter,
-                                job::Reason::OldData,
-                                job::Reason::BelowQuorum,
-                                job::Reason::OneWay};
+constexpr std::array kPermanentFailures{job::Reason::BadInput,
+                                        job::Reason::AlreadyVoter,
+                                        job::Reason::OldData,
+                                        job::Reason::BelowQuorum,
+                                        job::Reason::OneWay};
 
 struct Reading {
   JobReading of;
@@ -43,8 +43,8 @@ Reading read(const kube::Store& store, const api::Cluster& cluster, const Expect
 
 bool is_permanent(const JobReading& reading) {
   return reading.result &&
-         std::find(kPermanent.begin(), kPermanent.end(), reading.result->reason) !=
-             kPermanent.end();
+         std::find(kPermanentFailures.begin(), kPermanentFailures.end(), reading.result->reason) !=
+             kPermanentFailures.end();
 }
 
 bool ended_with(const JobReading& reading, job::Reason reason) {

@@ -65,7 +65,6 @@ class Mesh {
   std::optional<Trouble> broken(Side side) const;
   /// A pod of `side` that reports why its server cannot lead.
   std::optional<Trouble> failed_setup(Side side) const;
-  bool has_pods(Side side) const { return !view(side).pods.empty(); }
 
  private:
   const api::BlueGreenStatus& status_;

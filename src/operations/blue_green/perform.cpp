@@ -4,6 +4,8 @@
 #include "decisions/preflight.hpp"
 #include "perform_parts.hpp"
 
+#include "baokeeper/base/text.hpp"
+
 #include <fmt/format.h>
 #include <openssl/rand.h>
 
@@ -61,9 +63,7 @@ Outcome enter_break_glass() {
     return failed("the system gave no random bytes for the nonce");
   }
   Outcome outcome;
-  for (const unsigned char byte : bytes) {
-    outcome.nonce += fmt::format("{:02x}", byte);
-  }
+  outcome.nonce = to_hex(bytes);
   return outcome;
 }
 

@@ -1,50 +1,7 @@
 #include "step.hpp"
 
-#include <array>
-
 namespace baokeeper::operations::blue_green {
 namespace {
-
-constexpr std::array<std::string_view, 12> kActs{"AcquireLock",
-                                                 "ReleaseLock",
-                                                 "LookAgain",
-                                                 "MakeCommit",
-                                                 "CreateSnapshotJob",
-                                                 "DeleteSnapshotJob",
-                                                 "CreateJob",
-                                                 "DeleteJob",
-                                                 "CreateHookJob",
-                                                 "DeleteWorkload",
-                                                 "DeleteVolumes",
-                                                 "EnterBreakGlass"};
-constexpr std::array<std::string_view, 26> kNotes{"BeginSnapshot",
-                                                  "FinishSnapshot",
-                                                  "FailSnapshot",
-                                                  "BeginJob",
-                                                  "FinishJob",
-                                                  "FailJob",
-                                                  "Synced",
-                                                  "Unsynced",
-                                                  "PrepareHook",
-                                                  "CommitHook",
-                                                  "RecordHook",
-                                                  "FinishHook",
-                                                  "LoseHook",
-                                                  "Announce",
-                                                  "ApprovePromotion",
-                                                  "SwitchTraffic",
-                                                  "BeginRemoval",
-                                                  "Pause",
-                                                  "Resume",
-                                                  "Retry",
-                                                  "AcknowledgeRequests",
-                                                  "RefuseRollback",
-                                                  "ForgetTarget",
-                                                  "ForgetRetired",
-                                                  "AcknowledgeBreakGlass",
-                                                  "RefuseAck"};
-constexpr std::array<std::string_view, 9> kKinds{
-    "Idle", "Act", "Advance", "Note", "Wait", "Fail", "TakeBack", "GiveUp", "Done"};
 
 Step of(Step::Kind kind, std::string reason, std::string message) {
   Step step;
@@ -56,9 +13,9 @@ Step of(Step::Kind kind, std::string reason, std::string message) {
 
 }  // namespace
 
-std::string_view to_string(Act act) { return kActs.at(static_cast<std::size_t>(act)); }
-std::string_view to_string(Note note) { return kNotes.at(static_cast<std::size_t>(note)); }
-std::string_view to_string(Step::Kind kind) { return kKinds.at(static_cast<std::size_t>(kind)); }
+std::string_view to_string(Act act) { return enum_name(act); }
+std::string_view to_string(Note note) { return enum_name(note); }
+std::string_view to_string(StepKind kind) { return enum_name(kind); }
 
 Step idle() { return {}; }
 

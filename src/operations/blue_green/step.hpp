@@ -5,6 +5,7 @@
 #pragma once
 
 #include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/base/enum_names.hpp"
 
 #include <optional>
 #include <string>
@@ -16,65 +17,69 @@ using api::Side;
 
 /// Effects. Those marked * are nothing but the status that next_status() writes: rendering follows.
 /// Each may be repeated: its answer can be lost.
-enum class Act {
-  AcquireLock,        // read live, lock::acquire(), write; with it an upgrade begins *
-  ReleaseLock,        // *
-  LookAgain,          // past the watches; answers are in the store
-  MakeCommit,         // any write at the leader; its index is what servers must pass
-  CreateSnapshotJob,  // of status.snapshot
-  DeleteSnapshotJob,  // and its pod; with `reason`: that attempt failed with it
-  CreateJob,          // of status.job and its attempt
-  DeleteJob,          // Done when Job and pod are gone, so that it cannot act later
-  CreateHookJob,      // of the receipt; Refused only where it certainly was not made
-  DeleteWorkload,     // StatefulSet of `side`, with UID and resourceVersion. Live check before: the
-                      // leader's configuration names no server of that side, else Refused
-  DeleteVolumes,    // of `revision`: only with proof of ownership, never while a pod could use it.
-                    // Live check before as for DeleteWorkload
-  EnterBreakGlass,  // draws the nonce from the system's random source *
-};
+BOOST_DEFINE_ENUM_CLASS(
+    Act,
+    AcquireLock,        // read live, lock::acquire(), write; with it an upgrade begins *
+    ReleaseLock,        // *
+    LookAgain,          // past the watches; answers are in the store
+    MakeCommit,         // any write at the leader; its index is what servers must pass
+    CreateSnapshotJob,  // of status.snapshot
+    DeleteSnapshotJob,  // and its pod; with `reason`: that attempt failed with it
+    CreateJob,          // of status.job and its attempt
+    DeleteJob,          // Done when Job and pod are gone, so that it cannot act later
+    CreateHookJob,      // of the receipt; Refused only where it certainly was not made
+    DeleteWorkload,  // StatefulSet of `side`, with UID and resourceVersion. Live check before: the
+                     // leader's configuration names no server of that side, else Refused
+    DeleteVolumes,   // of `revision`: only with proof of ownership, never while a pod could use it.
+                     // Live check before as for DeleteWorkload
+    EnterBreakGlass  // draws the nonce from the system's random source *
+)
 
 /// Decisions without an effect. They are persisted before anything that relies on them.
-enum class Note {
-  BeginSnapshot,     // seen.next_snapshot: one attempt more
-  FinishSnapshot,    // the report of seen.snapshot is right
-  FailSnapshot,      // `reason`, `message`
-  BeginJob,          // `action`: one attempt more; its number is in the Job's name
-  FinishJob,         // what it was for is seen to be so
-  FailJob,           // `message`; `permanent` where more attempts are of no use
-  Synced,            // every Green server is caught up
-  Unsynced,          // one is not any more
-  PrepareHook,       // the Job's name and the hash of the hook
-  CommitHook,        // the Job may exist from now on
-  RecordHook,        // its UID
-  FinishHook,        // `succeeded`
-  LoseHook,          // it may have run, and is not there
-  Announce,          // that after the next step there is no way back
-  ApprovePromotion,  // requests.promote, while it waits for it
-  SwitchTraffic,     // to `side` *
-  BeginRemoval,      // of `side`: its StatefulSet is rendered no more *
-  Pause,             // stops the clock of the phase
-  Resume,
-  Retry,                  // a person asked to try again
-  AcknowledgeRequests,    // requests that have nothing to do here; message says why
-  RefuseRollback,         // past the point of no return; message says what is left
-  ForgetTarget,           // spec asks for another than the one that failed
-  ForgetRetired,          // volumes of `revision` are gone
-  AcknowledgeBreakGlass,  // spec.breakGlassAck equals the nonce
-  RefuseAck,              // it does not; answered once for a value
-};
+BOOST_DEFINE_ENUM_CLASS(
+    Note,
+    BeginSnapshot,     // seen.next_snapshot: one attempt more
+    FinishSnapshot,    // the report of seen.snapshot is right
+    FailSnapshot,      // `reason`, `message`
+    BeginJob,          // `action`: one attempt more; its number is in the Job's name
+    FinishJob,         // what it was for is seen to be so
+    FailJob,           // `message`; `permanent` where more attempts are of no use
+    Synced,            // every Green server is caught up
+    Unsynced,          // one is not any more
+    PrepareHook,       // the Job's name and the hash of the hook
+    CommitHook,        // the Job may exist from now on
+    RecordHook,        // its UID
+    FinishHook,        // `succeeded`
+    LoseHook,          // it may have run, and is not there
+    Announce,          // that after the next step there is no way back
+    ApprovePromotion,  // requests.promote, while it waits for it
+    SwitchTraffic,     // to `side` *
+    BeginRemoval,      // of `side`: its StatefulSet is rendered no more *
+    Pause,             // stops the clock of the phase
+    Resume,
+    Retry,                  // a person asked to try again
+    AcknowledgeRequests,    // requests that have nothing to do here; message says why
+    RefuseRollback,         // past the point of no return; message says what is left
+    ForgetTarget,           // spec asks for another than the one that failed
+    ForgetRetired,          // volumes of `revision` are gone
+    AcknowledgeBreakGlass,  // spec.breakGlassAck equals the nonce
+    RefuseAck               // it does not; answered once for a value
+)
+
+BOOST_DEFINE_ENUM_CLASS(StepKind,
+                        Idle,
+                        Act,
+                        Advance,  // to `phase`
+                        Note,
+                        Wait,      // for `reason`
+                        Fail,      // stands where it is, until a person asks
+                        TakeBack,  // to `phase`: RollingBack or RollbackCleanup, with `reason`
+                        GiveUp,    // nothing of Green is left: Idle, and the target is remembered
+                        Done       // Green is Blue now
+)
 
 struct Step {
-  enum class Kind {
-    Idle,
-    Act,
-    Advance,  // to `phase`
-    Note,
-    Wait,      // for `reason`
-    Fail,      // stands where it is, until a person asks
-    TakeBack,  // to `phase`: RollingBack or RollbackCleanup, with `reason`
-    GiveUp,    // nothing of Green is left: Idle, and the target is remembered
-    Done,      // Green is Blue now
-  };
+  using Kind = StepKind;
   Kind kind = Kind::Idle;
   blue_green::Act act{};
   blue_green::Note note{};

@@ -39,9 +39,7 @@ async::Task<Result<Done>> ensure_account(const Services& services,
   kube::WriteOptions options = as_operations();
   const auto written =
       co_await services.api.apply(account.ref, std::move(account.body), std::move(options));
-  if (!written) {
-    co_return written.error();
-  }
+  CO_RETURN_IF_ERROR(written);
   created.insert(name);
   co_return Done{};
 }
@@ -59,9 +57,7 @@ async::Task<Result<kube::Object>> make_once(const Services& services,
     }
     co_return read;
   }
-  if (!made) {
-    co_return made.error();
-  }
+  CO_RETURN_IF_ERROR(made);
   created.insert(desired.ref.key.name);
   services.store.write_through(desired.ref.resource, *made, 0);
   co_return made;

@@ -3,9 +3,7 @@
 namespace baokeeper::operations::lock {
 async::Task<Result<api::Cluster>> read_live(kube::Api& api, api::Cluster cluster, Record record) {
   auto live = co_await api.get(kube::Ref{kube::kOpenBaoClusters, cluster.key});
-  if (!live) {
-    co_return live.error();
-  }
+  CO_RETURN_IF_ERROR(live);
   auto fresh = api::parse_cluster(std::move(live).value());
   if (!fresh || fresh->uid != cluster.uid || fresh->deleting) {
     co_return make_error(ErrorKind::Conflict,

@@ -72,17 +72,13 @@ async::Task<Result<Observation>> ask_isolation(kube::Api& api,
   const auto target = api::restore_target(*restore);
   kube::Ref server{kube::kPods, {target.key.namespace_, api::pod_name(target, 0)}};
   const auto pod = co_await api.get(std::move(server));
-  if (!pod) {
-    co_return pod.error();
-  }
+  CO_RETURN_IF_ERROR(pod);
   seen.isolation.finding = finding_of(*pod);
   const kube::Object& labels = kube::object_at(*pod, {"metadata", "labels"});
   kube::ListOptions options;
   do {
     const auto policies = co_await api.list(kube::kNetworkPolicies, target.key.namespace_, options);
-    if (!policies) {
-      co_return policies.error();
-    }
+    CO_RETURN_IF_ERROR(policies);
     for (const auto& policy : policies->items) {
       auto name = kube::key_of(policy).name;
       if (name != api::network_policy_name(target) && resources::allows_egress(policy, labels)) {

@@ -74,9 +74,7 @@ async::Task<Result<Observation>> ask_job(kube::Api& api,
   if (!job && !job.is(ErrorKind::NotFound)) {
     co_return job.error();
   }
-  if (!pods) {
-    co_return pods.error();
-  }
+  CO_RETURN_IF_ERROR(pods);
   read_restore_job(*restore, *cluster, made, job ? &job.value() : nullptr, pods->items, seen);
   co_return seen;
 }

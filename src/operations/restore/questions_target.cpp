@@ -89,15 +89,11 @@ async::Task<Result<std::optional<api::FieldProblem>>> ask_left_behind(kube::Api&
   options.label_selector = api::cluster_selector(target.key.name);
   const auto claims =
       co_await api.list(kube::kPersistentVolumeClaims, target.key.namespace_, std::move(options));
-  if (!claims) {
-    co_return claims.error();
-  }
+  CO_RETURN_IF_ERROR(claims);
   std::string claim_name = api::volume_claim_name(target, 0);
   const auto named = co_await find(
       api, kube::kPersistentVolumeClaims, target.key.namespace_, std::move(claim_name));
-  if (!named) {
-    co_return named.error();
-  }
+  CO_RETURN_IF_ERROR(named);
   if (named.value() || !claims->items.empty()) {
     const auto& claim = named.value() ? *named.value() : claims->items.front();
     co_return std::optional(left_behind("PersistentVolumeClaim " + kube::key_of(claim).name,
@@ -109,9 +105,7 @@ async::Task<Result<std::optional<api::FieldProblem>>> ask_left_behind(kube::Api&
   }
   for (const auto& name : secrets) {
     const auto secret = co_await find(api, kube::kSecrets, target.key.namespace_, name);
-    if (!secret) {
-      co_return secret.error();
-    }
+    CO_RETURN_IF_ERROR(secret);
     if (secret.value()) {
       co_return std::optional(left_behind("Secret " + name, "the new cluster would use it"));
     }
@@ -127,15 +121,11 @@ async::Task<Result<AskedCluster>> ask_cluster(kube::Api& api,
   AskedCluster asked{std::move(seen), nullptr};
   const auto key = restore->cluster();
   auto cluster = co_await find(api, kube::kOpenBaoClusters, key.namespace_, key.name);
-  if (!cluster) {
-    co_return cluster.error();
-  }
+  CO_RETURN_IF_ERROR(cluster);
   asked.seen.cluster.reset();
   if (cluster.value()) {
     auto parsed = api::parse_cluster(std::move(*cluster.value()));
-    if (!parsed) {
-      co_return parsed.error();
-    }
+    CO_RETURN_IF_ERROR(parsed);
     asked.cluster = std::make_shared<const api::Cluster>(std::move(parsed).value());
     asked.seen.cluster = view_cluster(*asked.cluster);
   }
@@ -144,9 +134,7 @@ async::Task<Result<AskedCluster>> ask_cluster(kube::Api& api,
                                      kube::kPersistentVolumeClaims,
                                      key.namespace_,
                                      api::volume_claim_name(api::restore_target(*restore), 0));
-    if (!claim) {
-      co_return claim.error();
-    }
+    CO_RETURN_IF_ERROR(claim);
     asked.seen.claim = view_claim(*restore, claim.value() ? &*claim.value() : nullptr);
   }
   co_return asked;
@@ -156,9 +144,7 @@ async::Task<Result<AskedCluster>> ask_before_target(kube::Api& api,
                                                     RestorePtr restore,
                                                     Observation seen) {
   auto answered = co_await ask_cluster(api, restore, std::move(seen));
-  if (!answered) {
-    co_return answered.error();
-  }
+  CO_RETURN_IF_ERROR(answered);
   auto asked = std::move(answered).value();
   const auto source = restore->source().target;
   MountedSecret credentials{source.credentials_secret,
@@ -174,9 +160,7 @@ async::Task<Result<AskedCluster>> ask_before_target(kube::Api& api,
     co_return asked;
   }
   auto left = co_await ask_left_behind(api, restore);
-  if (!left) {
-    co_return left.error();
-  }
+  CO_RETURN_IF_ERROR(left);
   asked.seen.in_the_way = std::move(left).value();
   if (asked.seen.in_the_way) {
     co_return asked;
@@ -187,9 +171,7 @@ async::Task<Result<AskedCluster>> ask_before_target(kube::Api& api,
   }
   const auto key =
       co_await find(api, kube::kSecrets, target.key.namespace_, api::unseal_key_name(target));
-  if (!key) {
-    co_return key.error();
-  }
+  CO_RETURN_IF_ERROR(key);
   asked.seen.in_the_way = doubt_of_key(key.value(), target);
   co_return asked;
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "baokeeper/api/restore.hpp"
+#include "baokeeper/base/enum_names.hpp"
 
 #include <optional>
 #include <string>
@@ -12,49 +13,50 @@ namespace baokeeper::operations::restore {
 
 using api::WallTime;
 
-enum class Act {
-  None,
-  AddFinalizer,  // with the mark of history.hpp
-  CreateCanary,  // pod and NetworkPolicy, for the check that the new cluster is isolated
-  DeleteCanary,
-  CreateTarget,  // the cluster of spec.clusterTemplate, unless it is there
-  TakeLock,      // on a live read of it
-  Hold,          // the annotation that stops everything else
-  GrantAccess,   // the note on the data PVCs; account, Role and binding of the Job
-  CreateJob,
-  DeleteJob,      // with its pods
-  RestartServer,  // delete `pod`, if it still is the one with `pod_uid`
-  Unhold,
-  PauseAndUnhold,  // in one write: nothing may begin to manage the cluster in between
-  ReleaseLock,
-  DeleteTarget,  // the cluster with the UID that was noted
-  DeleteClaim,   // its volume, with the UID that was noted
-  RemoveFinalizer,
-};
+BOOST_DEFINE_ENUM_CLASS(
+    Act,
+    None,
+    AddFinalizer,  // with the mark of history.hpp
+    CreateCanary,  // pod and NetworkPolicy, for the check that the new cluster is isolated
+    DeleteCanary,
+    CreateTarget,  // the cluster of spec.clusterTemplate, unless it is there
+    TakeLock,      // on a live read of it
+    Hold,          // the annotation that stops everything else
+    GrantAccess,   // the note on the data PVCs; account, Role and binding of the Job
+    CreateJob,
+    DeleteJob,      // with its pods
+    RestartServer,  // delete `pod`, if it still is the one with `pod_uid`
+    Unhold,
+    PauseAndUnhold,  // in one write: nothing may begin to manage the cluster in between
+    ReleaseLock,
+    DeleteTarget,  // the cluster with the UID that was noted
+    DeleteClaim,   // its volume, with the UID that was noted
+    RemoveFinalizer)
 
 /// What is written once the effect is done.
-enum class Change {
-  None,
-  Begin,          // it was seen: the checks begin
-  Block,          // the checks are over, but for `reason`, which passes
-  Reserve,        // from here on the cluster of spec.clusterTemplate may exist
-  NoteTarget,     // it exists
-  NoteBootstrap,  // it is up, and empty
-  Prepare,        // the lock is ours: what will run is named
-  Commit,         // from here on a Job may exist
-  NoteJob,        // it exists: it may claim
-  Fail,           // ended, and nothing was sent or it was refused: `reason`, `message`
-  Doubt,          // it may have been sent, and what became of it is not known
-  Observe,        // the Job ended, and what it did is known: `result`
-  Report,         // the recovery goes on: `reason`, `message` under RecoveryReleased
-  BeginRestart,   // of all together: the data is another cluster's; `pods` will be restarted
-  Complete,     // ended well; `reason` is not empty where something remains to be done by a person
-  BeginResume,  // a person's word; `pods` will be restarted
-  EndResume,
-  Abandon,
-  EndCleanup,   // nothing of a Disposable cluster is left
-  MissCleanup,  // something of it stays: `message`; it is tried on
-};
+BOOST_DEFINE_ENUM_CLASS(
+    Change,
+    None,
+    Begin,          // it was seen: the checks begin
+    Block,          // the checks are over, but for `reason`, which passes
+    Reserve,        // from here on the cluster of spec.clusterTemplate may exist
+    NoteTarget,     // it exists
+    NoteBootstrap,  // it is up, and empty
+    Prepare,        // the lock is ours: what will run is named
+    Commit,         // from here on a Job may exist
+    NoteJob,        // it exists: it may claim
+    Fail,           // ended, and nothing was sent or it was refused: `reason`, `message`
+    Doubt,          // it may have been sent, and what became of it is not known
+    Observe,        // the Job ended, and what it did is known: `result`
+    Report,         // the recovery goes on: `reason`, `message` under RecoveryReleased
+    BeginRestart,   // of all together: the data is another cluster's; `pods` will be restarted
+    Complete,  // ended well; `reason` is not empty where something remains to be done by a person
+    BeginResume,  // a person's word; `pods` will be restarted
+    EndResume,
+    Abandon,
+    EndCleanup,  // nothing of a Disposable cluster is left
+    MissCleanup  // something of it stays: `message`; it is tried on
+)
 
 struct Step {
   restore::Act act = Act::None;

@@ -136,30 +136,22 @@ async::Task<Result<Done>> RestoreTurn::look() {
   step_ = decide(*restore_, seen_);
   if (judges_isolation(*restore_, step_, seen_)) {
     auto asked = co_await ask_isolation(services_.api, restore_, seen_);
-    if (!asked) {
-      co_return asked.error();
-    }
+    CO_RETURN_IF_ERROR(asked);
     seen_ = std::move(asked).value();
     step_ = decide(*restore_, seen_);
   }
   if (step_.change == Change::Reserve || concludes_of_cluster(*restore_, step_)) {
     const auto looked = co_await look_at_cluster();
-    if (!looked) {
-      co_return looked.error();
-    }
+    CO_RETURN_IF_ERROR(looked);
   }
   if (cluster_ && asks_before(step_)) {
     auto asked = co_await ask_before(services_.api, restore_, cluster_, seen_);
-    if (!asked) {
-      co_return asked.error();
-    }
+    CO_RETURN_IF_ERROR(asked);
     seen_ = std::move(asked).value();
     step_ = decide(*restore_, seen_);
   } else if (cluster_ && concludes(*restore_, step_)) {
     auto asked = co_await ask_job(services_.api, restore_, cluster_, memory_.made, seen_);
-    if (!asked) {
-      co_return asked.error();
-    }
+    CO_RETURN_IF_ERROR(asked);
     seen_ = std::move(asked).value();
     step_ = decide(*restore_, seen_);
   }
@@ -173,9 +165,7 @@ async::Task<Result<Done>> RestoreTurn::look_at_cluster() {
                     ? ask_before_target(services_.api, std::move(about), std::move(unasked))
                     : ask_cluster(services_.api, std::move(about), std::move(unasked));
   auto asked = co_await std::move(asking);
-  if (!asked) {
-    co_return asked.error();
-  }
+  CO_RETURN_IF_ERROR(asked);
   seen_ = std::move(asked->seen);
   cluster_ = std::move(asked->cluster);
   step_ = decide(*restore_, seen_);
@@ -197,9 +187,7 @@ async::Task<Result<Done>> RestoreTurn::store(bool) {
   kube::WriteOptions options{std::string(status::kOperationsManager), "status", true, false};
   const auto written =
       co_await services_.api.apply(std::move(ref), std::move(body), std::move(options));
-  if (!written) {
-    co_return written.error();
-  }
+  CO_RETURN_IF_ERROR(written);
   services_.store.write_through(kube::kOpenBaoRestores, written.value(), 0);
   co_return Done{};
 }
@@ -287,9 +275,7 @@ async::Task<Result<async::Duration>> Restores::reconcile(ClusterKey key) {
   async::Duration after = kNever;
   for (const auto& restore : keys) {
     const auto rest = co_await driver_.reconcile(restore);
-    if (!rest) {
-      co_return rest.error();
-    }
+    CO_RETURN_IF_ERROR(rest);
     after = std::min(after, *rest);
   }
   if (services_.may_write() && services_.store.find(kube::kOpenBaoClusters, key) != nullptr) {

@@ -153,9 +153,7 @@ void DrillTurn::observe_now() {
 /// another leader's writes, and a restore that it does not show may be there.
 async::Task<Result<Done>> DrillTurn::look_live() {
   auto live = co_await services_.api.get({kube::kOpenBaoClusters, cluster_->key});
-  if (!live) {
-    co_return live.error();
-  }
+  CO_RETURN_IF_ERROR(live);
   auto fresh = api::parse_cluster(std::move(live).value());
   if (!fresh || fresh->uid != cluster_->uid) {
     co_return make_error(ErrorKind::Conflict, "the cluster is another one now");
@@ -165,9 +163,7 @@ async::Task<Result<Done>> DrillTurn::look_live() {
   auto about = cluster_;
   if (const auto& active = record_.backup.restore_test.active) {
     const auto restore = co_await ask_restore(services_.api, std::move(about), *active);
-    if (!restore) {
-      co_return restore.error();
-    }
+    CO_RETURN_IF_ERROR(restore);
     seen_.restore = restore.value();
   } else if (step_.kind == Step::Kind::Begin) {
     seen_.obstacle = co_await ask_obstacle(services_.api, std::move(about));
@@ -258,9 +254,7 @@ async::Task<Result<async::Duration>> Drills::reconcile(ClusterKey key) {
   }
   for (const auto& test : tests) {
     const auto removed = co_await remove_orphans(services_, test);
-    if (!removed) {
-      co_return removed.error();
-    }
+    CO_RETURN_IF_ERROR(removed);
   }
   co_return co_await driver_.reconcile(key);
 }

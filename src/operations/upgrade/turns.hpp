@@ -107,9 +107,7 @@ class TurnOfUpgrade : public ClusterTurn {
     if (seen_.snapshot) {
       auto snapshot =
           co_await with_words(services_.api, cluster_, order_under_way(gate()), *seen_.snapshot);
-      if (!snapshot) {
-        co_return snapshot.error();
-      }
+      CO_RETURN_IF_ERROR(snapshot);
       seen_.snapshot = std::move(snapshot).value();
     }
     step_ = decide(record_, seen_);

@@ -1,7 +1,8 @@
 #include "change.hpp"
 
 #include "../kubectl/api_group.hpp"
-#include "../output/yaml.hpp"
+
+#include "baokeeper/base/yaml.hpp"
 
 #include <ostream>
 

@@ -3,13 +3,13 @@
 #include "../kubectl/api_group.hpp"
 #include "../output/status_page.hpp"
 #include "../output/timeline.hpp"
-#include "../output/yaml.hpp"
 #include "../run.hpp"
 #include "archive.hpp"
 #include "gzip.hpp"
 #include "redact.hpp"
 
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/yaml.hpp"
 
 #include <algorithm>
 #include <cerrno>

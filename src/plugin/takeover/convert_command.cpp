@@ -1,8 +1,9 @@
 // kubectl baokeeper convert: a cluster as it is to be made in the API's other group. The operator
 // there knows it by the UID that it had, and goes on with its servers.
 #include "../kubectl/api_group.hpp"
-#include "../output/yaml.hpp"
 #include "../run.hpp"
+
+#include "baokeeper/base/yaml.hpp"
 
 #include <ostream>
 

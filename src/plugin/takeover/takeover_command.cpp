@@ -2,7 +2,6 @@
 // what will become of everything. It changes nothing.
 #include "../commands/change.hpp"
 #include "../kubectl/api_group.hpp"
-#include "../output/yaml.hpp"
 #include "../run.hpp"
 #include "takeover.hpp"
 
@@ -10,6 +9,7 @@
 #include "baokeeper/api/other_operator.hpp"
 #include "baokeeper/api/policies.hpp"
 #include "baokeeper/base/manual.hpp"
+#include "baokeeper/base/yaml.hpp"
 
 #include <algorithm>
 #include <ostream>

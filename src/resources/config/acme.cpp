@@ -21,12 +21,12 @@ using kube::json::array;
 constexpr std::string_view kAuthorityDirectory = "/etc/bao/acme-ca";
 constexpr std::string_view kSharedCache = "/bao/acme";
 constexpr std::string_view kOwnCache = "/bao/data/acme";
-constexpr int kHttps = 443;
+constexpr int kDirectoryPort = 443;
 constexpr int kAuthorityMode = 0440;
 
 struct Host {
   std::string name;
-  int port = kHttps;
+  int port = kDirectoryPort;
 };
 
 /// Of "https://host:port/path".

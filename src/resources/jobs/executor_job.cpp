@@ -13,7 +13,7 @@ using kube::json::array;
 constexpr std::string_view kStepDown = "step-down";
 constexpr std::string_view kTokenDirectory = "/var/run/secrets/tokens";
 constexpr std::string_view kTokenFile = "openbao-token";
-constexpr std::string_view kTlsDirectory = "/etc/bao/tls";
+constexpr std::string_view kJobTlsDirectory = "/etc/bao/tls";
 constexpr int kExecutorTokenSeconds = 3600;
 constexpr int kGroupRead = 0440;  // the token belongs to root and the pod's group
 constexpr int kExecutorKeepSeconds = 3600;
@@ -24,7 +24,7 @@ constexpr int kExecutorStartSeconds = 300;
 array mounts(const api::Cluster& cluster) {
   array list{Object{{"name", kTokenFile}, {"mountPath", kTokenDirectory}, {"readOnly", true}}};
   if (cluster.tls_enabled()) {
-    list.push_back(Object{{"name", "tls-ca"}, {"mountPath", kTlsDirectory}, {"readOnly", true}});
+    list.push_back(Object{{"name", "tls-ca"}, {"mountPath", kJobTlsDirectory}, {"readOnly", true}});
   }
   return list;
 }

@@ -19,12 +19,12 @@ namespace {
 using kube::json::array;
 
 constexpr int kStoreTokenSeconds = 3600;
-constexpr int kGroupRead = 0440;  // files belong to root and the pod's group
+constexpr int kCredentialsMode = 0440;  // files belong to root and the pod's group
 constexpr int kStoreUser = 1000;
 constexpr std::int64_t kMemoryBesideParts = 64;  // MiB; the program itself needs less
 
 Object secret_volume(const std::string& name) {
-  return {{"secret", {{"secretName", name}, {"defaultMode", kGroupRead}}}};
+  return {{"secret", {{"secretName", name}, {"defaultMode", kCredentialsMode}}}};
 }
 
 bool uses_google_pool(const api::StoreTarget& target) {
@@ -165,7 +165,7 @@ void Environment::add(std::string_view name, std::string value) {
 Object token_volume(std::string_view audience, std::string_view file) {
   Object token{{"path", file}, {"audience", audience}, {"expirationSeconds", kStoreTokenSeconds}};
   return {{"projected",
-           {{"defaultMode", kGroupRead},
+           {{"defaultMode", kCredentialsMode},
             {"sources", array{Object{{"serviceAccountToken", std::move(token)}}}}}}};
 }
 

@@ -18,7 +18,7 @@ using kube::json::array;
 
 constexpr std::array kMonitors{
     kube::Resource{"monitoring.coreos.com", "v1", "servicemonitors", "ServiceMonitor"}};
-constexpr std::array kKinds{OptionalKind{"", kMonitors}};
+constexpr std::array kMonitorKinds{OptionalKind{"", kMonitors}};
 constexpr std::string_view kPort = "metrics";
 
 std::string_view otherwise(std::string_view text, std::string_view usual) {
@@ -76,7 +76,7 @@ Object endpoint(const api::Cluster& cluster, const Object& wanted) {
 
 }  // namespace
 
-std::span<const OptionalKind> monitor_kinds() { return kKinds; }
+std::span<const OptionalKind> monitor_kinds() { return kMonitorKinds; }
 
 std::vector<Desired> monitors(const api::Cluster& cluster) {
   if (!cluster.service_monitor_wanted()) {

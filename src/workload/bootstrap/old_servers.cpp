@@ -46,9 +46,7 @@ async::Task<std::optional<Sensitive<std::string>>> read_value(Pass& pass,
 /// Each write may be repeated: what is there already is as it should be.
 async::Task<Result<Done>> make_login(Pass& pass, PodView leader, bao::Token token) {
   const auto facts = co_await pass.services.oidc.facts();
-  if (!facts) {
-    co_return facts.error();
-  }
+  CO_RETURN_IF_ERROR(facts);
   resources::Inputs inputs = rendering_inputs(pass, api::serving_colour(pass.cluster), {});
   inputs.oidc.issuer = facts->issuer;
   inputs.oidc.jwks_pems = facts->jwks_pems;

@@ -31,19 +31,13 @@ async::Task<Result<OidcIssuer>> OidcDiscovery::facts() {
     co_return *known_;
   }
   auto configuration = co_await api_.get_path("/.well-known/openid-configuration");
-  if (!configuration) {
-    co_return configuration.error();
-  }
+  CO_RETURN_IF_ERROR(configuration);
   OidcIssuer found;
   found.issuer = kube::text_at(configuration.value(), {"issuer"});
   auto keys = co_await api_.get_path("/openid/v1/jwks");
-  if (!keys) {
-    co_return keys.error();
-  }
+  CO_RETURN_IF_ERROR(keys);
   auto pems = pki::jwks_to_pems(keys.value());
-  if (!pems) {
-    co_return pems.error();
-  }
+  CO_RETURN_IF_ERROR(pems);
   if (found.issuer.empty() || pems->empty()) {
     co_return make_error(ErrorKind::Malformed,
                          "the API server names no issuer or no key for service account tokens",

@@ -91,9 +91,7 @@ async::Task<Error> ApiServerEndpoints::follow() {
   list.field_selector = by_name();
   std::string ns = slice_ref().key.namespace_;
   const auto page = co_await api_.list(resource, std::move(ns), std::move(list));
-  if (!page) {
-    co_return page.error();
-  }
+  CO_RETURN_IF_ERROR(page);
   if (page->items.empty()) {
     answer("there is none", false);
   } else {
@@ -105,14 +103,10 @@ async::Task<Error> ApiServerEndpoints::follow() {
   options.timeout = watch_length_;
   ns = slice_ref().key.namespace_;
   const auto stream = co_await api_.watch(resource, std::move(ns), std::move(options));
-  if (!stream) {
-    co_return stream.error();
-  }
+  CO_RETURN_IF_ERROR(stream);
   for (;;) {
     const auto event = co_await stream.value()->next();
-    if (!event) {
-      co_return event.error();
-    }
+    CO_RETURN_IF_ERROR(event);
     if (event->type == kube::WatchEvent::Type::Added ||
         event->type == kube::WatchEvent::Type::Modified) {
       take(event->object);

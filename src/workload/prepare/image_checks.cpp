@@ -95,9 +95,7 @@ async::Task<Result<std::string>> ImageChecks::look(ImageQuestion question) {
     co_return make_error(ErrorKind::Misconfigured, "this operator cannot ask registries");
   }
   auto whole = co_await with_secrets(std::move(question));
-  if (!whole) {
-    co_return whole.error();
-  }
+  CO_RETURN_IF_ERROR(whole);
   co_return co_await checker_->check(std::move(whole).value());
 }
 

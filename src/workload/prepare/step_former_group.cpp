@@ -62,9 +62,7 @@ async::Task<Result<kube::Object>> former_status(Pass& pass) {
   if (former.is(ErrorKind::NotFound)) {
     co_return kube::Object();
   }
-  if (!former) {
-    co_return former.error();
-  }
+  CO_RETURN_IF_ERROR(former);
   const bool same = kube::uid_of(*former) == pass.cluster.source_uid();
   co_return same ? kube::object_at(*former, {"status"}) : kube::Object();
 }

@@ -106,9 +106,7 @@ async::Task<std::optional<bao::Endpoint>> find_plugins_leader(Pass& pass) {
 async::Task<Result<servers::PluginInventory>> read_plugin_inventory(Pass& pass,
                                                                     bao::Endpoint leader) {
   auto token = co_await operator_token(pass, leader);
-  if (!token) {
-    co_return token.error();
-  }
+  CO_RETURN_IF_ERROR(token);
   co_return co_await servers::ask_plugins(
       pass.services.bao, std::move(leader), std::move(token).value());
 }

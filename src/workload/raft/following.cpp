@@ -7,7 +7,7 @@
 namespace baokeeper::workload {
 namespace {
 
-/// Twice what passes before a replaced server gets anything replicated (openbao-facts §17).
+/// A replaced server receives no data for ten seconds after its start. This is twice that.
 constexpr std::chrono::seconds kTimeToFollow{30};
 
 struct Commit {

@@ -24,7 +24,7 @@ constexpr std::chrono::minutes kTimeToForget{30};
 /// The same for each other crash, up to that time.
 constexpr std::chrono::minutes kTimeToForgive{2};
 
-RolloutDecision wait(std::string reason, std::string message) {
+RolloutDecision wait_for_template(std::string reason, std::string message) {
   return {RolloutDecision::Kind::Wait, 0, 0, std::move(reason), std::move(message)};
 }
 
@@ -86,9 +86,10 @@ std::optional<RolloutDecision> doubt_of_setup(const Observation& seen, int next)
     }
     const std::string message = trouble->message + " No other server gets the changed template.";
     if (servers::failed_setup(seen, ordinal)) {
-      return wait(kTemplateFails, message + " Correct what was changed in spec, or take it back.");
+      return wait_for_template(kTemplateFails,
+                               message + " Correct what was changed in spec, or take it back.");
     }
-    doubt = wait("ServerNotBack", message);
+    doubt = wait_for_template("ServerNotBack", message);
   }
   return doubt;
 }
@@ -118,14 +119,16 @@ std::optional<RolloutDecision> doubt_of_template(const Observation& seen, int ne
       continue;
     }
     if (has_crashed(pod)) {
-      return wait(kTemplateFails,
-                  fmt::format("{} crashes with the changed template, so no other server gets it. "
-                              "Correct what was changed in spec.",
-                              pod.name));
+      return wait_for_template(
+          kTemplateFails,
+          fmt::format("{} crashes with the changed template, so no other server gets it. "
+                      "Correct what was changed in spec.",
+                      pod.name));
     }
-    return wait("ServerNotBack",
-                fmt::format("{} has just got the changed template and has to run with it first.",
-                            pod.name));
+    return wait_for_template(
+        "ServerNotBack",
+        fmt::format("{} has just got the changed template and has to run with it first.",
+                    pod.name));
   }
   return std::nullopt;
 }
@@ -148,9 +151,10 @@ std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int nex
     if (!may_be_needed) {
       return std::nullopt;
     }
-    return wait("LeaderUnknown",
-                fmt::format("{} keeps the old template until a server leads with the changed one.",
-                            last->second.name));
+    return wait_for_template(
+        "LeaderUnknown",
+        fmt::format("{} keeps the old template until a server leads with the changed one.",
+                    last->second.name));
   }
   std::optional<RolloutDecision> short_wait;
   for (const auto& [ordinal, pod] : seen.pods) {
@@ -158,20 +162,22 @@ std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int nex
       continue;
     }
     if (!may_be_accident(pod)) {
-      return wait(kTemplateFails,
-                  fmt::format("{} has crashed since it got the changed template, so {} keeps the "
-                              "old one for {} minutes. {}",
-                              pod.name,
-                              last->second.name,
-                              time_of_doubt(pod).count(),
-                              cause_of(pod)));
+      return wait_for_template(
+          kTemplateFails,
+          fmt::format("{} has crashed since it got the changed template, so {} keeps the "
+                      "old one for {} minutes. {}",
+                      pod.name,
+                      last->second.name,
+                      time_of_doubt(pod).count(),
+                      cause_of(pod)));
     }
-    short_wait = wait("CrashedLately",
-                      fmt::format("{} has crashed since it got the changed template. {} gets it "
-                                  "after {} minutes without another crash.",
-                                  pod.name,
-                                  last->second.name,
-                                  time_of_doubt(pod).count()));
+    short_wait = wait_for_template(
+        "CrashedLately",
+        fmt::format("{} has crashed since it got the changed template. {} gets it "
+                    "after {} minutes without another crash.",
+                    pod.name,
+                    last->second.name,
+                    time_of_doubt(pod).count()));
   }
   if (short_wait) {
     return short_wait;
@@ -188,9 +194,10 @@ std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int nex
   }
   const auto server = seen.servers.find(leader->ordinal);
   if (server != seen.servers.end() && seen.now - server->second.leads_since < kTimeToLead) {
-    return wait("ServerNotBack",
-                fmt::format("{} has the changed template and has just begun to lead with it.",
-                            leader->name));
+    return wait_for_template(
+        "ServerNotBack",
+        fmt::format("{} has the changed template and has just begun to lead with it.",
+                    leader->name));
   }
   return std::nullopt;
 }
@@ -202,14 +209,15 @@ RolloutDecision nobody_else_leads(const Observation& seen, int last) {
       others = pod.name;
     }
   }
-  return wait(kTemplateFails,
-              fmt::format("{0} handed leadership over twice and leads again, because servers with "
-                          "the changed template cannot lead. {0} keeps the old one. The log says "
-                          "why (kubectl -n {1} logs {2} -c openbao): correct what was changed in "
-                          "spec.",
-                          seen.pods.at(last).name,
-                          seen.cluster.key.namespace_,
-                          others));
+  return wait_for_template(
+      kTemplateFails,
+      fmt::format("{0} handed leadership over twice and leads again, because servers with "
+                  "the changed template cannot lead. {0} keeps the old one. The log says "
+                  "why (kubectl -n {1} logs {2} -c openbao): correct what was changed in "
+                  "spec.",
+                  seen.pods.at(last).name,
+                  seen.cluster.key.namespace_,
+                  others));
 }
 
 }  // namespace baokeeper::workload

@@ -10,7 +10,7 @@
 namespace baokeeper::workload {
 namespace {
 
-constexpr std::chrono::seconds kNextLook{10};
+constexpr std::chrono::seconds kKeysPoll{10};
 constexpr std::string_view kPreviousKeyField = "spec.unseal.static.previousKeySecretRef";
 
 std::optional<std::string> from_hex(std::string_view text) {
@@ -44,7 +44,7 @@ void note_no_key(Pass& pass,
                   kSealKeyBytes,
                   kSealKeyBytes),
       true);
-  pass.look_after(kNextLook);
+  pass.look_after(kKeysPoll);
 }
 
 /// What the Secret has under "key". Nothing: noted.

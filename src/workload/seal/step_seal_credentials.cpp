@@ -18,9 +18,9 @@
 namespace baokeeper::workload {
 namespace {
 
-constexpr std::chrono::seconds kNextLook{10};
+constexpr std::chrono::seconds kCredentialsPoll{10};
 
-std::string listed(const std::vector<std::string>& names) {
+std::string listed_names(const std::vector<std::string>& names) {
   return names.empty() ? "nothing" : fmt::format("{}", fmt::join(names, ", "));
 }
 
@@ -60,9 +60,9 @@ std::string trouble_with(const kube::Object& secret, const api::SealKind& kind) 
   return any && !lacks
              ? std::string()
              : fmt::format("it has {}, and the seal {} reads {}. Give the values these names",
-                           listed(keys),
+                           listed_names(keys),
                            kind.type,
-                           listed(wanted));
+                           listed_names(wanted));
 }
 
 /// Credentials from spec itself go into a Secret of the operator's. A spec that was stored has
@@ -175,7 +175,7 @@ async::Task<void> step_seal_credentials(Pass& pass) {
   if (!look.trouble.empty()) {
     memory.seal_credentials.reset();
     pass.problem("SealCredentialsInvalid", look.trouble, true);
-    pass.look_after(kNextLook);
+    pass.look_after(kCredentialsPoll);
     co_return;
   }
   if (!name.empty()) {

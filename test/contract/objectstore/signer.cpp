@@ -36,7 +36,7 @@ async::WallTime time_of(const json::value& value) {
 std::string sign_s3(const json::value& asked) {
   SignedParts parts;
   parts.method = text(asked.at("method"));
-  parts.path = escape(text(asked.at("path")), true);
+  parts.path = percent_encoded(text(asked.at("path")), "/");
   add_pairs(asked.at("query"),
             [&](auto name, auto value) { parts.query.emplace_back(name, value); });
   add_pairs(asked.at("headers"), [&](auto name, auto value) { parts.headers.add(name, value); });

@@ -5,7 +5,7 @@ namespace json = boost::json;
 
 namespace {
 
-constexpr std::chrono::seconds kBookmarkPeriod{60};
+constexpr std::chrono::seconds kHttpBookmarkPeriod{60};
 constexpr std::size_t kChunk = 64u << 10;
 
 std::string_view name_of(kube::WatchEvent::Type type) {
@@ -31,7 +31,7 @@ WatchBody::WatchBody(ApiServer& server,
     : server_(server),
       watch_(std::move(watch)),
       end_at_(server.clock().now() + timeout),
-      bookmark_at_(server.clock().now() + kBookmarkPeriod),
+      bookmark_at_(server.clock().now() + kHttpBookmarkPeriod),
       bookmarks_(bookmarks) {}
 
 async::Task<std::string> WatchBody::next_chunk() {
@@ -42,7 +42,7 @@ async::Task<std::string> WatchBody::next_chunk() {
       ended_ = true;
     }
     if (bookmarks_ && (now >= bookmark_at_ || ended_)) {
-      bookmark_at_ = now + kBookmarkPeriod;
+      bookmark_at_ = now + kHttpBookmarkPeriod;
       text += watch_->has_moved()
                   ? line(kube::WatchEvent::Type::Bookmark, watch_->bookmark().object)
                   : "";

@@ -179,8 +179,6 @@ TEST(Names, AreThoseOfTheApi) {
   const auto cluster = with_spec("{}");
   EXPECT_EQ(pod_name(cluster, 2), "c-2");
   EXPECT_EQ(volume_claim_name(cluster, 0), "data-c-0");
-  EXPECT_EQ(pod_url(cluster, 1), "https://c-1.c.ns.svc:8200");
-  EXPECT_EQ(pod_url(with_spec(R"({"tls":{"enabled":false}})"), 1), "http://c-1.c.ns.svc:8200");
   EXPECT_EQ(role_binding_name(cluster), "c-serviceaccount-rolebinding");
   EXPECT_EQ(role_name(with_spec(R"({"serviceAccount":{"name":"own"}})")), "own-role");
   EXPECT_EQ(tls_server_secret_name(cluster), "c-tls-server");
@@ -252,7 +250,6 @@ TEST(Names, TellTheRevisionOfWhatTheyAreOf) {
   EXPECT_EQ(revision_of_pod(cluster, "c-9a193fe604dd8ef0-2"), kRevision);
   EXPECT_EQ(revision_of_accepted_map(cluster, "c-accepted"), "");
   EXPECT_EQ(revision_of_accepted_map(cluster, "c-accepted-9a193fe604dd8ef0"), kRevision);
-  EXPECT_EQ(hash_of_config_map(cluster, "c-config-9a193fe604dd8ef0"), kRevision);
   for (const auto* other : {"c",
                             "c-",
                             "c-x",
@@ -264,7 +261,6 @@ TEST(Names, TellTheRevisionOfWhatTheyAreOf) {
                             "c-9a193fe604dd8ef0",
                             "c-config-init"}) {
     EXPECT_FALSE(revision_of_pod(cluster, other)) << other;
-    EXPECT_FALSE(hash_of_config_map(cluster, other)) << other;
     EXPECT_FALSE(revision_of_accepted_map(cluster, other)) << other;
   }
 }

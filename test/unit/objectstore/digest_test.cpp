@@ -48,8 +48,8 @@ TEST(Uri, TakesEscapesBack) {
 }
 
 TEST(Uri, EscapesAllButTheUnreserved) {
-  EXPECT_EQ(escape("a/b c+d~e%\xc3\xb6"), "a%2Fb%20c%2Bd~e%25%C3%B6");
-  EXPECT_EQ(escape("a/b c", true), "a/b%20c");
+  EXPECT_EQ(percent_encoded("a/b c+d~e%\xc3\xb6"), "a%2Fb%20c%2Bd~e%25%C3%B6");
+  EXPECT_EQ(percent_encoded("a/b c", "/"), "a/b%20c");
   EXPECT_EQ(query_text({{"a b", "c&d"}, {"uploads", ""}}), "a%20b=c%26d&uploads=");
 }
 

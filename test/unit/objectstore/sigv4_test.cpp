@@ -26,7 +26,7 @@ std::string signature_of(const Vector& vector,
                          async::WallTime when) {
   SignedParts parts;
   parts.method = vector.method;
-  parts.path = escape(vector.path, true);
+  parts.path = percent_encoded(vector.path, "/");
   parts.query = vector.query;
   parts.headers = vector.headers;
   parts.payload_hash = to_hex(digest_of(Algorithm::Sha256, vector.payload));

@@ -39,9 +39,7 @@ async::Task<Result<Done>> read_pages(kube::Api& api,
     options.field_selector = listing.field_selector;
     options.continue_token = next;
     auto page = co_await api.list(listing.resource, listing.ns, std::move(options));
-    if (!page) {
-      co_return page.error();
-    }
+    CO_RETURN_IF_ERROR(page);
     next = page->continue_token;
     take(std::move(page->items));
   } while (!next.empty());
@@ -55,9 +53,7 @@ async::Task<Result<std::vector<Object>>> read_all(kube::Api& api, Listing listin
         all.end(), std::make_move_iterator(items.begin()), std::make_move_iterator(items.end()));
   };
   const auto read = co_await read_pages(api, std::move(listing), std::move(take));
-  if (!read) {
-    co_return read.error();
-  }
+  CO_RETURN_IF_ERROR(read);
   co_return all;
 }
 
@@ -67,9 +63,7 @@ async::Task<Result<Object>> spec_of(kube::Api& api, kube::Ref ref) {
   if (found.is(ErrorKind::NotFound)) {
     co_return Object{};
   }
-  if (!found) {
-    co_return found.error();
-  }
+  CO_RETURN_IF_ERROR(found);
   co_return kube::object_at(*found, {"spec"});
 }
 
@@ -77,13 +71,9 @@ async::Task<Result<Twin>> ask_twin(kube::Api& api, RoomQuestion question) {
   Twin twin;
   kube::Ref claim_ref{kube::kPersistentVolumeClaims, {question.ns, "data-" + question.blue_pod}};
   auto pod = co_await spec_of(api, kube::Ref{kube::kPods, {question.ns, question.blue_pod}});
-  if (!pod) {
-    co_return pod.error();
-  }
+  CO_RETURN_IF_ERROR(pod);
   auto claim = co_await spec_of(api, std::move(claim_ref));
-  if (!claim) {
-    co_return claim.error();
-  }
+  CO_RETURN_IF_ERROR(claim);
   twin.pod_template = std::move(question.blue_template);
   twin.pod = std::move(pod).value();
   twin.claim = std::move(claim).value();
@@ -115,9 +105,7 @@ async::Task<Result<std::optional<NodeSupply>>> ask_nodes(kube::Api& api,
   if (nodes.is(ErrorKind::Forbidden)) {
     co_return std::optional<NodeSupply>();
   }
-  if (!nodes) {
-    co_return nodes.error();
-  }
+  CO_RETURN_IF_ERROR(nodes);
   supply.nodes = std::move(nodes).value();
   std::function<void(std::vector<Object>)> take = [&supply, priority](std::vector<Object> pods) {
     add_loads(pods, priority, supply.loads);
@@ -129,13 +117,9 @@ async::Task<Result<std::optional<NodeSupply>>> ask_nodes(kube::Api& api,
   if (pods.is(ErrorKind::Forbidden)) {
     co_return std::optional<NodeSupply>();
   }
-  if (!pods) {
-    co_return pods.error();
-  }
+  CO_RETURN_IF_ERROR(pods);
   const auto grow = co_await nodes_grow(api);
-  if (!grow) {
-    co_return grow.error();
-  }
+  CO_RETURN_IF_ERROR(grow);
   supply.grows = *grow || std::any_of(supply.nodes.begin(), supply.nodes.end(), made_on_demand);
   co_return std::optional<NodeSupply>(std::move(supply));
 }

@@ -129,7 +129,7 @@ TEST(UpgradeLock, BeforeThePreflightIsOverItIsOnlyWaitedFor) {
   EXPECT_EQ(decide(record, healthy()).reason, "OperationLockBlocked");
 }
 
-// spec §8: a table of progress, versions, failed and retry pending.
+// A table of progress, versions, failed and retry pending.
 TEST(UpgradeRetry, TheTable) {
   Observation seen = accepted();
   const Record failed = stopped(seen);

@@ -1,0 +1,32 @@
+// The names of enumerators, for enums that Boost.Describe knows: define one with
+// BOOST_DEFINE_ENUM_CLASS, so that its enumerators are listed once. Pure.
+#pragma once
+
+#include <boost/describe/enum.hpp>
+#include <boost/describe/enumerators.hpp>
+
+#include <optional>
+#include <string_view>
+
+namespace baokeeper {
+
+/// The enumerator as it is spelt in the source, or "" for a value that is none.
+template <class Enum>
+constexpr std::string_view enum_name(Enum value) {
+  return [value]<template <class...> class List, class... Row>(List<Row...>) {
+    std::string_view name;
+    (void)((Row::value == value && (name = Row::name, true)) || ...);
+    return name;
+  }(boost::describe::describe_enumerators<Enum>());
+}
+
+template <class Enum>
+constexpr std::optional<Enum> enum_value(std::string_view name) {
+  return [name]<template <class...> class List, class... Row>(List<Row...>) {
+    std::optional<Enum> value;
+    (void)((name == Row::name && (value = Row::value, true)) || ...);
+    return value;
+  }(boost::describe::describe_enumerators<Enum>());
+}
+
+}  // namespace baokeeper
