@@ -13,3 +13,5 @@ add_test(NAME docs_security_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT
 set_tests_properties(docs_security_test PROPERTIES LABELS "unit;gate" TIMEOUT 60)
 add_test(NAME docs_commands_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/commands_test.py)
 set_tests_properties(docs_commands_test PROPERTIES LABELS "unit;gate" TIMEOUT 60)
+add_test(NAME docs_reasons_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/reasons_reference_test.py)
+set_tests_properties(docs_reasons_test PROPERTIES LABELS "unit;gate" TIMEOUT 60)

@@ -1,0 +1,134 @@
+title: The state of a cluster
+reasons:
+  AsSpecified:
+    under: [Ready=True]
+    means: As many servers run as spec asks for, with its settings, and all are ready. Volumes may still be growing.
+  AllReplicasReady:
+    under: [Available=True]
+    means: Every server is ready. The message mentions a pending restart.
+  NotReady:
+    under: [Available=False, Ready=False]
+    means: &NotReady Some or all servers are not ready. Degraded says why, once that is known.
+  NoReplicasReady:
+    under: [Available=False]
+    means: *NotReady
+  Ready:
+    under: [IngressIntegrationReady=True, TLSReady=True, NodeSecurityCapabilityMismatch=False, OpenBaoRestore]
+    means: What the condition checks is in order. For TLSReady, the certificate has all names of the servers.
+  Reconciling:
+    under: [Degraded=False]
+    means: No problem is known.
+  Idle:
+    under: [Upgrading=False, BackingUp=False, Restoring=False, Reconciling=False, Restarting=False]
+    means: &Idle Nothing of this kind is under way.
+  NotStalled:
+    under: [Stalled=False]
+    means: *Idle
+  NotBlocked:
+    under: [OperationLockBlocked=False]
+    means: *Idle
+  NotPaused:
+    under: [Paused=False]
+    means: *Idle
+  InProgress:
+    under: [Upgrading=True, BackingUp=True, Restoring=True, MovingIn=True, status.backup.restoreTest, OpenBaoRestore]
+    means: The operation runs; the message says what it waits for.
+  Stalled:
+    under: [Reconciling=False]
+    means: Condition Stalled says why nothing proceeds.
+  SpecChanged:
+    under: [Reconciling=True, Stalled=False]
+    means: >-
+      An edit is being applied. If it does not help a stalled cluster, Stalled is True again after 15 s, so Helm and Flux do not blame
+      your correction for the old failure.
+  Paused:
+    under: [Available=Unknown, Degraded=False, OpenBaoSealed=Unknown, OpenBaoLeader=Unknown, TLSReady=Unknown, Paused=True, Ready=Unknown, Reconciling=False, Stalled=False, OpenBaoRestore, Event, status.upgrade, status.blueGreen, status.moveIn]
+    means: >-
+      `spec.paused` is set: nothing is checked, repaired, restarted or rotated, and deadlines are suspended. Deletion works. The phase
+      is empty while servers are missing.
+    do: Set it to `false`.
+  Deleting:
+    under: [Available=False, Ready=False, Reconciling=True, Event]
+    means: The cluster is being deleted; the message says what that waits for.
+  Running:
+    under: [Event]
+    means: &Running The cluster entered this phase.
+  Recovering:
+    under: [Event]
+    means: *Running
+  Failed:
+    under: [Event]
+    means: *Running
+  Recovered:
+    under: [Event, OpenBaoRestore]
+    means: The named problem is over, or a restore has released the recovered cluster.
+  Unknown:
+    under: [OpenBaoInitialized=Unknown, OpenBaoSealed=Unknown, TLSReady=Unknown]
+    means: No server answers, or the Secrets have not been read.
+  ChangeUndone:
+    under: [Event]
+    means: Somebody changed or deleted an object of the operator, which put it back.
+    do: Edit the OpenBaoCluster instead.
+  ForeignObject:
+    under: [Degraded=True, Ready=False, Stalled=True, Event]
+    means: An object with a name that the cluster needs belongs to somebody else, and was left alone.
+    do: >-
+      Rename or delete it, or rename the cluster. For servers of the other API group, the message has the command that [moves
+      them](../install.md#change-the-api-group).
+  CRDOutdated:
+    under: [Degraded=True, Event]
+    means: >-
+      The CRDs are of another release and lack status fields. No upgrade, backup, restore or new cluster that needs such a field
+      proceeds. Sometimes only an Event and the log can say so.
+    do: Run `helm upgrade` with `crds.install` on, or this release's `baokeeper crds apply`. Operations resume within a minute.
+  StatusRefused:
+    under: [Degraded=True, Event]
+    means: >-
+      The API server rejects the status, so nothing begins that must be recorded there. Before Kubernetes 1.33 this happens when spec
+      breaks a rule of another release's CRDs. Usually only an Event says so.
+    do: Install this release's CRDs, or correct the named field.
+  OtherAPIGroup:
+    under: [Event]
+    means: This operator does not serve the cluster's API group.
+    do: "[Change the group](../install.md#change-the-api-group)."
+  TakenOver:
+    under: [Event]
+    means: &TakenOver Clusters were [taken over](../takeover.md) from another operator or API group, or given back.
+  GivenBack:
+    under: [Event]
+    means: *TakenOver
+  OperationLockBlocked:
+    under: [OpenBaoRestore, Event, status.backup, status.upgrade, status.blueGreen]
+    means: Another operation holds the lock; the message says which, and since when.
+    do: Wait.
+  HeldByBackup:
+    under: [OperationLockBlocked=True]
+    means: &HeldByBackup An upgrade waits for that operation.
+  HeldByRestore:
+    under: [OperationLockBlocked=True]
+    means: *HeldByBackup
+  HeldByOperation:
+    under: [OperationLockBlocked=True]
+    means: *HeldByBackup
+  ProductionReady:
+    under: [ProductionReady=True]
+    means: The profile is Hardened, and a KMS has the seal key.
+  DevelopmentProfile:
+    under: [SecurityRisk=False, ProductionReady=False]
+    means: "The profile is Development. Under SecurityRisk: no root token is stored."
+    do: Keep no production data in it.
+  RootTokenStored:
+    under: [SecurityRisk=True, ProductionReady=False]
+    means: The root token is in a Secret. This is checked hourly, and when an annotation of the cluster changes.
+    do: Once another login works, revoke it and delete the Secret.
+  AdmissionPoliciesNotReady:
+    under: [ProductionReady=False]
+    means: &AdmissionPoliciesNotReady >-
+      Admission policies are missing, or the operator issues the certificates. This release sets neither reason.
+  OperatorManagedTLS:
+    under: [ProductionReady=False]
+    means: *AdmissionPoliciesNotReady
+  EtcdEncryptionUnknown:
+    under: [EtcdEncryptionWarning=Unknown]
+    means: The operator cannot see whether the API server encrypts Secrets.
+    do: Ask its administrator.

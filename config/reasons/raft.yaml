@@ -1,0 +1,119 @@
+title: Raft and leadership
+reasons:
+  LeaderFound:
+    under: [OpenBaoLeader=True]
+    means: Exactly one server leads.
+  LeaderUnknown:
+    under: [OpenBaoLeader=Unknown, Upgrading=False, Degraded=True, status.backup, OpenBaoRestore, Job]
+    recovery: docs/recovery/votes-not-moved.md
+    means: No server or several claim to lead, or the leader's Raft configuration names another.
+    do: >-
+      Run `bao status` and `bao operator raft list-peers` on each. Two leaders for more than seconds suggest a network partition.
+      `check-and-set parameter did not match` in the log means that a later version has led: bring its server up, or restore.
+  MultipleLeaders:
+    under: [OpenBaoLeader=False]
+    means: Several servers have claimed to lead for 30 s.
+    do: Use Service `NAME-active` meanwhile.
+  NoLeader:
+    under: [Available=False, Ready=False, status.backup, Job, Request]
+    means: "No server leads (under Available: for 30 s), so nothing can be read or written."
+    do: See Degraded and [no leader](../runbooks/no-leader.md).
+  QuorumLost:
+    under: [Degraded=True, Upgrading=False, Stalled=True, Event]
+    recovery: docs/recovery/votes-not-moved.md
+    means: A majority is down or cut off, or would be after an upgrade's next step or rollback.
+    do: >-
+      Bring the named pods back. If their volumes are lost, the cluster is Stalled: [continue from a
+      survivor](../recovery/from-a-survivor.md) or [a snapshot](../recovery/quorum-lost.md).
+  LeaderCannotServe:
+    under: [Available=False, Degraded=True, OpenBaoLeader=False, Ready=False, Event]
+    means: >-
+      The leader looks healthy but fails every request, even a step-down, because it cannot write its audit log: its volume is full or
+      the audit device is down.
+    do: If another server has space, delete the leader's pod, which hands over within a second. Then see VolumeFull.
+  ServerCannotLead:
+    under: [Upgrading=False, Degraded=True, Stalled=True, OpenBaoRestore, Event]
+    means: >-
+      A server's [setup after unsealing failed](../operations/rolling-upgrade.md#a-server-that-cannot-lead). The message has the error.
+    do: >-
+      Correct spec or revert the edit; that restarts the affected servers, even without a leader. If the cause was elsewhere, delete the
+      pods that report it. Then retry a stopped upgrade.
+  ActiveLabelCorrected:
+    under: [Event]
+    means: The operator corrected the pod label by which Services find the leader.
+  ServersJoining:
+    under: [Reconciling=True]
+    means: New servers are joining.
+  JoinPending:
+    under: [Degraded=True]
+    means: &JoinPending A server cannot reach a leader.
+    do: &JoinPending-do Check the leader, DNS, and ports 8200 and 8201 between pods.
+  JoinWaitsForLeader:
+    under: [Degraded=True, Event]
+    means: *JoinPending
+    do: *JoinPending-do
+  JoinInterrupted:
+    under: [Degraded=True]
+    means: A server stopped while joining. Its volume has no data and is replaced.
+  ServerNotInCluster:
+    under: [Degraded=True, Event]
+    means: >-
+      A running server was removed from Raft, by hand or by autopilot, and serves stale reads. This is noticed within seven minutes of
+      the next write.
+    do: Delete PVC `data-POD` and the pod; it rejoins empty.
+  ServersLeaving:
+    under: [Reconciling=True, Upgrading=False, Degraded=True]
+    means: More servers run than `spec.replicas` asks for. They leave one by one, before any upgrade.
+  ServerRemoved:
+    under: [Event]
+    means: A surplus server or read replica has left Raft. Its volume is deleted.
+  ShrinkBlocked:
+    under: [Degraded=True, Event]
+    means: "No server may leave: nobody leads, or one that stays does not vote and follow."
+    do: Bring the named server back.
+  RaftKnowsOldNames:
+    under: [Degraded=True, Event]
+    means: The volumes were copied from another namespace, and Raft has the old DNS names, so nobody is elected.
+    do: >-
+      Run the message's commands, which write `raft/peers.json` and restart the servers without loss. Then [rebind the Jobs'
+      roles](../recovery/quorum-lost.md) (step 5).
+  StaleCache:
+    under: [Degraded=True, Event]
+    means: >-
+      A server [caught up by a snapshot](../operations/read-replicas.md#after-catching-up-by-a-snapshot) and has waited 90 s for its
+      restart.
+    do: Bring the other servers back. With two voters, delete the pod when writes may stop for 15 s.
+  AutopilotRefused:
+    under: [Degraded=True]
+    means: The servers refused `spec.configuration.raft.autopilot`.
+    do: Correct it.
+  AutopilotConfigJWTPrerequisitesMissing:
+    under: [Degraded=True]
+    means: The operator cannot log in to a self-initialized cluster, or may not write its autopilot settings.
+    do: Check role and policy `openbao-operator` of mount `jwt-operator`.
+  AutopilotNotSent:
+    under: [Degraded=True, Event]
+    means: >-
+      The autopilot settings changed (`minQuorum` follows `spec.replicas`), and the operator has neither `selfInit.oidc` nor a valid
+      root token.
+    do: Run the message's command and set annotation `openbao.org/autopilot-sent`, or put a token into Secret `NAME-root-token`.
+  AllReadReplicasReady:
+    under: [ReadReplicasReady=True]
+    means: &AllReadReplicasReady All read replicas are ready, or not all.
+  ReadReplicasNotReady:
+    under: [ReadReplicasReady=False, Ready=False]
+    means: *AllReadReplicasReady
+  ReadReplicasChanging:
+    under: [Reconciling=True, Ready=False]
+    means: Read replicas start, restart or leave.
+  ReadReplicasStopped:
+    under: [Event]
+    means: Read replicas stop for a restore or a seal change.
+  ReadReplicaNotReady:
+    under: [Degraded=True, Event]
+    means: A read replica does not start, join or unseal. The others get no new settings or version meanwhile. The voters serve.
+    do: Repair it, [empty its volume](../operations/read-replicas.md#when-one-is-not-ready), or ask for fewer.
+  ReadReplicasBlocked:
+    under: [Degraded=True, Stalled=True, Event]
+    means: A read replica has a vote, or another cluster's data.
+    do: Follow the message.

@@ -1,0 +1,78 @@
+title: Restore tests
+reasons:
+  Restored:
+    under: [status.backup.restoreTest]
+    means: The last test passed.
+  NotTested:
+    under: [status.backup.restoreTest]
+    means: &NotTested No test has run yet, or there is no good backup to test.
+  NoSnapshot:
+    under: [status.backup.restoreTest]
+    means: *NotTested
+  Withdrawn:
+    under: [status.backup.restoreTest]
+    means: You removed `restoreTest`, changed its namespace or deleted the cluster. This says nothing about the snapshot.
+  DeadlineExceeded:
+    under: [status.backup.restoreTest]
+    means: The test took more than an hour.
+  NamespaceNotFound:
+    under: [status.backup.restoreTest]
+    means: &NamespaceNotFound "`restoreTest.namespace` is missing or being deleted."
+    do: &NamespaceNotFound-do Create it.
+  NamespaceTerminating:
+    under: [status.backup.restoreTest]
+    means: *NamespaceNotFound
+    do: *NamespaceNotFound-do
+  NamespaceNotGranted:
+    under: [status.backup.restoreTest]
+    means: The namespace has not agreed to tests.
+    do: Run the message's command.
+  NamespaceNotWatched:
+    under: [status.backup.restoreTest]
+    means: The operator does not watch the namespace.
+    do: Name a watched one.
+  NamespaceUnreadable:
+    under: [status.backup.restoreTest]
+    means: The operator may not read namespaces.
+    do: Update its ClusterRole.
+  RestoreNameTaken:
+    under: [status.backup.restoreTest]
+    means: &RestoreNameTaken Somebody else's object has the test's name.
+  RestoreTestNameTaken:
+    under: [status.backup.restoreTest]
+    means: *RestoreNameTaken
+  RestoreTestRefused:
+    under: [status.backup.restoreTest]
+    means: A quota or a policy refused an object of the test.
+  KMSNetworksMissing:
+    under: [status.backup.restoreTest, OpenBaoRestore]
+    means: >-
+      The copy would need a port open to every address: for a cloud KMS, or a plugin registry, Transit or KMIP server with a name
+      outside Kubernetes.
+    do: List the networks in `isolation.kmsCIDRs`.
+  OtherPolicyAllowsEgress:
+    under: [status.backup.restoreTest, OpenBaoRestore]
+    means: Another NetworkPolicy allows the copy more than DNS.
+    do: Exclude pods with `openbao.org/component=openbaocluster` from it, or use another namespace.
+  NetworkPolicyNotEnforced:
+    under: [status.backup.restoreTest, OpenBaoRestore]
+    means: The copy reached a forbidden port.
+    do: Use a network plugin that enforces egress rules.
+  IsolationNotProven:
+    under: [status.backup.restoreTest, OpenBaoRestore]
+    means: The canary did not start, or was not reached within 30 s.
+  RestoreTestStarted:
+    under: [Event]
+    means: &RestoreTestStarted A test began, ended in this way, or cannot begin.
+  RestoreTestPassed:
+    under: [Event]
+    means: *RestoreTestStarted
+  RestoreTestFailed:
+    under: [Event]
+    means: *RestoreTestStarted
+  RestoreTestBlocked:
+    under: [Event]
+    means: *RestoreTestStarted
+  RestoreTestWithdrawn:
+    under: [Event]
+    means: *RestoreTestStarted

@@ -1,0 +1,73 @@
+title: Volumes
+reasons:
+  VolumeNearlyFull:
+    under: [Degraded=True, Event]
+    means: Less than 10 % of a volume [is free](../operations/scaling.md#volumes-that-get-full). No upgrade begins.
+    do: As for VolumeFull.
+  VolumeFull:
+    under: [Degraded=True, Event]
+    means: Less than 5 % is free. Leadership has moved to a server with space, or the message says why not.
+    do: "Raise `spec.storage.size`. Move old audit logs away, or use `filePath: stdout`."
+  LeadershipHandedOver:
+    under: [Event]
+    means: A leader with a full volume stepped down.
+  StorageInvalidSize:
+    under: [Degraded=True]
+    means: "`spec.storage.size` is not a positive quantity, such as `10Gi`."
+  StorageShrinkNotSupported:
+    under: [Degraded=True, Event]
+    means: A volume is larger than `spec.storage.size`. Before Kubernetes 1.32, a pending expansion cannot be withdrawn either.
+    do: Set at least the size in the message.
+  StorageResizeFailed:
+    under: [Degraded=True]
+    means: A volume cannot grow that far; `kubectl describe pvc` says why.
+    do: Set a possible size, or the old one.
+  StorageResizeNotSupported:
+    under: [Degraded=True, Event]
+    means: The storage class cannot expand volumes.
+    do: Use the old size, or another class.
+  StorageClassChangeNotSupported:
+    under: [Degraded=True]
+    means: A volume cannot change its class.
+    do: Revert the class.
+  StorageRestartRequired:
+    under: [Degraded=True]
+    means: The file system grows when its pod restarts.
+    do: Change `spec.runtime.restartAt`.
+  PVCResize:
+    under: [Event]
+    means: The operator changed the size of a PVC.
+  PVCMadeAnew:
+    under: [Event]
+    means: A PVC that was never bound is recreated from `spec.storage`.
+  VolumeBeingDeleted:
+    under: [Degraded=True, Event]
+    means: The PVC of a running server was deleted, and goes when the pod ends.
+    do: >-
+      Take a backup. If most servers are Ready and keep their volumes, delete the pod, which rejoins. Otherwise only a restore helps.
+  VolumeReplaced:
+    under: [Event]
+    means: The operator replaced an unusable volume with an empty one.
+  EmptyVolume:
+    under: [Event]
+    means: A server lost its volume and rejoins as a new one.
+  VoterWithoutData:
+    under: [Degraded=True]
+    means: A voter lost its volume, and the others have no quorum.
+    do: Bring them back; it then joins.
+  DataLost:
+    under: [Degraded=True, Event]
+    means: Every volume is empty. Nothing is started on them.
+    do: >-
+      Remount the disks and delete the pods, or [restore into a new cluster](../operations/restore.md#into-a-new-cluster). To start
+      empty, set the message's annotation, which is valid for this loss only. The old root token stays as `NAME-root-token-DATE`.
+  DataLossAccepted:
+    under: [Event]
+    means: You accepted the loss, and an empty cluster starts.
+  VersionOfData:
+    under: [Event]
+    means: Servers on retained volumes run the version of their data instead of `spec.version`.
+  NoLeaderAfterReturn:
+    under: [Degraded=True, Stalled=True, Event]
+    means: Nobody leads on an earlier cluster's volumes. The servers may be too old for the data.
+    do: Set `spec.version` to [the version that led last](../operations/return.md#when-no-server-leads).

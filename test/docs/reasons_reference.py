@@ -1,0 +1,78 @@
+"""Renders docs/reference/reasons.md from config/reasons: a section for each file, an anchor for each reason."""
+
+import itertools
+import posixpath
+
+import pages
+import yaml
+
+PAGE = "docs/reference/reasons.md"
+# What `under` may name besides the conditions of a cluster.
+PLACES = {
+    "Event": "An Event. Every reason of Degraded=True can be one, too",
+    "OpenBaoRestore": "The status of a restore, or the start of its Event RestoreFailed",
+    "OpenBaoTenant": "Condition Provisioned of a tenant",
+    "status.backup": "`blocked.reason` or `lastFailureReason`",
+    "status.backup.restoreTest": "Condition Passed, or `last.reason`",
+    "status.upgrade": "What a rolling upgrade checks or waits for",
+    "status.blueGreen": "What a blue-green upgrade waits for",
+    "status.moveIn": "What a move waits for",
+    "Job": "The result of a Job, which its backup, restore or upgrade reports",
+    "Request": "A failed request, in Degraded, in the result of a Job or in the log",
+}
+HEAD = """\
+# Reasons
+
+<!-- Rendered from config/reasons by test/docs/reasons_reference.py. Do not edit. -->
+
+Search this page for the reason that you see. The message beside it names the pod, field or error.
+
+- A stopped upgrade needs a [retry](../operations/rolling-upgrade.md#it-stopped) after the fix. A failed restore must be deleted and created again.
+- Before you delete a PVC or a CA, [give a reason](../install.md#changes-by-hand) where admission policies ask for one.
+
+| Where | Stands for |
+|---|---|
+| Type=Status | A [condition](../conditions.md) of the cluster. Ready=False and Stalled=True repeat the reasons of the others |
+"""
+
+
+def sections():
+    """The parsed files, ordered by title."""
+    files = (pages.ROOT / "config/reasons").glob("*.yaml")
+    return sorted((yaml.safe_load(file.read_text(encoding="utf-8")) for file in files), key=lambda section: section["title"])
+
+
+def entries():
+    return [entry for section in sections() for entry in section["reasons"].items()]
+
+
+def places(reason):
+    """`under`, without what the head of the page says once for all reasons."""
+    implied = {"Ready=False"} | ({"Stalled=True", "Event"} if "Degraded=True" in reason["under"] else set())
+    return [place for place in reason["under"] if place not in implied] or reason["under"]
+
+
+def texts(entry):
+    """The cells for meaning and action. Neighbours with equal cells share a row."""
+    _, reason = entry
+    means, action = reason["means"], reason.get("do", "")
+    if "from" in reason:
+        means += f" (From {reason['from']}.)"
+    if "recovery" in reason:
+        action += f" [Blue-green runbook]({posixpath.relpath(reason['recovery'], posixpath.dirname(PAGE))})."
+    return [" ".join(cell.split()).replace("|", "\\|") for cell in (means, action)]
+
+
+def table(reasons):
+    lines = ["| Reason, and where | Meaning | What to do |", "|---|---|---|"]
+    for (means, action), neighbours in itertools.groupby(reasons.items(), texts):
+        group = dict(neighbours)
+        names = ", ".join(f'<a id="{name.lower()}"></a>**{name}**' for name in group)
+        where = ", ".join(dict.fromkeys(place for reason in group.values() for place in places(reason)))
+        lines.append(f"| {names}<br>{where} | {means} | {action} |")
+    return "\n".join(lines)
+
+
+def text():
+    legend = "".join(f"| {place} | {meaning} |\n" for place, meaning in PLACES.items())
+    return HEAD + legend + "".join(f"\n## {section['title']}\n\n{table(section['reasons'])}\n" for section in sections())
