@@ -71,12 +71,14 @@ reasons:
     do: Edit the OpenBaoCluster instead.
   ForeignObject:
     under: [Degraded=True, Ready=False, Stalled=True, Event]
+    blocks_ready: true
     means: An object with a name that the cluster needs belongs to somebody else, and was left alone.
     do: >-
       Rename or delete it, or rename the cluster. For servers of the other API group, the message has the command that [moves
       them](../install.md#change-the-api-group).
   CRDOutdated:
     under: [Degraded=True, Event]
+    blocks_ready: true
     means: >-
       The CRDs are of another release and lack status fields. No upgrade, backup, restore or new cluster that needs such a field
       proceeds. Sometimes only an Event and the log can say so.

@@ -10,10 +10,12 @@ reasons:
     do: Apply the operator's Role in namespace `default` (chart or `config/rbac`), or set `spec.network.apiServerEndpointIPs`.
   CiliumMissing:
     under: [Degraded=True, Stalled=True, Event]
+    blocks_ready: true
     means: &CiliumMissing The API server does not know the kind CiliumNetworkPolicy, or refused the policy.
     do: &CiliumMissing-do Without Cilium, remove `spec.network.apiServerEgress`.
   CiliumPolicyRefused:
     under: [Degraded=True]
+    blocks_ready: true
     means: *CiliumMissing
     do: *CiliumMissing-do
   NetworkEgressRulesRequired:
@@ -22,10 +24,12 @@ reasons:
     do: Set `spec.network.egressRules`.
   GatewayAPIMissing:
     under: [Degraded=True, Event]
+    blocks_ready: true
     means: &GatewayAPIMissing The objects for `spec.gateway` cannot be created, or the Gateway rejects them.
     do: &GatewayAPIMissing-do See [Gateways](../operations/access.md#a-gateway).
   GatewayRefused:
     under: [Degraded=True, Ready=False, Event]
+    blocks_ready: true
     means: *GatewayAPIMissing
     do: *GatewayAPIMissing-do
   NoAddress:

@@ -69,6 +69,7 @@ reasons:
     means: A surplus server or read replica has left Raft. Its volume is deleted.
   ShrinkBlocked:
     under: [Degraded=True, Event]
+    blocks_ready: true
     means: "No server may leave: nobody leads, or one that stays does not vote and follow."
     do: Bring the named server back.
   RaftKnowsOldNames:
@@ -85,6 +86,7 @@ reasons:
     do: Bring the other servers back. With two voters, delete the pod when writes may stop for 15 s.
   AutopilotRefused:
     under: [Degraded=True]
+    blocks_ready: true
     means: The servers refused `spec.configuration.raft.autopilot`.
     do: Correct it.
   AutopilotConfigJWTPrerequisitesMissing:
@@ -115,5 +117,6 @@ reasons:
     do: Repair it, [empty its volume](../operations/read-replicas.md#when-one-is-not-ready), or ask for fewer.
   ReadReplicasBlocked:
     under: [Degraded=True, Stalled=True, Event]
+    blocks_ready: true
     means: A read replica has a vote, or another cluster's data.
     do: Follow the message.

@@ -26,6 +26,7 @@ reasons:
     do: "**Restart nothing.** [Bring the KMS back](../operations/seals.md#while-the-kms-is-away); the pod then starts."
   SealCredentialsInvalid:
     under: [Degraded=True, Event]
+    blocks_ready: true
     means: >-
       The Secret of `spec.unseal.credentialsSecretRef` is missing, has the wrong keys, or a value ends with a newline. No server is
       started with it.
@@ -56,6 +57,7 @@ reasons:
     means: The data is getting another seal or key.
   SealChanged:
     under: [Degraded=True, Event]
+    blocks_ready: true
     means: >-
       The move to another seal or key waits for what the message names. Or the data needs the other seal of its last move, after a
       revert or a [return](../operations/return.md#when-no-server-leads).

@@ -13,21 +13,26 @@ reasons:
     means: A leader with a full volume stepped down.
   StorageInvalidSize:
     under: [Degraded=True]
+    blocks_ready: true
     means: "`spec.storage.size` is not a positive quantity, such as `10Gi`."
   StorageShrinkNotSupported:
     under: [Degraded=True, Event]
+    blocks_ready: true
     means: A volume is larger than `spec.storage.size`. Before Kubernetes 1.32, a pending expansion cannot be withdrawn either.
     do: Set at least the size in the message.
   StorageResizeFailed:
     under: [Degraded=True]
+    blocks_ready: true
     means: A volume cannot grow that far; `kubectl describe pvc` says why.
     do: Set a possible size, or the old one.
   StorageResizeNotSupported:
     under: [Degraded=True, Event]
+    blocks_ready: true
     means: The storage class cannot expand volumes.
     do: Use the old size, or another class.
   StorageClassChangeNotSupported:
     under: [Degraded=True]
+    blocks_ready: true
     means: A volume cannot change its class.
     do: Revert the class.
   StorageRestartRequired:

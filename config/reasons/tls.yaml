@@ -5,6 +5,7 @@ reasons:
     means: TLS is off.
   TLSSecretMissing:
     under: [Degraded=True, TLSReady=False, Event]
+    blocks_ready: true
     means: &TLSSecretMissing >-
       A certificate's or CA's Secret is missing or unusable. Running servers keep their certificates, and none is restarted.
     do: &TLSSecretMissing-do >-
@@ -12,6 +13,7 @@ reasons:
       to get a new one.
   TLSSecretInvalid:
     under: [Degraded=True, TLSReady=False, Stalled=True, Event]
+    blocks_ready: true
     means: *TLSSecretMissing
     do: *TLSSecretMissing-do
   TLSCertificateExpired:

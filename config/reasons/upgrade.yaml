@@ -14,11 +14,13 @@ reasons:
     means: An upgrade delays a backup or prevents a restore. As an Event, it announces a risk, such as the point of no return.
   InvalidVersion:
     under: [Upgrading=False, Degraded=True]
+    needs_other_version: true
     recovery: docs/recovery/upgrade-refused.md
     means: "`spec.version` is not `MAJOR.MINOR.PATCH`."
     do: Write `2.7.2`, not `2.7` or `latest`.
   DowngradeBlocked:
     under: [Upgrading=False, Degraded=True, Ready=False, Stalled=True]
+    needs_other_version: true
     recovery: docs/recovery/upgrade-refused.md
     means: The target is older than the running version and could not read the data.
     do: Revert it, or restore a snapshot of that version into a new cluster.
@@ -27,11 +29,13 @@ reasons:
     means: The upgrade skips a minor version or changes the major one. This is only a warning.
   ForwardingBroken:
     under: [Upgrading=False, Degraded=True]
+    needs_other_version: true
     recovery: docs/recovery/upgrade-refused.md
     means: &ForwardingBroken Servers of the two versions cannot forward requests to each other.
     do: &ForwardingBroken-do Use a rolling upgrade [to 2.7](../operations/rolling-upgrade.md#from-25).
   BlueGreenVersionIncompatible:
     under: [Upgrading=False, Degraded=True]
+    needs_other_version: true
     recovery: docs/recovery/upgrade-refused.md
     means: *ForwardingBroken
     do: *ForwardingBroken-do

@@ -293,7 +293,7 @@ std::vector<const kube::Cached*> Operator::restores_under_way(const ClusterKey& 
 
 /// Why nothing happens, where a person looks: at the cluster, and at restores that are not over.
 void Operator::tell_of_schema(const ClusterKey& key,
-                              const std::string& reason,
+                              const Reason& reason,
                               const std::string& message) {
   const auto now = dependencies_.clock.now();
   async::TimePoint& next = told_of_schema_[key];

@@ -44,11 +44,11 @@ std::string_view to_string(ErrorKind kind) {
   return "InternalError";
 }
 
-std::string Error::shown_reason() const {
-  return reason.empty() ? std::string(to_string(kind)) : reason;
+Reason Error::shown_reason() const {
+  return reason.empty() ? Reason::from_text(to_string(kind)) : reason;
 }
 
-Error make_error(ErrorKind kind, std::string message, std::string reason) {
+Error make_error(ErrorKind kind, std::string message, Reason reason) {
   return Error{kind, std::move(reason), std::move(message)};
 }
 

@@ -9,7 +9,7 @@ constexpr std::string_view kEmpty = "data-directory=empty";
 constexpr std::string_view kUsed = "data-directory=used";
 constexpr std::string_view kConfig = "config=";
 constexpr std::string_view kVolume = "volume=told";
-constexpr std::string_view kWaits = "EmptyVolume";
+constexpr Reason kWaits = "EmptyVolume";
 
 }  // namespace
 

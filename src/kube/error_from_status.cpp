@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::size_t kMessageLimit = 1024;
 
-ErrorKind kind_of(int http_status, std::string_view reason) {
+ErrorKind kind_of(int http_status, const Reason& reason) {
   switch (http_status) {
     case 401:
       return ErrorKind::Unauthorized;
@@ -87,8 +87,8 @@ bool is_undeclared_field(int code, std::string_view message) {
 Error error_from_status(int http_status, const Object& status) {
   const int code =
       http_status != 0 ? http_status : static_cast<int>(number_at(status, {"code"}, 500));
-  const std::string_view reason = text_at(status, {"reason"});
-  Error error = make_error(kind_of(code, reason), sentence(status), std::string(reason));
+  const Reason reason = Reason::from_text(text_at(status, {"reason"}));
+  Error error = make_error(kind_of(code, reason), sentence(status), reason);
   if (code == 422 && is_foreign_uid(status)) {
     error.kind = ErrorKind::Conflict;
   }

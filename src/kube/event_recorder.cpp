@@ -208,7 +208,7 @@ Object EventRecorder::event_of(const EventNote& note, const Series& series) cons
   event["reportingController"] = kReportingController;
   event["reportingInstance"] = reporting_instance_;
   event["type"] = note.warning ? "Warning" : "Normal";
-  event["reason"] = note.reason;
+  event["reason"] = note.reason.text();
   event["action"] = note.action;
   event["note"] = note.note;
   Object& regarding = make_at(event, {"regarding"});

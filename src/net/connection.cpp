@@ -130,7 +130,7 @@ async::Task<Result<Done>> connect(tcp::socket& socket, tcp::endpoint endpoint) {
   co_return Done{};
 }
 
-Error unreachable(const Origin& origin, const std::string& cause, std::string reason = {}) {
+Error unreachable(const Origin& origin, const std::string& cause, Reason reason = {}) {
   return make_error(
       ErrorKind::Unreachable, "cannot reach " + origin.text() + ": " + cause, std::move(reason));
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/base/result.hpp"
 
 #include <cstdint>
@@ -20,7 +21,7 @@ struct Outcome {
   };
   Kind kind = Kind::Done;
   std::string message;
-  std::string reason{};                      // of a refusal, CamelCase, where there are several
+  Reason reason{};                           // of a refusal, CamelCase, where there are several
   std::string uid{};                         // of what was made
   std::optional<api::OperationLock> lock{};  // that the next status is to have
   std::uint64_t commit_index = 0;            // of a commit: the leader's applied index after it
@@ -30,7 +31,7 @@ struct Outcome {
   bool refused() const { return kind == Kind::Refused || kind == Kind::Held; }
 };
 
-inline Outcome refused(std::string message, std::string reason = {}) {
+inline Outcome refused(std::string message, Reason reason = {}) {
   return {Outcome::Kind::Refused, std::move(message), std::move(reason)};
 }
 inline Outcome with_uid(std::string uid) {

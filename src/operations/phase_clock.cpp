@@ -28,12 +28,12 @@ bool PhaseClock::was_read_recently() const {
   return looked_again && now - *looked_again <= kReadRecently;
 }
 
-std::optional<Standstill> standstill(bool paused, const std::string& spec_problem) {
+std::optional<api::Problem> standstill(bool paused, const std::string& spec_problem) {
   if (paused) {
-    return Standstill{"Paused", "spec.paused is set."};
+    return api::Problem{"Paused", "spec.paused is set."};
   }
   if (!spec_problem.empty()) {
-    return Standstill{"SpecRefused", "spec cannot work: " + spec_problem};
+    return api::Problem{"SpecRefused", "spec cannot work: " + spec_problem};
   }
   return std::nullopt;
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/problem.hpp"
 
 #include <chrono>
 #include <optional>
@@ -28,13 +29,8 @@ struct PhaseClock {
   bool was_read_recently() const;
 };
 
-/// Why the clock stands: a person has the word.
-struct Standstill {
-  std::string reason;   // CamelCase
-  std::string message;  // a sentence
-};
 /// `paused`: spec.paused. `spec_problem`: why spec cannot work, "" where it can. Nothing: it runs.
-std::optional<Standstill> standstill(bool paused, const std::string& spec_problem);
+std::optional<api::Problem> standstill(bool paused, const std::string& spec_problem);
 
 /// "24 h", "5 min" or "90 s", whichever is a whole number.
 std::string shown_time(std::chrono::seconds time);

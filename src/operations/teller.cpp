@@ -4,15 +4,15 @@
 
 namespace baokeeper::operations {
 
-void Teller::event(std::string reason, std::string note) const {
+void Teller::event(Reason reason, std::string note) const {
   notify(false, std::move(reason), std::move(note));
 }
 
-void Teller::warn(std::string reason, std::string note) const {
+void Teller::warn(Reason reason, std::string note) const {
   notify(true, std::move(reason), std::move(note));
 }
 
-void Teller::notify(bool warning, std::string reason, std::string note) const {
+void Teller::notify(bool warning, Reason reason, std::string note) const {
   services_.notify({{kube::kOpenBaoClusters, cluster_.key},
                     cluster_.uid,
                     warning,

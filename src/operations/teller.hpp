@@ -5,6 +5,7 @@
 #pragma once
 
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/job/snapshot_report.hpp"
 #include "baokeeper/operations/operations.hpp"
 #include "baokeeper/telemetry/log.hpp"
@@ -25,9 +26,9 @@ class Teller {
   const api::Cluster& cluster() const { return cluster_; }
 
   /// An Event of type Normal.
-  void event(std::string reason, std::string note) const;
+  void event(Reason reason, std::string note) const;
   /// An Event of type Warning.
-  void warn(std::string reason, std::string note) const;
+  void warn(Reason reason, std::string note) const;
 
   void audit(std::string_view type, std::vector<telemetry::Field> fields = {}) const;
   /// An audit line that says whose lock it is.
@@ -47,7 +48,7 @@ class Teller {
   void tell_retention(const job::SnapshotReport& report) const;
 
  private:
-  void notify(bool warning, std::string reason, std::string note) const;
+  void notify(bool warning, Reason reason, std::string note) const;
   /// Namespace and name of the cluster, then `more`.
   std::vector<std::string> with_cluster(std::vector<std::string> more) const;
 

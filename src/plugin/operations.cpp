@@ -24,15 +24,9 @@ std::string retry_words(std::string_view name, const std::string& flags) {
   return "put right why it stopped, then: " + command_for("upgrade retry", name, flags);
 }
 
-/// Trying the same version again would end in the same way.
-bool is_about_version(std::string_view reason) {
-  return reason == "InvalidVersion" || reason == "DowngradeBlocked" ||
-         reason == "ForwardingBroken" || reason == "BlueGreenVersionIncompatible";
-}
-
 void set_failure(Operation& operation, const Object& status) {
   operation.stopped = true;
-  operation.reason = text(text_at(status, {"failure", "reason"}));
+  operation.reason = Reason::from_text(text(text_at(status, {"failure", "reason"})));
   operation.problem = text(text_at(status, {"failure", "message"}));
   operation.since = text(text_at(status, {"failure", "at"}));
 }
@@ -67,7 +61,7 @@ Operation rolling(const Object& cluster, std::string_view name, const std::strin
     if (made.reason == "RevertRefused") {
       made.next = "there is no way back any more. Go on to " + target + ": " +
                   command_for("upgrade", name, " " + target + flags);
-    } else if (is_about_version(made.reason)) {
+    } else if (made.reason.needs_other_version()) {
       made.next = "stay with " + from + ": " + back + "\nor choose another version: " +
                   command_for("upgrade", name, " VERSION" + flags);
     } else {
@@ -122,7 +116,7 @@ Operation moving_in(const Object& cluster, std::string_view name, const std::str
   if (reason == "AwaitingPromotion" || reason == "AwaitingRelease") {
     const bool first = reason == "AwaitingPromotion";
     made.stopped = true;
-    made.reason = text(reason);
+    made.reason = Reason::from_text(text(reason));
     made.problem = first ? "The new servers have all data and wait for your word."
                          : "The new servers lead. Let clients use them, then let the old ones go.";
     made.next = (first ? "let them take over: " : "let the old servers go: ") + promote +
@@ -143,7 +137,7 @@ Operation taken_back(const Object& cluster, std::string_view name, const std::st
       .what = "to " + text(text_at(target, {"version"})) + ", which was taken back",
       .since = text(text_at(target, {"at"})),
       .stopped = true,
-      .reason = text(text_at(target, {"reason"})),
+      .reason = Reason::from_text(text(text_at(target, {"reason"}))),
       .problem = text(text_at(target, {"message"})),
       .next = "try again: " + command_for("upgrade retry", name, flags) + "\nor stay: " +
               command_for("upgrade",
@@ -156,7 +150,7 @@ Operation broken_glass(const Object& cluster, std::string_view name, const std::
   return {.kind = "upgrade",
           .since = text(text_at(glass, {"enteredAt"})),
           .stopped = true,
-          .reason = text(text_at(glass, {"reason"})),
+          .reason = Reason::from_text(text(text_at(glass, {"reason"}))),
           .problem = text(text_at(glass, {"message"})),
           .next = "follow the steps that this shows: " + command_for("upgrade ack", name, flags)};
 }
@@ -216,7 +210,7 @@ std::vector<Operation> operations_of(const Object& cluster, const std::string& f
     auto made = from_condition(restoring, "restore");
     if (text_at(restoring, {"reason"}) != "InProgress") {
       made.stopped = true;
-      made.reason = text(text_at(restoring, {"reason"}));
+      made.reason = Reason::from_text(text(text_at(restoring, {"reason"})));
       made.problem = std::exchange(made.waits_for, {});
       made.next = "decide with the command above; " +
                   manual_page("docs/recovery/restore-unknown.md") + " explains the choices.";

@@ -24,7 +24,7 @@ constexpr std::string_view kTroubles[] = {"Degraded",
 
 Warning warning_of(const Object& condition) {
   return {std::string(text_at(condition, {"type"})),
-          std::string(text_at(condition, {"reason"})),
+          Reason::from_text(text_at(condition, {"reason"})),
           harmless(text_at(condition, {"message"})),
           std::string(text_at(condition, {"lastTransitionTime"}))};
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "baokeeper/base/enum_names.hpp"
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/kube/object.hpp"
 
 #include <string>
@@ -23,7 +24,7 @@ struct Operation {
   std::string way_back;   // "Open", "Closed", or "" where the question does not arise
   std::string how_back;   // the same as a sentence, with the command
   bool stopped = false;   // does not go on before somebody does something
-  std::string reason;     // in one word, why it stopped
+  Reason reason;          // in one word, why it stopped
   std::string problem;    // the same as a sentence
   /// What the person should do, with the command; "" where it goes on by itself.
   std::string next;
@@ -31,7 +32,7 @@ struct Operation {
 
 struct Warning {
   std::string type;
-  std::string reason;
+  Reason reason;
   std::string message;
   std::string since;
 };

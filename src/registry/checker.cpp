@@ -253,7 +253,7 @@ class RegistryChecker : public Checker {
                           "publicKey",
                           found->seen,
                           *digest),
-        std::string(kNotSigned));
+        kNotSigned);
   }
 
   async::Clock& clock_;

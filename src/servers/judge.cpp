@@ -223,7 +223,7 @@ int servers_back(const LedSet& set, int replicas, int except) {
   return back;
 }
 
-bool node_is_to_blame(std::string_view reason, std::string_view message) {
+bool node_is_to_blame(const Reason& reason, std::string_view message) {
   if (reason == "Unknown" || reason == "ContainerStatusUnknown") {
     return true;  // the runtime or the kubelet lost track of it
   }
@@ -281,7 +281,8 @@ std::string words_of(const PodView& pod) {
   if (pod.waiting_reason.empty() && pod.last_words.empty()) {
     return ".";
   }
-  std::string words = ": " + (pod.waiting_reason.empty() ? "it ended" : pod.waiting_reason);
+  std::string words =
+      ": " + (pod.waiting_reason.empty() ? "it ended" : std::string(pod.waiting_reason));
   if (!pod.waiting_message.empty()) {
     words += fmt::format(" ({})", pod.waiting_message);
   }

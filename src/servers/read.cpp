@@ -35,7 +35,8 @@ void read_waiting(const kube::Object& pod, const kube::Object* server, PodView& 
       return false;
     }
     // The kubelet goes back and forth between these two with every try.
-    view.waiting_reason = reason == "ErrImagePull" ? "ImagePullBackOff" : reason;
+    view.waiting_reason =
+        reason == "ErrImagePull" ? Reason("ImagePullBackOff") : Reason::from_text(reason);
     view.waiting_message = kube::text_at(status, {"state", "waiting", "message"});
     view.waiting_image = kube::text_at(status, {"image"});
     return true;
@@ -44,7 +45,7 @@ void read_waiting(const kube::Object& pod, const kube::Object* server, PodView& 
     // What the node says of the pod as a whole: "Evicted", "AppArmor", "OutOfcpu", ...
     const auto reason = kube::text_at(pod, {"status", "reason"});
     view.failed = true;
-    view.waiting_reason = reason.empty() ? "PodFailed" : reason;
+    view.waiting_reason = reason.empty() ? Reason("PodFailed") : Reason::from_text(reason);
     view.waiting_message = kube::text_at(pod, {"status", "message"});
     return;
   }
@@ -60,7 +61,7 @@ void read_waiting(const kube::Object& pod, const kube::Object* server, PodView& 
     const auto* condition = entry.if_object();
     if (condition != nullptr && kube::text_at(*condition, {"type"}) == "PodScheduled" &&
         kube::text_at(*condition, {"status"}) == "False") {
-      view.waiting_reason = kube::text_at(*condition, {"reason"});
+      view.waiting_reason = Reason::from_text(kube::text_at(*condition, {"reason"}));
       view.waiting_message = kube::text_at(*condition, {"message"});
       return;
     }
@@ -96,9 +97,10 @@ void read_end(const kube::Object& pod, const kube::Object* server, PodView& view
   const auto take_reason = [&view](const kube::Object& ended) {
     const auto reason = kube::text_at(ended, {"reason"});
     if (reason != "Error" && reason != "Completed") {
-      view.end_reason = reason;
+      view.end_reason = Reason::from_text(reason);
     }
-    view.ended_by_node = node_is_to_blame(reason, kube::text_at(ended, {"message"}));
+    view.ended_by_node =
+        node_is_to_blame(Reason::from_text(reason), kube::text_at(ended, {"message"}));
   };
   if (server != nullptr && !last_end(*server).empty()) {
     const kube::Object& ended = last_end(*server);

@@ -20,7 +20,7 @@ bool awaits_leader(const api::Cluster& cluster, const Facts& facts) {
   const bool none_leads = facts.servers_known && !facts.versions.empty() && facts.active.empty();
   if (facts.moving.state == MovingIn::State::Running) {  // an old server may lead
     return none_leads &&
-           kube::text_at(cluster.status, {"moveIn", "waitingReason"}) == "LeaderUnknown";
+           kube::text_at(cluster.status, {"moveIn", "waitingReason"}) == Reason("LeaderUnknown");
   }
   return none_leads && !was_available;
 }
@@ -86,7 +86,7 @@ Condition available(const api::Cluster& cluster, const Facts& facts) {
   }
   return make_condition(condition::kAvailable,
                         ConditionStatus::False,
-                        facts.ready == 0 ? "NoReplicasReady" : "NotReady",
+                        facts.ready == 0 ? Reason("NoReplicasReady") : Reason("NotReady"),
                         message);
 }
 

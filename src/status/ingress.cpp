@@ -8,7 +8,7 @@ void set_ingress(const api::Cluster& cluster,
                  std::vector<api::Condition>& list,
                  std::string_view now) {
   constexpr auto kType = api::condition::kIngressReady;
-  const auto set = [&](api::ConditionStatus status, std::string reason, std::string message) {
+  const auto set = [&](api::ConditionStatus status, Reason reason, std::string message) {
     api::set_condition(list,
                        make_condition(kType, status, std::move(reason), std::move(message)),
                        cluster.generation,

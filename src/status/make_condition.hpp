@@ -1,6 +1,7 @@
 // Conditions, put together by the parts of summarize(). Pure.
 #pragma once
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/status/summary.hpp"
 
 #include <string>
@@ -11,7 +12,7 @@ namespace baokeeper::status {
 
 api::Condition make_condition(std::string_view type,
                               api::ConditionStatus status,
-                              std::string reason,
+                              Reason reason,
                               std::string message);
 
 /// Unknown, because the cluster is paused.

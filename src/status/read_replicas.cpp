@@ -25,13 +25,14 @@ void set_read_replicas(const api::Cluster& cluster,
                    ? "If this lasts, condition Degraded or kubectl describe pod NAME says why."
                    : replicas.work);
   }
-  api::set_condition(list,
-                     make_condition(kType,
-                                    all ? api::ConditionStatus::True : api::ConditionStatus::False,
-                                    all ? "AllReadReplicasReady" : "ReadReplicasNotReady",
-                                    std::move(message)),
-                     cluster.generation,
-                     now);
+  api::set_condition(
+      list,
+      make_condition(kType,
+                     all ? api::ConditionStatus::True : api::ConditionStatus::False,
+                     all ? Reason("AllReadReplicasReady") : Reason("ReadReplicasNotReady"),
+                     std::move(message)),
+      cluster.generation,
+      now);
 }
 
 kube::Object to_json(const ReadReplicas& replicas) {

@@ -3,8 +3,9 @@
 // Stalled while only a person can bring it there. Pure.
 #include "make_condition.hpp"
 
+#include "baokeeper/api/problem.hpp"
+
 #include <algorithm>
-#include <array>
 
 namespace baokeeper::status {
 
@@ -14,38 +15,12 @@ namespace condition = api::condition;
 
 namespace {
 
-/// Problems that keep a part of spec from coming true while every server serves. Others, such as a
-/// certificate that ends soon, are warnings: Degraded says them.
-constexpr std::array<std::string_view, 18> kAgainstSpec{"ForeignObject",
-                                                        "CiliumMissing",
-                                                        "CiliumPolicyRefused",
-                                                        "ReadReplicasBlocked",
-                                                        "CRDOutdated",
-                                                        "AutopilotRefused",
-                                                        "GatewayAPIMissing",
-                                                        "GatewayRefused",
-                                                        "SealChanged",
-                                                        "SealCredentialsInvalid",
-                                                        "ShrinkBlocked",
-                                                        "StorageResizeFailed",
-                                                        "StorageInvalidSize",
-                                                        "StorageShrinkNotSupported",
-                                                        "StorageResizeNotSupported",
-                                                        "StorageClassChangeNotSupported",
-                                                        "TLSSecretMissing",
-                                                        "TLSSecretInvalid"};
-
-struct Why {
-  std::string reason;  // "" = there is none
-  std::string message;
-};
-
-Why said_by(const Condition& condition) { return {condition.reason, condition.message}; }
+api::Problem said_by(const Condition& condition) { return {condition.reason, condition.message}; }
 
 /// Why the operator cannot go on by itself. `list` has the conditions of the same facts.
-Why stalled_by(const api::Cluster& cluster,
-               const Facts& facts,
-               const std::vector<Condition>& list) {
+api::Problem stalled_by(const api::Cluster& cluster,
+                        const Facts& facts,
+                        const std::vector<Condition>& list) {
   const Condition& available = *api::find(list, condition::kAvailable);
   const Condition& degraded = *api::find(list, condition::kDegraded);
   if (cluster.profile() == api::Profile::Unset) {
@@ -60,21 +35,18 @@ Why stalled_by(const api::Cluster& cluster,
                        facts.restoring.state == Restoring::State::Unknown ||
                        facts.restoring.state == Restoring::State::Orphaned;
   const bool serves = available.status == ConditionStatus::True;
-  const bool stuck =
-      std::any_of(facts.problems.begin(), facts.problems.end(), [serves](const Problem& problem) {
-        const bool against_spec =
-            std::find(kAgainstSpec.begin(), kAgainstSpec.end(), problem.reason) !=
-            kAgainstSpec.end();
-        return problem.needs_person && (!serves || against_spec);
+  const bool stuck = std::any_of(
+      facts.problems.begin(), facts.problems.end(), [serves](const api::Problem& problem) {
+        return problem.needs_person && (!serves || problem.reason.blocks_ready());
       });
   if (facts.refused || stopped || stuck) {
     return said_by(degraded);
   }
-  return facts.settings_fail ? Why{"SettingsFail", facts.restarting} : Why{};
+  return facts.settings_fail ? api::Problem{"SettingsFail", facts.restarting} : api::Problem{};
 }
 
 /// What the operator is doing to bring the cluster to its spec.
-Why work_of(const Facts& facts) {
+api::Problem work_of(const Facts& facts) {
   using State = Upgrade::State;
   if (facts.restoring.state == Restoring::State::Running) {
     return {"Restoring", facts.restoring.message};
@@ -128,12 +100,12 @@ void set_readiness(const api::Cluster& cluster,
                    std::string_view now) {
   const auto set = [&](std::string_view type,
                        ConditionStatus status,
-                       std::string_view reason,
+                       const Reason& reason,
                        const std::string& message) {
     api::set_condition(
-        list, make_condition(type, status, std::string(reason), message), cluster.generation, now);
+        list, make_condition(type, status, reason, message), cluster.generation, now);
   };
-  const Why stalled = stalled_by(cluster, facts, list);
+  const api::Problem stalled = stalled_by(cluster, facts, list);
   // A refusal is about this spec. Anything else may be left from the spec before: Helm and Flux
   // would call the edit that mends it a failure, and might roll it back.
   const bool is_refused = facts.refused || cluster.profile() == api::Profile::Unset;
@@ -153,7 +125,7 @@ void set_readiness(const api::Cluster& cluster,
     set(condition::kStalled, ConditionStatus::False, "Paused", message);
     return;
   }
-  const Why work = goes_on ? work_of(facts) : Why{};
+  const api::Problem work = goes_on ? work_of(facts) : api::Problem{};
   if (goes_on) {
     set(condition::kStalled, ConditionStatus::False, "NotStalled", "Nothing waits for a person.");
   } else {
@@ -169,11 +141,11 @@ void set_readiness(const api::Cluster& cluster,
   const Condition available = *api::find(list, condition::kAvailable);
   const Condition* replicas = api::find(list, condition::kReadReplicasReady);
   const bool lacks_replicas = replicas != nullptr && replicas->status != ConditionStatus::True;
-  const Why not_ready = !goes_on                                    ? stalled
-                        : !work.reason.empty()                      ? work
-                        : available.status != ConditionStatus::True ? said_by(available)
-                        : lacks_replicas                            ? said_by(*replicas)
-                                                                    : Why{};
+  const api::Problem not_ready = !goes_on                                    ? stalled
+                                 : !work.reason.empty()                      ? work
+                                 : available.status != ConditionStatus::True ? said_by(available)
+                                 : lacks_replicas                            ? said_by(*replicas)
+                                                                             : api::Problem{};
   if (!not_ready.reason.empty()) {
     set(condition::kReady, ConditionStatus::False, not_ready.reason, not_ready.message);
   } else {

@@ -117,7 +117,7 @@ void set_images(const api::Cluster& cluster,
                 std::vector<Condition>& list,
                 std::string_view now) {
   constexpr auto kType = condition::kImagesVerified;
-  const auto set = [&](ConditionStatus status, std::string reason, std::string message) {
+  const auto set = [&](ConditionStatus status, Reason reason, std::string message) {
     api::set_condition(list,
                        make_condition(kType, status, std::move(reason), std::move(message)),
                        cluster.generation,

@@ -16,7 +16,7 @@ namespace condition = api::condition;
 
 Condition make_condition(std::string_view type,
                          ConditionStatus status,
-                         std::string reason,
+                         Reason reason,
                          std::string message) {
   Condition made;
   made.type = type;
@@ -39,16 +39,16 @@ bool has_served(std::string_view phase) {
 }
 
 Condition degraded(const Facts& facts) {
-  std::vector<Problem> problems = facts.problems;
+  std::vector<api::Problem> problems = facts.problems;
   if (!facts.upgrade.degraded_reason.empty()) {
     // A spec that is refused was edited after the upgrade stopped: its words are the news.
     const auto where = facts.refused ? problems.end() : problems.begin();
     problems.insert(where, {facts.upgrade.degraded_reason, facts.upgrade.message, true});
   }
   if (!problems.empty()) {
-    const std::string reason = problems.front().reason;
+    const Reason reason = problems.front().reason;
     std::vector<std::string> messages;
-    for (const Problem& problem : problems) {
+    for (const api::Problem& problem : problems) {
       messages.push_back(problem.reason == reason
                              ? problem.message
                              : fmt::format("Also {}: {}", problem.reason, problem.message));
@@ -205,7 +205,7 @@ Condition upgrading(const Upgrade& upgrade) {
 
 Condition backing_up(const Backup& backup) {
   using State = Backup::State;
-  const auto reason = [&backup] {
+  const auto reason = [&backup]() -> Reason {
     switch (backup.state) {
       case State::Running:
         return "InProgress";
@@ -274,9 +274,9 @@ Condition restoring(const Restoring& restoring) {
     return make_condition(
         condition::kRestoring, ConditionStatus::False, "Idle", "No restore holds the cluster.");
   }
-  const auto* reason = restoring.state == State::Running   ? "InProgress"
-                       : restoring.state == State::Unknown ? "RestoreUnknown"
-                                                           : "RestoreHoldOrphaned";
+  const Reason reason = restoring.state == State::Running   ? Reason("InProgress")
+                        : restoring.state == State::Unknown ? Reason("RestoreUnknown")
+                                                            : Reason("RestoreHoldOrphaned");
   return make_condition(condition::kRestoring, ConditionStatus::True, reason, restoring.message);
 }
 
@@ -286,7 +286,7 @@ std::string phase(const api::Cluster& cluster, const Facts& facts) {
   if (!facts.initialized) {
     const bool stuck = std::any_of(facts.problems.begin(),
                                    facts.problems.end(),
-                                   [](const Problem& p) { return p.needs_person; });
+                                   [](const api::Problem& p) { return p.needs_person; });
     return facts.paused ? before : stuck ? "Failed" : "Initializing";
   }
   using State = Upgrade::State;

@@ -58,7 +58,7 @@ WorkloadStatus parse_workload_status(const kube::Object& status) {
   parsed.autopilot_hash = text({"workload", "autopilotHash"});
   parsed.login_keys = text({"workload", "loginKeysHash"});
   if (!kube::object_at(status, {"workload", "lastError"}).empty()) {
-    parsed.last_error = LastError{text({"workload", "lastError", "reason"}),
+    parsed.last_error = LastError{Reason::from_text(text({"workload", "lastError", "reason"})),
                                   text({"workload", "lastError", "message"}),
                                   text({"workload", "lastError", "at"})};
   }

@@ -13,7 +13,7 @@ namespace {
 
 using TenantReason = TenantVerdict::Reason;
 
-constexpr std::string_view kProvisioned = "Provisioned";
+constexpr Reason kProvisioned = "Provisioned";
 constexpr std::string_view kPodSecurityLabels[] = {"pod-security.kubernetes.io/enforce",
                                                    "pod-security.kubernetes.io/audit",
                                                    "pod-security.kubernetes.io/warn"};
@@ -212,7 +212,7 @@ kube::Object tenant_status(const kube::Object& tenant,
   api::Condition condition;
   condition.type = kProvisioned;
   condition.status = good ? api::ConditionStatus::True : api::ConditionStatus::False;
-  condition.reason = to_string(verdict.reason);
+  condition.reason = baokeeper::Reason::from_text(to_string(verdict.reason));
   condition.message = verdict.message;
   api::set_condition(conditions, std::move(condition), generation, now_text);
   kube::Object status;

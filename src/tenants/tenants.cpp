@@ -267,7 +267,7 @@ async::Task<void> Tenants::tell(kube::Object tenant, TenantVerdict verdict) {
   notify_({ref,
            std::string(kube::uid_of(tenant)),
            verdict.reason != TenantVerdict::Reason::Provisioned,
-           std::string(to_string(verdict.reason)),
+           Reason::from_text(to_string(verdict.reason)),
            "Reconcile",
            std::move(verdict.message)});
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "baokeeper/async/clock.hpp"
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/base/sensitive.hpp"
 #include "baokeeper/resources/accepted.hpp"
 #include "baokeeper/workload/observation.hpp"
@@ -34,8 +35,8 @@ struct CertificateMemory {
       0;                    // hash of the names that the server certificate was checked against
   WallTime rotation_due{};  // when the server certificate is to be issued anew
   std::string serial;
-  std::string not_after;       // RFC 3339
-  std::string trouble_reason;  // set while the Secrets cannot be used
+  std::string not_after;  // RFC 3339
+  Reason trouble_reason;  // set while the Secrets cannot be used
   std::string trouble_message;
   std::shared_ptr<const std::string> measured_ca;  // whose end the metrics tell
 };
@@ -57,7 +58,7 @@ struct HandOverMemory {
 
 /// What keeps the login from learning the API server's signing keys, until it is tried again.
 struct LoginTrouble {
-  std::string reason;  // "": none
+  Reason reason;  // "": none
   std::string message;
   async::TimePoint next_try{};
 };

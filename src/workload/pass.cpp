@@ -17,19 +17,19 @@
 
 namespace baokeeper::workload {
 
-void Pass::problem(std::string reason, std::string message, bool needs_person) {
-  status::Problem found{std::move(reason), std::move(message), needs_person};
+void Pass::problem(Reason reason, std::string message, bool needs_person) {
+  api::Problem found{std::move(reason), std::move(message), needs_person};
   if (std::find(facts.problems.begin(), facts.problems.end(), found) == facts.problems.end()) {
     facts.problems.push_back(std::move(found));
   }
 }
 
 bool Pass::lasts(const std::string& reason, std::string what, async::Duration patience) {
-  return lasts_as(reason, reason, std::move(what), patience);
+  return lasts_as(reason, Reason::from_text(reason), std::move(what), patience);
 }
 
 bool Pass::lasts_as(const std::string& key,
-                    std::string_view reason,
+                    const Reason& reason,
                     std::string what,
                     async::Duration patience) {
   if (what.empty()) {
@@ -84,7 +84,7 @@ void Pass::take(api::Cluster written) {
   cluster = std::move(written);
 }
 
-void Pass::event(bool warning, std::string reason, std::string action, std::string note) {
+void Pass::event(bool warning, Reason reason, std::string action, std::string note) {
   services.notify(Notice{ref(kube::kOpenBaoClusters, cluster.key.name),
                          cluster.uid,
                          warning,

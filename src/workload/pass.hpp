@@ -9,6 +9,7 @@
 #include "known_views.hpp"
 #include "memory.hpp"
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/status/summary.hpp"
 #include "baokeeper/status/workload_status.hpp"
 #include "baokeeper/workload/services.hpp"
@@ -73,9 +74,9 @@ struct Pass {
     }
   }
   /// Notes what is wrong with the cluster.
-  void problem(std::string reason, std::string message, bool needs_person = false);
+  void problem(Reason reason, std::string message, bool needs_person = false);
   /// Whether status tells of a problem with this reason.
-  bool has_told(std::string_view reason) const {
+  bool has_told(const Reason& reason) const {
     return workload.last_error && workload.last_error->reason == reason;
   }
   /// Whether `what` has been so for `patience`; "" = it is not so. Wakes when it will have been.
@@ -84,7 +85,7 @@ struct Pass {
   bool lasts(const std::string& reason, std::string what, async::Duration patience);
   /// The same for a timer whose `key` is not the `reason` that the problem is reported with.
   bool lasts_as(const std::string& key,
-                std::string_view reason,
+                const Reason& reason,
                 std::string what,
                 async::Duration patience);
   /// Notes a failed call; only the first counts. Conflicts and lost answers just make the pass run
@@ -94,7 +95,7 @@ struct Pass {
   /// and one that was edited meanwhile waits for the next pass, which validates it.
   void take(api::Cluster written);
   /// An Event on the cluster.
-  void event(bool warning, std::string reason, std::string action, std::string note);
+  void event(bool warning, Reason reason, std::string action, std::string note);
   /// What decisions read: stores, memory and spec, of one moment.
   Observation observe() const;
   /// Where server `pod` answers.

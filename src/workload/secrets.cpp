@@ -125,7 +125,7 @@ async::Task<bool> keep_secret(Pass& pass, kube::Object secret) {
   co_return true;
 }
 
-async::Task<bool> drop_secret(Pass& pass, kube::Object secret, std::string reason) {
+async::Task<bool> drop_secret(Pass& pass, kube::Object secret, Reason reason) {
   const std::string name = kube::key_of(secret).name;
   kube::DeleteOptions options;
   options.uid = kube::uid_of(secret);

@@ -4,6 +4,7 @@
 
 #include "pass.hpp"
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/resources/secrets.hpp"
 
 #include <string>
@@ -42,9 +43,7 @@ async::Task<bool> keep_secret(Pass& pass, kube::Object secret);
 
 /// Deletes exactly this Secret of ours. False: not done, which is noted. `reason`: for the audit
 /// log.
-async::Task<bool> drop_secret(Pass& pass,
-                              kube::Object secret,
-                              std::string reason = "UnsealKeyReplaced");
+async::Task<bool> drop_secret(Pass& pass, kube::Object secret, Reason reason = "UnsealKeyReplaced");
 
 /// Notes that the Secret `name` belongs to somebody else.
 void note_foreign(Pass& pass, const std::string& kind, const std::string& name);

@@ -9,6 +9,8 @@ import yaml
 PAGE = "docs/reference/reasons.md"
 # What `under` may name besides the conditions of a cluster.
 PLACES = {
+    "log": "The operator's audit log",
+    "wait": "A step of the operator that waits; status shows only its message",
     "Event": "An Event. Every reason of Degraded=True can be one, too",
     "OpenBaoRestore": "The status of a restore, or the start of its Event RestoreFailed",
     "OpenBaoTenant": "Condition Provisioned of a tenant",

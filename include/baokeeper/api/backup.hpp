@@ -8,6 +8,7 @@
 #include "baokeeper/api/restore_test.hpp"
 #include "baokeeper/api/store_target.hpp"
 #include "baokeeper/api/supported.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -66,11 +67,11 @@ struct ActiveBackup {
 };
 
 /// The reason of backups and restore tests that wait for a field of theirs to be corrected.
-inline constexpr std::string_view kBackupFieldRefused = "SpecRefused";
+inline constexpr Reason kBackupFieldRefused = "SpecRefused";
 
 /// status.backup.blocked: why one that is due does not begin.
 struct BlockedBackup {
-  std::string reason;   // CamelCase
+  Reason reason;
   std::string message;  // a sentence
   WallTime since{};
 

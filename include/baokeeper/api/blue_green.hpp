@@ -5,6 +5,7 @@
 #pragma once
 
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <optional>
 #include <string>
@@ -71,7 +72,7 @@ struct FailedTarget {
   std::string version;
   std::string image;
   std::string revision;
-  std::string reason;   // CamelCase
+  Reason reason;
   std::string message;  // a sentence
   WallTime at{};
 
@@ -131,8 +132,8 @@ struct BlueGreenStatus {
   std::optional<WallTime> rollback_started_at;
   int rollback_attempt = 0;
 
-  std::string waiting_for;     // a sentence
-  std::string waiting_reason;  // CamelCase
+  std::string waiting_for;  // a sentence
+  Reason waiting_reason;
   std::optional<WallTime> waiting_since;
   std::vector<UpgradeCheck> checks;
   std::optional<UpgradeFailure> failure;  // it stands, until a person asks
@@ -145,7 +146,7 @@ struct BlueGreenStatus {
 /// status.breakGlass: automation stands until spec.breakGlassAck equals the nonce.
 struct BreakGlass {
   bool active = false;
-  std::string reason;  // CamelCase
+  Reason reason;
   std::string message;
   std::string nonce;
   std::optional<WallTime> entered_at;

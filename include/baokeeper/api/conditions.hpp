@@ -3,6 +3,7 @@
 // documentation finds every one in one place.
 #pragma once
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/kube/object.hpp"
 
 #include <cstdint>
@@ -20,7 +21,7 @@ std::string_view to_string(ConditionStatus status);
 struct Condition {
   std::string type;
   ConditionStatus status = ConditionStatus::Unknown;
-  std::string reason;
+  Reason reason;
   std::string message;
   std::int64_t observed_generation = 0;
   std::string last_transition_time;  // RFC 3339, whole seconds
@@ -55,21 +56,6 @@ inline constexpr std::string_view kReady = "Ready";
 inline constexpr std::string_view kReconciling = "Reconciling";
 inline constexpr std::string_view kStalled = "Stalled";
 }  // namespace condition
-
-/// A reason under a type with the status that it stands for, and what it tells a person.
-struct ConditionRow {
-  std::string_view type;
-  ConditionStatus status;
-  std::string_view reason;
-  std::string_view sentence;
-};
-
-/// Every condition that can be written. Reasons that come from a FieldProblem or an Error are not
-/// listed one by one: they appear under Degraded=True.
-const std::vector<ConditionRow>& condition_table();
-
-/// The table's status for a type and reason, or nothing when they do not belong together.
-const ConditionRow* find_condition(std::string_view type, std::string_view reason);
 
 /// Puts `condition` into the list, sorted by type. observed_generation becomes `generation`;
 /// last_transition_time becomes `now_text` only when the status differs from what was there.

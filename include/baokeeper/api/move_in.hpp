@@ -5,6 +5,7 @@
 #pragma once
 
 #include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -69,7 +70,7 @@ struct MoveInStatus {
   int elections = 0;
   bool removing = false;    // ours go, because the move is taken back
   std::string waiting_for;  // a sentence
-  std::string waiting_reason;
+  Reason waiting_reason;
   std::optional<WallTime> waiting_since;
   std::vector<UpgradeCheck> checks;
   std::optional<UpgradeFailure> failure;

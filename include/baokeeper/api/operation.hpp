@@ -4,6 +4,7 @@
 #pragma once
 
 #include "baokeeper/api/cluster.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -78,7 +79,7 @@ struct UpgradeTrial {
 };
 
 struct UpgradeFailure {
-  std::string reason;  // CamelCase
+  Reason reason;
   std::string message;
   WallTime at{};
 
@@ -88,7 +89,7 @@ struct UpgradeFailure {
 /// Whether an upgrade that stopped for `reason` may be tried again. False where only another
 /// spec.version helps: tried again unchanged, the upgrade would be refused
 /// in the same words.
-bool retry_may_help(std::string_view reason);
+bool retry_may_help(const Reason& reason);
 
 /// status.upgrade.snapshot: what spec.upgrade.preUpgradeSnapshot came to in this operation.
 struct UpgradeSnapshot {
@@ -100,7 +101,7 @@ struct UpgradeSnapshot {
   std::int64_t size = 0;
   std::string digest;
   std::optional<WallTime> failed_at;  // of the last attempt, where it failed
-  std::string failure_reason;         // CamelCase
+  Reason failure_reason;
   std::string failure_message;
 
   bool operator==(const UpgradeSnapshot&) const = default;

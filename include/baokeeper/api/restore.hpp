@@ -10,6 +10,7 @@
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/store_target.hpp"
 #include "baokeeper/api/supported.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <cstdint>
 #include <map>
@@ -34,7 +35,7 @@ namespace condition {
 inline constexpr std::string_view kRestoreComplete = "RestoreComplete";
 inline constexpr std::string_view kRestoreConfigurationReady = "RestoreConfigurationReady";
 inline constexpr std::string_view kRecoveryReleased = "RecoveryReleased";
-inline constexpr std::string_view kOperationLockOverride = "OperationLockOverride";
+inline constexpr Reason kOperationLockOverride = "OperationLockOverride";
 }  // namespace condition
 
 enum class RestorePhase { Pending, Validating, Running, Completed, Failed, Unknown };

@@ -7,6 +7,7 @@
 #include "baokeeper/api/cluster.hpp"
 #include "baokeeper/api/conditions.hpp"
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <chrono>
 #include <cstdint>
@@ -67,7 +68,7 @@ struct LastRestoreTest {
   std::string key;
   std::string digest;
   bool passed = false;
-  std::string reason;   // CamelCase
+  Reason reason;
   std::string message;  // a sentence
   WallTime finished_at{};
 

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "baokeeper/api/cluster.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <cstdint>
 #include <optional>
@@ -14,13 +15,13 @@
 
 namespace baokeeper::api {
 
-inline constexpr std::string_view kFieldNotSupported = "FieldNotSupported";
-inline constexpr std::string_view kInvalidField = "InvalidField";
+inline constexpr Reason kFieldNotSupported = "FieldNotSupported";
+inline constexpr Reason kInvalidField = "InvalidField";
 inline constexpr std::string_view kUnknownField = "this release does not know the field; remove it";
 
 struct FieldProblem {
   std::string path;     // "spec.upgrade.strategy", "spec.plugins[2].sha256sum", "metadata.name"
-  std::string reason;   // CamelCase, fit for a condition
+  Reason reason;        // CamelCase, fit for a condition
   std::string message;  // a sentence that says what to change; never holds a field's secret value
 
   bool operator==(const FieldProblem&) const = default;

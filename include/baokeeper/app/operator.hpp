@@ -7,6 +7,7 @@
 #include "baokeeper/async/changes.hpp"
 #include "baokeeper/async/task_group.hpp"
 #include "baokeeper/bao/fenced_client.hpp"
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/kube/reflector.hpp"
 #include "baokeeper/kube/store.hpp"
 #include "baokeeper/operations/operations.hpp"
@@ -93,7 +94,7 @@ class Operator {
   async::Task<Result<runtime::Requeue>> reconcile(ClusterKey key);
   async::Task<Result<runtime::Requeue>> operate(ClusterKey key);
   std::vector<const kube::Cached*> restores_under_way(const ClusterKey& key) const;
-  void tell_of_schema(const ClusterKey& key, const std::string& reason, const std::string& message);
+  void tell_of_schema(const ClusterKey& key, const Reason& reason, const std::string& message);
   bool may_operate() const;
   bool may_write() const { return !stopped_ && dependencies_.is_leader(); }
   bool ready() const {

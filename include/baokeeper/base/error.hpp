@@ -3,6 +3,8 @@
 // `message` but a person. A message never contains a secret.
 #pragma once
 
+#include "baokeeper/base/reason.hpp"
+
 #include <chrono>
 #include <optional>
 #include <string>
@@ -37,17 +39,17 @@ std::string_view to_string(ErrorKind kind);
 
 struct Error {
   ErrorKind kind = ErrorKind::Internal;
-  std::string reason;   // CamelCase; empty means to_string(kind)
+  Reason reason;        // CamelCase; empty means to_string(kind)
   std::string message;  // a plain sentence for people, without secrets
   int http_status = 0;  // 0 when there was none
   std::optional<std::chrono::seconds> retry_after;
 
   /// The reason to show: `reason`, or the kind's own name.
-  std::string shown_reason() const;
+  Reason shown_reason() const;
 };
 
 /// Error of `kind` with a sentence, and a reason where one is known.
-Error make_error(ErrorKind kind, std::string message, std::string reason = {});
+Error make_error(ErrorKind kind, std::string message, Reason reason = {});
 
 /// True where trying the same again later can help without anybody changing anything.
 bool is_transient(ErrorKind kind);

@@ -5,6 +5,7 @@
 // closed set of words; an unknown one is not a report. Never a secret in it.
 #pragma once
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/job/result.hpp"
 
 #include <cstdint>
@@ -50,8 +51,8 @@ std::string_view to_string(Submission submission);
 struct RestoreReport {
   std::string operation;  // UID of the OpenBaoRestore, as the Job was given it
   RestoreFailure failure = RestoreFailure::None;
-  std::string reason;   // CamelCase, finer than `failure`; "" for none
-  std::string message;  // a sentence for people
+  baokeeper::Reason reason;  // CamelCase, finer than `failure`; "" for none
+  std::string message;       // a sentence for people
   Submission submission = Submission::NotSent;
   bool verified = false;  // the effect was seen; `message` says why where it was not
 

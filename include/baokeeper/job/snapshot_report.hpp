@@ -3,6 +3,7 @@
 // words; an unknown one is not a report. Never a secret in it.
 #pragma once
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/job/result.hpp"
 
 #include <chrono>
@@ -34,8 +35,8 @@ int exit_code(SnapshotFailure failure);
 struct SnapshotReport {
   std::string operation;  // the operation's id, as the Job was given it
   SnapshotFailure failure = SnapshotFailure::None;
-  std::string reason;   // CamelCase, finer than `failure`; "" for none
-  std::string message;  // a sentence for people; "" after a success without anything to say
+  baokeeper::Reason reason;  // CamelCase, finer than `failure`; "" for none
+  std::string message;       // a sentence for people; "" after a success without anything to say
 
   // Of the snapshot; only after a success.
   std::string key;

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "baokeeper/async/task.hpp"
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/base/result.hpp"
 #include "baokeeper/kube/object.hpp"
 #include "baokeeper/kube/resource.hpp"
@@ -108,7 +109,7 @@ class Api {
 };
 
 /// The server's schema of that kind is older than what is applied, or newer.
-inline constexpr std::string_view kFieldNotInSchema = "FieldNotInSchema";
+inline constexpr Reason kFieldNotInSchema = "FieldNotInSchema";
 
 /// The Error for a Kubernetes Status answer. `reason` decides between AlreadyExists and Conflict
 /// for 409 (AlreadyExists, Conflict), and Expired/Gone for 410. Source: apimachinery

@@ -8,6 +8,7 @@
 #include "baokeeper/async/clock.hpp"
 #include "baokeeper/async/notify.hpp"
 #include "baokeeper/async/task.hpp"
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/kube/api.hpp"
 #include "baokeeper/kube/event_budget.hpp"
 
@@ -25,7 +26,7 @@ struct EventNote {
   Ref regarding;
   std::string regarding_uid;
   bool warning = false;
-  std::string reason;  // CamelCase
+  Reason reason;
   std::string action;  // CamelCase: what was being done
   std::string note;    // a sentence without secrets; cut at 1 KiB
 

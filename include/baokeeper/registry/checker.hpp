@@ -4,6 +4,7 @@
 
 #include "baokeeper/async/clock.hpp"
 #include "baokeeper/async/task.hpp"
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/base/result.hpp"
 #include "baokeeper/base/sensitive.hpp"
 
@@ -16,7 +17,7 @@
 namespace baokeeper::registry {
 
 /// The reason of an Error that says: the registry answered, and no signature fits.
-inline constexpr std::string_view kNotSigned = "ImageNotSigned";
+inline constexpr Reason kNotSigned = "ImageNotSigned";
 
 struct Question {
   std::string image;                                // as in a manifest

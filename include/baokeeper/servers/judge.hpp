@@ -2,6 +2,7 @@
 // Every decision asks here, so that no two of them can mean different things by it. Pure.
 #pragma once
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/servers/server_set.hpp"
 
 #include <initializer_list>
@@ -13,7 +14,7 @@ namespace baokeeper::servers {
 
 /// Why a server (or the leader) is not as it must be. `reason` is CamelCase.
 struct Trouble {
-  std::string reason;
+  Reason reason;
   std::string message;
   int ordinal = -1;  // -1: not of one server
 };
@@ -70,7 +71,7 @@ std::optional<Trouble> not_following(const ServerSet& set,
                                      std::uint64_t front,
                                      std::uint64_t max_lag = kMaxLag);
 
-inline constexpr const char* kCannotLead = "ServerCannotLead";
+inline constexpr Reason kCannotLead = "ServerCannotLead";
 /// Its pod reports that its setup after unsealing failed. Such a server is Ready, replicates and
 /// votes, and gives up at once when it wins an election.
 std::optional<Trouble> failed_setup(const ServerSet& set, int ordinal);
@@ -97,7 +98,7 @@ int servers_back(const LedSet& set, int replicas, int except);
 /// The node failed to start or follow a container for reasons of its own: the kubelet or the
 /// runtime restarted, or was too slow. That says nothing of the image. `reason` and `message` are
 /// those of a container that waits or has ended.
-bool node_is_to_blame(std::string_view reason, std::string_view message);
+bool node_is_to_blame(const Reason& reason, std::string_view message);
 
 /// No node has it yet: none fits, the scheduler failed and tries again, or a scheduling gate holds
 /// it back.

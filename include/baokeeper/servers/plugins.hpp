@@ -6,6 +6,7 @@
 
 #include "baokeeper/api/plugins.hpp"
 #include "baokeeper/bao/client.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <optional>
 #include <string>
@@ -16,7 +17,7 @@ namespace baokeeper::servers {
 
 /// The name of this check in spec.upgrade.skipChecks, and the reason where it does not pass.
 inline constexpr std::string_view kPluginsMatch = "PluginsMatch";
-inline constexpr std::string_view kPluginsDiffer = "PluginsDiffer";
+inline constexpr Reason kPluginsDiffer = "PluginsDiffer";
 
 struct MountView {
   std::string name_space;  // path of the namespace, "" for the root

@@ -4,6 +4,7 @@
 // is absent: it never reads as good.
 #pragma once
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/base/volume_room.hpp"
 
 #include <chrono>
@@ -74,11 +75,11 @@ struct PodView {
   std::int64_t restarts = 0;
   std::optional<int> last_exit;  // exit code of the container's last end
   std::string last_words;        // its termination message
-  std::string end_reason;        // Kubernetes' word for that end, where it says why: "OOMKilled"
+  Reason end_reason;             // Kubernetes' word for that end, where it says why: "OOMKilled"
   bool ended_by_node = false;    // that end says nothing of its image or settings
   std::string memory_limit;      // of the server's container; "" = none
   WallTime created_at{};
-  std::string waiting_reason;  // "ImagePullBackOff", "CrashLoopBackOff", "Unschedulable", ...
+  Reason waiting_reason;  // "ImagePullBackOff", "CrashLoopBackOff", "Unschedulable", ...
   std::string waiting_message;
   std::string waiting_image;  // of the container that waits
   bool failed = false;        // ended for good: evicted, or refused by its node

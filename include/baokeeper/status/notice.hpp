@@ -1,6 +1,7 @@
 // What is told as an Event. Values only.
 #pragma once
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/kube/resource.hpp"
 
 #include <string>
@@ -12,7 +13,7 @@ struct Notice {
   kube::Ref regarding;
   std::string regarding_uid;
   bool warning = false;
-  std::string reason;  // CamelCase
+  Reason reason;
   std::string action;  // CamelCase: what the operator was doing
   std::string note;    // a sentence, without secrets
 };

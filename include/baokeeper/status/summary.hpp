@@ -5,6 +5,8 @@
 
 #include "baokeeper/api/cluster.hpp"
 #include "baokeeper/api/conditions.hpp"
+#include "baokeeper/api/problem.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <string>
 #include <string_view>
@@ -12,24 +14,14 @@
 
 namespace baokeeper::status {
 
-/// Something that is wrong, or that a person has to do. Degraded has the reason of the first of a
-/// list, and the messages of all.
-struct Problem {
-  std::string reason;         // CamelCase
-  std::string message;        // a sentence that says what a person can do, without secrets
-  bool needs_person = false;  // waiting alone does not help
-
-  bool operator==(const Problem&) const = default;
-};
-
 /// The upgrade: under way, stopped, taken back, or asked for and not begun.
 struct Upgrade {
   enum class State { None, Waiting, Running, Paused, Failed, TakenBack };
   State state = State::None;
-  std::string reason;  // Failed and TakenBack: CamelCase. Running: what is special; "" = nothing
+  Reason reason;  // Failed and TakenBack: CamelCase. Running: what is special; "" = nothing
   std::string message;
-  std::string degraded_reason;  // Degraded says it too, under this reason; "" = it does not
-  std::string lock_reason;  // HeldByBackup, ...: who has the lock that it needs; "" when nobody has
+  Reason degraded_reason;  // Degraded says it too, under this reason; "" = it does not
+  Reason lock_reason;      // HeldByBackup, ...: who has the lock that it needs; "" when nobody has
   std::string lock_message;  // who, and since when
   bool begins = false;       // asked for a moment ago, and nothing stands in its way
 };
@@ -52,7 +44,7 @@ struct Restoring {
 struct MovingIn {
   enum class State { None, Pending, Running, Completed, TakenBack };
   State state = State::None;
-  std::string reason;  // of the condition, CamelCase
+  Reason reason;  // of the condition, CamelCase
   std::string message;
   bool serves = false;  // the new servers have taken over; a person lets the old ones go
 };
@@ -95,7 +87,7 @@ struct Facts {
   bool leadership_moves = false;  // more than one says so, and that has not lasted
   int sealed = 0;
   std::vector<std::string> versions;  // of the servers that answered
-  std::string tls_reason;             // "" = Ready, "Disabled", or what is wrong
+  Reason tls_reason;                  // "" = Ready, "Disabled", or what is wrong
   std::string tls_message;
   std::string tls_valid_until;  // RFC 3339, of the server certificate
   Upgrade upgrade;
@@ -110,8 +102,7 @@ struct Facts {
   bool app_armor_wanted = false;
   std::string app_armor_refused;  // sentence while a node refuses a pod for it
   std::string progress;           // what an unfinished initialization waits for
-  std::string progress_reason;
-  std::vector<Problem> problems;
+  std::vector<api::Problem> problems;
   bool edit_may_mend = false;  // it was Stalled, and spec was edited a moment ago
   bool rolls_out = false;      // pods do not have the template yet that this spec asks for
   bool shrinks = false;        // more servers run than spec asks for

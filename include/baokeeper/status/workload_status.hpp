@@ -8,6 +8,7 @@
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/api/seal_change.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <optional>
 #include <string>
@@ -23,7 +24,7 @@ inline constexpr std::string_view kOperationsManager = "baokeeper-operations";
 inline constexpr std::string_view kStatusManager = "baokeeper-status";
 
 struct LastError {
-  std::string reason;
+  Reason reason;
   std::string message;
   std::string at;  // RFC 3339
   bool operator==(const LastError&) const = default;

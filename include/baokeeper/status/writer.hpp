@@ -7,6 +7,7 @@
 #include "baokeeper/api/cluster.hpp"
 #include "baokeeper/async/notify.hpp"
 #include "baokeeper/async/task.hpp"
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/kube/api.hpp"
 #include "baokeeper/kube/store.hpp"
 
@@ -20,7 +21,7 @@
 namespace baokeeper::status {
 
 /// The reason of an Error by which the API server finds the cluster with its new status invalid.
-inline constexpr std::string_view kStatusRefused = "StatusRefused";
+inline constexpr Reason kStatusRefused = "StatusRefused";
 
 /// Members of status that the field owner `manager` writes, and nobody else.
 const std::vector<std::string_view>& members_of(std::string_view manager);

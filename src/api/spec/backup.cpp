@@ -29,7 +29,7 @@ std::optional<ActiveBackup> active_backup(const Object& from) {
 }
 
 std::optional<BlockedBackup> blocked_backup(const Object& from) {
-  BlockedBackup blocked{.reason = text(from, "reason"),
+  BlockedBackup blocked{.reason = Reason::from_text(text(from, "reason")),
                         .message = text(from, "message"),
                         .since = time(from, "since").value_or(WallTime{})};
   return blocked.reason.empty() ? std::nullopt : std::optional(std::move(blocked));

@@ -31,7 +31,7 @@ std::optional<LastRestoreTest> last_test(const Object& from) {
                        .key = text(from, "key"),
                        .digest = text(from, "digest"),
                        .passed = text_at(from, {"outcome"}) == "Passed",
-                       .reason = text(from, "reason"),
+                       .reason = Reason::from_text(text(from, "reason")),
                        .message = text(from, "message"),
                        .finished_at = time(from, "finishedAt").value_or(WallTime{})};
   return last.name.empty() ? std::nullopt : std::optional(std::move(last));

@@ -96,7 +96,7 @@ std::optional<FailedTarget> failed_target(const Object& from) {
   return FailedTarget{text(part, "version"),
                       text(part, "image"),
                       text(part, "revision"),
-                      text(part, "reason"),
+                      Reason::from_text(text(part, "reason")),
                       text(part, "message"),
                       time(part, "at").value_or(WallTime{})};
 }

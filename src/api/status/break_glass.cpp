@@ -12,7 +12,7 @@ std::optional<BreakGlass> break_glass(const Cluster& cluster) {
   }
   BreakGlass glass;
   glass.active = kube::flag_at(from, {"active"});
-  glass.reason = text(from, "reason");
+  glass.reason = Reason::from_text(text(from, "reason"));
   glass.message = text(from, "message");
   glass.nonce = text(from, "nonce");
   glass.entered_at = time(from, "enteredAt");

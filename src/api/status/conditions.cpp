@@ -26,14 +26,6 @@ ConditionStatus parse_status(std::string_view text) {
 
 }  // namespace
 
-const ConditionRow* find_condition(std::string_view type, std::string_view reason) {
-  const auto& rows = condition_table();
-  const auto row = std::find_if(rows.begin(), rows.end(), [&](const ConditionRow& candidate) {
-    return candidate.type == type && candidate.reason == reason;
-  });
-  return row == rows.end() ? nullptr : &*row;
-}
-
 void set_condition(std::vector<Condition>& list,
                    Condition condition,
                    std::int64_t generation,
@@ -84,7 +76,7 @@ std::vector<Condition> parse_conditions(const kube::json::value& list) {
     }
     conditions.push_back({std::string(kube::text_at(*object, {"type"})),
                           parse_status(kube::text_at(*object, {"status"})),
-                          std::string(kube::text_at(*object, {"reason"})),
+                          Reason::from_text(kube::text_at(*object, {"reason"})),
                           std::string(kube::text_at(*object, {"message"})),
                           kube::number_at(*object, {"observedGeneration"}),
                           std::string(kube::text_at(*object, {"lastTransitionTime"}))});

@@ -56,7 +56,7 @@ std::string_view to_string(WayBack way_back) {
   return way_back == WayBack::Open ? "Open" : "Closed";
 }
 
-bool retry_may_help(std::string_view reason) {
+bool retry_may_help(const Reason& reason) {
   constexpr std::array<std::string_view, 5> kOfVersions{"RevertRefused",
                                                         "DowngradeBlocked",
                                                         "InvalidVersion",

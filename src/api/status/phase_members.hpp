@@ -25,7 +25,7 @@ void read_phase_members(Status& status, const Object& from) {
   status.elections = small_count(from, "elections");
   status.leader = text(from, "leader");
   status.waiting_for = text(from, "waitingFor");
-  status.waiting_reason = text(from, "waitingReason");
+  status.waiting_reason = Reason::from_text(text(from, "waitingReason"));
   status.waiting_since = time(from, "waitingSince");
   status.checks = checks(from);
   status.failure = failure(from, "failure");

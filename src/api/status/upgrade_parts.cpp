@@ -43,7 +43,7 @@ std::optional<UpgradeSnapshot> snapshot(const Object& from) {
                         .size = count(part, "size"),
                         .digest = text(part, "digest"),
                         .failed_at = time(part, "failedAt"),
-                        .failure_reason = text(part, "failureReason"),
+                        .failure_reason = Reason::from_text(text(part, "failureReason")),
                         .failure_message = text(part, "failureMessage")};
   return found.attempts > 0 ? std::optional(std::move(found)) : std::nullopt;
 }
@@ -53,8 +53,9 @@ std::optional<UpgradeFailure> failure(const Object& from, std::string_view membe
   if (text(part, "reason").empty()) {
     return std::nullopt;
   }
-  return UpgradeFailure{
-      text(part, "reason"), text(part, "message"), time(part, "at").value_or(WallTime{})};
+  return UpgradeFailure{Reason::from_text(text(part, "reason")),
+                        text(part, "message"),
+                        time(part, "at").value_or(WallTime{})};
 }
 
 void put(Object& object, const std::vector<UpgradeCheck>& checks) {

@@ -93,7 +93,7 @@ void check_backup(const Cluster& cluster, Problems& problems) {
   check_restore_test(cluster, problems);
   if (hardened && kube::array_at(cluster.spec, {"network", "egressRules"}).empty()) {
     problems.push_back({"spec.network.egressRules",
-                        std::string(kEgressRulesRequired),
+                        kEgressRulesRequired,
                         "spec.network.egressRules must let the Jobs reach the object store, "
                         "because a Hardened cluster reaches nothing else"});
   }

@@ -5,13 +5,14 @@
 #include "fields.hpp"
 
 #include "baokeeper/api/cluster.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <vector>
 
 namespace baokeeper::api {
 
 /// The reason under which a Hardened cluster without spec.network.egressRules is refused.
-inline constexpr std::string_view kEgressRulesRequired = "NetworkEgressRulesRequired";
+inline constexpr Reason kEgressRulesRequired = "NetworkEgressRulesRequired";
 
 /// Rows for "backup" and all that is below it, and for "restore". They live as long as the program.
 const std::vector<FieldRow>& backup_rows();

@@ -112,7 +112,7 @@ void check_target(const Restore& restore, Problems& problems) {
   }
 }
 
-void obstacle(Problems& problems, std::string path, std::string reason, std::string message) {
+void obstacle(Problems& problems, std::string path, Reason reason, std::string message) {
   std::string sentence = path + ": " + message;
   problems.push_back({std::move(path), std::move(reason), std::move(sentence)});
 }
@@ -165,7 +165,7 @@ std::vector<FieldProblem> restore_obstacles(const Restore& restore, const Cluste
       obstacle(
           problems,
           "spec.cluster",
-          std::string(kEgressRulesRequired),
+          kEgressRulesRequired,
           "a Hardened cluster needs spec.network.egressRules that let it reach the object store");
     }
   }

@@ -33,12 +33,12 @@ const std::vector<std::string_view>& overridable_upgrade_checks() {
 
 void invalid(Problems& problems, std::string path, std::string message) {
   std::string sentence = path + " " + message;
-  problems.push_back({std::move(path), std::string(kInvalidField), std::move(sentence)});
+  problems.push_back({std::move(path), kInvalidField, std::move(sentence)});
 }
 
 void not_supported(Problems& problems, std::string path, std::string message) {
   std::string sentence = path + ": " + message;
-  problems.push_back({std::move(path), std::string(kFieldNotSupported), std::move(sentence)});
+  problems.push_back({std::move(path), kFieldNotSupported, std::move(sentence)});
 }
 
 void notice_replaced_image(std::string path, std::string_view image, Problems& notices) {

@@ -49,7 +49,7 @@ int take_over(const TakeOverFlags& flags,
     events.record({kube::Ref{api::kDeployments, kube::key_of(deployment)},
                    std::string(kube::uid_of(deployment)),
                    false,
-                   back ? "GivenBack" : "TakenOver",
+                   back ? Reason("GivenBack") : Reason("TakenOver"),
                    back ? "GiveBack" : "TakeOver",
                    sentence});
   });

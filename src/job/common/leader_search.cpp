@@ -14,7 +14,7 @@ constexpr seconds kSearchLook{5};  // one question
 constexpr seconds kFirstSearchPause{1};
 constexpr seconds kLongestSearchPause{8};
 
-Error no_leader(std::string reason, std::string message) {
+Error no_leader(baokeeper::Reason reason, std::string message) {
   return make_error(ErrorKind::NoLeader, std::move(message), std::move(reason));
 }
 

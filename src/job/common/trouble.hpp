@@ -3,6 +3,7 @@
 #pragma once
 
 #include "baokeeper/base/error.hpp"
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/job/snapshot_report.hpp"
 
 #include <string>
@@ -11,7 +12,7 @@ namespace baokeeper::job {
 
 struct Trouble {
   SnapshotFailure failure = SnapshotFailure::None;
-  std::string reason;  // CamelCase
+  baokeeper::Reason reason;
   std::string message;
 };
 

@@ -56,8 +56,9 @@ async::Task<void> Restore::Run::run() {
   } catch (...) {
     thrown = std::current_exception();
     const bool stopped = async::is_cancellation(thrown);
-    report_ = steps_.report(steps_.cut_off(stopped ? "Interrupted" : "Internal",
-                                           stopped ? kStopped : "the program failed"));
+    report_ = steps_.report(
+        steps_.cut_off(stopped ? baokeeper::Reason("Interrupted") : baokeeper::Reason("Internal"),
+                       stopped ? kStopped : "the program failed"));
   }
   if (thrown) {
     std::rethrow_exception(thrown);

@@ -11,7 +11,7 @@
 namespace baokeeper::job {
 namespace {
 
-RestoreTrouble unfit(std::string reason, std::string message) {
+RestoreTrouble unfit(baokeeper::Reason reason, std::string message) {
   return {RestoreFailure::Verification, std::move(reason), std::move(message)};
 }
 

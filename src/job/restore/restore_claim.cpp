@@ -19,7 +19,7 @@ constexpr const char* kManager = "baokeeper-restore-job";
 constexpr seconds kNoted{60};
 constexpr seconds kClaimPause{1};
 
-RestoreTrouble no_claim(std::string reason, std::string message) {
+RestoreTrouble no_claim(baokeeper::Reason reason, std::string message) {
   return {RestoreFailure::Claim, std::move(reason), std::move(message)};
 }
 

@@ -20,11 +20,11 @@ constexpr seconds kAtWork{30};
 // And longer with a large snapshot, which it copies, and sends to the others.
 constexpr std::uint64_t kBytesPerSecond = 20'000'000;
 
-RestoreTrouble not_restored(std::string reason, std::string message) {
+RestoreTrouble not_restored(baokeeper::Reason reason, std::string message) {
   return {RestoreFailure::NotRestored, std::move(reason), std::move(message)};
 }
 
-RestoreTrouble unverified(std::string reason, std::string message) {
+RestoreTrouble unverified(baokeeper::Reason reason, std::string message) {
   return {RestoreFailure::Unverified, std::move(reason), std::move(message)};
 }
 

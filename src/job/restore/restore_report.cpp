@@ -129,7 +129,7 @@ std::optional<RestoreReport> parse_restore_report(std::string_view text,
   }
   RestoreReport report{.operation = *operation,
                        .failure = *failure,
-                       .reason = *reason,
+                       .reason = baokeeper::Reason::from_text(*reason),
                        .message = *message,
                        .submission = *submission,
                        .verified = verified->get_bool(),

@@ -128,7 +128,7 @@ async::Task<RestoreOutcome> RestoreSteps::run() {
   co_return trouble;
 }
 
-RestoreTrouble RestoreSteps::cut_off(std::string reason, const std::string& why) const {
+RestoreTrouble RestoreSteps::cut_off(baokeeper::Reason reason, const std::string& why) const {
   RestoreTrouble trouble{step_->failure, std::move(reason), why + " while " + step_->doing};
   if (submission_ == Submission::Unknown) {
     trouble.failure = RestoreFailure::Unknown;
@@ -230,7 +230,7 @@ async::Task<RestoreOutcome> RestoreSteps::download() {
   const auto verdict = check.finish();
   if (!verdict.ok()) {
     co_return RestoreTrouble{RestoreFailure::Verification,
-                             std::string(snapshot::to_string(*verdict.doubt)),
+                             baokeeper::Reason::from_text(snapshot::to_string(*verdict.doubt)),
                              verdict.message + " Restore another one."};
   }
   const auto kept = file_->sync();
@@ -342,7 +342,7 @@ async::Task<RestoreOutcome> RestoreSteps::confirm_target(bao::Endpoint at) {
     const bool moved = now.is(ErrorKind::NoLeader);
     co_return RestoreTrouble{
         RestoreFailure::Leader,
-        moved ? "LeaderChanged" : "LeaderUnknown",
+        moved ? baokeeper::Reason("LeaderChanged") : baokeeper::Reason("LeaderUnknown"),
         "server " + leader_.pod +
             (moved ? " lost leadership before the snapshot was sent"
                    : " did not answer before the snapshot was sent: " + now.error().message)};

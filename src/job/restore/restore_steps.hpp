@@ -11,6 +11,7 @@
 #include "restore_trouble.hpp"
 #include "staged_file.hpp"
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/job/restore.hpp"
 
 #include <memory>
@@ -33,7 +34,7 @@ class RestoreSteps {
 
   /// What ended a run that was cancelled: `reason`, and how far it had come. What was sent by then
   /// decides what kind of failure it is.
-  RestoreTrouble cut_off(std::string reason, const std::string& why) const;
+  RestoreTrouble cut_off(baokeeper::Reason reason, const std::string& why) const;
   /// With everything that is known.
   RestoreReport report(const RestoreOutcome& trouble) const;
 

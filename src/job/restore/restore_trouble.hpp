@@ -3,6 +3,7 @@
 #pragma once
 
 #include "baokeeper/base/error.hpp"
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/job/restore_report.hpp"
 
 #include <optional>
@@ -12,7 +13,7 @@ namespace baokeeper::job {
 
 struct RestoreTrouble {
   RestoreFailure failure = RestoreFailure::None;
-  std::string reason;  // CamelCase
+  baokeeper::Reason reason;
   std::string message;
 };
 

@@ -23,7 +23,7 @@ Trouble doubt(const snapshot::Verdict& verdict) {
         "again.";
   }
   return {SnapshotFailure::Verification,
-          std::string(snapshot::to_string(*verdict.doubt)),
+          baokeeper::Reason::from_text(snapshot::to_string(*verdict.doubt)),
           verdict.message + advice};
 }
 

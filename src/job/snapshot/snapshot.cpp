@@ -57,7 +57,7 @@ class Snapshot::Run {
   async::Task<Result<Done>> work();
   async::Task<void> clean_up(async::Duration within);
   void keep();
-  void cut_off(const std::string& reason, const char* why);
+  void cut_off(const baokeeper::Reason& reason, const char* why);
   void conclude();
 
   boost::asio::io_context& context_;
@@ -86,7 +86,8 @@ async::Task<void> Snapshot::Run::run() {
   } catch (...) {
     thrown = std::current_exception();
     const bool stopped = async::is_cancellation(thrown);
-    cut_off(stopped ? "Interrupted" : "Internal", stopped ? kStopped : "the program failed");
+    cut_off(stopped ? baokeeper::Reason("Interrupted") : baokeeper::Reason("Internal"),
+            stopped ? kStopped : "the program failed");
   }
   if (!kept_ && steps_.leftovers().any()) {
     try {
@@ -149,7 +150,7 @@ void Snapshot::Run::keep() {
       {{"key", report_.key}, {"size", std::to_string(report_.size)}, {"digest", report_.digest}});
 }
 
-void Snapshot::Run::cut_off(const std::string& reason, const char* why) {
+void Snapshot::Run::cut_off(const baokeeper::Reason& reason, const char* why) {
   if (kept_) {
     report_.retention_problem = std::string(why) + " while old snapshots were being removed";
   } else if (!trouble_) {

@@ -129,7 +129,7 @@ std::optional<SnapshotReport> parse_snapshot_report(std::string_view text,
   }
   SnapshotReport report{.operation = *operation,
                         .failure = *failure,
-                        .reason = *reason,
+                        .reason = baokeeper::Reason::from_text(*reason),
                         .message = *message,
                         .key = text_at(body, "key").value_or(""),
                         .cluster_id = text_at(body, "clusterID").value_or(""),

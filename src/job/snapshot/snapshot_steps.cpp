@@ -19,7 +19,7 @@ using objectstore::problem_of;
 
 constexpr std::chrono::seconds kSearch{30};
 
-Trouble unverified(std::string reason, std::string message) {
+Trouble unverified(baokeeper::Reason reason, std::string message) {
   return {SnapshotFailure::Verification, std::move(reason), std::move(message)};
 }
 
@@ -79,7 +79,7 @@ async::Task<SnapshotSteps::Outcome> SnapshotSteps::run() {
   co_return trouble;
 }
 
-Trouble SnapshotSteps::cut_off(std::string reason, const std::string& why) const {
+Trouble SnapshotSteps::cut_off(baokeeper::Reason reason, const std::string& why) const {
   return {step_->failure, std::move(reason), why + " while " + step_->doing};
 }
 
@@ -113,7 +113,7 @@ async::Task<SnapshotSteps::Outcome> SnapshotSteps::look_at_manifest(std::uint64_
   if (!snapshot::is_verified(inputs_.scope, object) ||
       object.manifest->operation_id != inputs_.operation) {
     co_return Trouble{SnapshotFailure::Storage,
-                      std::string(to_string(Problem::ObjectExists)),
+                      baokeeper::Reason::from_text(to_string(Problem::ObjectExists)),
                       "the store already has an object " + inputs_.key +
                           ", and this backup did not finish it. It was not overwritten"};
   }

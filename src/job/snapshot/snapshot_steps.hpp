@@ -8,6 +8,7 @@
 #include "checked_stream.hpp"
 #include "leftovers.hpp"
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/job/snapshot.hpp"
 #include "baokeeper/snapshot/manifest.hpp"
 
@@ -29,7 +30,7 @@ class SnapshotSteps {
   async::Task<Outcome> run();
 
   /// What ended a run that was cancelled: `reason`, and how far it had come.
-  Trouble cut_off(std::string reason, const std::string& why) const;
+  Trouble cut_off(baokeeper::Reason reason, const std::string& why) const;
   /// A run of this operation had stored it before.
   bool stored_before() const { return stored_before_; }
   /// REQUIRES: run() ended without a doubt

@@ -20,7 +20,7 @@ using schedule::Instant;
 /// A new pod may wait this long for a node or its image without being in trouble.
 constexpr std::chrono::minutes kUsualStart{1};
 
-Step step(StepKind kind, std::string reason = {}, std::string message = {}) {
+Step step(StepKind kind, Reason reason = {}, std::string message = {}) {
   Step made;
   made.kind = kind;
   made.reason = std::move(reason);
@@ -71,7 +71,7 @@ Step decide_running(const api::ActiveBackup& active, const Observation& seen) {
 
 /// What is in the way of a backup that is due; Idle when nothing is.
 Step decide_obstacle(const Record& record, const Observation& seen) {
-  const auto blocked = [](std::string reason, std::string message) {
+  const auto blocked = [](Reason reason, std::string message) {
     return step(StepKind::Blocked, std::move(reason), std::move(message));
   };
   if (seen.initializing) {
@@ -179,7 +179,7 @@ Step decide_idle(const Record& record, const Observation& seen) {
   }
   // At once, and not when the next one is due: the refused field may be the schedule.
   if (!seen.refused_field.empty()) {
-    return step(StepKind::Blocked, std::string(api::kBackupFieldRefused), seen.refused_field);
+    return step(StepKind::Blocked, api::kBackupFieldRefused, seen.refused_field);
   }
   const auto plan = schedule::parse_schedule(seen.spec->schedule);
   if (!plan) {

@@ -11,7 +11,7 @@ using StepKind = Step::Kind;
 
 WallTime whole_seconds(WallTime time) { return std::chrono::floor<std::chrono::seconds>(time); }
 
-void block(api::BackupStatus& backup, std::string reason, std::string message, WallTime now) {
+void block(api::BackupStatus& backup, Reason reason, std::string message, WallTime now) {
   const bool same = backup.blocked && backup.blocked->reason == reason;
   backup.blocked = api::BlockedBackup{
       std::move(reason), std::move(message), same ? backup.blocked->since : whole_seconds(now)};
@@ -56,7 +56,7 @@ void succeed(Record& next, const job::SnapshotReport& report, WallTime now) {
   backup.last_failure.reset();
 }
 
-void fail(Record& next, std::string reason, std::string message, WallTime now) {
+void fail(Record& next, Reason reason, std::string message, WallTime now) {
   auto& backup = next.backup;
   end(next);
   ++backup.consecutive_failures;

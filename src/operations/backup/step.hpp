@@ -3,6 +3,7 @@
 #pragma once
 
 #include "baokeeper/api/backup.hpp"
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/schedule/time_zone.hpp"
 
 #include <optional>
@@ -32,7 +33,7 @@ struct Step {
   };
   Kind kind = Kind::Idle;
   backup::Act act{};
-  std::string reason;   // CamelCase
+  Reason reason;
   std::string message;  // a sentence
   std::optional<WallTime> until;
   bool stuck = false;  // Wait: the Job has not started for long enough to tell people

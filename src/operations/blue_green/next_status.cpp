@@ -301,7 +301,7 @@ Record next_status(const Record& record,
         const std::string why =
             outcome.message.empty() ? std::string(to_string(step.act)) : outcome.message;
         wait_for(*next.blue_green,
-                 step.reason.empty() ? std::string("NotDone") : step.reason,
+                 step.reason.empty() ? Reason("NotDone") : step.reason,
                  fmt::format(
                      "{} Tried again after: {}",
                      step.message.empty() ? std::string(to_string(step.act)) + "." : step.message,

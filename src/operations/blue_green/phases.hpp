@@ -3,6 +3,7 @@
 #pragma once
 
 #include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <chrono>
 #include <optional>
@@ -34,7 +35,7 @@ struct PhaseRow {
   std::chrono::seconds job_time;  // of each attempt
   OnFailure on_failure;
   Reversible reversible;
-  std::string_view reason;  // of the failure where nothing says it better
+  Reason reason;  // of the failure where nothing says it better
 };
 
 /// In the order of api::BlueGreenPhase; without Idle, which nobody has to leave.

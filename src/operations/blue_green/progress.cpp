@@ -60,7 +60,7 @@ void stop_waiting(BlueGreenStatus& status) {
 }
 
 void wait_for(BlueGreenStatus& status,
-              const std::string& reason,
+              const Reason& reason,
               const std::string& message,
               WallTime now) {
   if (status.waiting_for != message || status.waiting_reason != reason) {
@@ -139,7 +139,7 @@ void fail_job(BlueGreenStatus& status, const Step& step, const Observation& seen
                             ? std::max(status.job_failures + 1, seen.wish.max_job_failures)
                             : status.job_failures + 1;
   wait_for(status,
-           step.reason.empty() ? std::string(row_of(*status.phase).reason) : step.reason,
+           step.reason.empty() ? row_of(*status.phase).reason : step.reason,
            step.message,
            seen.now);
 }

@@ -6,6 +6,8 @@
 #include "observation.hpp"
 #include "step.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 namespace baokeeper::operations::blue_green {
 
 /// What is seen of leaders and of the way back. A way back that closed never opens again.
@@ -15,7 +17,7 @@ void note_facts(api::BlueGreenStatus& status, const Observation& seen);
 void enter(api::BlueGreenStatus& status, api::BlueGreenPhase phase, WallTime now);
 void stop_waiting(api::BlueGreenStatus& status);
 void wait_for(api::BlueGreenStatus& status,
-              const std::string& reason,
+              const Reason& reason,
               const std::string& message,
               WallTime now);
 

@@ -3,7 +3,7 @@
 namespace baokeeper::operations::blue_green {
 namespace {
 
-Step of(Step::Kind kind, std::string reason, std::string message) {
+Step of(Step::Kind kind, Reason reason, std::string message) {
   Step step;
   step.kind = kind;
   step.reason = std::move(reason);
@@ -37,11 +37,11 @@ Step advance(api::BlueGreenPhase to) {
   return step;
 }
 
-Step wait(std::string reason, std::string message) {
+Step wait(Reason reason, std::string message) {
   return of(Step::Kind::Wait, std::move(reason), std::move(message));
 }
 
-Step fail(std::string reason, std::string message) {
+Step fail(Reason reason, std::string message) {
   return of(Step::Kind::Fail, std::move(reason), std::move(message));
 }
 

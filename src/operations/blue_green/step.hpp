@@ -6,6 +6,7 @@
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/base/enum_names.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <optional>
 #include <string>
@@ -91,7 +92,7 @@ struct Step {
   int replicas = 0;  // DeleteVolumes: of ordinals below it
   bool permanent = false;
   bool succeeded = false;
-  std::string reason;                     // CamelCase
+  Reason reason;
   std::string message;                    // a sentence for people; stable while nothing changes
   std::optional<api::WallTime> until;     // Wait: look again then, if nothing happens before
   std::vector<api::UpgradeCheck> checks;  // of a run of the pre-flight
@@ -109,7 +110,7 @@ Step idle();
 Step act(Act what, std::string message = {});
 Step note(Note what, std::string message = {});
 Step advance(api::BlueGreenPhase to);
-Step wait(std::string reason, std::string message);
-Step fail(std::string reason, std::string message);
+Step wait(Reason reason, std::string message);
+Step fail(Reason reason, std::string message);
 
 }  // namespace baokeeper::operations::blue_green

@@ -33,7 +33,7 @@ std::vector<Field> versions(const BlueGreenStatus& status) {
           {"target_version", status.green.version}};
 }
 
-std::vector<Field> with_reason(std::vector<Field> fields, const std::string& reason) {
+std::vector<Field> with_reason(std::vector<Field> fields, const Reason& reason) {
   fields.push_back({"reason", reason});
   return fields;
 }
@@ -144,7 +144,7 @@ void tell_break_glass(const Teller& teller, const Record& before, const Record& 
     return;
   }
   const api::BreakGlass& glass = *after.break_glass;
-  const std::string type = is ? "BreakGlassEntered" : "BreakGlassAcknowledged";
+  const Reason type = is ? Reason("BreakGlassEntered") : Reason("BreakGlassAcknowledged");
   teller.audit(type, {{"reason", glass.reason}, {"job", status_of(before).last_job_failure}});
   if (is) {
     teller.warn(type,
@@ -192,7 +192,7 @@ void tell_note(const Teller& teller, const Step& step) {
 
 /// The wait for a person begins.
 bool enters_hold(const BlueGreenStatus& before, const BlueGreenStatus& after) {
-  constexpr std::string_view kHold = "AwaitingPromotion";
+  constexpr Reason kHold = "AwaitingPromotion";
   return after.waiting_reason == kHold && before.waiting_reason != kHold;
 }
 

@@ -5,6 +5,7 @@
 
 #include "baokeeper/api/store_target.hpp"
 #include "baokeeper/async/task.hpp"
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/kube/api.hpp"
 
 #include <optional>
@@ -22,7 +23,7 @@ struct MountedSecret {
 
 struct SecretTrouble {
   std::string field;
-  std::string reason;    // CamelCase: SecretMissing, SecretUnreadable, SecretIncomplete
+  Reason reason;         // CamelCase: SecretMissing, SecretUnreadable, SecretIncomplete
   std::string message;   // a sentence that names Secret, field and keys
   bool passing = false;  // the API server gave no answer just now: nothing is known of the Secret
 

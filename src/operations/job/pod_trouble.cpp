@@ -83,7 +83,7 @@ std::optional<PodTrouble> waiting(const kube::Object& pod) {
       continue;
     }
     const auto message = text_at(*container, {"state", "waiting", "message"});
-    const bool by_node = servers::node_is_to_blame(reason, message);
+    const bool by_node = servers::node_is_to_blame(Reason::from_text(reason), message);
     return one_of(reason, kPullReasons) && !by_node
                ? PodTrouble{PodTroubleKind::CannotPull,
                             with_words("its image " + std::string(text_at(*container, {"image"})) +

@@ -25,7 +25,8 @@ std::string without_v(std::string_view version) {
 PullReading read_end(const ExpectedPull& expected, const kube::Object& ended, std::string where) {
   const auto words = text_at(ended, {"message"});
   const auto version = printed_version(words);
-  if (const auto reason = text_at(ended, {"reason"}); servers::node_is_to_blame(reason, words)) {
+  if (const auto reason = text_at(ended, {"reason"});
+      servers::node_is_to_blame(Reason::from_text(reason), words)) {
     return {PullReadingKind::NoRoom,
             where + "its node broke it off: " +
                 std::string(words.empty() ? reason : words.substr(0, 200)),

@@ -19,8 +19,8 @@ namespace {
 using api::BlueGreenPhase;
 using api::MoveInStatus;
 
-constexpr std::string_view kPromotion = "AwaitingPromotion";
-constexpr std::string_view kRelease = "AwaitingRelease";
+constexpr Reason kPromotion = "AwaitingPromotion";
+constexpr Reason kRelease = "AwaitingRelease";
 /// Fewer than for a restart: whoever gets a vote holds up every commit until it has them.
 constexpr std::uint64_t kMostBehind = 100;
 
@@ -106,7 +106,7 @@ Step decide_syncing(const MoveInStatus& status, const Observation& seen) {
     return note(Note::Synced, "Every new server has all data.");
   }
   if (!status.promotion_approved_at) {
-    return wait(std::string(kPromotion),
+    return wait(kPromotion,
                 "The new servers have all data and wait for your decision. Set "
                 "spec.upgrade.requests.promote to a new value, and they take over; clients need "
                 "not change anything yet. Or set requests.rollback to remove them.");
@@ -142,7 +142,7 @@ Step decide_demoting(const MoveInStatus& status, const Observation& seen) {
     return advance(BlueGreenPhase::Cleanup);
   }
   return wait(
-      std::string(kRelease),
+      kRelease,
       fmt::format(
           "The new servers lead, and the old ones hand requests on to them. Let clients use "
           "{0}://{1}-active.{2}.svc:8200 now{3}. Then set spec.upgrade.requests.promote to a new "
@@ -274,7 +274,7 @@ Step within_deadline(Step step, const MoveInStatus& status, const Observation& s
     return step;
   }
   const PhaseRow& row = row_of(status.phase);
-  const std::string reason = step.reason.empty() ? std::string(row.reason) : step.reason;
+  const Reason reason = step.reason.empty() ? row.reason : step.reason;
   const std::string& why = waits ? step.message : status.waiting_for;
   const bool told = status.failure && status.failure->reason == reason &&
                     (status.failure->message == why || !waits);

@@ -11,9 +11,11 @@
 #include "observation.hpp"
 #include "step.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 namespace baokeeper::operations::move_in {
 
-inline constexpr std::string_view kMoveFromRemoved = "MoveFromRemoved";
+inline constexpr Reason kMoveFromRemoved = "MoveFromRemoved";
 
 Step decide(const Record& record, const Observation& seen);
 

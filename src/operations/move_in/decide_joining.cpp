@@ -12,8 +12,8 @@ namespace {
 using api::BlueGreenPhase;
 using api::MoveInStatus;
 
-constexpr std::string_view kKeysRefused = "UnsealKeysRefused";
-constexpr std::string_view kSecretMissing = "OldServersSecretMissing";
+constexpr Reason kKeysRefused = "UnsealKeysRefused";
+constexpr Reason kSecretMissing = "OldServersSecretMissing";
 
 /// Where the old leader can reach the server, and how far it got.
 std::string hint_for_joining(const MoveInStatus& status, const Observation& seen, int ordinal) {
@@ -115,11 +115,11 @@ std::optional<Step> decide_keys(const MoveInStatus& status, const Observation& s
   }
   const std::string& secret = seen.from->keys_secret;
   if (!seen.keys.trouble.empty()) {
-    return wait(std::string(kSecretMissing), seen.keys.trouble);
+    return wait(kSecretMissing, seen.keys.trouble);
   }
   if (seen.keys_refused) {
     return wait(
-        std::string(kKeysRefused),
+        kKeysRefused,
         fmt::format("The unseal keys in Secret {0} do not open {1}. Put as many as it takes "
                     "to open an old server into it, one under each key; then the move goes "
                     "on.",
@@ -157,7 +157,7 @@ std::optional<Step> decide_versions(const api::MoveInStatus& status, const Obser
     if (server.answered && !server.version.empty() && !status.version.empty() &&
         !same_version(server.version, status.version)) {
       return wait(
-          std::string(kVersionsDiffer),
+          kVersionsDiffer,
           fmt::format("{0} runs version {1}, and the old servers run {2}. Set spec.version "
                       "to {2} and spec.upgrade.requests.rollback to a new value, then begin "
                       "again with requests.retry. Upgrade once the move is over.",

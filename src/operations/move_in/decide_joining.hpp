@@ -10,6 +10,8 @@
 #include "observation.hpp"
 #include "step.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 #include <optional>
 
 namespace baokeeper::operations::move_in {
@@ -29,7 +31,7 @@ bool data_has_our_seal(const api::MoveInStatus& status, const Observation& seen)
 /// REQUIRES: no leader is known, or not what it says of Raft
 Step wait_for_leader(const Observation& seen);
 
-inline constexpr std::string_view kVersionsDiffer = "VersionsDiffer";
+inline constexpr Reason kVersionsDiffer = "VersionsDiffer";
 /// A newer version of ours that leads once would keep the old servers from leading ever again.
 std::optional<Step> decide_versions(const api::MoveInStatus& status, const Observation& seen);
 

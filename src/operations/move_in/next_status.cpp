@@ -22,7 +22,7 @@ void stop_waiting(MoveInStatus& status) {
   status.waiting_since.reset();
 }
 
-void wait_for(MoveInStatus& status, std::string reason, std::string message, WallTime now) {
+void wait_for(MoveInStatus& status, Reason reason, std::string message, WallTime now) {
   if (status.waiting_for != message || status.waiting_reason != reason) {
     status.waiting_for = std::move(message);
     status.waiting_reason = std::move(reason);
@@ -107,7 +107,7 @@ void after_act(Record& record, const Step& step, const Outcome& outcome, const O
     const std::string words =
         step.message.empty() ? std::string("A commit is made.") : step.message;
     wait_for(*record.move_in,
-             std::string(row_of(record.move_in->phase).reason),
+             row_of(record.move_in->phase).reason,
              words + " Tried again after: " + as_sentence(outcome.message),
              seen.now);
   }

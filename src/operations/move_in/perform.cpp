@@ -91,7 +91,7 @@ async::Task<Outcome> move_peers(const Services& services, job::PeerInputs inputs
   if (result.outcome != job::Outcome::Failed) {
     co_return Outcome{};
   }
-  co_return refused(result.message, std::string(job::to_string(result.reason)));
+  co_return refused(result.message, Reason::from_text(job::to_string(result.reason)));
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "baokeeper/api/move_in.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <chrono>
 #include <span>
@@ -16,7 +17,7 @@ struct PhaseRow {
   std::string_view leaves_when;
   std::chrono::seconds deadline;  // passed, the conditions say why; the move goes on when it can
   std::string_view way_back;
-  std::string_view reason;  // of a wait where nothing says it better
+  Reason reason;  // of a wait where nothing says it better
 };
 
 /// In their order, without Idle.

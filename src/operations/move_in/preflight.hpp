@@ -5,6 +5,8 @@
 #include "../upgrade/preflight.hpp"
 #include "observation.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 #include <span>
 #include <string_view>
 
@@ -13,8 +15,8 @@ namespace baokeeper::operations::move_in {
 struct CheckRow {
   std::string_view name;
   std::string_view sentence;
-  std::string_view reason;  // of the failure
-  bool overridable;         // spec.upgrade.skipChecks may name it
+  Reason reason;     // of the failure
+  bool overridable;  // spec.upgrade.skipChecks may name it
   upgrade::Finding (*check)(const Observation&);
 };
 

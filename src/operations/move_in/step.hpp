@@ -3,6 +3,7 @@
 #pragma once
 
 #include "baokeeper/api/move_in.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <optional>
 #include <string>
@@ -47,8 +48,8 @@ struct Step {
   move_in::Act act{};
   move_in::Note note{};
   api::BlueGreenPhase phase{};
-  std::string action;   // MovePeers: of `baokeeper job`
-  std::string reason;   // CamelCase
+  std::string action;  // MovePeers: of `baokeeper job`
+  Reason reason;
   std::string message;  // a sentence for people; stable while nothing changes
   std::vector<api::UpgradeCheck> checks;
   std::vector<api::OldServer> old_servers;  // Advance from the checks: who they are
@@ -79,7 +80,7 @@ inline Step advance(api::BlueGreenPhase to) {
   step.phase = to;
   return step;
 }
-inline Step wait(std::string reason, std::string message) {
+inline Step wait(Reason reason, std::string message) {
   Step step;
   step.kind = Step::Kind::Wait;
   step.reason = std::move(reason);

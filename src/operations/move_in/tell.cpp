@@ -9,7 +9,7 @@
 namespace baokeeper::operations::move_in {
 namespace {
 
-constexpr std::array<const char*, 2> kHolds{"AwaitingPromotion", "AwaitingRelease"};
+constexpr Reason kHolds[] = {"AwaitingPromotion", "AwaitingRelease"};
 
 using api::BlueGreenPhase;
 using api::MoveInStatus;
@@ -77,7 +77,7 @@ void tell(const Teller& teller, const Step& step, const Record& before, const Re
     teller.event("MovePhase",
                  fmt::format("{}: {}", api::to_string(is.phase), row_of(is.phase).sentence));
   }
-  for (const auto* hold : kHolds) {
+  for (const Reason& hold : kHolds) {
     if (is.waiting_reason == hold && was.waiting_reason != hold) {
       teller.audit("MoveHoldEntered", {{"reason", hold}});
       teller.event(hold, is.waiting_for);
@@ -93,9 +93,9 @@ void measure(const Teller& teller, const Record& record) {
                one_if(status.phase == row.phase),
                {std::string(api::to_string(row.phase))});
   }
-  for (const auto* hold : kHolds) {
+  for (const Reason& hold : kHolds) {
     const bool waits = api::is_active(status) && status.waiting_reason == hold;
-    teller.set("openbao_move_in_waiting", one_if(waits), {hold});
+    teller.set("openbao_move_in_waiting", one_if(waits), {std::string(hold)});
   }
 }
 

@@ -14,7 +14,7 @@ namespace baokeeper::operations::restore {
 using api::ExecutionStage;
 using api::RestorePhase;
 
-Step wait(std::string reason, std::string message) {
+Step wait(Reason reason, std::string message) {
   Step made;
   made.wait = true;
   made.reason = std::move(reason);
@@ -29,7 +29,7 @@ Step act(Act what, Change change) {
   return made;
 }
 
-Step change(Change what, std::string reason, std::string message) {
+Step change(Change what, Reason reason, std::string message) {
   Step made;
   made.change = what;
   made.reason = std::move(reason);
@@ -46,7 +46,7 @@ Step doubt(const std::string& why) {
                             why));
 }
 
-Step nothing_sent(std::string reason, const std::string& why) {
+Step nothing_sent(Reason reason, const std::string& why) {
   const std::string safe = "Nothing was sent to the servers: their data is as it was.";
   const std::string told = sentences({why});
   // A command that people copy stands at the end.
@@ -78,7 +78,7 @@ bool concludes_of_cluster(const api::Restore& restore, const Step& step) {
          (restore.fresh() && of_target);
 }
 
-bool passes(std::string_view reason) {
+bool passes(const Reason& reason) {
   return reason == "Restarting" || reason == "WaitingForPod" || reason == "VoterHealthUnavailable";
 }
 

@@ -8,6 +8,8 @@
 #include "observation.hpp"
 #include "step.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 namespace baokeeper::operations::restore {
 
 /// How long a Job may not get to run.
@@ -44,7 +46,7 @@ bool concludes(const api::Restore& restore, const Step& step);
 /// too. Watches of two kinds may be behind by different times.
 bool concludes_of_cluster(const api::Restore& restore, const Step& step);
 /// Whether what `reason` of a Report says is only waited for, and asks nothing of a person.
-bool passes(std::string_view reason);
+bool passes(const Reason& reason);
 /// The lock that a restore holds.
 lock::Claim claim_of(const api::Restore& restore);
 /// "<uid>": what its hold annotation says.

@@ -12,7 +12,7 @@
 namespace baokeeper::operations::restore {
 namespace {
 
-Step blocked(std::string reason, std::string message) {
+Step blocked(Reason reason, std::string message) {
   Step made = change(Change::Block, std::move(reason), std::move(message));
   made.wait = true;
   return made;

@@ -16,7 +16,7 @@ using JobKind = JobReading::Kind;
 
 bool claimed(const api::Restore& restore) { return restore.status.submission_claim.has_value(); }
 
-Step lost(const api::Restore& restore, std::string reason, const std::string& why) {
+Step lost(const api::Restore& restore, Reason reason, const std::string& why) {
   return claimed(restore) ? doubt(why) : nothing_sent(std::move(reason), why);
 }
 
@@ -27,8 +27,10 @@ Step observed(const job::RestoreReport& report) {
   return made;
 }
 
-std::string reason_of(const job::RestoreReport& report) {
-  return report.reason.empty() ? "Restore" + std::string(to_string(report.failure)) : report.reason;
+Reason reason_of(const job::RestoreReport& report) {
+  return report.reason.empty()
+             ? Reason::from_text("Restore" + std::string(to_string(report.failure)))
+             : report.reason;
 }
 
 /// A new cluster had nothing to lose, and tells by its identity what came of it.
@@ -70,7 +72,7 @@ Step decide_report(const api::Restore& restore, const job::RestoreReport& report
 }
 
 /// A Job that does not get to run, and for how long that is borne.
-Step decide_stuck(const api::Restore& restore, const Observation& seen, std::string reason) {
+Step decide_stuck(const api::Restore& restore, const Observation& seen, Reason reason) {
   const auto& execution = *restore.status.execution;
   const WallTime since = execution.created_at.value_or(execution.prepared_at.value_or(seen.now));
   if (claimed(restore)) {
@@ -129,7 +131,7 @@ Step decide_job(const api::Restore& restore, const Observation& seen) {
   const bool absent = seen.job.kind == JobKind::Absent;
   return lost(
       restore,
-      absent ? "RestoreJobLost" : "RestoreReportUnreadable",
+      absent ? Reason("RestoreJobLost") : Reason("RestoreReportUnreadable"),
       absent ? fmt::format("Job {} does not exist any more.", restore.status.execution->job_name)
              : seen.job.sentence + ".");
 }

@@ -17,7 +17,7 @@ std::string isolation_field(const api::Restore& restore, std::string_view member
   return fmt::format("spec.{}isolation.{}", of_test ? "backup.restoreTest." : "", member);
 }
 
-Step not_isolated(const api::Restore& restore, std::string reason, const std::string& why) {
+Step not_isolated(const api::Restore& restore, Reason reason, const std::string& why) {
   return change(Change::Fail,
                 std::move(reason),
                 fmt::format("{} No snapshot was restored, because a copy that is not isolated can "

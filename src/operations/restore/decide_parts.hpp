@@ -3,16 +3,18 @@
 
 #include "decide.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 namespace baokeeper::operations::restore {
 
-Step wait(std::string reason = {}, std::string message = {});
+Step wait(Reason reason = {}, std::string message = {});
 Step act(Act what, Change change = Change::None);
-Step change(Change what, std::string reason = {}, std::string message = {});
+Step change(Change what, Reason reason = {}, std::string message = {});
 
 /// Nobody knows what became of the data: `why`, and that a person decides.
 Step doubt(const std::string& why);
 /// It ended, and the servers have got nothing: `why`, and that the data is as it was.
-Step nothing_sent(std::string reason, const std::string& why);
+Step nothing_sent(Reason reason, const std::string& why);
 /// Words of a Job, which begin small, as a sentence of their own.
 std::string as_told(std::string_view words);
 
@@ -55,12 +57,12 @@ Step decide_deletion(const api::Restore& restore, const Observation& seen);
 /// What the operator's login to the restored data is like: an empty step when it is well.
 Step decide_login(const api::Restore& restore, const Observation& seen);
 /// What is only waited for, and told once it lasts.
-Step report(std::string reason, std::string message);
+Step report(Reason reason, std::string message);
 /// The restored data is there, and a server's setup fails on it. `why`: servers/judge.hpp.
 Step report_cannot_lead(const std::string& why);
 Step refuse(const api::FieldProblem& problem);
 /// Its pod is deleted, and the StatefulSet makes another one.
-Step restart(const Server& server, std::string reason, std::string why);
+Step restart(const Server& server, Reason reason, std::string why);
 
 /// Servers that serve and say that they lead.
 std::ptrdiff_t leaders(const Observation& seen);

@@ -35,7 +35,7 @@ std::ptrdiff_t leaders(const Observation& seen) {
   });
 }
 
-Step restart(const Server& server, std::string reason, std::string why) {
+Step restart(const Server& server, Reason reason, std::string why) {
   Step made = act(Act::RestartServer, Change::Report);
   made.reason = std::move(reason);
   made.message = std::move(why);
@@ -44,7 +44,7 @@ Step restart(const Server& server, std::string reason, std::string why) {
   return made;
 }
 
-Step report(std::string reason, std::string message) {
+Step report(Reason reason, std::string message) {
   Step made = change(Change::Report, std::move(reason), std::move(message));
   made.wait = true;
   return made;

@@ -22,7 +22,7 @@ bool was_interrupted(const api::Restore& restore, const ClusterView& cluster) {
 Step decide_return(const api::Restore& restore, const Observation& seen) {
   if (!seen.cluster || !was_interrupted(restore, *seen.cluster) || restore.disposable()) {
     return change(Change::Fail,
-                  std::string(kCameBack),
+                  kCameBack,
                   "This OpenBaoRestore came back without its status, for example from a backup of "
                   "Kubernetes objects. It may have run before, so it is only a record and does "
                   "not run. To restore the snapshot now, create a new OpenBaoRestore with another "
@@ -55,7 +55,7 @@ std::optional<Step> decide_repetition(const api::Restore& restore, const Observa
   }
   Step waiting = change(
       Change::Block,
-      std::string(kAlreadyRestored),
+      kAlreadyRestored,
       fmt::format("An earlier OpenBaoRestore with this name restored {} into this cluster, or may "
                   "have. Doing it again would discard everything that was written since, so the "
                   "restore waits. If a tool created it again, delete it and remove it from Git. "

@@ -164,7 +164,7 @@ Step target_of_another_seal(const api::Restore& restore, bool took_it) {
   const std::string place =
       has_secret ? "Secret " + api::unseal_key_name(target) : "spec.clusterTemplate.unseal";
   return change(Change::Fail,
-                took_it ? "TargetSealed" : "SealMismatch",
+                took_it ? Reason("TargetSealed") : Reason("SealMismatch"),
                 fmt::format("The new cluster {}, because {} does not have the seal key of "
                             "the cluster that the snapshot was taken from. Delete this restore and "
                             "the new cluster, put that key {}, and create the restore again.",

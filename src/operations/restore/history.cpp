@@ -20,7 +20,7 @@ std::string_view annotation_on(const api::Restore& restore, std::string_view nam
   return found == restore.annotations.end() ? std::string_view() : found->second;
 }
 
-bool was_stopped_as(const api::Restore& restore, std::string_view reason) {
+bool was_stopped_as(const api::Restore& restore, const Reason& reason) {
   const auto* ready =
       api::find(restore.status.conditions, api::condition::kRestoreConfigurationReady);
   return ready != nullptr && ready->reason == reason;

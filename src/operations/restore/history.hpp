@@ -5,6 +5,7 @@
 #pragma once
 
 #include "baokeeper/api/restore.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <string>
 #include <string_view>
@@ -23,8 +24,8 @@ inline constexpr std::string_view kVeleroRestoredLabel = "velero.io/restore-name
 inline constexpr std::string_view kVeleroExcludeLabel = "velero.io/exclude-from-backup";
 
 /// Reasons of condition RestoreConfigurationReady.
-inline constexpr std::string_view kCameBack = "RestoreCameBack";
-inline constexpr std::string_view kAlreadyRestored = "AlreadyRestored";
+inline constexpr Reason kCameBack = "RestoreCameBack";
+inline constexpr Reason kAlreadyRestored = "AlreadyRestored";
 
 using History = std::vector<std::string>;
 

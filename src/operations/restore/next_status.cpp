@@ -25,7 +25,7 @@ class Draft {
   Draft(const api::Restore& restore, const Observation& seen)
       : status(restore.status), at(whole_seconds(seen.now)), restore_(restore) {}
 
-  void set(std::string_view type, ConditionStatus value, std::string reason, std::string message) {
+  void set(std::string_view type, ConditionStatus value, Reason reason, std::string message) {
     api::set_condition(status.conditions,
                        {std::string(type), value, std::move(reason), std::move(message), 0, {}},
                        restore_.generation,
@@ -213,12 +213,12 @@ void tell_tools(Draft& draft) {
   const bool resumed = status.restart && status.restart->completed_at;
   const bool ready = !works && is_free && (status.phase == RestorePhase::Completed || resumed);
   const auto is = [](bool yes) { return yes ? ConditionStatus::True : ConditionStatus::False; };
-  const std::string reason = works                                  ? "InProgress"
-                             : asks                                 ? checked->reason
-                             : ready                                ? "RestoreSucceeded"
-                             : released != nullptr && !is_free      ? released->reason
-                             : status.phase == RestorePhase::Failed ? "RestoreFailed"
-                                                                    : "RestoreExecutionUnknown";
+  const Reason reason = works                                  ? "InProgress"
+                        : asks                                 ? checked->reason
+                        : ready                                ? "RestoreSucceeded"
+                        : released != nullptr && !is_free      ? released->reason
+                        : status.phase == RestorePhase::Failed ? Reason("RestoreFailed")
+                                                               : Reason("RestoreExecutionUnknown");
   draft.set(condition::kReady, is(ready), reason, message);
   draft.set(condition::kReconciling, is(works), reason, message);
   draft.set(condition::kStalled, is(!works && !ready), reason, message);

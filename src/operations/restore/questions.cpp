@@ -34,8 +34,9 @@ async::Task<Result<Observation>> ask_before(kube::Api& api,
     co_return make_error(ErrorKind::Unreachable, std::move(trouble->message));
   }
   if (trouble) {
-    seen.secret =
-        api::FieldProblem{trouble->field, "Restore" + trouble->reason, std::move(trouble->message)};
+    seen.secret = api::FieldProblem{trouble->field,
+                                    Reason::from_text("Restore" + trouble->reason),
+                                    std::move(trouble->message)};
   }
   if (const std::string name = restore->given_account(); !seen.secret && !name.empty()) {
     const kube::Ref ref{kube::kServiceAccounts, {restore->key.namespace_, name}};

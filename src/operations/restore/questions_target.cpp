@@ -18,7 +18,7 @@ using RestorePtr = std::shared_ptr<const api::Restore>;
 
 constexpr std::size_t kKeyBytes = 32;
 
-api::FieldProblem problem(std::string path, std::string reason, const std::string& message) {
+api::FieldProblem problem(std::string path, Reason reason, const std::string& message) {
   std::string sentence = path + ": " + message + ".";
   return {std::move(path), std::move(reason), std::move(sentence)};
 }
@@ -155,8 +155,9 @@ async::Task<Result<AskedCluster>> ask_before_target(kube::Api& api,
     co_return make_error(ErrorKind::Unreachable, std::move(trouble->message));
   }
   if (trouble) {
-    asked.seen.secret =
-        api::FieldProblem{trouble->field, "Restore" + trouble->reason, std::move(trouble->message)};
+    asked.seen.secret = api::FieldProblem{trouble->field,
+                                          Reason::from_text("Restore" + trouble->reason),
+                                          std::move(trouble->message)};
     co_return asked;
   }
   auto left = co_await ask_left_behind(api, restore);

@@ -4,6 +4,7 @@
 
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/base/enum_names.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <optional>
 #include <string>
@@ -61,8 +62,8 @@ BOOST_DEFINE_ENUM_CLASS(
 struct Step {
   restore::Act act = Act::None;
   restore::Change change = Change::None;
-  bool wait = false;    // nothing more comes of it by itself before `until`
-  std::string reason;   // CamelCase
+  bool wait = false;  // nothing more comes of it by itself before `until`
+  Reason reason;
   std::string message;  // a sentence
   std::optional<WallTime> until;
   bool by_force = false;  // TakeLock: from whoever holds it

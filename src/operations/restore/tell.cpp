@@ -20,7 +20,7 @@ class Teller {
   Teller(const Services& services, const api::Restore& restore)
       : services_(services), restore_(restore) {}
 
-  void event(bool warning, std::string reason, std::string note) const {
+  void event(bool warning, Reason reason, std::string note) const {
     services_.notify({{kube::kOpenBaoRestores, restore_.key},
                       restore_.uid,
                       warning,
@@ -30,7 +30,7 @@ class Teller {
   }
 
   /// On the cluster too: that is where people look first at night.
-  void event_on_cluster(const Observation& seen, std::string reason, std::string note) const {
+  void event_on_cluster(const Observation& seen, Reason reason, std::string note) const {
     if (seen.cluster) {
       services_.notify({{kube::kOpenBaoClusters, restore_.cluster()},
                         seen.cluster->uid,

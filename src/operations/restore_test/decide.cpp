@@ -6,7 +6,7 @@ namespace baokeeper::operations::drill {
 
 using StepKind = Step::Kind;
 
-Step step(StepKind kind, std::string reason, std::string message) {
+Step step(StepKind kind, Reason reason, std::string message) {
   Step made;
   made.kind = kind;
   made.reason = std::move(reason);

@@ -11,6 +11,8 @@
 #include "observation.hpp"
 #include "step.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 #include <chrono>
 
 namespace baokeeper::operations::drill {
@@ -20,7 +22,7 @@ inline constexpr std::chrono::minutes kPatience{60};
 /// After a good one, and after cleanupAfterSeconds: until its cluster is gone by itself.
 inline constexpr std::chrono::minutes kCleanupPatience{15};
 /// The reason of one that ended because it was not wanted any more: it says nothing of a snapshot.
-inline constexpr std::string_view kWithdrawn = "Withdrawn";
+inline constexpr Reason kWithdrawn = "Withdrawn";
 
 Step decide(const Record& record, const Observation& seen);
 
@@ -32,7 +34,7 @@ api::Condition standing(const api::RestoreTestStatus& test);
 /// other version. A template that is behind the snapshot is taken to be behind an upgrade, and
 /// follows; one that is ahead, or that names an image, does not.
 struct CopyVersion {
-  std::optional<Obstacle> obstacle;
+  std::optional<api::Problem> obstacle;
   bool follows = false;
 };
 CopyVersion copy_version(const api::RestoreTestSpec& spec, const api::LatestSnapshot& snapshot);

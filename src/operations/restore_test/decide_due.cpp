@@ -65,15 +65,15 @@ bool snapshot_is_taken(const Record& record) {
          (upgrade && !upgrade->failure && upgrade->snapshot && !upgrade->snapshot->job.empty());
 }
 
-std::optional<Obstacle> obstacle_of(const Record& record, const Observation& seen) {
+std::optional<api::Problem> obstacle_of(const Record& record, const Observation& seen) {
   const auto& snapshot = record.backup.latest_snapshot;
   if (!snapshot || record.backup.last_backup_name.empty() || snapshot->cluster_id.empty() ||
       snapshot->version.empty() || snapshot->size <= 0) {
-    return Obstacle{"NoSnapshot",
-                    "There is no good snapshot yet: the test begins after the first backup."};
+    return api::Problem{"NoSnapshot",
+                        "There is no good snapshot yet: the test begins after the first backup."};
   }
   if (!seen.unverified.empty()) {
-    return Obstacle{
+    return api::Problem{
         "ImageVerificationFailed",
         fmt::format("The test waits: {}. Condition ImagesVerified says more.", seen.unverified)};
   }
@@ -81,7 +81,7 @@ std::optional<Obstacle> obstacle_of(const Record& record, const Observation& see
     return version.obstacle;
   }
   if (!seen.watched.empty() && seen.watched != seen.spec->namespace_) {
-    return Obstacle{
+    return api::Problem{
         "NamespaceNotWatched",
         fmt::format("The operator watches only namespace {}, and "
                     "spec.backup.restoreTest.namespace is {}: set it to {}, or install the "
@@ -154,12 +154,12 @@ CopyVersion copy_version(const api::RestoreTestSpec& spec, const api::LatestSnap
           : fmt::format(
                 "set it to {}, or wait for the first backup of {}", snapshot.version, spec.version);
   found.obstacle =
-      Obstacle{"VersionMismatch",
-               fmt::format("The newest snapshot can only be restored by version {}, and "
-                           "spec.backup.restoreTest.clusterTemplate.version is {}: {}.",
-                           snapshot.version,
-                           spec.version,
-                           advice)};
+      api::Problem{"VersionMismatch",
+                   fmt::format("The newest snapshot can only be restored by version {}, and "
+                               "spec.backup.restoreTest.clusterTemplate.version is {}: {}.",
+                               snapshot.version,
+                               spec.version,
+                               advice)};
   return found;
 }
 
@@ -174,7 +174,7 @@ Step decide_due(const Record& record, const Observation& seen) {
     return step(StepKind::Idle);
   }
   if (!seen.refused_field.empty()) {
-    return step(StepKind::Blocked, std::string(api::kBackupFieldRefused), seen.refused_field);
+    return step(StepKind::Blocked, api::kBackupFieldRefused, seen.refused_field);
   }
   const auto due =
       seen.spec->schedule.empty() ? due_by_count(record, seen) : due_by_schedule(test, seen);

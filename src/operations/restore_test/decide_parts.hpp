@@ -3,6 +3,8 @@
 
 #include "decide.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 namespace baokeeper::operations::drill {
 
 /// REQUIRES: no test runs
@@ -10,6 +12,6 @@ Step decide_due(const Record& record, const Observation& seen);
 /// REQUIRES: one runs
 Step decide_running(const Record& record, const Observation& seen);
 
-Step step(Step::Kind kind, std::string reason = {}, std::string message = {});
+Step step(Step::Kind kind, Reason reason = {}, std::string message = {});
 
 }  // namespace baokeeper::operations::drill

@@ -18,7 +18,7 @@ Step act(Act what) {
   return made;
 }
 
-Step test_failed(std::string reason, std::string message) {
+Step test_failed(Reason reason, std::string message) {
   return step(StepKind::Record, std::move(reason), std::move(message));
 }
 
@@ -137,7 +137,7 @@ Step decide_running(const Record& record, const Observation& seen) {
     return decide_remains(active, *test.last, seen);
   }
   if (auto why = withdrawn(active, seen); !why.empty()) {
-    return test_failed(std::string(kWithdrawn), std::move(why));
+    return test_failed(kWithdrawn, std::move(why));
   }
   return decide_restore(active, seen);
 }

@@ -58,7 +58,7 @@ void begin(Record& next, const Step& step, const Observation& seen) {
 
 void record_end(api::RestoreTestStatus& test,
                 bool passed,
-                const std::string& reason,
+                const Reason& reason,
                 const std::string& message,
                 const Observation& seen) {
   const auto& active = *test.active;
@@ -68,7 +68,7 @@ void record_end(api::RestoreTestStatus& test,
   last.key = active.key;
   last.digest = active.digest;
   last.passed = passed;
-  last.reason = cut(reason, kLongestReason);
+  last.reason = Reason::from_text(cut(reason, kLongestReason));
   last.message = cut(message, kLongestMessage);
   last.finished_at = whole_seconds(seen.now);
   if (passed) {

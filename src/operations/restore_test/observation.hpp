@@ -2,7 +2,9 @@
 // this and the record (../record.hpp) and nothing else.
 #pragma once
 
+#include "baokeeper/api/problem.hpp"
 #include "baokeeper/api/restore_test.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <optional>
 #include <string>
@@ -19,19 +21,11 @@ struct RestoreView {
   bool deleting = false;
   std::string uid;
   End end = End::None;
-  std::string reason;    // of a failure
+  Reason reason;         // of a failure
   std::string message;   // what it says of itself
   bool cleaned = false;  // its cluster is gone, or will not go by itself
 
   bool operator==(const RestoreView&) const = default;
-};
-
-/// Why one may not begin.
-struct Obstacle {
-  std::string reason;   // CamelCase
-  std::string message;  // a sentence
-
-  bool operator==(const Obstacle&) const = default;
 };
 
 struct Observation {
@@ -53,7 +47,7 @@ struct Observation {
   bool key_owned = false;
   bool key_removed = false;
   /// Asked only when one is due.
-  std::optional<Obstacle> obstacle;
+  std::optional<api::Problem> obstacle;
 };
 
 }  // namespace baokeeper::operations::drill

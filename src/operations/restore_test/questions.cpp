@@ -34,21 +34,21 @@ bool names(std::string_view list, std::string_view ns) {
 
 /// Whoever may edit a cluster must not thereby get to make pods in a namespace that is not theirs:
 /// its own owner has to agree.
-async::Task<std::optional<Obstacle>> ask_namespace(kube::Api& api,
-                                                   std::string ns,
-                                                   std::string source) {
+async::Task<std::optional<api::Problem>> ask_namespace(kube::Api& api,
+                                                       std::string ns,
+                                                       std::string source) {
   if (ns == source) {
     co_return std::nullopt;
   }
   const auto found = co_await api.get(kube::Ref{kube::kNamespaces, {"", ns}});
   if (found.is(ErrorKind::NotFound)) {
-    co_return Obstacle{
+    co_return api::Problem{
         "NamespaceNotFound",
         fmt::format("Namespace {}, which spec.backup.restoreTest.namespace names, does not exist.",
                     ns)};
   }
   if (!found) {
-    co_return Obstacle{
+    co_return api::Problem{
         "NamespaceUnreadable",
         fmt::format("Namespace {}, which spec.backup.restoreTest.namespace names, could not be "
                     "read: {}",
@@ -56,14 +56,14 @@ async::Task<std::optional<Obstacle>> ask_namespace(kube::Api& api,
                     found.error().message)};
   }
   if (kube::is_deleting(*found)) {
-    co_return Obstacle{
+    co_return api::Problem{
         "NamespaceTerminating",
         fmt::format("Namespace {}, which spec.backup.restoreTest.namespace names, is being "
                     "deleted.",
                     ns)};
   }
   if (!names(kube::annotation_of(*found, api::kRestoreTestsFromAnnotation), source)) {
-    co_return Obstacle{
+    co_return api::Problem{
         "NamespaceNotGranted",
         fmt::format("Namespace {0} does not allow restore tests of namespace {1}, which create "
                     "pods and a copy of the seal key there. To allow them: kubectl annotate "
@@ -75,27 +75,27 @@ async::Task<std::optional<Obstacle>> ask_namespace(kube::Api& api,
   co_return std::nullopt;
 }
 
-std::optional<Obstacle> told(std::optional<SecretTrouble> trouble,
-                             const std::string& name,
-                             const std::string& ns) {
+std::optional<api::Problem> told(std::optional<SecretTrouble> trouble,
+                                 const std::string& name,
+                                 const std::string& ns) {
   if (!trouble) {
     return std::nullopt;
   }
   if (trouble->reason == "SecretMissing") {
-    return Obstacle{std::move(trouble->reason),
-                    fmt::format("Secret {}, which {} needs, does not exist in namespace {}.",
-                                name,
-                                trouble->field,
-                                ns)};
+    return api::Problem{std::move(trouble->reason),
+                        fmt::format("Secret {}, which {} needs, does not exist in namespace {}.",
+                                    name,
+                                    trouble->field,
+                                    ns)};
   }
-  return Obstacle{std::move(trouble->reason),
-                  fmt::format("In namespace {}: {}", ns, trouble->message)};
+  return api::Problem{std::move(trouble->reason),
+                      fmt::format("In namespace {}: {}", ns, trouble->message)};
 }
 
 }  // namespace
 
-async::Task<std::optional<Obstacle>> ask_obstacle(kube::Api& api,
-                                                  std::shared_ptr<const api::Cluster> cluster) {
+async::Task<std::optional<api::Problem>> ask_obstacle(kube::Api& api,
+                                                      std::shared_ptr<const api::Cluster> cluster) {
   const auto spec = api::restore_test_spec(*cluster);
   auto obstacle = co_await ask_namespace(api, spec->namespace_, cluster->key.namespace_);
   if (obstacle) {

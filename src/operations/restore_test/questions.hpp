@@ -17,8 +17,8 @@ namespace baokeeper::operations::drill {
 
 /// Why a test may not begin in the namespace of its spec, or nothing. What could not be read is in
 /// the way. REQUIRES: spec.backup.restoreTest is set
-async::Task<std::optional<Obstacle>> ask_obstacle(kube::Api& api,
-                                                  std::shared_ptr<const api::Cluster> cluster);
+async::Task<std::optional<api::Problem>> ask_obstacle(kube::Api& api,
+                                                      std::shared_ptr<const api::Cluster> cluster);
 
 /// The restore of the test that runs, as the API server has it.
 async::Task<Result<RestoreView>> ask_restore(kube::Api& api,

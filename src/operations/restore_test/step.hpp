@@ -3,6 +3,7 @@
 #pragma once
 
 #include "baokeeper/api/restore_test.hpp"
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/schedule/time_zone.hpp"
 
 #include <optional>
@@ -37,7 +38,7 @@ struct Step {
   Kind kind = Kind::Idle;
   drill::Act act{};
   bool passed = false;
-  std::string reason;   // CamelCase
+  Reason reason;
   std::string message;  // a sentence
   std::optional<WallTime> until;
   std::optional<schedule::Instant> window;       // Schedule; Begin: the one after this

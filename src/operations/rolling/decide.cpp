@@ -89,10 +89,7 @@ Step within_deadline(Step step,
   if (row.on_failure == OnFailure::Fallback) {
     return note(Note::FallBack, -1, std::move(message));
   }
-  return stop(record,
-              seen,
-              step.reason.empty() ? std::string(row.reason) : step.reason,
-              std::move(message));
+  return stop(record, seen, step.reason.empty() ? row.reason : step.reason, std::move(message));
 }
 
 /// While a person has the word the clock stands. Nothing: nobody has it, and the clock runs.

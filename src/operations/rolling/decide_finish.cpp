@@ -102,7 +102,7 @@ bool is_revert(const api::UpgradeStatus& upgrade) {
          upgrade.target_image == upgrade.from_image;
 }
 
-Step stop(const Record& record, const Observation& seen, std::string reason, std::string message) {
+Step stop(const Record& record, const Observation& seen, Reason reason, std::string message) {
   const api::UpgradeStatus& upgrade = *record.upgrade;
   const auto& set = seen.stateful_set;
   Step step = fail(std::move(reason), std::move(message));

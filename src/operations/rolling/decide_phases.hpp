@@ -7,6 +7,8 @@
 #include "phases.hpp"
 #include "step.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 namespace baokeeper::operations::upgrade {
 
 inline constexpr std::chrono::seconds kBetweenStepDowns{12};
@@ -54,7 +56,7 @@ bool is_revert(const api::UpgradeStatus& upgrade);
 
 /// Fails. Where the pod in flight can be taken back to the old template, it is: the failure raises
 /// the partition above it.
-Step stop(const Record& record, const Observation& seen, std::string reason, std::string message);
+Step stop(const Record& record, const Observation& seen, Reason reason, std::string message);
 /// What is left to do after a failure while the lock is still held: pod taken back, pods of the
 /// pull deleted, lock released.
 Step clean_up(const Record& record, const Observation& seen);

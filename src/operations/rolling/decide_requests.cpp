@@ -145,7 +145,7 @@ std::optional<Step> decide_overtaken(const Record& record, const Observation& se
       !later_has_led(record, seen, upgrade.target_version).value_or(false)) {
     return std::nullopt;
   }
-  return fail(std::string(kRevertRefused),
+  return fail(kRevertRefused,
               fmt::format("A server of a later version than {} came to lead while servers were "
                           "going back to it. Those that went back cannot lead any more, so the "
                           "rest is left as it is. Set spec.version to the later version to go on, "
@@ -178,7 +178,7 @@ std::optional<Step> decide_retarget(const Record& record, const Observation& see
   if (!*led) {
     return retarget(record, seen);
   }
-  return fail(std::string(kRevertRefused),
+  return fail(kRevertRefused,
               fmt::format("There is no way back to {}: a server of a later version has led, and no "
                           "earlier one can lead on that data any more. Set spec.version to {} to "
                           "go on, or restore a snapshot taken before the upgrade.",

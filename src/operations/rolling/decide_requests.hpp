@@ -6,11 +6,13 @@
 #include "../upgrade/observation.hpp"
 #include "step.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 #include <optional>
 
 namespace baokeeper::operations::upgrade {
 
-inline constexpr std::string_view kRevertRefused = "RevertRefused";
+inline constexpr Reason kRevertRefused = "RevertRefused";
 
 /// What a server still runs, when the way back has closed after status.release went back.
 /// REQUIRES: record.upgrade

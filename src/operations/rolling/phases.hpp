@@ -3,6 +3,7 @@
 #pragma once
 
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <chrono>
 #include <span>
@@ -25,7 +26,7 @@ struct PhaseRow {
   std::chrono::seconds deadline;  // in Pods: of each pod, in Snapshot: of each attempt
   OnFailure on_failure;
   Reversible reversible;
-  std::string_view reason;  // of the failure where nothing says it better
+  Reason reason;  // of the failure where nothing says it better
 };
 
 /// In the order of the upgrade; without Done, which nobody stays in.

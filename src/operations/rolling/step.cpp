@@ -73,7 +73,7 @@ Step advance(api::UpgradePhase to) {
   return step;
 }
 
-Step wait(std::string reason, std::string message) {
+Step wait(Reason reason, std::string message) {
   Step step;
   step.kind = Step::Kind::Wait;
   step.reason = std::move(reason);
@@ -81,7 +81,7 @@ Step wait(std::string reason, std::string message) {
   return step;
 }
 
-Step fail(std::string reason, std::string message) {
+Step fail(Reason reason, std::string message) {
   Step step;
   step.kind = Step::Kind::Fail;
   step.reason = std::move(reason);

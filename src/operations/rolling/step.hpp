@@ -6,6 +6,7 @@
 
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/base/error.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <optional>
 #include <string>
@@ -58,9 +59,9 @@ struct Step {
   int ordinal = -1;
   int partition = -1;
   std::string node;
-  std::string image;                      // PatchPodInPlace, MendImage: to this image
-  std::string revision;                   // PatchPodInPlace: and this controller-revision-hash
-  std::string reason;                     // CamelCase
+  std::string image;     // PatchPodInPlace, MendImage: to this image
+  std::string revision;  // PatchPodInPlace: and this controller-revision-hash
+  Reason reason;
   std::string message;                    // a sentence for people; stable while nothing changes
   std::optional<api::WallTime> until;     // Wait: look again then, if nothing happens before
   std::vector<api::UpgradeCheck> checks;  // of a run of the pre-flight
@@ -82,7 +83,7 @@ Step act(Act what, std::string message = {});
 Step act_on(Act what, int ordinal, std::string message = {});
 Step note(Note what, int ordinal = -1, std::string message = {});
 Step advance(api::UpgradePhase to);
-Step wait(std::string reason, std::string message);
-Step fail(std::string reason, std::string message);
+Step wait(Reason reason, std::string message);
+Step fail(Reason reason, std::string message);
 
 }  // namespace baokeeper::operations::upgrade

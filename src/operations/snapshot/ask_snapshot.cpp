@@ -14,7 +14,7 @@ async::Task<std::optional<SecretTrouble>> ask_backup_secret(kube::Api& api,
                                                             MountedSecret secret) {
   auto trouble = co_await ask_secret(api, std::move(ns), std::move(secret));
   if (trouble) {
-    trouble->reason = "Backup" + trouble->reason;
+    trouble->reason = Reason::from_text("Backup" + trouble->reason);
   }
   co_return trouble;
 }

@@ -22,7 +22,7 @@ constexpr std::chrono::seconds kBetweenAttempts{30};
 WallTime whole(WallTime time) { return std::chrono::floor<std::chrono::seconds>(time); }
 
 SnapshotStep wait(std::string message, std::optional<WallTime> until = {}) {
-  return {StepKind::Wait, std::string(kSnapshotFailed), std::move(message), until};
+  return {StepKind::Wait, kSnapshotFailed, std::move(message), until};
 }
 
 std::string type_label() { return std::string(to_string(snapshot::SnapshotType::PreUpgrade)); }
@@ -59,7 +59,7 @@ SnapshotStep decide_next_attempt(const SnapshotGate& gate, const SnapshotSight& 
   const api::UpgradeSnapshot snapshot = gate.snapshot.value_or(api::UpgradeSnapshot{});
   if (snapshot.attempts >= kSnapshotAttempts) {
     return {StepKind::GiveUp,
-            std::string(kSnapshotFailed),
+            kSnapshotFailed,
             fmt::format("The snapshot before the upgrade failed {} times, the last time with {}: "
                         "{} Nothing was touched. Put that right and ask for a retry, or set "
                         "spec.upgrade.preUpgradeSnapshot to false.",
@@ -165,7 +165,7 @@ api::UpgradeSnapshot finished(api::UpgradeSnapshot snapshot,
 }
 
 api::UpgradeSnapshot failed_with(std::optional<api::UpgradeSnapshot> before,
-                                 std::string reason,
+                                 Reason reason,
                                  std::string message,
                                  WallTime now) {
   auto snapshot = std::move(before).value_or(api::UpgradeSnapshot{});

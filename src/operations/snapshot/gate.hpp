@@ -8,6 +8,7 @@
 #include "snapshot_job_reading.hpp"
 
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <optional>
 #include <string>
@@ -16,7 +17,7 @@ namespace baokeeper::operations {
 
 /// Attempts that one operation has before it stops.
 inline constexpr int kSnapshotAttempts = 3;
-inline constexpr std::string_view kSnapshotFailed = "PreUpgradeBackupFailed";
+inline constexpr Reason kSnapshotFailed = "PreUpgradeBackupFailed";
 
 /// What the status of the upgrade says.
 struct SnapshotGate {
@@ -55,7 +56,7 @@ struct SnapshotStep {
     GiveUp,  // after too many attempts
   };
   Kind kind = Kind::Wait;
-  std::string reason;  // CamelCase
+  Reason reason;
   std::string message;
   std::optional<api::WallTime> until;
 };
@@ -117,7 +118,7 @@ api::UpgradeSnapshot finished(api::UpgradeSnapshot snapshot,
                               const job::SnapshotReport& report,
                               api::WallTime now);
 api::UpgradeSnapshot failed_with(std::optional<api::UpgradeSnapshot> snapshot,
-                                 std::string reason,
+                                 Reason reason,
                                  std::string message,
                                  api::WallTime now);
 

@@ -14,10 +14,11 @@ SnapshotVerdict judge_end(const resources::SnapshotOrder& order,
   }
   const auto& report = *reading.report;
   if (!report.succeeded()) {
-    return {
-        SnapshotVerdictKind::Failed,
-        report.reason.empty() ? "Backup" + std::string(to_string(report.failure)) : report.reason,
-        report.message};
+    return {SnapshotVerdictKind::Failed,
+            report.reason.empty()
+                ? Reason::from_text("Backup" + std::string(to_string(report.failure)))
+                : report.reason,
+            report.message};
   }
   if (report.key != order.key) {
     return {SnapshotVerdictKind::Failed,

@@ -5,6 +5,7 @@
 #include "../job/job_reading.hpp"
 
 #include "baokeeper/api/cluster.hpp"
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/job/snapshot_report.hpp"
 #include "baokeeper/kube/store.hpp"
 #include "baokeeper/resources/backup_job.hpp"
@@ -45,7 +46,7 @@ SnapshotJobReading read_stored_snapshot_job(const kube::Store& store,
 struct SnapshotVerdict {
   enum class Kind { Absent, Running, Stuck, Succeeded, Failed };
   Kind kind = Kind::Absent;
-  std::string reason;   // CamelCase; "" for Absent and Succeeded
+  Reason reason;        // CamelCase; "" for Absent and Succeeded
   std::string message;  // a sentence
 };
 

@@ -172,7 +172,7 @@ bool is_skipped(const Checked& seen, const CheckRow& row) {
 std::span<const CheckRow> checks() { return kChecks; }
 
 /// What could not be looked at is not called removed.
-static std::string_view reason_of(const CheckRow& row, CheckVerdict verdict) {
+static Reason reason_of(const CheckRow& row, CheckVerdict verdict) {
   return verdict == CheckVerdict::Unknown && !row.transient ? "PreflightFailed" : row.reason;
 }
 

@@ -5,6 +5,8 @@
 #include "../record.hpp"
 #include "observation.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 #include <span>
 #include <string>
 #include <string_view>
@@ -37,10 +39,10 @@ Finding finding_of(const servers::PluginVerdict& verdict);
 struct CheckRow {
   std::string_view name;
   std::string_view sentence;
-  std::string_view reason;  // of the failure
-  bool transient;           // waited for until the deadline of the phase
-  bool overridable;         // spec.upgrade.skipChecks may name it
-  bool at_start_only;       // not asked once a template was accepted: a server may be down then
+  Reason reason;       // of the failure
+  bool transient;      // waited for until the deadline of the phase
+  bool overridable;    // spec.upgrade.skipChecks may name it
+  bool at_start_only;  // not asked once a template was accepted: a server may be down then
   Finding (*check)(const Checked&);
 };
 
@@ -50,7 +52,7 @@ struct PreflightResult {
   enum class Kind { Passed, Waiting, Refused };
   Kind kind = Kind::Passed;
   std::vector<api::UpgradeCheck> checks;
-  std::string reason;   // of the first one that did not pass
+  Reason reason;        // of the first one that did not pass
   std::string message;  // its sentence, and how many more there are
 };
 

@@ -7,7 +7,8 @@ namespace {
 
 void tell_snapshot_begun(const Teller& teller, const api::UpgradeSnapshot& snapshot) {
   const bool again = snapshot.attempts > 1;
-  const std::string type = again ? "PreUpgradeSnapshotRetry" : "PreUpgradeSnapshotJobCreated";
+  const Reason type =
+      again ? Reason("PreUpgradeSnapshotRetry") : Reason("PreUpgradeSnapshotJobCreated");
   teller.audit(type, {{"job", snapshot.job}, {"key", snapshot.key}});
   teller.event(type,
                fmt::format("A snapshot is taken before the upgrade: Job {}{}.",
@@ -51,7 +52,7 @@ void announce(const Teller& teller, const std::string& words) {
 }
 
 void tell_if_blocked(const Teller& teller,
-                     const std::string& reason,
+                     const Reason& reason,
                      const std::string& message,
                      std::string& last) {
   const bool blocked = reason == "OperationLockBlocked";

@@ -7,6 +7,7 @@
 #include "../teller.hpp"
 
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <optional>
 #include <string>
@@ -25,7 +26,7 @@ void tell_lock_released(const Teller& teller,
 void announce(const Teller& teller, const std::string& words);
 /// A lock in the way, once. `last`: what was told of it before.
 void tell_if_blocked(const Teller& teller,
-                     const std::string& reason,
+                     const Reason& reason,
                      const std::string& message,
                      std::string& last);
 

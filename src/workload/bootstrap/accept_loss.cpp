@@ -21,7 +21,7 @@
 namespace baokeeper::workload {
 namespace {
 
-constexpr const char* kDataLost = "DataLost";
+constexpr Reason kDataLost = "DataLost";
 
 /// A backup may have caught the volumes of a move before they had their record.
 bool would_move_in(const api::Cluster& cluster) {

@@ -18,7 +18,7 @@ namespace {
 
 using InitializationDecisionKind = InitializationDecision::Kind;
 
-InitializationDecision ask(std::string reason, std::string message) {
+InitializationDecision ask(Reason reason, std::string message) {
   return {InitializationDecisionKind::AskPerson, std::move(reason), std::move(message)};
 }
 
@@ -56,8 +56,8 @@ InitializationDecision wait_for_server(const Observation& seen) {
   }
   if (!pod->second.running) {
     const PodView& view = pod->second;
-    const std::string why =
-        view.waiting_reason.empty() ? "its containers are starting" : view.waiting_reason;
+    const std::string why = view.waiting_reason.empty() ? "its containers are starting"
+                                                        : std::string(view.waiting_reason);
     return {InitializationDecisionKind::Wait,
             "PodNotRunning",
             fmt::format("Waiting for pod {}: {}.", view.name, why)};

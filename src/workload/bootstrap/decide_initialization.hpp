@@ -7,6 +7,7 @@
 // that is another UID, all servers start with the data that they have, and nothing is initialised.
 #pragma once
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/workload/observation.hpp"
 
 #include <string>
@@ -32,7 +33,7 @@ struct InitializationDecision {
     AskPerson,      // cannot go on without one; `reason`, `message`
   };
   Kind kind = Kind::Wait;
-  std::string reason;
+  Reason reason;
   std::string message;
 };
 

@@ -85,7 +85,6 @@ async::Task<bool> name_old_servers(Pass& pass, resources::Inputs& inputs) {
 
 async::Task<void> receive_data(Pass& pass) {
   const auto move = api::move_in_status(pass.cluster);
-  pass.facts.progress_reason = "MovingIn";
   pass.facts.progress = "The cluster gets its data from the servers that spec.moveFrom names.";
   if (!move || !move->leading_since || api::are_servers_removed(pass.cluster)) {
     pass.look_after(std::chrono::seconds{15});

@@ -85,7 +85,7 @@ void tell_start(Pass& pass, bool self) {
 }
 
 /// For the audit, once: status remembers the reason that was told.
-void tell_loss(const Pass& pass, const std::string& reason) {
+void tell_loss(const Pass& pass, const Reason& reason) {
   const auto& before = pass.workload.last_error;
   if (reason == "RootTokenLost" && (!before || before->reason != reason)) {
     audit(pass, "InitFailed", {{"error", reason}});
@@ -289,7 +289,6 @@ constexpr async::Duration kKeepingPatience = std::chrono::seconds{20};
 
 /// Server 0 begins anew, on an empty volume.
 async::Task<void> start_over(Pass& pass, InitializationDecision why) {
-  pass.facts.progress_reason = why.reason;
   pass.facts.progress = why.message + " It starts over on an empty volume.";
   const bool refused = !pass.workload.seal_refusal.empty();  // then nobody keeps a token
   if (!refused && !pass.lasts(why.reason, "lost", kKeepingPatience)) {
@@ -465,7 +464,6 @@ async::Task<void> step_initialization(Pass& pass) {
     } else if (decision.kind == InitializationDecisionKind::Wait) {
       const bool soon = decision.reason == "SelfInitRunning";
       pass.look_after(std::chrono::seconds{soon ? 2 : 15});
-      pass.facts.progress_reason = decision.reason;
       pass.facts.progress = decision.message;
       if (soon) {
         tell_start(pass, true);

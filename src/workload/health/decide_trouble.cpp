@@ -242,8 +242,8 @@ void add_missing_pods(const Observation& seen, std::vector<Trouble>& found) {
 }
 
 /// As `kubectl get pods` says it.
-constexpr const char* kTerminating = "Terminating";
-constexpr const char* kOutOfMemory = "OOMKilled";
+constexpr Reason kTerminating = "Terminating";
+constexpr Reason kOutOfMemory = "OOMKilled";
 
 /// A pod that was deleted and is still there after the time that it had to end.
 std::string terminating_message(const PodView& pod) {
@@ -270,7 +270,7 @@ std::string terminating_message(const PodView& pod) {
 }
 
 /// A server asks whoever has its seal key when it starts, and ends where that is away or refuses.
-constexpr const char* kSealUnavailable = "SealUnavailable";
+constexpr Reason kSealUnavailable = "SealUnavailable";
 
 constexpr std::string_view kSealError = "Error configuring seal";
 
@@ -351,7 +351,7 @@ bool cannot_unseal(const PodView& pod) {
   return pod.last_words.find(kSealError) != std::string::npos;
 }
 
-std::string pod_trouble(const PodView& pod, WallTime now) {
+Reason pod_trouble(const PodView& pod, WallTime now) {
   const bool keeps_ending = pod.restarts >= 2 && pod.last_exit && *pod.last_exit != 0;
   if (pod.deleting) {
     const bool overdue = pod.ends_by != WallTime{} && now - pod.ends_by >= kTroublePatience;
@@ -375,7 +375,7 @@ std::string failed_pod_start(const PodView& pod) {
   return fmt::format("The node ended pod {}: ", pod.name);
 }
 
-std::string pod_trouble_start(const PodView& pod, const std::string& reason) {
+std::string pod_trouble_start(const PodView& pod, const Reason& reason) {
   if (pod.failed) {
     return failed_pod_start(pod) + reason + ".";
   }
@@ -422,7 +422,7 @@ std::string volume_awaited(const PodView& pod, const ClaimView* claim, std::stri
                    field);
 }
 
-std::string pod_trouble_message(const PodView& pod, const std::string& reason) {
+std::string pod_trouble_message(const PodView& pod, const Reason& reason) {
   if (reason == kTerminating) {
     return terminating_message(pod);
   }

@@ -6,6 +6,7 @@
 // it has no elapsed time, no count of tries, and no words of a registry that differ with every try.
 #pragma once
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/workload/observation.hpp"
 
 #include <chrono>
@@ -21,7 +22,7 @@ inline constexpr std::chrono::seconds kTroublePatience{30};
 inline constexpr std::chrono::seconds kSetupPatience{15};
 
 struct Trouble {
-  std::string reason;
+  Reason reason;
   std::string what;  // while this stays the same it is the same trouble
   std::string message;
   bool needs_person = false;
@@ -29,7 +30,7 @@ struct Trouble {
 
 /// Why nobody leads although every server runs, answers and is unsealed: Raft knows them by the
 /// names that they had in another namespace, from which their volumes were copied.
-inline constexpr const char* kOldNames = "RaftKnowsOldNames";
+inline constexpr Reason kOldNames = "RaftKnowsOldNames";
 
 /// The most telling first. REQUIRES: the servers were asked.
 std::vector<Trouble> find_trouble(const Observation& seen);
@@ -46,7 +47,7 @@ std::string listed(const std::vector<std::string>& names);
 
 /// Why a pod does not run, as a reason; "" when nothing is known to be wrong. Stays the same while
 /// a container ends again and again.
-std::string pod_trouble(const PodView& pod, WallTime now);
+Reason pod_trouble(const PodView& pod, WallTime now);
 
 /// Of a pod that waits for its volume: whose class it is, and what can be changed. "" where that is
 /// not what it waits for. `field`: the block of spec that asks for the volume.
@@ -55,10 +56,10 @@ std::string volume_awaited(const PodView& pod,
                            std::string_view field = "spec.storage");
 
 /// The sentence of that trouble, with what to do.
-std::string pod_trouble_message(const PodView& pod, const std::string& reason);
+std::string pod_trouble_message(const PodView& pod, const Reason& reason);
 
 /// The part of it that does not change with every try of the node.
-std::string pod_trouble_start(const PodView& pod, const std::string& reason);
+std::string pod_trouble_start(const PodView& pod, const Reason& reason);
 
 /// How the sentence starts when the node ended a pod of this name for good.
 std::string failed_pod_start(const PodView& pod);

@@ -127,8 +127,8 @@ std::vector<Trouble> lasting_trouble(Pass& pass) {
     std::erase_if(found, [](const Trouble& one) { return one.reason == "ServerSealed"; });
   }
   std::vector<Trouble> lasting;
-  for (const auto* reason :
-       {servers::kCannotLead, "ServerSealed", kOldNames, "QuorumLost", "PodMissing"}) {
+  for (const Reason& reason : std::initializer_list<Reason>{
+           servers::kCannotLead, "ServerSealed", kOldNames, "QuorumLost", "PodMissing"}) {
     const auto trouble = std::find_if(
         found.begin(), found.end(), [&](const Trouble& one) { return one.reason == reason; });
     const bool there = trouble != found.end();

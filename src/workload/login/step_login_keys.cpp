@@ -24,7 +24,7 @@ namespace {
 constexpr async::Duration kRetry = std::chrono::minutes{1};
 
 /// Said in every pass, tried again only now and then: each try is a login.
-void note_trouble(Pass& pass, std::string reason, std::string message) {
+void note_trouble(Pass& pass, Reason reason, std::string message) {
   pass.memory.login_trouble = {
       std::move(reason), std::move(message), pass.services.clock.now() + kRetry};
 }

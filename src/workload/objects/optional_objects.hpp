@@ -17,7 +17,7 @@ namespace baokeeper::workload {
 struct OptionalObjects {
   std::span<const resources::OptionalKind> kinds;
   std::vector<resources::Desired> wanted;  // with the newest version of each kind
-  std::string refused;                     // reason where the API server refuses one
+  Reason refused;                          // reason where the API server refuses one
   /// Reports what the status of a live one says. False: it has to be read again soon.
   bool (*check_status)(Pass&, const kube::Object&) = nullptr;
 };

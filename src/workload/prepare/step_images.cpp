@@ -16,7 +16,7 @@
 namespace baokeeper::workload {
 namespace {
 
-constexpr std::string_view kFailed = "ImageVerificationFailed";
+constexpr Reason kFailed = "ImageVerificationFailed";
 
 /// Those of restores that are not over come with the cluster's own.
 std::vector<api::UsedImage> images_of(const Pass& pass) {
@@ -136,7 +136,7 @@ async::Task<bool> step_images(Pass& pass) {
         "{} is not verified: {}. {}", used.path, error.message, remedy(error, policy.blocks));
     if (policy.blocks) {
       pass.facts.refused = true;
-      pass.problem(std::string(kFailed), message, !is_transient(error.kind));
+      pass.problem(kFailed, message, !is_transient(error.kind));
     }
     failures.push_back(std::move(message));
     pass.wake_after(std::max<async::Duration>(answer->next_try - pass.services.clock.now(),

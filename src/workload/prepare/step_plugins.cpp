@@ -21,7 +21,7 @@ namespace {
 constexpr std::chrono::seconds kPluginsRecheck{10};
 /// An election is over by then. After it the edit goes on unchecked, because it may be the repair.
 constexpr std::chrono::seconds kPluginsLeaderWait{15};
-constexpr const char* kPluginsUnchecked = "PluginsUnchecked";
+constexpr Reason kPluginsUnchecked = "PluginsUnchecked";
 
 bool pods_may_have_plugins(const LiveSet& live) {
   const auto& pods = kube::object_at(live.object, {"spec", "template"});
@@ -122,7 +122,7 @@ void report_unchecked(Pass& pass, std::string_view why) {
 
 void hold_edit(Pass& pass, const servers::PluginVerdict& verdict) {
   pass.facts.refused = true;
-  pass.problem(std::string(servers::kPluginsDiffer),
+  pass.problem(servers::kPluginsDiffer,
                fmt::format("{} The servers keep their settings until then. To go on without this "
                            "check, add {} to spec.upgrade.skipChecks.",
                            verdict.message,

@@ -9,6 +9,7 @@
 // changes an annotation of the pod, because the kubelet then reads the ConfigMap anew at once.
 #pragma once
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/workload/observation.hpp"
 
 #include <string>
@@ -24,7 +25,7 @@ struct EmptyVolumeDecision {
     Report,      // not now; `reason`, `message`
   };
   Kind kind = Kind::Nothing;
-  std::string reason;
+  Reason reason;
   std::string message;
 };
 

@@ -9,6 +9,7 @@
 // can have used the server since.
 #pragma once
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/workload/observation.hpp"
 
 #include <chrono>
@@ -31,7 +32,7 @@ struct MembershipDecision {
   };
   Kind kind = Kind::Settled;
   int ordinal = 0;
-  std::string reason;
+  Reason reason;
   std::string message;
   std::chrono::seconds again{0};
 };

@@ -11,7 +11,7 @@
 namespace baokeeper::workload {
 namespace {
 
-constexpr const char* kNotInCluster = "ServerNotInCluster";
+constexpr Reason kNotInCluster = "ServerNotInCluster";
 
 /// Between two looks at the servers' applied indexes.
 constexpr async::Duration kIndexPatience = std::chrono::minutes{1};

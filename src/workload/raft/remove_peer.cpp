@@ -9,7 +9,7 @@
 
 namespace baokeeper::workload {
 
-async::Task<PeerRemoval> remove_peer(Pass& pass, std::string id, std::string reason) {
+async::Task<PeerRemoval> remove_peer(Pass& pass, std::string id, Reason reason) {
   const auto leader = active_pod(pass.observe());
   if (!leader) {
     co_return PeerRemoval{false, false, "nobody leads"};

@@ -4,6 +4,8 @@
 
 #include "../pass.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 #include <string>
 
 namespace baokeeper::workload {
@@ -16,6 +18,6 @@ struct PeerRemoval {
 
 /// Removes the peer with exactly this id. REQUIRES: the caller has found, in this step, that the
 /// others hold the quorum without it. `reason` is for the audit log.
-async::Task<PeerRemoval> remove_peer(Pass& pass, std::string id, std::string reason);
+async::Task<PeerRemoval> remove_peer(Pass& pass, std::string id, Reason reason);
 
 }  // namespace baokeeper::workload

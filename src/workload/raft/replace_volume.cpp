@@ -58,7 +58,7 @@ async::Task<void> replace_volume(Pass& pass, MembershipDecision decision) {
   // A claim that is being deleted waits for the pod that holds it; whoever deleted it, perhaps we
   // in an earlier life, did not come to the pod.
   bool claim_goes = claim->second.deleting;
-  const std::string reason = decision.reason;
+  const Reason reason = decision.reason;
   if (!claim_goes) {
     claim_goes = co_await remove_claim(pass, claim->second, std::move(decision));
   }
@@ -71,7 +71,7 @@ async::Task<void> replace_volume(Pass& pass, MembershipDecision decision) {
   }
 }
 
-async::Task<void> remove_volume(Pass& pass, ClaimView claim, std::string reason) {
+async::Task<void> remove_volume(Pass& pass, ClaimView claim, Reason reason) {
   telemetry::audit("VolumeDeleted",
                    pass.cluster.key.namespace_,
                    pass.cluster.key.name,

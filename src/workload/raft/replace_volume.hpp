@@ -5,6 +5,8 @@
 #include "../pass.hpp"
 #include "decide_membership.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 namespace baokeeper::workload {
 
 /// Deletes claim and pod of `decision.ordinal` after reading both again. The StatefulSet makes them
@@ -13,6 +15,6 @@ namespace baokeeper::workload {
 async::Task<void> replace_volume(Pass& pass, MembershipDecision decision);
 
 /// Deletes the claim of a server that has left Raft; one that is still mounted goes with its pod.
-async::Task<void> remove_volume(Pass& pass, ClaimView claim, std::string reason);
+async::Task<void> remove_volume(Pass& pass, ClaimView claim, Reason reason);
 
 }  // namespace baokeeper::workload

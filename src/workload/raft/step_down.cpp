@@ -10,7 +10,7 @@ constexpr async::Duration kBetweenStepDowns = std::chrono::seconds{12};
 
 }  // namespace
 
-async::Task<HandOver> step_down(Pass& pass, PodView leader, std::string reason) {
+async::Task<HandOver> step_down(Pass& pass, PodView leader, Reason reason) {
   const async::TimePoint now = pass.services.clock.now();
   if (now < pass.memory.next_step_down) {
     pass.wake_after(pass.memory.next_step_down - now);

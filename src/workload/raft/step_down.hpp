@@ -3,6 +3,8 @@
 
 #include "../pass.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 #include <string>
 
 namespace baokeeper::workload {
@@ -14,6 +16,6 @@ enum class HandOver {
 };
 
 /// `reason`: for the audit log.
-async::Task<HandOver> step_down(Pass& pass, PodView leader, std::string reason);
+async::Task<HandOver> step_down(Pass& pass, PodView leader, Reason reason);
 
 }  // namespace baokeeper::workload

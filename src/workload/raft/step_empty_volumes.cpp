@@ -93,7 +93,7 @@ async::Task<void> let_in(Pass& pass, int ordinal) {
     co_await remove_old_peer(pass, std::move(name));
   } else {
     const bool unread = decision.kind == EmptyVolumeKind::ReadPeers;
-    const std::string reason = unread ? "JoinWaitsForLeader" : decision.reason;
+    const Reason reason = unread ? "JoinWaitsForLeader" : decision.reason;
     if (pass.lasts_as("EmptyVolume", reason, name + reason, kTroublePatience)) {
       pass.problem(reason,
                    unread ? fmt::format("The volume of {} is empty, and the operator cannot see "

@@ -182,7 +182,7 @@ ReadReplicaStep decide_growth(const ReadReplicas& seen, int running) {
 
 std::string why_it_does_not_run(const ReadReplicas& seen,
                                 const PodView& pod,
-                                const std::string& reason) {
+                                const Reason& reason) {
   const auto claim = seen.claims.find(pod.ordinal);
   std::string volume = volume_awaited(
       pod, claim == seen.claims.end() ? nullptr : &claim->second, "spec.readReplicas.storage");
@@ -252,8 +252,8 @@ bool one_serves(const ReadReplicas& seen, const ReadReplicaStep& step) {
   });
 }
 
-std::vector<status::Problem> read_replica_problems(const ReadReplicas& seen) {
-  std::vector<status::Problem> found;
+std::vector<api::Problem> read_replica_problems(const ReadReplicas& seen) {
+  std::vector<api::Problem> found;
   const auto blocked = [&found](std::string message) {
     found.push_back({"ReadReplicasBlocked", std::move(message), true});
   };
@@ -279,7 +279,7 @@ std::vector<status::Problem> read_replica_problems(const ReadReplicas& seen) {
     }
     const ServerView* server = answer_of(seen, ordinal);
     std::string message;
-    if (const std::string reason = pod_trouble(pod, seen.now); !reason.empty()) {
+    if (const Reason reason = pod_trouble(pod, seen.now); !reason.empty()) {
       message = why_it_does_not_run(seen, pod, reason);
     } else if (is_outsider(seen, ordinal) && seen.leader && !has_our_data(seen, ordinal)) {
       blocked(
@@ -299,7 +299,7 @@ std::vector<status::Problem> read_replica_problems(const ReadReplicas& seen) {
           pod.name);
     }
     const bool told =
-        std::ranges::count(found, "ReadReplicaNotReady", &status::Problem::reason) > 0;
+        std::ranges::count(found, Reason("ReadReplicaNotReady"), &api::Problem::reason) > 0;
     if (!message.empty() && !told) {  // as a rule the others have the same trouble
       found.push_back({"ReadReplicaNotReady", std::move(message)});
     }

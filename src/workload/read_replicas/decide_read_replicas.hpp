@@ -65,6 +65,6 @@ ReadReplicaStep decide_read_replicas(const ReadReplicas& seen);
 bool one_serves(const ReadReplicas& seen, const ReadReplicaStep& step);
 
 /// What the operator cannot mend.
-std::vector<status::Problem> read_replica_problems(const ReadReplicas& seen);
+std::vector<api::Problem> read_replica_problems(const ReadReplicas& seen);
 
 }  // namespace baokeeper::workload

@@ -182,7 +182,7 @@ async::Task<void> step_read_replicas(Pass& pass) {
   }
   const ReadReplicaStep step = decide_read_replicas(seen);
   pass.facts.read_replicas.work = work_of(seen, step);
-  for (status::Problem& problem : read_replica_problems(seen)) {
+  for (api::Problem& problem : read_replica_problems(seen)) {
     memory.in_doubt = memory.in_doubt || problem.needs_person;  // or it would be forgotten
     pass.problem(std::move(problem.reason), std::move(problem.message), problem.needs_person);
   }

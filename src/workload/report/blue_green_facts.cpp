@@ -14,7 +14,7 @@ using api::BlueGreenStatus;
 using api::Side;
 using State = status::Upgrade::State;
 
-constexpr std::string_view kAwaitingPromotion = "AwaitingPromotion";
+constexpr Reason kAwaitingPromotion = "AwaitingPromotion";
 
 std::string way(const BlueGreenStatus& upgrade) {
   return fmt::format(
@@ -31,7 +31,7 @@ std::string command(const api::Cluster& cluster, std::string_view request) {
       request);
 }
 
-std::string more_about(std::string_view reason) {
+std::string more_about(const Reason& reason) {
   return fmt::format("More: {}.", manual_page(api::recovery_page(reason)));
 }
 
@@ -152,7 +152,7 @@ status::Upgrade taken_back(const api::Cluster& cluster, const api::FailedTarget&
   status::Upgrade facts;
   facts.state = asked_for ? State::TakenBack : State::Failed;
   facts.reason = target.reason;
-  facts.degraded_reason = asked_for ? std::string() : target.reason;
+  facts.degraded_reason = asked_for ? Reason() : target.reason;
   const std::string again =
       api::retry_may_help(target.reason)
           ? fmt::format("To try again: {}. Or set spec.version and spec.image to another target. ",

@@ -99,12 +99,12 @@ status::MovingIn move_facts(const api::Cluster& cluster) {
   return {};
 }
 
-std::optional<status::Problem> move_trouble(const api::Cluster& cluster) {
+std::optional<api::Problem> move_trouble(const api::Cluster& cluster) {
   const auto move = api::move_in_status(cluster);
   if (!move || !api::is_active(*move) || !move->failure || move->paused_at || cluster.paused()) {
     return std::nullopt;
   }
-  return status::Problem{move->failure->reason, move->failure->message, true};
+  return api::Problem{move->failure->reason, move->failure->message, true};
 }
 
 }  // namespace baokeeper::workload

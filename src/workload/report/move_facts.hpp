@@ -12,6 +12,6 @@ namespace baokeeper::workload {
 status::MovingIn move_facts(const api::Cluster& cluster);
 
 /// What keeps the move from going on, for condition Degraded.
-std::optional<status::Problem> move_trouble(const api::Cluster& cluster);
+std::optional<api::Problem> move_trouble(const api::Cluster& cluster);
 
 }  // namespace baokeeper::workload

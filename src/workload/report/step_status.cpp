@@ -71,7 +71,7 @@ void count_ready(Pass& pass, const Observation& seen) {
 std::string trouble_message(const Pass& pass,
                             const Observation& seen,
                             const PodView& pod,
-                            const std::string& reason) {
+                            const Reason& reason) {
   const auto claim = seen.claims.find(pod.ordinal);
   if (std::string volume =
           volume_awaited(pod, claim == seen.claims.end() ? nullptr : &claim->second);
@@ -97,7 +97,7 @@ bool replaces_a_failed_one(const Pass& pass, const PodView& pod, WallTime now) {
 void note_pod_trouble(Pass& pass, const Observation& seen) {
   std::set<std::string> missing_images;
   for (const auto& [ordinal, pod] : serving_pods(seen)) {
-    const std::string reason = pod_trouble(pod, seen.now);
+    const Reason reason = pod_trouble(pod, seen.now);
     if (reason == "ImagePullBackOff" && !missing_images.insert(pod.waiting_image).second) {
       continue;  // one pod is enough to say it
     }
@@ -202,7 +202,7 @@ void tell_transitions(Pass& pass, const kube::Object& before, const kube::Object
       !stopped && !begins) {
     const bool bad = phase_now == "Failed" || phase_now == "Recovering";
     pass.event(bad,
-               std::string(phase_now),
+               Reason::from_text(phase_now),
                "Reconcile",
                phase_before.empty()
                    ? fmt::format("The cluster is {}.", phase_now)

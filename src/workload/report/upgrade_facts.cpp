@@ -24,9 +24,9 @@ std::optional<api::OperationLock> lock_in_the_way(const api::Cluster& cluster) {
 }
 
 void note_lock(const api::OperationLock& lock, status::Upgrade& upgrade) {
-  upgrade.lock_reason = lock.operation == "Backup"    ? "HeldByBackup"
-                        : lock.operation == "Restore" ? "HeldByRestore"
-                                                      : "HeldByOperation";
+  upgrade.lock_reason = lock.operation == "Backup"    ? Reason("HeldByBackup")
+                        : lock.operation == "Restore" ? Reason("HeldByRestore")
+                                                      : Reason("HeldByOperation");
   upgrade.lock_message =
       fmt::format("The upgrade waits: {} has reserved the cluster ({}) since {}.{}{}",
                   lock.holder,

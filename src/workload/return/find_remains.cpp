@@ -239,7 +239,6 @@ async::Task<bool> awaits_restored_objects(Pass& pass, std::vector<kube::Object> 
   if (missing.empty() || over) {
     co_return false;
   }
-  pass.facts.progress_reason = "RestoredObjectsAwaited";
   pass.facts.progress = fmt::format(
       "Velero restored this cluster, and the operator waits up to 5 minutes for the rest: {}. To "
       "go "

@@ -20,7 +20,7 @@
 namespace baokeeper::workload {
 namespace {
 
-constexpr const char* kNoLeaderAfterReturn = "NoLeaderAfterReturn";
+constexpr Reason kNoLeaderAfterReturn = "NoLeaderAfterReturn";
 /// Long enough for volumes to be attached and images to be pulled.
 constexpr std::chrono::minutes kReturnPatience{3};
 /// No OpenBaoRestore has this UID, so the hold stays until a person removes it.

@@ -16,7 +16,7 @@
 namespace baokeeper::workload {
 namespace {
 
-RolloutDecision wait(std::string reason, std::string message) {
+RolloutDecision wait(Reason reason, std::string message) {
   return {RolloutDecision::Kind::Wait, 0, 0, std::move(reason), std::move(message)};
 }
 

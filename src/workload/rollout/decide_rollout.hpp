@@ -10,6 +10,7 @@
 // that pod is back with the new template.
 #pragma once
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/workload/observation.hpp"
 
 #include <string>
@@ -28,7 +29,7 @@ struct RolloutDecision {
   Kind kind = Kind::Settled;
   int partition = 0;
   int ordinal = 0;
-  std::string reason;
+  Reason reason;
   std::string message;
 
   bool operator==(const RolloutDecision&) const = default;

@@ -22,7 +22,7 @@
 namespace baokeeper::workload {
 namespace {
 
-constexpr const char* kStaleCache = "StaleCache";
+constexpr Reason kStaleCache = "StaleCache";
 /// Where the log moves on faster than a server restarts, it needs a snapshot after every restart.
 constexpr std::chrono::minutes kBetweenCacheRestarts{5};
 /// Two standbys restart one after the other in less.

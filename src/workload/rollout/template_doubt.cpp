@@ -24,7 +24,7 @@ constexpr std::chrono::minutes kTimeToForget{30};
 /// The same for each other crash, up to that time.
 constexpr std::chrono::minutes kTimeToForgive{2};
 
-RolloutDecision wait_for_template(std::string reason, std::string message) {
+RolloutDecision wait_for_template(Reason reason, std::string message) {
   return {RolloutDecision::Kind::Wait, 0, 0, std::move(reason), std::move(message)};
 }
 

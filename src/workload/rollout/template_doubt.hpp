@@ -10,7 +10,7 @@
 namespace baokeeper::workload {
 
 /// The reason of a wait that only a corrected spec ends.
-inline constexpr const char* kTemplateFails = "TemplateFails";
+inline constexpr Reason kTemplateFails = "TemplateFails";
 
 /// The container has ended with an error since its pod was made, and its server is not back. An end
 /// that its node caused does not count.

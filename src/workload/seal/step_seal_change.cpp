@@ -30,7 +30,7 @@ namespace {
 constexpr std::chrono::seconds kLookAgain{1};
 /// A KMS that is away for a moment gives the same refusal as a volume that is half moved.
 constexpr std::chrono::seconds kOldSealPatience{30};
-constexpr const char* kSealChanged = "SealChanged";
+constexpr Reason kSealChanged = "SealChanged";
 
 /// spec.unseal as it was when the servers' configuration was made last.
 async::Task<bool> read_unseal_before(Pass& pass) {

@@ -45,7 +45,7 @@ bool is_successor(const Observation& seen, const PodView& leader, const PodView&
 }
 
 /// The leader answers every request with an error.
-RoomTrouble dead_leader(const Observation& seen, const PodView& leader) {
+api::Problem dead_leader(const Observation& seen, const PodView& leader) {
   const VolumeRoom room = room_of(seen, leader.ordinal);
   const bool others = std::any_of(seen.pods.begin(), seen.pods.end(), [&](const auto& entry) {
     return entry.first != leader.ordinal && entry.second.ready &&
@@ -142,8 +142,8 @@ bool leadership_is_taken(const api::Cluster& cluster) {
   return !waits_for_room;
 }
 
-std::vector<RoomTrouble> room_troubles(const Observation& seen, const std::string& why_not) {
-  std::vector<RoomTrouble> found;
+std::vector<api::Problem> room_troubles(const Observation& seen, const std::string& why_not) {
+  std::vector<api::Problem> found;
   const auto active = active_pod(seen);
   std::vector<std::string> full, nearly;
   for (const auto& [ordinal, pod] : seen.pods) {

@@ -7,6 +7,7 @@
 // step-down, a condition tells a person which command helps.
 #pragma once
 
+#include "baokeeper/api/problem.hpp"
 #include "baokeeper/workload/observation.hpp"
 
 #include <chrono>
@@ -36,13 +37,8 @@ HandOverDecision decide_hand_over(const Observation& seen);
 /// An operation that counts on who leads, or that moves leadership itself.
 bool leadership_is_taken(const api::Cluster& cluster);
 
-struct RoomTrouble {
-  std::string reason;
-  std::string message;
-};
-
 /// What a person has to know, a leader that cannot serve first; nothing where every volume has room
 /// and the leader serves. `why_not`: why leadership stays with a server without room.
-std::vector<RoomTrouble> room_troubles(const Observation& seen, const std::string& why_not);
+std::vector<api::Problem> room_troubles(const Observation& seen, const std::string& why_not);
 
 }  // namespace baokeeper::workload

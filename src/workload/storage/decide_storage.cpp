@@ -19,7 +19,7 @@ std::string wanted_size(const api::Cluster& cluster) {
   return std::string(kube::text_at(cluster.spec, {"storage", "size"}));
 }
 
-StorageDecision report(std::string reason, std::string message) {
+StorageDecision report(Reason reason, std::string message) {
   return {StorageDecisionKind::Report, std::move(reason), std::move(message), {}};
 }
 

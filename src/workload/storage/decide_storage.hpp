@@ -3,6 +3,7 @@
 // long as nobody has met it.
 #pragma once
 
+#include "baokeeper/base/reason.hpp"
 #include "baokeeper/workload/observation.hpp"
 
 #include <string>
@@ -19,7 +20,7 @@ struct StorageDecision {
     Report,    // a person has to look at it
   };
   Kind kind = Kind::Settled;
-  std::string reason;
+  Reason reason;
   std::string message;
   std::string size;
 };

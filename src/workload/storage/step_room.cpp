@@ -172,7 +172,7 @@ async::Task<void> step_room(Pass& pass) {
     why_not = co_await hand_over(pass, *active_pod(seen));
   }
   const auto troubles = room_troubles(pass.observe(), why_not);
-  for (const RoomTrouble& found : troubles) {
+  for (const api::Problem& found : troubles) {
     pass.problem(found.reason, found.message);
   }
   if (leader_fails_clients(pass.observe())) {

@@ -25,7 +25,7 @@ struct Found {
 };
 
 /// A cluster whose certificate is awaited, or serves in spite of this, goes on.
-void say(Pass& pass, std::string reason, std::string message) {
+void say(Pass& pass, Reason reason, std::string message) {
   CertificateMemory& memory = pass.memory.certificates;
   if (memory.trouble_reason.empty()) {
     memory.trouble_reason = reason;
@@ -135,7 +135,7 @@ void note_issuer_validity(Pass& pass, const EndingIssuer& issuer) {
   }
   const bool over = left <= WallTime::duration::zero();
   say(pass,
-      over ? "TLSAuthorityExpired" : "TLSAuthorityExpiring",
+      over ? Reason("TLSAuthorityExpired") : Reason("TLSAuthorityExpiring"),
       fmt::format(
           "The CA \"{}\", between tls.crt and ca.crt of Secret {}, {} at {}: {} the "
           "servers. Put a chain that lives longer into Secrets {} and {}; the operator does "

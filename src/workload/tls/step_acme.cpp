@@ -13,7 +13,7 @@
 namespace baokeeper::workload {
 namespace {
 
-constexpr const char* kMissing = "ACMECertificateMissing";
+constexpr Reason kMissing = "ACMECertificateMissing";
 /// A directory takes seconds to check a name, and asks for it again when it failed.
 constexpr std::chrono::seconds kAnswer{8};
 constexpr std::chrono::seconds kPatience{60};

@@ -22,9 +22,9 @@ namespace {
 
 /// How long before its end a person is told of a CA that they have to renew.
 constexpr std::chrono::hours kNotice{24 * 30};
-constexpr std::string_view kExpiring = "TLSAuthorityExpiring";
+constexpr Reason kExpiring = "TLSAuthorityExpiring";
 
-void trouble(Pass& pass, std::string reason, std::string message) {
+void trouble(Pass& pass, Reason reason, std::string message) {
   pass.memory.certificates.trouble_reason = reason;
   pass.memory.certificates.trouble_message = message;
   pass.problem(std::move(reason), std::move(message), true);
@@ -104,7 +104,7 @@ void note_end(Pass& pass, pki::KeyPair& authority, WallTime not_after) {
     authority.key_pem = {};  // what it would sign is worth nothing
   } else if (not_after - now < kNotice) {
     trouble(pass,
-            std::string(kExpiring),
+            kExpiring,
             fmt::format("The CA in Secret {} expires at {}. The operator did not make it and does "
                         "not renew it. Before then, {}.",
                         name,
@@ -359,7 +359,7 @@ async::Task<void> look_at_own(Pass& pass) {
 }
 
 /// Clients are served as before, and a person has something to do.
-bool is_notice(std::string_view reason) {
+bool is_notice(const Reason& reason) {
   return reason == kExpiring || reason == "TLSCertificateExpiring";
 }
 

@@ -60,19 +60,5 @@ TEST(Conditions, AnyShapeIsRead) {
   EXPECT_EQ(list[1].status, ConditionStatus::Unknown) << "the first of a type counts";
 }
 
-TEST(ConditionTable, HasEachPairOnceAndASentenceForIt) {
-  std::set<std::string> pairs;
-  for (const auto& row : condition_table()) {
-    EXPECT_TRUE(pairs.insert(std::string(row.type) + "/" + std::string(row.reason)).second)
-        << row.type << "/" << row.reason;
-    EXPECT_TRUE(row.sentence.ends_with('.')) << row.reason;
-    EXPECT_TRUE(std::all_of(row.reason.begin(), row.reason.end(), [](unsigned char c) {
-      return std::isalnum(c) != 0;
-    })) << row.reason;
-    EXPECT_EQ(find_condition(row.type, row.reason), &row);
-  }
-  EXPECT_EQ(find_condition("Available", "LeaderFound"), nullptr);
-}
-
 }  // namespace conditions_test
 }  // namespace baokeeper::api

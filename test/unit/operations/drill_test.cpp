@@ -181,7 +181,7 @@ TEST_F(Drill, BackupsAreCounted) {
 }
 
 TEST_F(Drill, ObstaclesKeepItAway) {
-  seen.obstacle = Obstacle{"NamespaceNotFound", "There is none."};
+  seen.obstacle = api::Problem{"NamespaceNotFound", "There is none."};
   expect_blocked("NamespaceNotFound");
   seen.watched = "ns";
   expect_blocked("NamespaceNotWatched", "spec.backup.restoreTest.namespace is drill");
@@ -193,7 +193,7 @@ TEST_F(Drill, ObstaclesKeepItAway) {
 }
 
 TEST_F(Drill, WhatIsInTheWayOfOneThatIsNotDueIsNotSaid) {
-  seen.obstacle = Obstacle{"NamespaceNotFound", "There is none."};
+  seen.obstacle = api::Problem{"NamespaceNotFound", "There is none."};
   expect_blocked("NamespaceNotFound");
   seen.spec->schedule = "0 5 * * *";
   take();

@@ -95,8 +95,7 @@ Step within_deadline(Step step, const Record& record, const Observation& seen) {
     return act(Act::LookAgain, step.message);
   }
   const std::string what = step.message.empty() ? std::string(row.sentence) : step.message;
-  const std::string reason =
-      step.reason.empty() || back ? std::string(row.reason) : std::string(step.reason);
+  const Reason reason = step.reason.empty() || back ? row.reason : step.reason;
   return unwind_if(back || seen.wish.back_on_job_failure || row.on_failure == OnFailure::GiveUp,
                    record,
                    seen,

@@ -14,7 +14,7 @@ using api::BlueGreenStatus;
 Step end(const BlueGreenStatus& status) {
   Step step;
   step.kind = Step::Kind::GiveUp;
-  step.reason = status.rollback_reason;
+  step.reason = Reason::from_text(status.rollback_reason);
   step.message = status.rollback_message;
   return step;
 }

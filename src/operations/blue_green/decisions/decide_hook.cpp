@@ -34,14 +34,14 @@ Step decide_committed(const Observation& seen) {
              : act(Act::LookAgain, "See whether the Job of the hook was made.");
 }
 
-constexpr std::string_view kFailed = "ValidationHookFailed";
+constexpr Reason kFailed = "ValidationHookFailed";
 
 Step decide_created(const Record& record, const Observation& seen) {
   if (!seen.hook || seen.hook->uid != record.blue_green->hook->job_uid) {
     return note(Note::LoseHook, "The Job of the hook is gone, and its end was not seen.");
   }
   if (seen.hook->state == HookView::State::Running) {
-    return seen.hook->stuck ? wait(std::string(kFailed), seen.hook->message)
+    return seen.hook->stuck ? wait(kFailed, seen.hook->message)
                             : wait("ValidationHookRunning",
                                    "The pre-promotion hook runs. " + seen.hook->message);
   }
@@ -84,7 +84,7 @@ std::optional<Step> decide_hook(const Record& record, const Observation& seen) {
           seen.wish.back_on_hook_failure,
           record,
           seen,
-          std::string(kFailed),
+          kFailed,
           status.waiting_reason == kFailed
               ? "The pre-promotion hook failed. " + as_sentence(status.waiting_for)
               : fmt::format("The pre-promotion hook, Job {}, failed.", status.hook->job));

@@ -29,7 +29,7 @@ Step stop_job(const PhaseRow& row, std::string message) {
 
 /// The way back needs the same rights, and would end in break glass: everything stands as it is.
 Step stand_without_rights(const BlueGreenStatus& status, const Observation& seen) {
-  return fail(std::string(kRightsMissing),
+  return fail(kRightsMissing,
               fmt::format("{} A rollback needs the same right, so nothing is rolled back. Grant "
                           "it, then set spec.upgrade.requests.retry to a new value: {}",
                           as_sentence(status.waiting_for),
@@ -37,7 +37,7 @@ Step stand_without_rights(const BlueGreenStatus& status, const Observation& seen
 }
 
 Step stand_without_login(const BlueGreenStatus& status, const Observation& seen) {
-  return fail(std::string(kLoginRefused),
+  return fail(kLoginRefused,
               fmt::format("{} A rollback needs the same login, so nothing is rolled back. {} Then "
                           "set spec.upgrade.requests.retry to a new value.",
                           as_sentence(status.waiting_for),
@@ -172,7 +172,7 @@ Step begin_job(const Record& record, const Observation& seen) {
     return unwind_if(seen.wish.back_on_job_failure || row.on_failure == OnFailure::BreakGlass,
                      record,
                      seen,
-                     std::string(row.reason),
+                     row.reason,
                      fmt::format("Job {} failed {}: {}",
                                  api::to_string(*row.job),
                                  status.job_failures == 1
@@ -222,7 +222,7 @@ Step decide_job(const Record& record, const Observation& seen) {
   }
   if (!overdue) {
     Step step =
-        wait(std::string(row.reason),
+        wait(row.reason,
              seen.job->state == JobView::State::Succeeded
                  ? fmt::format("Job {} has ended; the leader's configuration does not show it yet.",
                                what)

@@ -8,6 +8,8 @@
 #include "../phases.hpp"
 #include "../step.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 namespace baokeeper::operations::blue_green {
 
 /// Services must have shown the move this long ago before the servers that they left go.
@@ -47,13 +49,13 @@ std::optional<Trouble> job_trouble(const Record& record, const Observation& seen
 bool is_job_done(const api::BlueGreenStatus& status, const Observation& seen);
 
 /// This cannot go on: takes the upgrade back as far as it can be, or stops and asks a person.
-Step unwind(const Record& record, const Observation& seen, std::string reason, std::string message);
+Step unwind(const Record& record, const Observation& seen, Reason reason, std::string message);
 /// The same where spec.upgrade.blueGreen.autoRollback may say that a person decides. `allowed`: it
 /// does not.
 Step unwind_if(bool allowed,
                const Record& record,
                const Observation& seen,
-               std::string reason,
+               Reason reason,
                std::string message);
 /// True while Green never voted, as far as is known: taking it away changes nothing for Blue.
 bool is_early(const api::BlueGreenStatus& status, const Observation& seen);

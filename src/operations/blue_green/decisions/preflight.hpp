@@ -6,6 +6,8 @@
 #include "../../upgrade/preflight.hpp"
 #include "../observation.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 #include <span>
 #include <string_view>
 
@@ -14,9 +16,9 @@ namespace baokeeper::operations::blue_green {
 struct CheckRow {
   std::string_view name;
   std::string_view sentence;
-  std::string_view reason;  // of the failure
-  bool transient;           // waited for until the deadline of the phase
-  bool overridable;         // spec.upgrade.skipChecks may name it
+  Reason reason;     // of the failure
+  bool transient;    // waited for until the deadline of the phase
+  bool overridable;  // spec.upgrade.skipChecks may name it
   upgrade::Finding (*check)(const Record&, const Observation&);
 };
 

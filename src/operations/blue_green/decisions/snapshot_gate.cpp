@@ -54,7 +54,7 @@ void note_snapshot(api::BlueGreenStatus& status, const Step& step, const Observa
 }
 
 void end_snapshot(api::BlueGreenStatus& status,
-                  const std::string& reason,
+                  const Reason& reason,
                   const std::string& message,
                   const Observation& seen) {
   if (!reason.empty()) {

@@ -6,6 +6,8 @@
 #include "../observation.hpp"
 #include "../step.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 #include <optional>
 
 namespace baokeeper::operations::blue_green {
@@ -20,7 +22,7 @@ std::optional<Step> cancel_snapshot(const Record& record);
 void note_snapshot(api::BlueGreenStatus& status, const Step& step, const Observation& seen);
 /// The attempt under way has failed, or is not wanted any more where `reason` is empty.
 void end_snapshot(api::BlueGreenStatus& status,
-                  const std::string& reason,
+                  const Reason& reason,
                   const std::string& message,
                   const Observation& seen);
 

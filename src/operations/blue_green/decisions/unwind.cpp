@@ -11,7 +11,7 @@ namespace {
 using api::BlueGreenPhase;
 using api::BlueGreenStatus;
 
-Step take_back(BlueGreenPhase to, std::string reason, std::string message) {
+Step take_back(BlueGreenPhase to, Reason reason, std::string message) {
   Step step;
   step.kind = Step::Kind::TakeBack;
   step.phase = to;
@@ -22,7 +22,7 @@ Step take_back(BlueGreenPhase to, std::string reason, std::string message) {
 
 Step break_glass(const Record& record,
                  const Observation& seen,
-                 std::string reason,
+                 Reason reason,
                  std::string message) {
   Step step = act(Act::EnterBreakGlass, std::move(message));
   step.reason = std::move(reason);
@@ -46,10 +46,7 @@ bool is_early(const BlueGreenStatus& status, const Observation& seen) {
   return status.phase <= BlueGreenPhase::Syncing && !Mesh(status, seen).any_voter(Side::Green);
 }
 
-Step unwind(const Record& record,
-            const Observation& seen,
-            std::string reason,
-            std::string message) {
+Step unwind(const Record& record, const Observation& seen, Reason reason, std::string message) {
   const BlueGreenStatus& status = *record.blue_green;
   const auto phase = *status.phase;
   if (phase <= BlueGreenPhase::Snapshot) {
@@ -66,7 +63,7 @@ Step unwind(const Record& record,
     return *first;
   }
   if (phase == BlueGreenPhase::RollingBack || phase == BlueGreenPhase::RollbackCleanup) {
-    return break_glass(record, seen, std::string(row_of(phase).reason), std::move(message));
+    return break_glass(record, seen, row_of(phase).reason, std::move(message));
   }
   if (is_early(status, seen)) {
     return take_back(BlueGreenPhase::RollbackCleanup, std::move(reason), std::move(message));
@@ -83,7 +80,7 @@ Step unwind(const Record& record,
 Step unwind_if(bool allowed,
                const Record& record,
                const Observation& seen,
-               std::string reason,
+               Reason reason,
                std::string message) {
   if (allowed) {
     return unwind(record, seen, std::move(reason), std::move(message));
