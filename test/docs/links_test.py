@@ -46,13 +46,12 @@ class Links(unittest.TestCase):
                         broken.append(f'{name}: {page} has no heading #{anchor}')
         self.assertEqual(broken, [])
 
-    def test_the_backup_page_has_the_reasons_of_its_job(self):
-        """The plugin sends people there for each."""
-        sources = ('common/sign_in', 'common/leader_search', 'snapshot/snapshot', 'snapshot/snapshot_steps')
-        code = ''.join(pages.text(f'src/job/{name}.cpp') for name in sources)
-        reasons = set(re.findall(r'"((?:[A-Z][a-z]+){2,})"', code))
-        self.assertIn('LoginRefused', reasons)
-        self.assertEqual(reasons - set(re.findall(r'\w+', pages.text('docs/operations/backup.md'))), set())
+    def test_each_operation_links_to_its_reasons(self):
+        """Messages of the operator and the plugin send people to these pages for a reason."""
+        sections = {'backup': 'backups', 'restore': 'restores', 'drills': 'restore-tests',
+                    'rolling-upgrade': 'upgrades', 'blue-green': 'blue-green-upgrades', 'move-in': 'moving-in'}
+        for page, section in sections.items():
+            self.assertIn(f'../reference/reasons.md#{section}', pages.links(f'docs/operations/{page}.md'))
 
     def test_every_page_and_sample_is_found_from_the_readme(self):
         found, left = {START}, [START]

@@ -70,10 +70,10 @@ TEST(ConditionTable, HasARowForEveryReasonThatIsWritten) {
 }
 
 TEST(ConditionTable, EveryReasonThatIsWrittenIsDocumented) {
-  const std::string page = text_of("docs/conditions.md");
+  const std::string page = text_of("docs/reference/reasons.md");
   for (const auto& [reason, file] : written_reasons()) {
     EXPECT_TRUE(std::regex_search(page, std::regex("\\b" + reason + "\\b")))
-        << reason << " of " << file << " is not in docs/conditions.md";
+        << reason << " of " << file << " is not in the reference";
   }
 }
 

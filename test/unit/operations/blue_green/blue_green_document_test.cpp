@@ -133,10 +133,7 @@ std::set<std::string> decided_reasons() {
 }
 
 TEST(BlueGreenPage, SaysWhatToDoForEveryReason) {
-  const std::string text = text_of(kPage);
-  const auto begin = text.find("## It stopped, or waits for a person");
-  ASSERT_NE(begin, std::string::npos);
-  const std::string table = text.substr(begin, text.find("\n## ", begin + 1) - begin);
+  const std::string table = text_of("docs/reference/reasons.md");
   const auto reasons = decided_reasons();
   EXPECT_GT(reasons.size(), 35U) << "the patterns find them";
   for (const auto& reason : reasons) {

@@ -87,7 +87,9 @@ TEST(UpgradePage, ShowsThePhases) { compare("phases", phase_table()); }
 TEST(UpgradePage, ShowsTheChecks) { compare("checks", check_table()); }
 
 TEST(UpgradePage, SaysWhatToDoForEveryReason) {
-  const std::string text = page();
+  std::ostringstream reference;
+  reference << std::ifstream("docs/reference/reasons.md").rdbuf();
+  const std::string text = reference.str();
   std::set<std::string_view> reasons{"ImagePullFailed",
                                      "OperationLockLost",
                                      "StepDownFailed",
@@ -102,12 +104,8 @@ TEST(UpgradePage, SaysWhatToDoForEveryReason) {
     reasons.insert(row.reason);
   }
   reasons.erase("VersionStep");  // never refused
-  const std::string table = text.substr(text.find("| Reason | What you see"));
   for (const std::string_view reason : reasons) {
-    const bool named = table.find(fmt::format("| {} |", reason)) != std::string::npos ||
-                       table.find(fmt::format("| {},", reason)) != std::string::npos ||
-                       table.find(fmt::format(", {} |", reason)) != std::string::npos;
-    EXPECT_TRUE(named) << reason;
+    EXPECT_NE(text.find(fmt::format("**{}**", reason)), std::string::npos) << reason;
     EXPECT_NE(api::find_condition(api::condition::kUpgrading, reason), nullptr) << reason;
     EXPECT_NE(api::find_condition(api::condition::kDegraded, reason), nullptr) << reason;
   }
