@@ -145,8 +145,8 @@ Seeds watched_objects() {
 /// The input is the record before Helm packs it.
 void helm_record(std::string_view bytes) {
   const auto record = base64_encode(base64_encode(plugin::gzip(bytes)));
-  (void)app::keeping(bytes, "Service", "a");
-  (void)app::record_keeping(record, "Service", "a");
+  (void)takeover::keeping(bytes, "Service", "a");
+  (void)takeover::record_keeping(record, "Service", "a");
   if (const auto values = plugin::helm_values({{"data", {{"release", record}}}})) {
     kube::Object made;
     (void)plugin::fates_of_values(*values, "ns", made);

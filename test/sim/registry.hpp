@@ -35,7 +35,7 @@ class Registries : public registry::Checker {
         question.public_key.find(found->second.key) == std::string::npos) {
       co_return make_error(ErrorKind::Forbidden,
                            fmt::format("image {}: it has no cosign signature", question.image),
-                           std::string(registry::kNotSigned));
+                           registry::kNotSigned);
     }
     co_return found->second.digest;
   }

@@ -109,7 +109,7 @@ std::optional<sim::JobOutcome> BackupCommands::outcome_of(const kube::Object& jo
   if (end_ == "badly") {
     report = {.operation = report.operation,
               .failure = job::SnapshotFailure::Storage,
-              .reason = reason_,
+              .reason = Reason::from_text(reason_),
               .message = "The object store does not take it."};
   }
   const bool good = end_ == "well" || end_ == "slowly" || end_ == "at-once";

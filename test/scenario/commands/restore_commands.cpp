@@ -43,7 +43,7 @@ job::RestoreReport report_of(const kube::Object& job,
   job::RestoreReport report;
   report.operation = variable(job, "RESTORE_REQUEST_UID");
   report.failure = failure;
-  report.reason = std::move(reason);
+  report.reason = Reason::from_text(reason);
   report.message = std::move(message);
   report.key = variable(job, "RESTORE_KEY");
   return report;

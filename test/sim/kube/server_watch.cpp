@@ -51,7 +51,7 @@ Result<std::optional<WatchEvent>> ServerWatch::poll(std::uint64_t horizon) {
   const auto end = std::min(horizon, store_.revision());
   while (position_ < end) {
     if (position_ < store_.oldest()) {
-      return make_error(ErrorKind::Gone, "too old resource version", "Expired");
+      return make_error(ErrorKind::Gone, "too old resource version", Reason::from_text("Expired"));
     }
     auto event = event_of(*store_.change(++position_));
     if (event) {

@@ -71,7 +71,7 @@ BlueGreenStatus full() {
   status.waiting_reason = "LeaderUnknown";
   status.waiting_since = kStart + seconds(67);
   status.checks = {{"Quorum", CheckVerdict::Passed, ""}};
-  status.failure = UpgradeFailure{"JobFailed", "It failed.", kStart};
+  status.failure = UpgradeFailure{Reason::from_text("JobFailed"), "It failed.", kStart};
   status.failed_target = FailedTarget{
       "2.7.1", "openbao:2.7.1", "430e99cd8243bf2e", "GreenPodBroken", "It crashes.", kStart};
   status.retired = {{"", "2.5.0", "openbao:2.5.0", 3, kStart, kStart + hours(24)},

@@ -9,7 +9,8 @@ namespace baokeeper::api {
 namespace conditions_test {
 
 Condition available(ConditionStatus status, const char* reason) {
-  return {.type = "Available", .status = status, .reason = reason, .message = "m"};
+  return {
+      .type = "Available", .status = status, .reason = Reason::from_text(reason), .message = "m"};
 }
 
 TEST(Conditions, TransitionTimeFollowsTheStatusAlone) {
@@ -33,7 +34,7 @@ TEST(Conditions, AMissingTransitionTimeIsFilledIn) {
 TEST(Conditions, StaySortedAndUnique) {
   std::vector<Condition> list;
   for (const char* type : {"Sealed", "Available", "Paused", "Available"}) {
-    set_condition(list, {.type = type, .reason = "R"}, 1, "t");
+    set_condition(list, {.type = type, .reason = Reason::from_text("R")}, 1, "t");
   }
   ASSERT_EQ(list.size(), 3U);
   EXPECT_EQ(list[0].type, "Available");
@@ -46,7 +47,11 @@ TEST(Conditions, StaySortedAndUnique) {
 TEST(Conditions, SurviveJson) {
   std::vector<Condition> list;
   set_condition(list, available(ConditionStatus::Unknown, "Paused"), 4, "2026-11-23T03:24:00Z");
-  set_condition(list, {.type = "Paused", .status = ConditionStatus::True, .reason = "P"}, 4, "t");
+  set_condition(
+      list,
+      {.type = "Paused", .status = ConditionStatus::True, .reason = Reason::from_text("P")},
+      4,
+      "t");
   EXPECT_EQ(parse_conditions(to_json(list)), list);
 }
 

@@ -142,11 +142,23 @@ INSTANTIATE_TEST_SUITE_P(
 
 RestoreTestStatus full_status() {
   const WallTime start{seconds(1'790'000'000)};
-  Condition passed{"Passed", ConditionStatus::True, "Passed", "It was.", 3, "2027-01-15T08:00:00Z"};
+  Condition passed{"Passed",
+                   ConditionStatus::True,
+                   Reason::from_text("Passed"),
+                   "It was.",
+                   3,
+                   "2027-01-15T08:00:00Z"};
   return {
       .active =
           ActiveRestoreTest{"drill", "c-drill-1", "u", "k.snap", "sha256:x", 5, "id", "2", start},
-      .last = LastRestoreTest{"c-drill-0", "drill", "k.snap", "sha256:y", true, "R", "M.", start},
+      .last = LastRestoreTest{"c-drill-0",
+                              "drill",
+                              "k.snap",
+                              "sha256:y",
+                              true,
+                              Reason::from_text("R"),
+                              "M.",
+                              start},
       .last_success = start + seconds(1),
       .last_scheduled = start + seconds(2),
       .last_backup_count = 4,

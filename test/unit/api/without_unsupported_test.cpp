@@ -24,7 +24,7 @@ TEST(WithoutUnsupported, KeepsTheRestOfTheSpec) {
                   "headers": {"X-A": ["b"]}, "authMethod": {"type": "userpass"}}]}})");
   auto problems = validate(asked);
   ASSERT_EQ(problems.size(), 1U);
-  problems.push_back({"spec.selfInit.requests[0].headers", std::string(kFieldNotSupported), ""});
+  problems.push_back({"spec.selfInit.requests[0].headers", kFieldNotSupported, ""});
   const auto rest = without_unsupported(asked, problems);
   ASSERT_TRUE(rest);
   EXPECT_FALSE(kube::object_at(*rest, {"resources"}).contains("claims"));
@@ -36,7 +36,7 @@ TEST(WithoutUnsupported, KeepsTheRestOfTheSpec) {
 
 TEST(WithoutUnsupported, IsNothingWhereServersWouldGetOtherCertificates) {
   const auto asked = cluster("{}");
-  const std::string reason(kFieldNotSupported);
+  const Reason reason(kFieldNotSupported);
   EXPECT_TRUE(without_unsupported(asked, {{"spec.resources.claims", reason, ""}}));
   EXPECT_FALSE(without_unsupported(asked, {{"spec.tls.mode", reason, ""}}));
   EXPECT_FALSE(without_unsupported(asked, {{"spec.unseal.type", reason, ""}}));

@@ -21,7 +21,8 @@ TEST(Error, EveryKindHasItsOwnName) {
 
 TEST(Error, ShowsItsReasonOrItsKind) {
   EXPECT_EQ(make_error(ErrorKind::Sealed, "it is sealed").shown_reason(), "Sealed");
-  EXPECT_EQ(make_error(ErrorKind::Sealed, "it is sealed", "GreenSealed").shown_reason(),
+  EXPECT_EQ(make_error(ErrorKind::Sealed, "it is sealed", Reason::from_text("GreenSealed"))
+                .shown_reason(),
             "GreenSealed");
 }
 

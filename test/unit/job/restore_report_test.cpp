@@ -73,7 +73,7 @@ TEST(RestoreReport, ExitCodesAreThoseOfTheApi) {
 TEST(RestoreReport, FitsHoweverMuchThereIsToSay) {
   auto report = failure(RestoreFailure::Unknown);
   report.operation = std::string(64, '\x01');
-  report.reason = std::string(64, 'R');
+  report.reason = baokeeper::Reason::from_text(std::string(64, 'R'));
   report.message = std::string(5000, '\x01');
   report.key = std::string(1024, '"');
   report.target = std::string(253, 'p');

@@ -54,7 +54,7 @@ TEST(SnapshotReport, ExitCodesAreThoseOfTheApi) {
 TEST(SnapshotReport, FitsHoweverMuchThereIsToSay) {
   auto report = success();
   report.operation = std::string(500, '\x01');
-  report.reason = std::string(500, 'R');
+  report.reason = baokeeper::Reason::from_text(std::string(500, 'R'));
   report.message = std::string(5000, '\x01');
   report.retention_problem = std::string(5000, '\x01');
   report.key = std::string(1024, '"');

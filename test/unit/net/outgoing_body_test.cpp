@@ -131,7 +131,9 @@ TEST_F(OutgoingBodyTest, InMemoryIsSentWholeOverTls) {
 }
 
 TEST_F(OutgoingBodyTest, AnErrorOfItsSourceBreaksOffAndComesBack) {
-  Pieces body({std::string("one "), make_error(ErrorKind::Malformed, "bad", "Mine")}, std::nullopt);
+  Pieces body(
+      {std::string("one "), make_error(ErrorKind::Malformed, "bad", Reason::from_text("Mine"))},
+      std::nullopt);
   const auto response = send(serve(echo), body, options());
   ASSERT_FALSE(response.ok());
   EXPECT_EQ(response.error().reason, "Mine");

@@ -152,8 +152,8 @@ TEST_F(AzureTest, SomebodyElsesBlobStays) {
 }
 
 TEST_F(AzureTest, ContentThatEndsInAnErrorBecomesNoBlob) {
-  const auto stored =
-      put(std::string(2 * kPart, 'x'), make_error(ErrorKind::Malformed, "bad", "Mine"));
+  const auto stored = put(std::string(2 * kPart, 'x'),
+                          make_error(ErrorKind::Malformed, "bad", Reason::from_text("Mine")));
   EXPECT_EQ(stored.error().reason, "Mine");
   EXPECT_TRUE(blobs_.empty());
 }

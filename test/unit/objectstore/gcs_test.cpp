@@ -307,7 +307,8 @@ TEST_F(GcsTest, AnObjectThatIsNotWhatWasSentIsTakenAway) {
 
 TEST_F(GcsTest, ContentThatEndsInAnErrorNeverAppears) {
   for (const std::size_t size : {std::size_t{10}, 2 * kPart}) {
-    const auto stored = put(content(size), make_error(ErrorKind::Malformed, "bad", "Mine"));
+    const auto stored =
+        put(content(size), make_error(ErrorKind::Malformed, "bad", Reason::from_text("Mine")));
     EXPECT_EQ(stored.error().reason, "Mine");
     EXPECT_FALSE(object_);
   }

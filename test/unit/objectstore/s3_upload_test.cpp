@@ -106,7 +106,8 @@ TEST_F(S3UploadTest, AnUploadThatIsStillBusyIsTakenBackOnceMore) {
 TEST_F(S3UploadTest, ContentThatEndsInAnErrorIsTakenBack) {
   for (const std::size_t size : {std::size_t{0}, std::size_t{10}, large_.size()}) {
     const auto stored =
-        put(large_.substr(0, size), make_error(ErrorKind::Malformed, "no snapshot", "Mine"));
+        put(large_.substr(0, size),
+            make_error(ErrorKind::Malformed, "no snapshot", Reason::from_text("Mine")));
     ASSERT_FALSE(stored.ok());
     EXPECT_EQ(stored.error().reason, "Mine");
     expect_nothing_left();

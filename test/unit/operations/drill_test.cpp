@@ -402,10 +402,10 @@ TEST_F(Drill, AWithdrawnGoodOneIsNotKept) {
 TEST_F(Drill, LongWordsAreCutAtACharacter) {
   run();
   seen.restore.end = End::Failed;
-  seen.restore.reason = std::string(100, 'R');
+  seen.restore.reason = Reason::from_text(std::string(100, 'R'));
   seen.restore.message = std::string(508, 'x') + "äöü and more";
   take();
-  EXPECT_EQ(test().last->reason.size(), 64U);
+  EXPECT_EQ(test().last->reason.text().size(), 64U);
   EXPECT_LE(test().last->message.size(), 512U);
   EXPECT_TRUE(test().last->message.ends_with("x..."));
 }

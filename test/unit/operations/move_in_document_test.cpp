@@ -68,7 +68,7 @@ TEST(MoveInPage, ShowsTheChecks) { compare("checks", check_table()); }
 TEST(MoveInChecks, HaveReasonsThatConditionsKnowAndNamesThatSpecMaySkip) {
   const auto& skippable = api::overridable_upgrade_checks();
   for (const CheckRow& row : checks()) {
-    EXPECT_NE(api::find_condition(api::condition::kDegraded, row.reason), nullptr) << row.reason;
+    EXPECT_TRUE(Reason::from_text(row.reason).appears_under("Degraded=True")) << row.reason;
     EXPECT_EQ(std::ranges::count(skippable, row.name) > 0, row.overridable) << row.name;
   }
 }

@@ -292,7 +292,7 @@ CORO_TEST_F(ControllerTest, CountsWhatControllerRuntimeCounts) {
       case 2:
         return Requeue::after(0s);
       case 3:
-        return make_error(ErrorKind::Sealed, "sealed", "GreenSealed");
+        return make_error(ErrorKind::Sealed, "sealed", Reason::from_text("GreenSealed"));
       default:
         return Requeue::done();
     }

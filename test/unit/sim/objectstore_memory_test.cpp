@@ -58,7 +58,8 @@ CORO_TEST_F(MemoryStoreTest, KeepsWhatIsPut) {
 }
 
 CORO_TEST_F(MemoryStoreTest, ContentThatEndsInAnErrorNeverAppears) {
-  Pieces content({std::string("one "), make_error(ErrorKind::Malformed, "not a snapshot", "Bad")});
+  Pieces content({std::string("one "),
+                  make_error(ErrorKind::Malformed, "not a snapshot", Reason::from_text("Bad"))});
   const auto stored = co_await store.put_stream("a/b", content, {});
   CO_ASSERT_FALSE(stored.ok());
   EXPECT_EQ(stored.error().reason, "Bad");

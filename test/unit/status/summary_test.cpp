@@ -118,7 +118,8 @@ TEST(Summary, SaysOnceWhereToLookIfTroubleLasts) {
 
 TEST(Summary, EveryProblemIsShown) {
   Facts facts = running();
-  facts.problems = {{"UnsealKeyMissing", "Put it back.", true}, {"B", "b", false}};
+  facts.problems = {{"UnsealKeyMissing", "Put it back.", true},
+                    {Reason::from_text("B"), "b", false}};
   const auto degraded = condition(summarize(cluster(), facts, kNow), "Degraded");
   EXPECT_EQ(degraded.reason, "UnsealKeyMissing");
   EXPECT_EQ(degraded.message, "Put it back. Also B: b.");
@@ -338,7 +339,7 @@ TEST(WorkloadStatus, RoundTrip) {
   status.self_init_attempts = 3;
   status.self_init_applied = api::SelfInitRecord{"h", true, true, "a"};
   status.autopilot_hash = "a";
-  status.last_error = LastError{"R", "m", "t3"};
+  status.last_error = LastError{Reason::from_text("R"), "m", "t3"};
   EXPECT_EQ(parse_workload_status(to_json(status)), status);
   EXPECT_EQ(parse_workload_status(kube::Object{}), WorkloadStatus{});
 }

@@ -177,7 +177,7 @@ inline Record in(BlueGreenPhase phase, const Observation& seen) {
     Step step;
     step.kind = Step::Kind::TakeBack;
     step.phase = phase;
-    step.reason = "JobFailed";
+    step.reason = Reason::from_text("JobFailed");
     step.message = "A Job failed.";
     return after(record, step, healthy());
   }

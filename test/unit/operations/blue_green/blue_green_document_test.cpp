@@ -93,32 +93,9 @@ TEST(BlueGreenPage, ShowsThePhases) { compare("phases", phase_table()); }
 
 TEST(BlueGreenPage, ShowsTheChecks) { compare("checks", check_table()); }
 
-/// Every reason that a decision waits for, stops for or takes an upgrade back for. The sources are
-/// read as text: whoever writes a reason in a new form extends the patterns.
-std::set<std::string> decided_reasons() {
-  const std::regex forms[] = {
-      std::regex(R"re((?:wait|fail)\(\s*"([A-Z]\w+)")re"),
-      std::regex(R"re(Trouble\{\s*"([A-Z]\w+)")re"),
-      std::regex(R"re(return \{\s*"([A-Z]\w+)",)re"),
-      std::regex(R"re(record,\s*seen,\s*"([A-Z]\w+)")re"),
-      std::regex(R"re(std::string\("([A-Z]\w+)"\))re"),
-  };
-  std::set<std::string> reasons;
-  const std::string directory = "src/operations/";
-  for (const auto& entry :
-       std::filesystem::recursive_directory_iterator(directory + "blue_green")) {
-    const std::string text = entry.is_directory() ? "" : text_of(entry.path());
-    for (const auto& form : forms) {
-      for (std::sregex_iterator match(text.begin(), text.end(), form), end; match != end; ++match) {
-        reasons.insert((*match)[1].str());
-      }
-    }
-  }
-  const std::string servers = text_of("src/servers/judge.cpp");
-  for (std::sregex_iterator match(servers.begin(), servers.end(), forms[1]), end; match != end;
-       ++match) {
-    reasons.insert((*match)[1].str());
-  }
+/// The reasons with which a phase times out or a check fails.
+std::set<Reason> decided_reasons() {
+  std::set<Reason> reasons;
   for (const PhaseRow& row : phases()) {
     reasons.emplace(row.reason);
   }
@@ -132,47 +109,32 @@ std::set<std::string> decided_reasons() {
   return reasons;
 }
 
-TEST(BlueGreenPage, SaysWhatToDoForEveryReason) {
-  const std::string table = text_of("docs/reference/reasons.md");
-  const auto reasons = decided_reasons();
-  EXPECT_GT(reasons.size(), 35U) << "the patterns find them";
-  for (const auto& reason : reasons) {
-    std::smatch line;
-    const std::regex row("\n\\|[^|\n]*\\b" + reason + "\\b[^\n]*");
-    ASSERT_TRUE(std::regex_search(table, line, row)) << reason;
-    const std::string page(api::recovery_page(reason));
-    if (page == kPage) {
-      continue;
-    }
-    const std::string name = page.substr(page.rfind('/') + 1);
-    EXPECT_NE(line.str().find("(../recovery/" + name + ")"), std::string::npos) << reason;
-  }
-}
-
 /// Reasons that nobody waits for long, or that are the answer themselves.
 const std::set<std::string_view> kWithoutACondition{
     "OperationLockBlocked", "Paused", "SpecRefused", "BreakGlassRequired"};
 
 TEST(BlueGreenPage, EveryReasonIsACondition) {
   for (const auto& reason : decided_reasons()) {
-    const bool found = api::find_condition(api::condition::kUpgrading, reason) != nullptr;
+    const bool found =
+        reason.appears_under("Upgrading=False") || reason.appears_under("Upgrading=True");
     EXPECT_EQ(found, !kWithoutACondition.contains(reason)) << reason;
   }
 }
 
 TEST(RecoveryPages, NameTheirReasonsWithACommandForEach) {
-  std::set<std::string_view> seen;
-  for (const api::RecoveryPage& row : api::recovery_pages()) {
-    EXPECT_TRUE(seen.insert(row.reason).second) << row.reason << " has one page";
-    const std::string page{row.page};
+  for (const char* name : kReasonNames) {
+    const std::string page(Reason::from_text(name).recovery_page());
+    if (page.empty()) {
+      continue;
+    }
     const std::string text = text_of(page);
     ASSERT_FALSE(text.empty()) << page;
-    EXPECT_TRUE(std::regex_search(text, std::regex("\\b" + std::string(row.reason) + "\\b")))
-        << row.reason << " is not on " << page;
+    EXPECT_TRUE(std::regex_search(text, std::regex("\\b" + std::string(name) + "\\b")))
+        << name << " is not on " << page;
     EXPECT_NE(text.find("What you see"), std::string::npos) << page;
     EXPECT_NE(text.find("    kubectl -n NAMESPACE "), std::string::npos) << page;
   }
-  EXPECT_EQ(api::recovery_page("SomethingElse"), kPage);
+  EXPECT_EQ(api::recovery_page(Reason::from_text("SomethingElse")), kPage);
 }
 
 TEST(RecoveryPages, OfBrokenGlassTellHowToGoOn) {

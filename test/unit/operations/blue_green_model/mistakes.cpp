@@ -14,7 +14,7 @@ Step take_back(BlueGreenPhase to, std::string reason) {
   Step step;
   step.kind = Step::Kind::TakeBack;
   step.phase = to;
-  step.reason = std::move(reason);
+  step.reason = Reason::from_text(reason);
   return step;
 }
 

@@ -33,19 +33,20 @@ inline job::Submission submission_of(job::RestoreFailure failure) {
 }
 
 inline job::RestoreReport report(job::RestoreFailure failure) {
-  job::RestoreReport made{.operation = kRestoreUid,
-                          .failure = failure,
-                          .reason = failure == job::RestoreFailure::None ? "" : "Because",
-                          .message = "Words of the Job.",
-                          .submission = submission_of(failure),
-                          .verified = failure == job::RestoreFailure::None,
-                          .target = "c-0",
-                          .key = "a/b.snap",
-                          .digest = "sha256:" + std::string(64, 'a'),
-                          .size = 100,
-                          .cluster_id = "id",
-                          .version = "2.6.2",
-                          .snapshot_version = "2.6.2"};
+  job::RestoreReport made{
+      .operation = kRestoreUid,
+      .failure = failure,
+      .reason = failure == job::RestoreFailure::None ? Reason() : Reason::from_text("Because"),
+      .message = "Words of the Job.",
+      .submission = submission_of(failure),
+      .verified = failure == job::RestoreFailure::None,
+      .target = "c-0",
+      .key = "a/b.snap",
+      .digest = "sha256:" + std::string(64, 'a'),
+      .size = 100,
+      .cluster_id = "id",
+      .version = "2.6.2",
+      .snapshot_version = "2.6.2"};
   if (made.submission == job::Submission::NotSent) {
     made.message += " Nothing was sent.";
   }

@@ -106,8 +106,8 @@ TEST(UpgradePage, SaysWhatToDoForEveryReason) {
   reasons.erase("VersionStep");  // never refused
   for (const std::string_view reason : reasons) {
     EXPECT_NE(text.find(fmt::format("**{}**", reason)), std::string::npos) << reason;
-    EXPECT_NE(api::find_condition(api::condition::kUpgrading, reason), nullptr) << reason;
-    EXPECT_NE(api::find_condition(api::condition::kDegraded, reason), nullptr) << reason;
+    EXPECT_TRUE(Reason::from_text(reason).appears_under("Upgrading=False")) << reason;
+    EXPECT_TRUE(Reason::from_text(reason).appears_under("Degraded=True")) << reason;
   }
 }
 

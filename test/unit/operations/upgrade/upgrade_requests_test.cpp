@@ -18,7 +18,8 @@ api::OperationLock backup_lock() {
 /// An upgrade that stopped in Pods, its lock released.
 Record stopped(const Observation& seen, const std::string& reason = "PodNotReady") {
   Record record = running(seen, UpgradePhase::Pods);
-  record.upgrade->failure = api::UpgradeFailure{reason, "It stopped.", kNow - minutes(9)};
+  record.upgrade->failure =
+      api::UpgradeFailure{Reason::from_text(reason), "It stopped.", kNow - minutes(9)};
   record.lock.reset();
   return record;
 }

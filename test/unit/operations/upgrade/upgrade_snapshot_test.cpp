@@ -54,7 +54,7 @@ class Snapshot : public testing::Test {
     job::SnapshotReport report;
     report.operation = record.upgrade->operation_id;
     report.failure = failure;
-    report.reason = failure == job::SnapshotFailure::None ? "" : "StoreFull";
+    report.reason = failure == job::SnapshotFailure::None ? Reason() : Reason("StoreFull");
     report.message = "The store is full.";
     report.key = kept().key;
     report.size = 17400;
