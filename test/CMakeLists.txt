@@ -57,9 +57,8 @@ target_sources(objectstore_test PRIVATE unit/objectstore/fake_s3.cpp unit/object
 # Retention is tried against the same bucket.
 target_sources(job_test PRIVATE unit/objectstore/fake_s3.cpp unit/objectstore/real_time.cpp)
 
-# Debian's interpreter: dev/setup installs the modules that tests import (python3-yaml,
-# python3-prometheus-client) for this one, and another python3 may come first in PATH.
-set(Python3_EXECUTABLE /usr/bin/python3)
+# With this interpreter, tests find the packages of the tree.
+set(Python3_EXECUTABLE ${CMAKE_SOURCE_DIR}/dev/python)
 find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 # Under sanitizers run what dev/test runs under them; the contracts can be built by name.

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """What Argo CD shows for a cluster: its health check, run by a real Lua on objects as they come."""
 
 import json

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The plugin's completion scripts, loaded by the shells that they are for.
 
 usage: completion_test.py PLUGIN

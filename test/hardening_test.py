@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The program that ships has the hardening that docs/security.md names. It is built first if need be.
 
 usage: hardening_test.py [PROGRAM]

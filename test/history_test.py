@@ -1,12 +1,8 @@
-#!/usr/bin/env python3
 """The check of the chaos story finds each kind of mistake, and nothing in a right history."""
 
-import sys
 import unittest
-from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "dev"))
-from stage.history import Write, mistakes
+from dev.stage.clients.history import Write, mistakes
 
 
 class History(unittest.TestCase):

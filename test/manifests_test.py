@@ -1,7 +1,6 @@
-#!/usr/bin/python3
 """What the chart and config/ promise: the same objects, least rights, safe pods, known values.
 
-usage: test/manifests_test.py [unittest arguments]
+usage: dev/python test/manifests_test.py [unittest arguments]
 
 Rendering needs helm, and kustomize needs kubectl, from PATH or from $CLUSTER_CACHE
 (`dev/cluster/build helm kube` puts them there). Without them those tests are skipped, and the exit
@@ -267,7 +266,7 @@ class Rights(unittest.TestCase):
             "customresourcedefinitions": {"get"},
             "leases": {"get", "watch", "create", "patch"},
             "secrets": {"get", "create", "patch", "delete"},
-            # On OpenShift a patch of the owner needs `delete`, too (test/e2e/openshift_test.py).
+            # On OpenShift a patch of the owner needs `delete`, too (test/e2e/platforms/openshift_test.py).
             "serviceaccounts": {"get", "list", "watch", "create", "patch", "delete"},
             "roles": {"get", "list", "watch", "create", "patch", "delete"},
             "networkpolicies": {"get", "list", "watch", "create", "patch", "delete"},

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Every preset compiles on a machine with a compiler cache and on one without, where dev/build uses precompiled headers.
 
 A precompiled header fits only the options that it was made with. So each preset is configured by dev/build itself, and
@@ -14,7 +13,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from style.verdicts import Verdict, version
+from test.style.verdicts import Verdict, version
 
 ROOT = Path(__file__).resolve().parents[1]
 

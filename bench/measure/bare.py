@@ -7,7 +7,7 @@ import io
 import re
 import time
 
-from stage import ROOT
+from dev import ROOT
 
 
 def _floor():

@@ -5,10 +5,12 @@ import statistics
 import subprocess
 import time
 
-from stage import ROOT, audit, blue_green, installation, self_init
-from stage.cluster import NEWER_VERSION, VERSION, Cluster
-from stage.waiting import until
-from stage.writer import Writer
+from dev import ROOT
+from dev.stage import installation
+from dev.stage.clients import audit, blue_green, self_init
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION, Cluster
+from dev.stage.clients.writer import Writer
+from dev.stage.waiting import until
 
 NAMESPACE = "bench-blue-green"
 RUNS = 5

@@ -9,8 +9,9 @@ import tempfile
 import time
 from pathlib import Path
 
-from stage import api, sandbox
-from stage.cluster import NEWER_VERSION, manifest
+from dev.stage.clients import api
+from dev.stage.clients.cluster import NEWER_VERSION, manifest
+from dev.stage.services import sandbox
 
 from . import scale
 from .crowd import Operator

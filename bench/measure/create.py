@@ -3,10 +3,11 @@
 import statistics
 import time
 
-from stage import CLUSTER_DIR, api, audit, installation
-from stage.changes import Changes
-from stage.cluster import Cluster
-from stage.waiting import until
+from dev.stage import CLUSTER_DIR, installation
+from dev.stage.clients import api, audit
+from dev.stage.clients.changes import Changes
+from dev.stage.clients.cluster import Cluster
+from dev.stage.waiting import until
 
 from . import bare
 

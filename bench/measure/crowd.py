@@ -7,10 +7,11 @@ import queue
 import time
 import urllib.request
 
-from stage import api, sandbox, versitygw
-from stage.cluster import manifest
-from stage.waiting import until
-from stage.watching import Watch
+from dev.stage.clients import api
+from dev.stage.clients.cluster import manifest
+from dev.stage.clients.watching import Watch
+from dev.stage.services import sandbox, versitygw
+from dev.stage.waiting import until
 
 IN_A_NAMESPACE = 10
 BATCH = 100

@@ -3,10 +3,11 @@
 import statistics
 import time
 
-from stage import api, installation
-from stage.cluster import Cluster
-from stage.waiting import until
-from stage.writer import Writer
+from dev.stage import installation
+from dev.stage.clients import api
+from dev.stage.clients.cluster import Cluster
+from dev.stage.clients.writer import Writer
+from dev.stage.waiting import until
 
 NAMESPACE = "bench-failover"
 RUNS = 5

@@ -4,10 +4,11 @@ import concurrent.futures
 import threading
 import time
 
-from stage import api, audit, node, installation
-from stage.cluster import manifest
-from stage.waiting import until
-from stage.watching import Watch
+from dev.stage import installation, node
+from dev.stage.clients import api, audit
+from dev.stage.clients.cluster import manifest
+from dev.stage.clients.watching import Watch
+from dev.stage.waiting import until
 
 NAMESPACE = "bench-fleet"
 QUIET_SECONDS = 5

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Answers as a store of S3 does, over TLS, and forgets what it is sent: what a store on another machine
 costs this one. Knows what an upload in parts needs, and no more.
 

@@ -3,9 +3,10 @@
 import statistics
 import time
 
-from stage import api, node, installation
-from stage.cluster import Cluster
-from stage.waiting import until
+from dev.stage import installation, node
+from dev.stage.clients import api
+from dev.stage.clients.cluster import Cluster
+from dev.stage.waiting import until
 
 NAMESPACE = "bench-handover"
 CLEAN_RUNS, KILLED_RUNS = 5, 3

@@ -3,8 +3,10 @@
 import re
 import subprocess
 
-from stage import ROOT, api, audit, node, installation
-from stage.waiting import until
+from dev import ROOT
+from dev.stage import installation, node
+from dev.stage.clients import api, audit
+from dev.stage.waiting import until
 
 from . import fleet, same_requests
 

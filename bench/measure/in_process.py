@@ -3,7 +3,7 @@
 import json
 import subprocess
 
-from stage import ROOT
+from dev import ROOT
 
 
 def run(program, table):

@@ -2,8 +2,9 @@
 
 import contextlib
 
-from stage import api, installation
-from stage.waiting import until
+from dev.stage import installation
+from dev.stage.clients import api
+from dev.stage.waiting import until
 
 PREFIX = "bench-"
 

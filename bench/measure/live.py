@@ -5,8 +5,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "dev"))
-from sandbox import space, world  # noqa: E402
+from dev.sandbox import space, world
 
 RUNS = 3
 HERE = Path(__file__).resolve().parent

@@ -1,12 +1,9 @@
 """Prints the seconds from the manifest to three voting servers, in the sandbox; then the phase's."""
 
-import sys
 import time
-from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "dev"))
-from sandbox import world
-from stage.cluster import Cluster
+from dev.sandbox import world
+from dev.stage.clients.cluster import Cluster
 
 
 def main():

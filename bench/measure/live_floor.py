@@ -8,14 +8,11 @@ import json
 import os
 import ssl
 import subprocess
-import sys
 import time
-from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "dev"))
-from sandbox import DATA, HOSTS, images, network, world
-from sandbox.container import Container
-from stage.cluster import VERSION
+from dev.sandbox import DATA, HOSTS, images, network, world
+from dev.sandbox.container import Container
+from dev.stage.clients.cluster import VERSION
 
 CONFIG = """
 api_addr = "https://{name}:8200"

@@ -9,8 +9,11 @@ import threading
 import time
 from pathlib import Path
 
-from stage import ROOT, api, node, sandbox
-from stage.waiting import until
+from dev import ROOT
+from dev.stage import node
+from dev.stage.clients import api
+from dev.stage.services import sandbox
+from dev.stage.waiting import until
 
 from . import picture, scale
 from .crowd import Crowd, Operator, place

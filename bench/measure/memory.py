@@ -2,8 +2,9 @@
 
 import time
 
-from stage import api, installation, node
-from stage.waiting import until
+from dev.stage import installation, node
+from dev.stage.clients import api
+from dev.stage.waiting import until
 
 from . import fleet
 

@@ -1,6 +1,6 @@
 """reconcile: what one pass and one cached object cost; no node needed."""
 
-from measure import in_process
+from bench.measure import in_process
 
 NAMES = {
     "fixed_point": "pass at the fixed point",

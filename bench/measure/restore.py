@@ -3,10 +3,11 @@
 import statistics
 import time
 
-from stage import api, audit, backing_up, installation, restoring, self_init
-from stage.cluster import Cluster
-from stage.waiting import until
-from stage.writer import Writer
+from dev.stage import installation
+from dev.stage.clients import api, audit, backing_up, restoring, self_init
+from dev.stage.clients.cluster import Cluster
+from dev.stage.clients.writer import Writer
+from dev.stage.waiting import until
 
 NAMESPACE = "bench-restore"
 RUNS = 3

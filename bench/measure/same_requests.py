@@ -7,8 +7,8 @@ import json
 import multiprocessing
 import time
 
-from stage import api
-from stage.cluster import OWNED_KINDS, manifest
+from dev.stage.clients import api
+from dev.stage.clients.cluster import OWNED_KINDS, manifest
 
 CLIENTS = 4
 OPERATOR = "baokeeper-workload"

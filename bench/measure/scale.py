@@ -5,7 +5,10 @@ import tempfile
 import time
 from pathlib import Path
 
-from stage import ROOT, api, node, phase, sandbox
+from dev import ROOT
+from dev.stage import node, phase
+from dev.stage.clients import api
+from dev.stage.services import sandbox
 
 from . import fleet
 

@@ -5,7 +5,7 @@ import shutil
 import subprocess
 import time
 
-from stage import ROOT
+from dev import ROOT
 
 MIB = 1024 * 1024
 CHANGED = "src/workload/reconcile.cpp"

@@ -6,8 +6,9 @@ import statistics
 import subprocess
 import sys
 
-from measure import in_process
-from stage import ROOT, bao_group, versitygw
+from bench.measure import in_process
+from dev import ROOT
+from dev.stage.services import bao_group, versitygw
 
 # What a server sends was up to 158 MB/s where that was measured; the check must not be what waits.
 TIMES_SHA256 = 4

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """A snapshot of a gibibyte from a real OpenBao, in turn by curl into a file, by `baokeeper job snapshot`
 into a real store beside it, and by that into one that costs this machine nothing. Runs alone
 (dev/stage/alone.py) and prints JSON.
@@ -18,9 +17,8 @@ import tempfile
 import threading
 import time
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "dev"))
-from stage import alone, bao_group, versitygw  # noqa: E402
+from dev.stage import alone
+from dev.stage.services import bao_group, versitygw
 
 VERSION = "2.7.2"
 MIB = 1 << 20

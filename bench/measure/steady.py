@@ -2,10 +2,11 @@
 
 import time
 
-from stage import api, audit, installation
-from stage.changes import Changes
-from stage.cluster import Cluster
-from stage.waiting import until
+from dev.stage import installation
+from dev.stage.clients import api, audit
+from dev.stage.clients.changes import Changes
+from dev.stage.clients.cluster import Cluster
+from dev.stage.waiting import until
 
 NAMESPACE = "bench-steady"
 READY, NOT_READY = 3, 5

@@ -3,7 +3,8 @@
 import dataclasses
 import json
 
-from stage import ROOT, results
+from dev import ROOT
+from dev.stage import results
 
 DIRECTORY = ROOT / "bench" / "results"
 # As in the table of what is promised; what is measured in one process comes last.

@@ -3,16 +3,18 @@
 import statistics
 import time
 
-from stage import api, audit, installation, upgrading
-from stage.cluster import NEWER_VERSION, VERSION, Cluster
-from stage.waiting import until
-from stage.writer import Writer
+from dev.stage import installation
+from dev.stage.clients import api, audit, upgrading
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION, Cluster
+from dev.stage.clients.writer import Writer
+from dev.stage.waiting import until
 
 from . import bare
 
 NAMESPACE = "bench-upgrade"
 IN_PLACE_RUNS, REPLACE_RUNS, HAND_OVERS = 5, 2, 3
-# The server's own worst (openbao-facts §7: the winner of an election that unsealed late), plus 0.3 s.
+# Without any operator, OpenBao took no writes for up to 4.48 s when the winner of an election had unsealed late.
+# The operator may add 0.3 s.
 WORST_GAP_SECONDS = 4.48 + 0.3
 # Raft lets nobody lead twice within ten seconds of a step-down.
 AFTER_STEP_DOWN_SECONDS = 13

@@ -5,9 +5,11 @@ import threading
 import time
 from pathlib import Path
 
-from stage import api, node, phase, sandbox, upgrading
-from stage.cluster import NEWER_VERSION, VERSION, manifest
-from stage.watching import Watch
+from dev.stage import node, phase
+from dev.stage.clients import api, upgrading
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION, manifest
+from dev.stage.clients.watching import Watch
+from dev.stage.services import sandbox
 
 TOGETHER = 20
 REPAIR_PAUSE_SECONDS = 0.1

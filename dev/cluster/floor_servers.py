@@ -12,7 +12,7 @@ import subprocess
 import threading
 import time
 
-from cluster_api import MERGE_PATCH, STRATEGIC_PATCH, Connection
+from dev.cluster.cluster_api import MERGE_PATCH, STRATEGIC_PATCH, Connection
 
 NAMESPACE = "floor"
 STATEFULSETS = f"/apis/apps/v1/namespaces/{NAMESPACE}/statefulsets"

@@ -2,7 +2,7 @@
 
 import shutil
 
-from stage import CLUSTER_CACHE
+from dev.stage import CLUSTER_CACHE
 
 from . import DATA
 

@@ -4,7 +4,8 @@ import contextlib
 import threading
 import time
 
-from stage import NODE_ADDRESS, api
+from dev.stage import NODE_ADDRESS
+from dev.stage.clients import api
 
 from . import DATA
 from .container import ANY_USER, Container

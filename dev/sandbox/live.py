@@ -4,8 +4,11 @@ import contextlib
 import sys
 import time
 
-from stage import ROOT, STATE, api, scenes, self_init, showing
-from stage.cluster import NEWER_VERSION, VERSION, Cluster
+from dev import ROOT
+from dev.stage import STATE
+from dev.stage.clients import api, self_init
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION, Cluster
+from dev.stage.demo import scenes, showing
 
 from . import space, world
 
@@ -22,7 +25,7 @@ def run(wanted):
     versions = [VERSION, *[NEWER_VERSION] * (wanted.scenario in scenes.NEED_NEWER)]
     if not world.prepare(versions, store=wanted.scenario in scenes.NEED_A_STORE):
         return 1
-    program = [ROOT / "dev" / "stage" / "demo.py", "--inside", "sandbox", "--scenario", wanted.scenario]
+    program = [ROOT / "dev" / "stage" / "demo", "--inside", "sandbox", "--scenario", wanted.scenario]
     return world.play(world.inner_program(*program, *["--keep"] * wanted.keep))
 
 

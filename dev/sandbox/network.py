@@ -9,7 +9,7 @@ import itertools
 import os
 import subprocess
 
-from stage import NODE_ADDRESS
+from dev.stage import NODE_ADDRESS
 
 from . import API_ADDRESS
 

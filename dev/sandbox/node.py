@@ -6,7 +6,7 @@ import json
 import threading
 import time
 
-from stage import api
+from dev.stage.clients import api
 
 from .life import Life
 from .services import Services

@@ -12,8 +12,8 @@ import os
 import random
 import threading
 
-from stage import api
-from stage.cluster import is_ready
+from dev.stage.clients import api
+from dev.stage.clients.cluster import is_ready
 
 from . import DATA, HOSTS
 from .network import add_address, remove_address

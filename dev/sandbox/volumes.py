@@ -10,7 +10,7 @@ import tempfile
 import time
 from pathlib import Path
 
-from stage import api
+from dev.stage.clients import api
 
 from . import CA_FILE, DATA
 

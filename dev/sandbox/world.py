@@ -14,8 +14,10 @@ import sys
 import tempfile
 from pathlib import Path
 
-from stage import STATE, api, installation, phase, sandbox
-from stage.cluster import VERSION
+from dev.stage import STATE, installation, phase
+from dev.stage.clients import api
+from dev.stage.clients.cluster import VERSION
+from dev.stage.services import sandbox
 
 from . import API_ADDRESS, API_PORT, CA_FILE, DATA, HOSTS, network, space
 from .images import Images
@@ -30,9 +32,7 @@ def prepare(versions=(VERSION,), store=False):
 
     `store`: an object store, too.
     """
-    STATE.mkdir(parents=True, exist_ok=True)
-    build = ["dev/build", "--preset", "dev", "baokeeper", "baokeeper-sandbox"]
-    if not phase.run("build the operator and the sandbox", build, STATE / "build-sandbox.log"):
+    if not sandbox.build():
         return False
     make_store = ["dev/objectstore/build", "versitygw"]
     if store and not phase.run("build an object store", make_store, STATE / "build-store.log"):

@@ -6,9 +6,9 @@ bring_up makes it, from outside the cluster's network; everything else here runs
 
 import os
 import pathlib
-import sys
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
+from dev import ROOT
+
 CLUSTER_DIR = pathlib.Path(os.environ.get("CLUSTER_DIR", "/tmp/cluster"))
 CLUSTER_CACHE = pathlib.Path(
     os.environ.get("CLUSTER_CACHE", os.path.expanduser("~/.cache/cluster"))
@@ -27,4 +27,3 @@ os.environ.setdefault("CLUSTER_CACHE", str(CLUSTER_CACHE))
 # Programs of dev/cluster that are called from here find kubectl and the cluster as after `env`.
 os.environ["KUBECONFIG"] = str(CLUSTER_DIR / "admin.kubeconfig")
 os.environ["PATH"] = f"{KUBE_DIRECTORY}:{CLUSTER_CACHE}:{os.environ['PATH']}"
-sys.path.insert(0, str(ROOT / "dev" / "cluster"))

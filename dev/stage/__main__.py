@@ -1,4 +1,4 @@
-"""usage: python3 dev/stage up|install|down
+"""usage: dev/python dev/stage up|install|down
 
 up: one-node cluster, image, OpenBao images, and the operator installed by its chart.
 install: the chart alone. down: stops the cluster if `up` started it, else takes the chart off.
@@ -9,11 +9,10 @@ import pathlib
 import subprocess
 import sys
 
-HERE = pathlib.Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parent))
-from stage import bring_up, machine, network, installation  # noqa: E402
-from stage.story import SKIPPED  # noqa: E402
+from dev.stage import bring_up, installation, machine, network
+from dev.stage.cases.story import SKIPPED
 
+HERE = pathlib.Path(__file__).resolve().parent
 
 def again(command):
     """Runs this program with another command; it enters the cluster's network by itself."""

@@ -6,7 +6,7 @@ import signal
 import subprocess
 import time
 
-from . import ROOT
+from dev import ROOT
 
 PROGRESS_SECONDS = 15
 COMMAND = """

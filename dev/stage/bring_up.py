@@ -8,8 +8,9 @@ import hashlib
 import json
 import pathlib
 
-from . import CLUSTER_DIR, ROOT, STATE, background, phase
-from .cluster import NEWER_VERSION, OLDER_VERSION, VERSION
+from dev import ROOT
+from dev.stage import CLUSTER_DIR, STATE, background, phase
+from dev.stage.clients.cluster import NEWER_VERSION, OLDER_VERSION, VERSION
 
 REPOSITORY = "docker.io/baokeeper/baokeeper"
 REGISTRY = pathlib.Path("/run/baokeeper-cluster")

@@ -4,9 +4,11 @@ import contextlib
 import json
 import subprocess
 
-from . import CLUSTER_CACHE, KUBE_DIRECTORY, ROOT, STATE, api, node
-from .cluster import is_ready
-from .waiting import until
+from dev import ROOT
+from dev.stage import CLUSTER_CACHE, KUBE_DIRECTORY, STATE, node
+from dev.stage.clients import api
+from dev.stage.clients.cluster import is_ready
+from dev.stage.waiting import until
 
 NAMESPACE = "openbao-operator-system"
 RELEASE = "baokeeper"

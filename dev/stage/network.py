@@ -4,7 +4,7 @@ import os
 import socket
 import sys
 
-from . import CLUSTER_DIR
+from dev.stage import CLUSTER_DIR
 
 
 def _namespace():

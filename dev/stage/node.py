@@ -6,7 +6,8 @@ import pathlib
 import signal
 import subprocess
 
-from . import CLUSTER_DIR, api
+from dev.stage import CLUSTER_DIR
+from dev.stage.clients import api
 
 
 def container_process(pod, container=0):

@@ -3,7 +3,7 @@
 import subprocess
 import time
 
-from . import ROOT
+from dev import ROOT
 
 PROGRESS_SECONDS = 15
 END_OF_LOG_LINES = 40

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Runs tests outside the gate, tier by tier, and says at the end what was not run and why.
 
   unit       one module at a time, nothing real but the code
@@ -31,12 +30,10 @@ import signal
 import subprocess
 import sys
 import time
-from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "dev"))
-from stage import CLUSTER_DIR, background, bring_up, machine, network, phase  # noqa: E402
-from testing import ctest  # noqa: E402
+from dev import ROOT
+from dev.stage import CLUSTER_DIR, background, bring_up, machine, network, phase
+from dev.testing import ctest
 
 LOGS = ROOT / "build" / "test-logs"
 # With every so-manyth point the fault tier takes two cores less than ten minutes.

@@ -1,7 +1,6 @@
-#!/usr/bin/python3
 """The chart's alerts, tried on series that stories.yaml tells and on a recorded upgrade. Takes seconds and no server.
 
-usage: test/alerts/alerts_test.py [unittest arguments]
+usage: dev/python test/alerts/alerts_test.py [unittest arguments]
 
 Exit code 77: promtool is missing, so not everything was tried.
 """
@@ -11,9 +10,9 @@ import re
 import sys
 import unittest
 
-import promtool
-import recording
 import yaml
+
+from test.alerts import promtool, recording
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 STORIES = pathlib.Path(__file__).parent / "stories.yaml"

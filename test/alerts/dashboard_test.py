@@ -1,7 +1,6 @@
-#!/usr/bin/python3
 """The chart's dashboard: Grafana can read it, and on a recorded upgrade every query finds something.
 
-usage: test/alerts/dashboard_test.py [unittest arguments]
+usage: dev/python test/alerts/dashboard_test.py [unittest arguments]
 
 Exit code 77: promtool or Go is missing, so not everything was tried.
 """
@@ -11,10 +10,7 @@ import pathlib
 import subprocess
 import unittest
 
-import alerts_test
-import dashboard
-import promtool
-import recording
+from test.alerts import alerts_test, dashboard, promtool, recording
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SCHEMA = pathlib.Path(__file__).parent / "schema"

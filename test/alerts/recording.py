@@ -8,13 +8,12 @@ import json
 import pathlib
 import re
 
-import dashboard
-import promtool
+from test.alerts import dashboard, promtool
 
 FILE = pathlib.Path(__file__).parent / "upgrade.yaml"
 NAMESPACE, CLUSTER = "team", "vault"
 HEAD = """# Metrics of a real upgrade of three servers from 2.6.2 to 2.7.2, one sample a second, after a backup and a restore test.
-# Written by BAOKEEPER_REWRITE=1 test/alerts/upgrade_test.py.
+# Written by BAOKEEPER_REWRITE=1 dev/python test/alerts/upgrade_test.py.
 """
 
 

@@ -1,5 +1,5 @@
 # Metrics of a real upgrade of three servers from 2.6.2 to 2.7.2, one sample a second, after a backup and a restore test.
-# Written by BAOKEEPER_REWRITE=1 test/alerts/upgrade_test.py.
+# Written by BAOKEEPER_REWRITE=1 dev/python test/alerts/upgrade_test.py.
 - series: "baokeeper_cluster_backup_due_timestamp_seconds{cluster=\"vault\", instance=\"operator:8443\", job=\"baokeeper\", namespace=\"team\"}"
   values: "49864x94"
 - series: "baokeeper_cluster_backup_failures{cluster=\"vault\", instance=\"operator:8443\", job=\"baokeeper\", namespace=\"team\"}"

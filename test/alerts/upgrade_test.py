@@ -4,18 +4,13 @@ With BAOKEEPER_REWRITE=1 it writes upgrade.yaml anew.
 """
 
 import os
-import sys
 import time
-from pathlib import Path
 
-sys.path[:0] = [str(Path(__file__).resolve().parents[1] / "live"), str(Path(__file__).resolve().parents[2] / "dev")]
-import dashboard
-import prometheus
-import recording
-from live_story import main
-from stage import backing_up, drilling, upgrading
-from stage.cluster import NEWER_VERSION, VERSION
-from stage.drill_story import DrillStory
+from dev.stage.cases.drill_story import DrillStory
+from dev.stage.clients import backing_up, drilling, upgrading
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION
+from test.alerts import dashboard, prometheus, recording
+from test.live.live_story import main
 
 METRICS = "127.0.0.1:8443"
 

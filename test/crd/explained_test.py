@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Writes a manifest for every field from its description alone (explained.py) and asks a real API server.
 
 Each manifest is accepted, or refused in words that name the field or what it needs in the same block. A value that a
@@ -12,9 +11,8 @@ import sys
 import time
 import unittest
 
-import explained
-import fields_test
-from server_test import NAMESPACE, SKIPPED, install, kubectl
+from test.crd import explained, fields_test
+from test.crd.server_test import NAMESPACE, SKIPPED, install, kubectl
 
 MANIFESTS_AT_ONCE = 150
 REFUSAL = re.compile(r'"f-(\d+)" is invalid: (.*?)(?=^Error from server|\Z)', re.MULTILINE | re.DOTALL)

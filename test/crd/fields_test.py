@@ -12,7 +12,7 @@ import unittest
 
 import yaml
 
-import explained
+from test.crd import explained
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 CRD_DIRECTORY = os.path.join(HERE, '..', '..', 'config', 'crd')

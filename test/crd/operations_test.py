@@ -1,7 +1,6 @@
-#!/usr/bin/env python3
 """Edits of running clusters, written from the schema alone (explained.py).
 
-usage: test/crd/operations_test.py DIRECTORY_WITH_THE_PROGRAMS [unittest arguments]
+usage: dev/python test/crd/operations_test.py DIRECTORY_WITH_THE_PROGRAMS [unittest arguments]
 
 Each operation sets a field of a running cluster, or two fields at once, to a value that its
 description offers, or to any value of its type. The cluster is Ready with it, or a condition says
@@ -24,12 +23,10 @@ import threading
 import time
 import unittest
 
-HERE = pathlib.Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parents[1] / "dev"))
-import explained
-import fields_test
-from stage import api, sandbox
-from stage.waiting import TimedOut, until
+from dev.stage.clients import api
+from dev.stage.services import sandbox
+from dev.stage.waiting import TimedOut, until
+from test.crd import explained, fields_test
 
 PROGRAMS = pathlib.Path("build/dev")
 CLUSTERS = 12

@@ -1,7 +1,6 @@
-#!/usr/bin/python3
 """What the operator makes of a manifest for every field, written from its description alone (explained.py).
 
-usage: test/crd/operator_test.py DIRECTORY_WITH_THE_PROGRAMS [unittest arguments]
+usage: dev/python test/crd/operator_test.py DIRECTORY_WITH_THE_PROGRAMS [unittest arguments]
 
 MANIFESTS_EVERY=n plays every n-th of about a thousand manifests.
 
@@ -15,13 +14,10 @@ import tempfile
 import time
 import unittest
 
-HERE = pathlib.Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parents[1] / 'dev'))
-from stage import api, sandbox
-from stage.waiting import until
-
-import explained
-import fields_test
+from dev.stage.clients import api
+from dev.stage.services import sandbox
+from dev.stage.waiting import until
+from test.crd import explained, fields_test
 
 BY_SCHEMA = 'RefusedBySchema'
 PROGRAMS = pathlib.Path('build/dev')

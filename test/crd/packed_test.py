@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """What `baokeeper crds print` gives is config/crd: packed_test.py PROGRAM."""
 import subprocess
 import sys
@@ -6,7 +5,7 @@ import unittest
 
 import yaml
 
-import fields_test
+from test.crd import fields_test
 
 PROGRAM = ''
 

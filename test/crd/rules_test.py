@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Checks that no CEL rule of config/crd can refuse a write of status.
 
 Before 1.33, Kubernetes runs every rule of the whole object for such a write, and does not excuse what was wrong before. An

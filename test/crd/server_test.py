@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Applies config/crd to the API server that KUBECONFIG names and plays the cases of cases/*.yaml against it.
 
 A case is one or more manifests with a comment in front:

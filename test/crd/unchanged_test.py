@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """An object that is older than a rule, and breaks it, still accepts a write of its status.
 
 Starts a kube-apiserver of the version that CLUSTER_KUBERNETES chooses; only one before 1.33 could refuse. The objects are the
@@ -11,12 +10,10 @@ from pathlib import Path
 
 import yaml
 
+from test.contract.admission.api_server import PATCHES, ApiServer, missing
+from test.crd.server_test import CRD_DIRECTORY, SKIPPED, Case
+
 HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parent / 'contract' / 'admission'))
-
-from api_server import PATCHES, ApiServer, missing  # noqa: E402
-from server_test import CRD_DIRECTORY, SKIPPED, Case  # noqa: E402
-
 DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
 PATIENCE = 120  # seconds until a definition is in force
 STATUS = {'status': {'conditions': [

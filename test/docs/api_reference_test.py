@@ -1,13 +1,9 @@
-#!/usr/bin/env python3
 """docs/reference/api.md is what today's schema and tests say. BAOKEEPER_REWRITE=1 writes it."""
 
 import os
-import sys
 import unittest
-from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parent))
-import api_reference
+from test.docs import api_reference
 
 
 class Reference(unittest.TestCase):
@@ -16,7 +12,7 @@ class Reference(unittest.TestCase):
         if os.environ.get("BAOKEEPER_REWRITE"):
             api_reference.PAGE.parent.mkdir(exist_ok=True)
             api_reference.PAGE.write_text(text)
-        message = "read the difference; BAOKEEPER_REWRITE=1 test/docs/api_reference_test.py writes it"
+        message = "read the difference; BAOKEEPER_REWRITE=1 dev/python test/docs/api_reference_test.py writes it"
         self.assertTrue(api_reference.PAGE.read_text() == text, message)
 
 

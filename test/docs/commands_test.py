@@ -1,9 +1,8 @@
-#!/usr/bin/python3
 """A command that does not work for every reader says so on its page."""
 import re
 import unittest
 
-import pages
+from test.docs import pages
 
 
 def pages_with(pattern):

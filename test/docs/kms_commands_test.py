@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Whoever sets up a KMS copies the commands of a section in their order into one shell. Here programs that only answer stand in
 for those of the clouds, and the shell ends at a variable that no command before has set.
 """
@@ -10,7 +9,7 @@ import subprocess
 import tempfile
 import unittest
 
-import pages
+from test.docs import pages
 
 PAGE = 'docs/operations/seal-providers.md'
 TOOLS = ('base64', 'cat', 'sed')

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Every link leads somewhere: between pages, to files of the tree, and from the messages of the programs to the manual.
 
 Needs nothing but git and the tree; `dev/docs` builds the site, which is checked by its generator once more.
@@ -7,7 +6,7 @@ import os
 import re
 import unittest
 
-import pages
+from test.docs import pages
 
 # A page that a message, a comment or an alert names.
 NAMED = re.compile(r'(?<![\w/.-])(docs/[\w./-]+?\.md)(?:#([\w-]+))?')

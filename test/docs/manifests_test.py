@@ -1,8 +1,7 @@
-#!/usr/bin/python3
 """What people copy works: each sample, and each cluster that a page shows, is asked of an API server in memory with the real
 schema, and the operator says what it makes of it.
 
-usage: test/docs/manifests_test.py DIRECTORY_WITH_THE_PROGRAMS [unittest arguments]
+usage: dev/python test/docs/manifests_test.py DIRECTORY_WITH_THE_PROGRAMS [unittest arguments]
 
 A block that begins with `spec:` shows a part of a cluster; the rest is the smallest cluster.
 """
@@ -16,11 +15,10 @@ import unittest
 
 import yaml
 
-import pages
-
-sys.path[:0] = [str(pages.ROOT / 'dev'), str(pages.ROOT / 'test/crd')]
-import operator_test
-from stage import api, sandbox
+from dev.stage.clients import api
+from dev.stage.services import sandbox
+from test.crd import operator_test
+from test.docs import pages
 
 SAMPLES = 'config/samples/'
 BASE = {'version': '2.7.2', 'profile': 'Development', 'replicas': 3, 'storage': {'size': '1Gi'}, 'tls': {'enabled': True}}

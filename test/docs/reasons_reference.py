@@ -3,8 +3,9 @@
 import itertools
 import posixpath
 
-import pages
 import yaml
+
+from test.docs import pages
 
 PAGE = "docs/reference/reasons.md"
 # What `under` may name besides the conditions of a cluster.

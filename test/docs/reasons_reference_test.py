@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """config/reasons is well formed, and docs/reference/reasons.md is rendered from it. BAOKEEPER_REWRITE=1 writes the page."""
 
 import collections
@@ -6,8 +5,7 @@ import os
 import re
 import unittest
 
-import pages
-import reasons_reference
+from test.docs import pages, reasons_reference
 
 
 class Reasons(unittest.TestCase):
@@ -15,7 +13,7 @@ class Reasons(unittest.TestCase):
         page, text = pages.ROOT / reasons_reference.PAGE, reasons_reference.text()
         if os.environ.get("BAOKEEPER_REWRITE"):
             page.write_text(text, encoding="utf-8")
-        message = "the page is stale; BAOKEEPER_REWRITE=1 test/docs/reasons_reference_test.py writes it"
+        message = "the page is stale; BAOKEEPER_REWRITE=1 dev/python test/docs/reasons_reference_test.py writes it"
         self.assertTrue(page.read_text(encoding="utf-8") == text, message)
 
     def test_each_reason_has_exactly_one_anchor(self):

@@ -1,9 +1,8 @@
-#!/usr/bin/python3
 """docs/security.md names only tests that exist, and every resource that the chart gives the operator."""
 import re
 import unittest
 
-import pages
+from test.docs import pages
 
 PAGE = pages.text('docs/security.md')
 

@@ -22,7 +22,11 @@ set(alone create cured sick_pods drain login_keys operator_loss operator_upgrade
     restore_operator_killed drill_operator_killed blue_green_operator_killed one_namespace uninstall
     flux argocd release_files take_over move_in tenants openshift registry chaos)
 foreach(story ${side_by_side} ${alone})
-  e2e_program(${story} 1200 ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
+  file(GLOB file ${CMAKE_CURRENT_SOURCE_DIR}/*/${story}_test.py)
+  if(NOT file)
+    message(FATAL_ERROR "no folder of test/e2e has ${story}_test.py")
+  endif()
+  e2e_program(${story} 1200 ${file})
   set_tests_properties(e2e_${story} PROPERTIES FIXTURES_REQUIRED stage)
 endforeach()
 # The first time they build Flux, Argo CD or a release.
@@ -36,9 +40,9 @@ e2e_program(stage_down 120 ${CMAKE_SOURCE_DIR}/dev/stage down)
 set_tests_properties(e2e_stage_down PROPERTIES FIXTURES_CLEANUP stage RUN_SERIAL ON)
 
 # What `dev/demo --node` alone shows, on the node that is up already.
-e2e_program(demo 600 ${CMAKE_SOURCE_DIR}/dev/stage/demo.py --inside node)
+e2e_program(demo 600 ${CMAKE_SOURCE_DIR}/dev/stage/demo --inside node)
 set_tests_properties(e2e_demo PROPERTIES FIXTURES_REQUIRED stage RUN_SERIAL ON)
 
 # The same with simulated servers.
-add_test(NAME demo_in_memory COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/dev/stage/demo.py --simulated)
+add_test(NAME demo_in_memory COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/dev/stage/demo --simulated)
 set_tests_properties(demo_in_memory PROPERTIES LABELS scenario TIMEOUT 600)

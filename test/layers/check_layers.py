@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Checks that modules include only what cmake/layers.txt allows, that CMake links nothing else, and that pure files stay pure."""
 
 import fnmatch
@@ -6,7 +5,7 @@ import pathlib
 import re
 import sys
 
-import cpp_text
+from test.layers import cpp_text
 
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]*[<"]([^>"]+)[>"]', re.MULTILINE)
 MODULE = re.compile(r"baokeeper_module\(\s*(\w+)([^)]*)\)")

@@ -1,11 +1,10 @@
-#!/usr/bin/env python3
 """Checks the rules of docs/coroutines.md and the naming and size rules that a text search can see, in src/ and include/."""
 
 import pathlib
 import re
 import sys
 
-import cpp_text
+from test.layers import cpp_text
 
 LAMBDA = re.compile(r"\]\s*(?=\(|\{|mutable\b|->)")
 DETACHED = re.compile(r"\bdetached\b")

@@ -1,11 +1,9 @@
-#!/usr/bin/env python3
 """Shows that each check finds what it forbids and lets pass what it should."""
 
 import pathlib
 import unittest
 
-import check_layers
-import check_rules
+from test.layers import check_layers, check_rules
 
 LAYERS = """
 base:

@@ -1,14 +1,10 @@
-#!/usr/bin/env python3
 """Shows that dev/test reads the reports of any test, and never takes a broken one for success."""
 
 import pathlib
-import sys
 import tempfile
 import unittest
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "dev"))
-
-from testing import ctest
+from dev.testing import ctest
 
 
 def read(report):

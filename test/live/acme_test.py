@@ -9,10 +9,12 @@ import tempfile
 import urllib.request
 from pathlib import Path
 
-from live_story import LiveStory, main
-from stage import NODE_ADDRESS, api, certificates
-from stage.waiting import until
-from testing import go_program
+from dev.stage import NODE_ADDRESS
+from dev.stage.clients import api
+from dev.stage.services import certificates
+from dev.stage.waiting import until
+from dev.testing import go_program
+from test.live.live_story import LiveStory, main
 
 ROOT = Path(__file__).resolve().parents[2]
 PROGRAM = ROOT / "build" / "pebble"

@@ -7,14 +7,14 @@ this one differs from what the data has, or cannot be opened.
 import json
 import sys
 
-from live_story import LiveStory, main
+from test.live.live_story import LiveStory, main
 
 # isort: split
-from sandbox.volumes import CLAIMS
-from stage import api, backing_up, restoring, self_init
-from stage.cluster import Cluster
-from stage.waiting import until
-from stage.writer import Writer
+from dev.sandbox.volumes import CLAIMS
+from dev.stage.clients import api, backing_up, restoring, self_init
+from dev.stage.clients.cluster import Cluster
+from dev.stage.clients.writer import Writer
+from dev.stage.waiting import until
 
 SHARED = {"mode": "ManagedPVC", "size": "1Gi"}
 

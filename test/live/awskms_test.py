@@ -4,13 +4,14 @@ import base64
 import hashlib
 import time
 
-from kms_stand_in import KEY, REGION, Kms
-from live_story import LiveStory, main
-from sandbox import images
-from soft_hsm import CACHE, lacks
-from stage import NODE_ADDRESS, api, blue_green, self_init
-from stage.cluster import NEWER_VERSION, VERSION
-from stage.writer import Writer
+from dev.sandbox import images
+from dev.stage import NODE_ADDRESS
+from dev.stage.clients import api, blue_green, self_init
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION
+from dev.stage.clients.writer import Writer
+from test.live.kms_stand_in import KEY, REGION, Kms
+from test.live.live_story import LiveStory, main
+from test.live.soft_hsm import CACHE, lacks
 
 LOGIN, SECRET = "AKIAIOSFODNN7EXAMPLE", "a secret access key of nobody"
 PLUGIN = CACHE / "openbao-plugin-kms-aws"

@@ -10,12 +10,12 @@ import sys
 from pathlib import Path
 from typing import Any
 
-from live_story import LiveStory, main
-from sandbox import volumes
-from stage import api, blue_green, self_init, upgrading
-from stage.cluster import NEWER_VERSION, VERSION
-from stage.waiting import stays, until
-from stage.writer import Writer
+from dev.sandbox import volumes
+from dev.stage.clients import api, blue_green, self_init, upgrading
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION
+from dev.stage.clients.writer import Writer
+from dev.stage.waiting import stays, until
+from test.live.live_story import LiveStory, main
 
 CANNOT_LEAD = "ServerCannotLead"
 BY_API = {"unsafeAllowAPIAuditCreation": True}

@@ -8,11 +8,12 @@ import tempfile
 import time
 from pathlib import Path
 
-from live_story import LiveStory, main
-from stage import api, certificates
-from stage.cluster import secret_value
-from stage.openbao import Endpoint
-from stage.waiting import stays, until
+from dev.stage.clients import api
+from dev.stage.clients.cluster import secret_value
+from dev.stage.clients.openbao import Endpoint
+from dev.stage.services import certificates
+from dev.stage.waiting import stays, until
+from test.live.live_story import LiveStory, main
 
 
 class Changes(LiveStory):

@@ -6,10 +6,10 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from live_story import LiveStory, main
-from stage import api
-from stage.cluster import Cluster
-from stage.waiting import until
+from dev.stage.clients import api
+from dev.stage.clients.cluster import Cluster
+from dev.stage.waiting import until
+from test.live.live_story import LiveStory, main
 
 
 def key_and_certificate():

@@ -1,8 +1,8 @@
 """A manifest with what many copy from examples: log files in /var/log, and an audit device that is
 asked for by a request."""
 
-from live_story import LiveStory, main
-from stage import self_init
+from dev.stage.clients import self_init
+from test.live.live_story import LiveStory, main
 
 LOGS = "/var/log/openbao"
 AUDIT = {

@@ -1,8 +1,8 @@
 """Three real servers from the smallest manifest keep a secret while their leader is killed."""
 
-from live_story import LiveStory, main
-from stage import api
-from stage.waiting import until
+from dev.stage.clients import api
+from dev.stage.waiting import until
+from test.live.live_story import LiveStory, main
 
 
 class Create(LiveStory):

@@ -1,9 +1,9 @@
 """Servers whose image has nothing but `bao` start and are upgraded."""
 
-from live_story import LiveStory, main
-from sandbox.images import DISTROLESS
-from stage import upgrading
-from stage.cluster import NEWER_VERSION, VERSION
+from dev.sandbox.images import DISTROLESS
+from dev.stage.clients import upgrading
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION
+from test.live.live_story import LiveStory, main
 
 
 class Distroless(LiveStory):

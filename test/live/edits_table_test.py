@@ -1,13 +1,10 @@
 """Every field of spec has a row in the table of edits, or a reason why not. It needs no server."""
 
-import sys
 import unittest
-from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "dev"))
-from edits import GROUPS, not_played
-from edits.table import fields_of
+from dev import ROOT
+from test.live.edits import GROUPS, not_played
+from test.live.edits.table import fields_of
 
 
 def listed_fields():

@@ -12,15 +12,16 @@ import sys
 import time
 from pathlib import Path
 
-from live_story import LiveStory, main
+from test.live.live_story import LiveStory, main
 
 # isort: split
-from edits import GROUPS
-from edits.table import filled, patch
-from stage import api, backing_up, drilling, installation, upgrading
-from stage.cluster import NEWER_VERSION, VERSION
-from stage.waiting import until
-from stage.writer import Writer
+from dev.stage import installation
+from dev.stage.clients import api, backing_up, drilling, upgrading
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION
+from dev.stage.clients.writer import Writer
+from dev.stage.waiting import until
+from test.live.edits import GROUPS
+from test.live.edits.table import filled, patch
 
 ROLLOUT_SECONDS = 420
 WRITE_SECONDS = 0.3  # at the usual pace the writes take more CPU time than the edits

@@ -8,7 +8,7 @@ import time
 import uuid
 from pathlib import Path
 
-from live_story import SKIPPED, space, world
+from test.live.live_story import SKIPPED, space, world
 
 PATIENCE_SECONDS = 60
 ALL = 4  # the maker, unshare, the init below it, the shell

@@ -5,11 +5,13 @@ import subprocess
 import time
 
 import yaml
-from live_story import LiveStory, main, world
-from stage import api, sandbox
-from stage.cluster import identity, is_ready
-from stage.waiting import until
-from stage.writer import Writer
+
+from dev.stage.clients import api
+from dev.stage.clients.cluster import identity, is_ready
+from dev.stage.clients.writer import Writer
+from dev.stage.services import sandbox
+from dev.stage.waiting import until
+from test.live.live_story import LiveStory, main, world
 
 THERE = "kubebao.org"
 

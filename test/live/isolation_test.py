@@ -2,9 +2,9 @@
 
 import subprocess
 
-from live_story import main
-from stage import api, backing_up, drilling
-from stage.drill_story import DrillStory
+from dev.stage.cases.drill_story import DrillStory
+from dev.stage.clients import api, backing_up, drilling
+from test.live.live_story import main
 
 # What a network plugin does for the copy's policy, as far as the check sees it.
 BLOCK = ["ipproto", "tcp", "dport", "8299", "prohibit"]

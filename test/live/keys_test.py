@@ -3,12 +3,12 @@
 import base64
 import time
 
-from live_story import LiveStory, main, world
-from stage import api
-from stage.cluster import CLUSTER_LABEL, secret_value
-from stage.key_store import wait_key
-from stage.waiting import until
-from stage.writer import Writer
+from dev.stage.clients import api
+from dev.stage.clients.cluster import CLUSTER_LABEL, secret_value
+from dev.stage.clients.writer import Writer
+from dev.stage.services.key_store import wait_key
+from dev.stage.waiting import until
+from test.live.live_story import LiveStory, main, world
 
 INSTANCE_LABEL = "app.kubernetes.io/instance"
 BACK_SECONDS = 60  # a slow pass comes after five minutes

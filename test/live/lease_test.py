@@ -5,9 +5,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "dev"))
-from stage import api, phase, sandbox
-from stage.waiting import until
+from dev.stage.clients import api
+from dev.stage.services import sandbox
+from dev.stage.waiting import until
 
 LEASE = (sandbox.OPERATOR_NAMESPACE, "openbao-controller-leader.openbao.org")
 
@@ -37,8 +37,6 @@ class LostLease(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    build = ["dev/build", "--preset", "dev", "baokeeper", "baokeeper-sandbox"]
-    sandbox.STATE.mkdir(parents=True, exist_ok=True)
-    if not phase.run("build", build, sandbox.STATE / "build-sandbox.log"):
+    if not sandbox.build():
         sys.exit(1)
     unittest.main()

@@ -5,10 +5,9 @@ import unittest
 import uuid
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "dev"))
-from sandbox import space, world
-from stage import api
-from stage.cluster import VERSION, Cluster
+from dev.sandbox import space, world
+from dev.stage.clients import api
+from dev.stage.clients.cluster import VERSION, Cluster
 
 SKIPPED = 77
 

@@ -1,8 +1,9 @@
-"""Three servers of OpenBao's own Helm chart become a Baokeeper cluster while a client writes (dev/stage/move_story.py)."""
+"""Three servers of OpenBao's own Helm chart become a Baokeeper cluster while a client writes (dev/stage/cases/move_story.py)."""
 
-from live_story import LiveStory, main
-from sandbox import world
-from stage import move_story, moving_in, secrecy
+from dev.sandbox import world
+from dev.stage.cases import move_story
+from dev.stage.clients import moving_in, secrecy
+from test.live.live_story import LiveStory, main
 
 
 class MoveIn(LiveStory, move_story.MoveStory):

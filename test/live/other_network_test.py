@@ -6,11 +6,12 @@ import threading
 
 os.environ.update(SANDBOX_IPV6="1", CLUSTER_DOMAIN="corp.test")
 
-from live_story import LiveStory, main
-from stage import NODE_ADDRESS, api, upgrading
-from stage.cluster import NEWER_VERSION, VERSION
-from stage.openbao import Endpoint
-from stage.writer import Writer
+from dev.stage import NODE_ADDRESS
+from dev.stage.clients import api, upgrading
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION
+from dev.stage.clients.openbao import Endpoint
+from dev.stage.clients.writer import Writer
+from test.live.live_story import LiveStory, main
 
 
 class Proxy:

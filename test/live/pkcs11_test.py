@@ -3,12 +3,12 @@
 import base64
 import json
 
-from live_story import LiveStory, main
-from soft_hsm import KEY, LIBRARY, PLUGIN_IMAGE, SETTINGS, TOKEN, lacks, make_token, servers
-from stage import api, self_init
-from stage.cluster import NEWER_VERSION
-from stage.key_store import wait_sealed_with
-from stage.waiting import stays
+from dev.stage.clients import api, self_init
+from dev.stage.clients.cluster import NEWER_VERSION
+from dev.stage.services.key_store import wait_sealed_with
+from dev.stage.waiting import stays
+from test.live.live_story import LiveStory, main
+from test.live.soft_hsm import KEY, LIBRARY, PLUGIN_IMAGE, SETTINGS, TOKEN, lacks, make_token, servers
 
 PIN = "a PIN of nobody"
 UNSEAL = {

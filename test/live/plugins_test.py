@@ -3,12 +3,13 @@
 import shutil
 import sys
 
-from live_story import LiveStory, main
-from plugin_registry import CHECKSUM, FILE, PROGRAM, Registry
-from sandbox import DATA, images
-from stage import NODE_ADDRESS, upgrading
-from stage.cluster import NEWER_VERSION, VERSION
-from stage.waiting import until
+from dev.sandbox import DATA, images
+from dev.stage import NODE_ADDRESS
+from dev.stage.clients import upgrading
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION
+from dev.stage.waiting import until
+from test.live.live_story import LiveStory, main
+from test.live.plugin_registry import CHECKSUM, FILE, PROGRAM, Registry
 
 WITH_PROGRAM = "registry.example.com/openbao-with-plugin"
 PULLED = "registry.example.com/example"

@@ -4,11 +4,11 @@ import json
 import subprocess
 from pathlib import Path
 
-from live_story import LiveStory, main
-from stage.cluster import NEWER_VERSION, VERSION
-from stage.waiting import until
-from stage.watching import Watch
-from testing import go_program
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION
+from dev.stage.clients.watching import Watch
+from dev.stage.waiting import until
+from dev.testing import go_program
+from test.live.live_story import LiveStory, main
 
 ROOT = Path(__file__).resolve().parents[2]
 PROGRAM = ROOT / "build" / "kstatus"

@@ -3,8 +3,8 @@
 import re
 from pathlib import Path
 
-from live_story import LiveStory, main
-from stage import self_init
+from dev.stage.clients import self_init
+from test.live.live_story import LiveStory, main
 
 MANIFEST = Path(__file__).resolve().parents[1] / "golden" / "self_init" / "recovery_keys.yaml"
 

@@ -4,10 +4,10 @@ import json
 import re
 import subprocess
 
-from live_story import LiveStory, main
-from sandbox.volumes import CLAIMS
-from stage import api
-from stage.cluster import Cluster
+from dev.sandbox.volumes import CLAIMS
+from dev.stage.clients import api
+from dev.stage.clients.cluster import Cluster
+from test.live.live_story import LiveStory, main
 
 KEPT = ("name", "labels", "annotations")
 

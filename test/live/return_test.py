@@ -1,9 +1,9 @@
 """A cluster is deleted and applied again: after an upgrade, and before it was initialized."""
 
-from live_story import LiveStory, main
-from stage import api, upgrading
-from stage.cluster import NEWER_VERSION, VERSION
-from stage.waiting import until
+from dev.stage.clients import api, upgrading
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION
+from dev.stage.waiting import until
+from test.live.live_story import LiveStory, main
 
 SELF_INIT = {"enabled": True, "oidc": {"enabled": True}}
 

@@ -6,8 +6,8 @@ import secrets
 import subprocess
 from pathlib import Path
 
-from sandbox import DATA, images
-from stage import ROOT
+from dev import ROOT
+from dev.sandbox import DATA, images
 
 CACHE = Path(os.environ.get("HSM_CACHE", os.path.expanduser("~/.cache/hsm")))
 # To try OpenBao's own plugin, name it in HSM_PLUGIN.

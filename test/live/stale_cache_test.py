@@ -10,13 +10,13 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from live_story import LiveStory, main
-from sandbox import DATA
-from stage import api
-from stage.cluster import NEWER_VERSION, VERSION, is_ready
-from stage.openbao import send
-from stage.waiting import stays, until
-from stage.writer import Writer
+from dev.sandbox import DATA
+from dev.stage.clients import api
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION, is_ready
+from dev.stage.clients.openbao import send
+from dev.stage.clients.writer import Writer
+from dev.stage.waiting import stays, until
+from test.live.live_story import LiveStory, main
 
 # Raft keeps 10,240 entries, and 2.7 drops older ones only every few minutes. spec has no fields for that.
 SHORT_LOG = 'trailing_logs = "400"\nsnapshot_threshold = "100"\nsnapshot_interval = "100ms"\n'

@@ -5,12 +5,11 @@
 
 import importlib
 import sys
-from pathlib import Path
 
-from live_story import main
-
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "e2e"))
+from dev.testing.stories import stories
+from test.live.live_story import main
 
 if __name__ == "__main__":
     story, _, test = sys.argv[1].partition(".")
-    main(*sys.argv[2:], module=importlib.import_module(f"{story}_test"), only=test, store=True)
+    module = importlib.import_module(f"test.e2e.{stories()[story].parent.name}.{story}_test")
+    main(*sys.argv[2:], module=module, only=test, store=True)

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Real Helm, with the release of another operator beside ours: who owns what, then and afterwards.
 
 The API server is the one in memory. Nothing runs pods there, so the test runs what Helm's hooks would:
@@ -15,8 +14,9 @@ from pathlib import Path
 
 import yaml
 
+from dev.stage.services.sandbox import PROGRAMS
+
 ROOT = Path(__file__).resolve().parents[2]
-PROGRAMS = ROOT / "build/dev"
 CHART = ROOT / "helm/baokeeper"
 CACHE = os.environ.get("CLUSTER_CACHE", os.path.expanduser("~/.cache/cluster"))
 NAMESPACE = "openbao-operator-system"

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The operator comes to clusters that another one made, while a client writes: no server restarts.
 Then a person asks for an upgrade, which brings our pods."""
 
@@ -8,13 +7,13 @@ import subprocess
 import tempfile
 import time
 
-from live_story import LiveStory, main
-from other_operator import make
-from sandbox import world
-from stage import CLUSTER_CACHE
-from stage.cluster import NEWER_VERSION, OLDER_VERSION, VERSION
-from stage.waiting import until
-from stage.writer import Writer
+from dev.sandbox import world
+from dev.stage import CLUSTER_CACHE
+from dev.stage.clients.cluster import NEWER_VERSION, OLDER_VERSION, VERSION
+from dev.stage.clients.writer import Writer
+from dev.stage.waiting import until
+from test.live.live_story import LiveStory, main
+from test.live.other_operator import make
 
 CALM_SECONDS = 30  # longer than a restart of all servers would need to begin
 LONGEST_GAP_SECONDS = 1.0  # of a busy machine; bench/ has what is promised

@@ -6,12 +6,13 @@ import gzip
 import os
 import sys
 
-from live_story import LiveStory, main
-from stage import api, certificates
-from stage.cluster import VERSION, secret_value
-from stage.key_store import KEY, SECRET, KeyStore
-from stage.waiting import stays, until
-from stage.writer import Writer
+from dev.stage.clients import api
+from dev.stage.clients.cluster import VERSION, secret_value
+from dev.stage.clients.writer import Writer
+from dev.stage.services import certificates
+from dev.stage.services.key_store import KEY, SECRET, KeyStore
+from dev.stage.waiting import stays, until
+from test.live.live_story import LiveStory, main
 
 SERVERS = os.environ.get("OPENBAO_VERSION", VERSION)
 ANY_KEY = 'path "+/encrypt/*" { capabilities = ["update"] }\npath "+/decrypt/*" { capabilities = ["update"] }'

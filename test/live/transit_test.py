@@ -2,10 +2,10 @@
 
 import time
 
-from live_story import LiveStory, main
-from stage import api
-from stage.key_store import STATIC, KeyStore, wait_sealed_with
-from stage.writer import Writer
+from dev.stage.clients import api
+from dev.stage.clients.writer import Writer
+from dev.stage.services.key_store import STATIC, KeyStore, wait_sealed_with
+from test.live.live_story import LiveStory, main
 
 
 class Transit(LiveStory):

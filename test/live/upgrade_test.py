@@ -1,10 +1,10 @@
 """Three servers go from one version to the next while a client writes, whatever comes in between."""
 
-from live_story import LiveStory, main
-from stage import api, upgrading
-from stage.cluster import NEWER_VERSION, VERSION
-from stage.waiting import until
-from stage.writer import Writer
+from dev.stage.clients import api, upgrading
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION
+from dev.stage.clients.writer import Writer
+from dev.stage.waiting import until
+from test.live.live_story import LiveStory, main
 
 MISSING_VERSION = "2.7.99"
 

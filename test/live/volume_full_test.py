@@ -2,11 +2,11 @@
 
 import os
 
-from live_story import LiveStory, main
-from sandbox import volumes
-from stage import api
-from stage.waiting import until
-from stage.writer import Writer
+from dev.sandbox import volumes
+from dev.stage.clients import api
+from dev.stage.clients.writer import Writer
+from dev.stage.waiting import until
+from test.live.live_story import LiveStory, main
 
 LOG = "/bao/data/audit.log"
 DEVICE = {"type": "file", "path": "log", "fileOptions": {"filePath": LOG}}

@@ -2,10 +2,10 @@
 
 import json
 
-from live_story import LiveStory, main
-from sandbox.volumes import CLAIMS
-from stage import api
-from stage.waiting import until
+from dev.sandbox.volumes import CLAIMS
+from dev.stage.clients import api
+from dev.stage.waiting import until
+from test.live.live_story import LiveStory, main
 
 
 class Volume(LiveStory):

@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The program for arm64 works: it runs here under qemu, as do unit tests that were built for arm64.
 
 Debian's qemu-user-static is unpacked into the cache of dev/releasing/sysroot.py; nothing is installed.
@@ -12,9 +11,8 @@ from pathlib import Path
 
 import yaml
 
-ROOT = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "dev"))
-from releasing import sysroot, version
+from dev import ROOT
+from dev.releasing import sysroot, version
 
 # Decisions, parsers, text and time: quick even when they are emulated.
 QUICK = ("base_test", "kube_types_test", "schedule_test", "api_test", "pki_test")

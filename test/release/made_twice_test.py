@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """The same commit gives the same release, byte for byte, in two folders and with nothing from the compiler cache.
 
 It builds the product twice for each architecture: half an hour on two cores.

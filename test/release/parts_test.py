@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Charts, install.yaml, versions and the image's archive, as dev/release makes them, without a build."""
 
 import io
@@ -6,7 +5,6 @@ import json
 import re
 import shutil
 import subprocess
-import sys
 import tarfile
 import tempfile
 import unittest
@@ -14,10 +12,9 @@ from pathlib import Path
 
 import yaml
 
-ROOT = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "dev"))
-from releasing import archive, image, manifests, plugin, version
-from stage import CLUSTER_CACHE
+from dev import ROOT
+from dev.releasing import archive, image, manifests, plugin, version
+from dev.stage import CLUSTER_CACHE
 
 DIGEST = "sha256:" + "5" * 64
 REPOSITORY = "registry.example.com/team/baokeeper"

@@ -7,9 +7,6 @@ endforeach()
 add_test(NAME python_check
          COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/python_check.py ${CMAKE_SOURCE_DIR})
 set_tests_properties(python_check PROPERTIES LABELS "style;gate" TIMEOUT 180)
-add_test(NAME python_check_with_tests
-         COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/python_check.py ${CMAKE_SOURCE_DIR} --tests)
-set_tests_properties(python_check_with_tests PROPERTIES LABELS style TIMEOUT 300)
 set_tests_properties(clang_format PROPERTIES LABELS "style;gate" TIMEOUT 120)
 # It analyses with the compile commands of this build directory, on all cores.
 set_tests_properties(clang_tidy PROPERTIES LABELS style TIMEOUT 1800 RUN_SERIAL ON)
@@ -19,3 +16,5 @@ add_test(NAME clang_tidy_new
 set_tests_properties(clang_tidy_new PROPERTIES LABELS "style;gate" TIMEOUT 1200 SKIP_RETURN_CODE 77 COST 300)
 add_test(NAME tidy_new_test COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/tidy_new_test.py)
 set_tests_properties(tidy_new_test PROPERTIES LABELS "unit;gate" TIMEOUT 60)
+add_test(NAME python_check_test COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/python_check_test.py)
+set_tests_properties(python_check_test PROPERTIES LABELS "unit;gate" TIMEOUT 180)

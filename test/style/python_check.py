@@ -1,9 +1,10 @@
 """Checks the Python of the tree with ruff and mypy: a name that is gone is found here, not when somebody runs the tool.
 
-usage: python_check.py ROOT [--tests]
+usage: dev/python test/style/python_check.py ROOT
 
-mypy reads the files of test/ only with --tests.
-New files outside test/ must have type annotations. Both come from PyPI, in the versions of requirements.txt, once for all clones of a user.
+Most files run only outside the gate, so mypy proves that each import resolves from the root of the tree.
+ruff refuses edits of the module search path (pyproject.toml).
+New files outside test/ must have type annotations. Both tools come from PyPI, in the versions of requirements.txt, once for all clones of a user.
 """
 
 import fcntl
@@ -13,7 +14,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from new_files import has_history, new_files
+from test.style.new_files import git, has_history, new_files
 
 HERE = Path(__file__).resolve().parent
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "baokeeper-python-checks"
@@ -42,38 +43,24 @@ def is_python(path):
     return first.startswith(b"#!") and b"python" in first
 
 
-def groups(root):
-    """Files that are checked together: those of a test directory have names of their own only there."""
-    listed = subprocess.run(["git", "-C", root, "ls-files", "-z"], capture_output=True, text=True, check=True)
-    paths = (Path(name) for name in listed.stdout.split("\0") if name)
-    found = {}
-    for path in paths:
-        if (root / path).is_file() and is_python(root / path):
-            found.setdefault(path.parent if path.parts[0] == "test" else Path("dev"), []).append(path)
-    return found
+def python_files(root):
+    """Also those that are not committed yet."""
+    names = git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")
+    return [Path(name) for name in sorted(set(names)) if (root / name).is_file() and is_python(root / name)]
 
 
-def main(root, with_tests):
-    directory = tools()
+def main(root):
+    directory, files = tools(), python_files(root)
+    ruff = [directory / "bin" / "ruff", "check", "--quiet"]
+    commands = [[*ruff, *files], [sys.executable, "-m", "mypy", "--no-error-summary", "--cache-dir", CACHE / "mypy", *files]]
+    new = new_files(root) if has_history(root) else []
+    if annotated := [path for path in new if path in files and path.parts[0] != "test"]:
+        commands.append([*ruff, "--select", "ANN0,ANN2", *annotated])
     environment = {**os.environ, "PYTHONPATH": str(directory)}
-    failed = subprocess.run([directory / "bin" / "ruff", "check", "--quiet"], cwd=root, check=False).returncode
-    annotated = [path for path in new_files(root) if path.parts[0] != "test"] if has_history(root) else []
-    if annotated := [path for path in annotated if is_python(root / path)]:
-        command = [directory / "bin" / "ruff", "check", "--quiet", "--select", "ANN0,ANN2", *annotated]
-        failed |= subprocess.run(command, cwd=root, check=False).returncode
-    count = 0
-    for where, files in sorted(groups(root).items()):
-        if where.parts[0] == "test" and not with_tests:
-            continue
-        # What programs find beside themselves, and what they add to the path.
-        search = [Path("dev"), Path("bench"), Path("dev/cluster"), Path("test"), where]
-        environment["MYPYPATH"] = os.pathsep.join(dict.fromkeys(map(str, search)))
-        command = [sys.executable, "-m", "mypy", "--no-error-summary", "--cache-dir", CACHE / "mypy", *files]
-        failed |= subprocess.run(command, cwd=root, env=environment, check=False).returncode
-        count += len(files)
-    print(f"{count} files were checked")
-    return 1 if failed or not count else 0
+    codes = [subprocess.run(command, cwd=root, env=environment, check=False).returncode for command in commands]
+    print(f"{len(files)} files were checked")
+    return 1 if any(codes) or not files else 0
 
 
 if __name__ == "__main__":
-    sys.exit(main(Path(sys.argv[1]).resolve(), "--tests" in sys.argv))
+    sys.exit(main(Path(sys.argv[1]).resolve()))

@@ -11,7 +11,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from verdicts import Verdict, version
+from test.style.verdicts import Verdict, version
 
 INCLUDED = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 FORMATTED = ("src", "include", "test", "bench", "cmake")

@@ -17,8 +17,8 @@ import sys
 import tempfile
 from pathlib import Path
 
-from new_files import has_history, new_files
-from verdicts import Verdict
+from test.style.new_files import has_history, new_files
+from test.style.verdicts import Verdict
 
 INCLUDED = re.compile(r'^#include "([^"]+)"', re.MULTILINE)
 SKIPPED = 77

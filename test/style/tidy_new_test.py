@@ -6,9 +6,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
-import tidy_new
-import verdicts
-from new_files import git, new_files
+from test.style import tidy_new, verdicts
+from test.style.new_files import git, new_files
 
 ROOT = Path(__file__).resolve().parents[2]
 MISTAKE = "struct Base { virtual ~Base(); virtual void run(); };\nstruct Derived : Base { void run(); };\n"

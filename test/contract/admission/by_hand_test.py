@@ -1,7 +1,19 @@
 """Changes and deletions by hand: refused with the way out, or warned of; done with a reason."""
 
-from cases import CHANGES, DELETED, Policies
-from world import BINDINGS, CLUSTER, KINDS, LABELS, NAMESPACE, ROBOTS, advice, cluster, made, managed_objects, path
+from test.contract.admission.cases import CHANGES, DELETED, Policies
+from test.contract.admission.world import (
+    BINDINGS,
+    CLUSTER,
+    KINDS,
+    LABELS,
+    NAMESPACE,
+    ROBOTS,
+    advice,
+    cluster,
+    made,
+    managed_objects,
+    path,
+)
 
 
 class ManagedObjects(Policies):

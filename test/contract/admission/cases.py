@@ -3,8 +3,8 @@
 import unittest
 from typing import Any
 
-import world
-from world import World, managed_objects
+from test.contract.admission import world
+from test.contract.admission.world import World, managed_objects
 
 # One change of each kind, as people make them.
 CHANGES: dict[str, dict[str, Any]] = {

@@ -4,8 +4,8 @@ import os
 import subprocess
 import unittest
 
-import world
-from world import BINDINGS, manifests
+from test.contract.admission import world
+from test.contract.admission.world import BINDINGS, manifests
 
 RELEASE, NAMESPACE = "second", "ops"
 

@@ -8,8 +8,8 @@ import re
 import shlex
 import unittest
 
-import world
-from world import CLUSTER, NAMESPACE, ROOT
+from test.contract.admission import world
+from test.contract.admission.world import CLUSTER, NAMESPACE, ROOT
 
 VERBS = "annotate|create|delete|edit|label|patch|replace|scale|set"
 # Of a cluster, and found by the name that a page gives them.

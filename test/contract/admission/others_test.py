@@ -2,8 +2,8 @@
 
 import copy
 
-from cases import CHANGES, DELETED, Policies
-from world import CLUSTER, NAMESPACE, ROBOTS, ROOT, made, managed_objects, path
+from test.contract.admission.cases import CHANGES, DELETED, Policies
+from test.contract.admission.world import CLUSTER, NAMESPACE, ROBOTS, ROOT, made, managed_objects, path
 
 MACHINERY = [
     "system:kube-controller-manager",

@@ -1,7 +1,7 @@
 """Secrets of another namespace are refused; what may be elsewhere passes."""
 
-from cases import Policies
-from world import NAMESPACE, ROOT, cluster, restore
+from test.contract.admission.cases import Policies
+from test.contract.admission.world import NAMESPACE, ROOT, cluster, restore
 
 THERE = {"name": "a", "namespace": "elsewhere"}
 HERE = {"name": "a"}

@@ -7,17 +7,12 @@ Secrets are ServiceAccounts that may do everything, too.
 import copy
 import json
 import re
-import sys
 import time
-from pathlib import Path
 from typing import Any
 
-from api_server import ADMINISTRATORS, PATCHES, ApiServer
-
-ROOT = Path(__file__).resolve().parents[3]
-sys.path.insert(0, str(ROOT / "test"))
-
-import manifests_test as manifests  # noqa: E402
+from dev import ROOT
+from test import manifests_test as manifests
+from test.contract.admission.api_server import ADMINISTRATORS, PATCHES, ApiServer
 
 NAMESPACE, CLUSTER = "team", "demo"  # of the golden files
 OPERATOR = "system:serviceaccount:openbao-operator-system:openbao-operator-controller"

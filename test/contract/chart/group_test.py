@@ -1,7 +1,6 @@
-#!/usr/bin/python3
 """Another apiGroup is refused while clusters would be left alone: real Helm asks an API server in memory.
 
-usage: test/contract/chart/group_test.py DIRECTORY_WITH_THE_PROGRAMS [unittest arguments]
+usage: dev/python test/contract/chart/group_test.py DIRECTORY_WITH_THE_PROGRAMS [unittest arguments]
 
 It needs helm, and baokeeper-sandbox in that directory (`dev/build --preset dev baokeeper-sandbox`).
 """
@@ -13,12 +12,11 @@ import tempfile
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[3]
-sys.path[:0] = [str(ROOT / "test"), str(ROOT / "dev")]
-
-import manifests_test as manifests  # noqa: E402
-from stage import api, sandbox  # noqa: E402
-from stage.cluster import manifest  # noqa: E402
+from dev import ROOT
+from dev.stage.clients import api
+from dev.stage.clients.cluster import manifest
+from dev.stage.services import sandbox
+from test import manifests_test as manifests
 
 THERE = "kubebao.org"
 PROGRAMS = sandbox.PROGRAMS

@@ -1,7 +1,6 @@
-#!/usr/bin/python3
 """Helm 4 applies on the server and forces no conflict: the real one upgrades the chart on a real API server.
 
-usage: test/contract/chart/helm4_test.py DIRECTORY_WITH_THE_PROGRAMS [unittest arguments]
+usage: dev/python test/contract/chart/helm4_test.py DIRECTORY_WITH_THE_PROGRAMS [unittest arguments]
 
 It needs `dev/cluster/build kube helm helm4`, and baokeeper in that directory. Nothing runs pods here, so the test runs
 the program of a hook's Job itself, as the ServiceAccount and with the roles that the chart gives to that Job.
@@ -16,11 +15,9 @@ import sys
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[3]
-sys.path[:0] = [str(ROOT / "test"), str(ROOT / "test/contract/admission")]
-
-import manifests_test as manifests  # noqa: E402
-from api_server import ApiServer, missing  # noqa: E402
+from dev import ROOT
+from test import manifests_test as manifests
+from test.contract.admission.api_server import ApiServer, missing
 
 NAMESPACE = manifests.NAMESPACE
 ACCOUNT = f"/api/v1/namespaces/{NAMESPACE}/serviceaccounts/openbao-operator-controller"

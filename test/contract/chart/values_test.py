@@ -1,7 +1,6 @@
-#!/usr/bin/python3
 """Values under the names that people know from other charts do what they do there.
 
-usage: test/contract/chart/values_test.py [unittest arguments]
+usage: dev/python test/contract/chart/values_test.py [unittest arguments]
 
 Rendering needs helm; see test/manifests_test.py, whose helpers this uses.
 """
@@ -10,16 +9,13 @@ import contextlib
 import json
 import re
 import shutil
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 
 import yaml
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[2]))
-
-import manifests_test as manifests  # noqa: E402
+from test import manifests_test as manifests
 
 # What a person can do without, each with what it is when it is wanted.
 OPTIONAL = {

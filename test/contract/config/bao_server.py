@@ -12,7 +12,7 @@ import time
 import urllib.error
 import urllib.request
 
-from server_files import ServerFile
+from test.contract.config.server_files import ServerFile
 
 CACHE = pathlib.Path(os.environ.get("CLUSTER_CACHE", pathlib.Path.home() / ".cache/cluster"))
 

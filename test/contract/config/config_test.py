@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Starts real servers with the golden configuration files: each file is accepted, whole, by every
 version that it is for.
 
@@ -18,9 +17,8 @@ import sys
 import time
 import unittest
 
-sys.path.insert(0, str(pathlib.Path(__file__).parent))
-from bao_server import Server, program  # noqa: E402
-from server_files import GOLDEN, oldest_server  # noqa: E402
+from test.contract.config.bao_server import Server, program
+from test.contract.config.server_files import GOLDEN, oldest_server
 
 VERSIONS = ["2.6.1", "2.6.2", "2.7.0", "2.7.1", "2.7.2"]
 ISOLATED = "BAO_CONFIG_TEST_ISOLATED"

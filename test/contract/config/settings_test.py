@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Real servers do what rendered settings are for: listeners, the size of entries, plugins.
 
 config_test.py only shows that each file is accepted. By hand: settings_test.py [VERSION...].
@@ -6,17 +5,14 @@ config_test.py only shows that each file is accepted. By hand: settings_test.py 
 
 import json
 import os
-import pathlib
 import socket
 import ssl
 import sys
 import unittest
 
-sys.path.insert(0, str(pathlib.Path(__file__).parent))
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "live"))
-from bao_server import Server, program  # noqa: E402
-from config_test import ISOLATED, isolate, read  # noqa: E402
-from plugin_registry import CHECKSUM, PROGRAM, Registry  # noqa: E402
+from test.contract.config.bao_server import Server, program
+from test.contract.config.config_test import ISOLATED, isolate, read
+from test.live.plugin_registry import CHECKSUM, PROGRAM, Registry
 
 VERSIONS = sys.argv[1:] or ["2.6.2", "2.7.2"]
 PROXY_HEADER = b"PROXY TCP4 192.0.2.7 192.0.2.1 40000 8200\r\n"

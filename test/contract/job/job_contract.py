@@ -14,10 +14,9 @@ import tempfile
 import typing
 import unittest
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
-sys.path.insert(0, str(ROOT / "dev"))
-from stage import alone, bao_group, versitygw  # noqa: E402
-from issuer import Issuer  # noqa: E402
+from dev.stage import alone
+from dev.stage.services import bao_group, versitygw
+from test.contract.job.issuer import Issuer
 
 VERSIONS = ["2.6.2", "2.7.2"]
 PROXY, SLOW = "127.0.4.1", "127.0.4.2"

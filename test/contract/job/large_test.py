@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """Snapshots of more than 8 GiB, stored and put back by the Jobs with the memory that they are given.
 
 usage: large_test.py BAOKEEPER SANDBOX [unittest arguments]
@@ -17,11 +16,11 @@ import sys
 import tempfile
 import unittest
 
-sys.path.insert(0, str(pathlib.Path(__file__).parent))
-import restore_test  # noqa: E402
-from issuer import Issuer  # noqa: E402
-from large_world import World, Snapshot  # noqa: E402
-from stage import alone, bao_group  # noqa: E402
+from dev.stage import alone
+from dev.stage.services import bao_group
+from test.contract.job import restore_test
+from test.contract.job.issuer import Issuer
+from test.contract.job.large_world import Snapshot, World
 
 GIB = 1 << 30
 SIZE = int(os.environ.get("BAOKEEPER_LARGE_GIB", "9")) * GIB

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """`baokeeper job restore` as a process: from a real object store over TLS into real OpenBao servers, with
 its claim in an API server in memory, and what is in the servers afterwards.
 
@@ -21,11 +20,11 @@ import time
 import urllib.error
 import urllib.request
 
-sys.path.insert(0, str(pathlib.Path(__file__).parent))
-from job_contract import PROXY, ROOT, SLOW, VERSIONS, JobContract, main  # noqa: E402
-from hanging_proxy import HangingProxy  # noqa: E402
-from slow_way import SlowWay  # noqa: E402
-from stage import bao_group  # noqa: E402
+from dev import ROOT
+from dev.stage.services import bao_group
+from test.contract.job.hanging_proxy import HangingProxy
+from test.contract.job.job_contract import PROXY, SLOW, VERSIONS, JobContract, main
+from test.contract.job.slow_way import SlowWay
 
 CODES = {"Config": 1, "Login": 2, "Leader": 3, "Refused": 4, "Storage": 5, "Verification": 6, "Claim": 7}
 CODES |= {"NotRestored": 8, "Unverified": 9, "Unknown": 10}

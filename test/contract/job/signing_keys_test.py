@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """How real servers learn the keys that an API server signs tokens with: what is written into
 the mount's configuration, and what provider "kubernetes" reads itself.
 
@@ -18,10 +17,9 @@ import tempfile
 import threading
 import unittest
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
-sys.path.insert(0, str(ROOT / "dev"))
-from stage import alone, bao_group  # noqa: E402
-from issuer import Issuer, base64url  # noqa: E402
+from dev.stage import alone
+from dev.stage.services import bao_group
+from test.contract.job.issuer import Issuer, base64url
 
 VERSIONS = ["2.6.2", "2.7.2"]
 ACCOUNT = pathlib.Path("/var/run/secrets/kubernetes.io/serviceaccount")

@@ -1,4 +1,3 @@
-#!/usr/bin/python3
 """`baokeeper job snapshot` as a process, from real OpenBao servers into a real object store over TLS,
 and what is in the store afterwards.
 
@@ -20,10 +19,9 @@ import tarfile
 import tempfile
 import time
 
-sys.path.insert(0, str(pathlib.Path(__file__).parent))
-from job_contract import PROXY, STORE_SECRET, VERSIONS, JobContract, main  # noqa: E402
-from damaging_proxy import Proxy  # noqa: E402
-from stage import bao_group  # noqa: E402
+from dev.stage.services import bao_group
+from test.contract.job.damaging_proxy import Proxy
+from test.contract.job.job_contract import PROXY, STORE_SECRET, VERSIONS, JobContract, main
 
 
 class SnapshotJob(JobContract):

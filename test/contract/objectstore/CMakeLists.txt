@@ -15,6 +15,6 @@ add_executable(objectstore_signer signer.cpp)
 target_include_directories(objectstore_signer PRIVATE ${CMAKE_SOURCE_DIR}/src/objectstore)
 target_link_libraries(objectstore_signer PRIVATE baokeeper_objectstore)
 add_test(NAME objectstore_signatures_contract_test
-         COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/signatures_test.py $<TARGET_FILE:objectstore_signer>
+         COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run.py signatures $<TARGET_FILE:objectstore_signer>
          WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 set_tests_properties(objectstore_signatures_contract_test PROPERTIES LABELS contract TIMEOUT 300 SKIP_RETURN_CODE 77)

@@ -1,7 +1,7 @@
-#!/usr/bin/env python3
 """Runs the object stores' contract against one real server.
 
 usage: run.py SERVER TEST_PROGRAM [--gtest_...]
+       run.py signatures SIGNER_PROGRAM
 """
 
 import fcntl
@@ -12,10 +12,8 @@ import struct
 import subprocess
 import sys
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from server import BUCKET, build  # noqa: E402
-from servers import SERVERS  # noqa: E402
-
+from test.contract.objectstore.server import BUCKET, build, packages_environment
+from test.contract.objectstore.servers import SERVERS
 
 ALONE = "STORE_IS_ALONE"
 
@@ -61,7 +59,15 @@ def main(name, program, *arguments):
     return 0
 
 
+def compare_signatures(signer):
+    build("python")
+    command = [sys.executable, pathlib.Path(__file__).with_name("signatures_test.py"), signer]
+    return subprocess.run(command, env=packages_environment(), check=False).returncode
+
+
 if __name__ == "__main__":
+    if len(sys.argv) == 3 and sys.argv[1] == "signatures":
+        raise SystemExit(compare_signatures(sys.argv[2]))
     if len(sys.argv) < 3 or sys.argv[1] not in SERVERS:
         raise SystemExit(__doc__ + "\nSERVER: " + ", ".join(SERVERS))
     raise SystemExit(main(*sys.argv[1:]))

@@ -5,9 +5,9 @@ import os
 import subprocess
 import time
 
-from proxy import Proxy
-from server import ADDRESS, BUCKET, ROOT, Server, build, packages_environment, python
-from stage import versitygw
+from dev.stage.services import versitygw
+from test.contract.objectstore.proxy import Proxy
+from test.contract.objectstore.server import ADDRESS, BUCKET, ROOT, Server, build, packages_environment, python
 
 
 class VersityGw(Server):

@@ -3,12 +3,10 @@
 import os
 import pathlib
 import subprocess
-import sys
 import tempfile
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
-sys.path.insert(0, str(ROOT / "dev"))
-from stage import versitygw  # noqa: E402
+from dev import ROOT
+from dev.stage.services import versitygw
 
 ADDRESS = "127.0.0.1"
 BUCKET = "backups"

@@ -9,7 +9,8 @@ import ssl
 import subprocess
 import urllib.request
 
-from s3_servers import (
+from dev.stage.services import certificates, versitygw
+from test.contract.objectstore.s3_servers import (
     Minio,
     MinioLocked,
     Moto,
@@ -18,8 +19,7 @@ from s3_servers import (
     VersityGwProxy,
     VersityGwTls,
 )
-from server import ADDRESS, BUCKET, PACKAGES, Server, build, packages_environment
-from stage import certificates, versitygw
+from test.contract.objectstore.server import ADDRESS, BUCKET, PACKAGES, Server, build, packages_environment
 
 
 class Memory:

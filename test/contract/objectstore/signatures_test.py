@@ -1,35 +1,27 @@
-#!/usr/bin/env python3
 """Signs many made-up requests here and with the providers' own Python code, and compares.
 
-usage: signatures_test.py SIGNER_PROGRAM
+usage: run.py signatures SIGNER_PROGRAM, which fetches that code
 """
 
 import base64
 import datetime
 import json
-import pathlib
 import random
 import string
 import subprocess
 import sys
 from unittest import mock
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
-from server import PACKAGES, build  # noqa: E402
-
-build("python")
-sys.path.insert(0, str(PACKAGES))
-
-import azure.core.pipeline  # noqa: E402
-import azure.core.pipeline.transport  # noqa: E402
-import botocore.auth  # noqa: E402
-import botocore.awsrequest  # noqa: E402
-import botocore.credentials  # noqa: E402
-from azure.storage.blob._shared.authentication import SharedKeyCredentialPolicy  # noqa: E402
-from cryptography.hazmat.primitives import serialization  # noqa: E402
-from cryptography.hazmat.primitives.asymmetric import rsa  # noqa: E402
-from google.auth import jwt  # noqa: E402
-from google.auth.crypt import RSASigner  # noqa: E402
+import azure.core.pipeline
+import azure.core.pipeline.transport
+import botocore.auth
+import botocore.awsrequest
+import botocore.credentials
+from azure.storage.blob._shared.authentication import SharedKeyCredentialPolicy
+from cryptography.hazmat.primitives import serialization
+from cryptography.hazmat.primitives.asymmetric import rsa
+from google.auth import jwt
+from google.auth.crypt import RSASigner
 
 ROUNDS = 400
 ODD = string.ascii_letters + string.digits + " -_.~!$&'()*,;=:@+%\"<>#?^`{|}öß雪"

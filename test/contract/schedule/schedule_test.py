@@ -1,4 +1,3 @@
-#!/usr/bin/env python3
 """Schedules against croniter, and zones against Python's zoneinfo, over random questions.
 
 usage: schedule_test.py PROGRAM [SEED]

@@ -4,7 +4,7 @@ To add a field, add a row to the group of its kind, or a reason to not_played.py
 write a module with a GROUP and list it here.
 """
 
-from edits import audit, plugins, seals, settings
+from test.live.edits import audit, plugins, seals, settings
 
 _ALL = audit.GROUP, settings.GROUP, settings.NEWER, plugins.GROUP, seals.GROUP
 GROUPS = {group.name: group for group in _ALL}

@@ -2,11 +2,10 @@
 
 import base64
 
-from stage import api
-from stage.waiting import until
-
-from edits import collector
-from edits.table import Edit, Group, line
+from dev.stage.clients import api
+from dev.stage.waiting import until
+from test.live.edits import collector
+from test.live.edits.table import Edit, Group, line
 
 
 def prepare(story):

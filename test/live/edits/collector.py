@@ -4,7 +4,7 @@ import http.server
 import socketserver
 import threading
 
-from stage import NODE_ADDRESS
+from dev.stage import NODE_ADDRESS
 
 
 class Collector:

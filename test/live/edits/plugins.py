@@ -3,11 +3,10 @@ the PROXY protocol from everybody."""
 
 import shutil
 
-from plugin_registry import CHECKSUM, FILE, PROGRAM, Registry
-from sandbox import DATA, images
-from stage import NODE_ADDRESS
-
-from edits.table import Edit, Group, line, nested, setting
+from dev.sandbox import DATA, images
+from dev.stage import NODE_ADDRESS
+from test.live.edits.table import Edit, Group, line, nested, setting
+from test.live.plugin_registry import CHECKSUM, FILE, PROGRAM, Registry
 
 PULLED = "registry.example.com/example"
 REGISTERED = {"first": ["v1.0.0"], "second": ["v1.0.0", "v2.0.0"], "removed": []}

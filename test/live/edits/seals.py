@@ -1,9 +1,8 @@
 """From the static seal to the Transit engine of another OpenBao, other settings of it, and back."""
 
-from stage import api
-from stage.key_store import KEY, NAME, SECRET, KeyStore
-
-from edits.table import Edit, Group, line
+from dev.stage.clients import api
+from dev.stage.services.key_store import KEY, NAME, SECRET, KeyStore
+from test.live.edits.table import Edit, Group, line
 
 CA_FILE = "/etc/bao/seal-creds/ca.crt"
 

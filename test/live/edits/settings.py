@@ -1,10 +1,9 @@
 """Plain settings of the server, its log, its listeners and its telemetry."""
 
-from stage.cluster import NEWER_VERSION
-from stage.waiting import until
-
-from edits import collector
-from edits.table import Edit, Group, line, nested, setting
+from dev.stage.clients.cluster import NEWER_VERSION
+from dev.stage.waiting import until
+from test.live.edits import collector
+from test.live.edits.table import Edit, Group, line, nested, setting
 
 FLAGS = {
     "disableCache": "disable_cache",

@@ -8,13 +8,16 @@ import tempfile
 from pathlib import Path
 
 import yaml
-from sandbox import images
-from stage import CLUSTER_CACHE, ROOT, api, certificates
-from stage.cluster import Cluster
-from stage.sandbox import PROGRAMS, LeaderEndpoint
-from stage.waiting import until
 
-from other_operator import login
+from dev import ROOT
+from dev.sandbox import images
+from dev.stage import CLUSTER_CACHE
+from dev.stage.clients import api
+from dev.stage.clients.cluster import Cluster
+from dev.stage.services import certificates
+from dev.stage.services.sandbox import PROGRAMS, LeaderEndpoint
+from dev.stage.waiting import until
+from test.live.other_operator import login
 
 HERE = Path(__file__).resolve().parent
 OBJECTS = ROOT / "test" / "takeover"

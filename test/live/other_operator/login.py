@@ -4,7 +4,7 @@ import base64
 import json
 import re
 
-from stage import api
+from dev.stage.clients import api
 
 PASSWORD = "peer"  # of user `op` in test/takeover
 # What releases from 0.6 on add to the policy in test/takeover. HCL in HCL: quotes have backslashes.

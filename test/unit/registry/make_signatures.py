@@ -1,7 +1,7 @@
 """Makes signatures.json: what the real cosign leaves in a registry, in both of its forms.
 
     micromamba create -p /tmp/cosign -c conda-forge cosign
-    PATH=$PATH:/tmp/cosign/bin python3 -B test/unit/registry/make_signatures.py
+    PATH=$PATH:/tmp/cosign/bin dev/python test/unit/registry/make_signatures.py
 
 Tests read the file, so nobody else needs cosign. The private keys are thrown away.
 """
@@ -10,14 +10,12 @@ import base64
 import json
 import os
 import subprocess
-import sys
 import tempfile
 from pathlib import Path
 
-HERE = Path(__file__).resolve().parent
-sys.path.insert(0, str(HERE.parents[2] / "dev"))
-from stage.image_registry import Registry
+from dev.stage.services.image_registry import Registry
 
+HERE = Path(__file__).resolve().parent
 KEYS = {
     "ecdsa": ["-algorithm", "EC", "-pkeyopt", "ec_paramgen_curve:P-256"],
     "ed25519": ["-algorithm", "ED25519"],

@@ -5,8 +5,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[3] / "dev"))
-from sandbox.volumes import fill
+from dev.sandbox.volumes import fill
 
 
 class Fill(unittest.TestCase):

@@ -1,0 +1,171 @@
+"""Things that fail on the node, one at a time. Each ends by itself; what it broke is the operator's to repair.
+
+Everything here aims at processes and objects of the test's own node. REQUIRES: root, the node's network.
+"""
+
+import contextlib
+import datetime
+import http.client
+import os
+import signal
+import subprocess
+import time
+
+from dev import ROOT
+from dev.stage import CLUSTER_DIR, installation, node
+from dev.stage.clients import api
+from dev.stage.clients.cluster import is_ready
+from dev.stage.waiting import TimedOut, until
+
+# What a helper raises while the API server is away, or a pod or Secret is not there just now.
+OUTAGES = (OSError, http.client.HTTPException, api.Refused, TimedOut, LookupError, TypeError, StopIteration)
+SECONDS = 10
+LONGER_THAN_A_LEASE = 20
+
+
+def patiently(act, seconds=120):
+    end = time.monotonic() + seconds
+    while True:
+        try:
+            return act()
+        except OUTAGES:
+            if time.monotonic() > end:
+                raise
+            time.sleep(1)
+
+
+def freeze(process, seconds):
+    """For the process it is a clock that jumps ahead."""
+    os.kill(process, signal.SIGSTOP)
+    try:
+        time.sleep(seconds)
+    finally:
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(process, signal.SIGCONT)
+
+
+def cut_off(process, seconds):
+    """Its pod loses every packet from and to others. The network is held open: the process may end."""
+    with open(f"/proc/{process}/ns/net", "rb") as network:
+        inside = ["nsenter", f"--net=/proc/{os.getpid()}/fd/{network.fileno()}", "iptables", "-w"]
+        for action, pause in (("-I", seconds), ("-D", 0)):
+            for rule in (["INPUT", "-i"], ["OUTPUT", "-o"]):
+                subprocess.run([*inside, action, *rule, "eth0", "-j", "DROP"], check=True)
+            time.sleep(pause)
+
+
+def cluster_command(*words):
+    subprocess.run([ROOT / "dev/cluster" / words[0], *words[1:]], check=True, stdout=subprocess.DEVNULL)
+    patiently(lambda: api.items("Node"))
+
+
+class Faults:
+    """Each method that `all` names is one fault, of `cluster` where it concerns a cluster."""
+
+    def __init__(self, chance):
+        self._chance = chance
+        self.all = [
+            getattr(self, name)
+            for name in (
+                "operator_killed operator_frozen operator_cut_off server_killed pod_lost server_frozen server_cut_off "
+                "disk_refuses volume_lost kubelet_killed api_server_killed etcd_frozen signing_key_changed "
+                "tokens_revoked authority_lost lease_from_another_clock"
+            ).split()
+        ]
+
+    def _server(self, cluster):
+        """The leader in half of the cases."""
+        pods = [pod for pod in cluster.pods() if is_ready(pod)]
+        leaders = [pod for pod in pods if pod["metadata"]["labels"].get("openbao-active") == "true"]
+        return self._chance.choice(self._chance.choice([pods, leaders or pods]))
+
+    @staticmethod
+    def _operator():
+        return patiently(lambda: node.container_process(installation.leader_pod()), 60)
+
+    def operator_killed(self, _cluster):
+        installation.kill()
+
+    def operator_frozen(self, _cluster):
+        freeze(self._operator(), LONGER_THAN_A_LEASE)
+
+    def operator_cut_off(self, _cluster):
+        cut_off(self._operator(), LONGER_THAN_A_LEASE)
+
+    def server_killed(self, cluster):
+        node.kill(node.server_process(self._server(cluster)))
+
+    def pod_lost(self, cluster):
+        cluster.kill_pod(self._server(cluster))
+
+    def server_frozen(self, cluster):
+        freeze(node.server_process(self._server(cluster)), SECONDS)
+
+    def server_cut_off(self, cluster):
+        cut_off(node.server_process(self._server(cluster)), SECONDS)
+
+    def disk_refuses(self, cluster):
+        """Every write of the server to a file fails."""
+        process = node.server_process(self._server(cluster))
+        owner = os.stat(f"/proc/{process}")  # in a container root may not change the limits of others
+        for limit, pause in (("0", SECONDS), ("unlimited", 0)):
+            command = ["prlimit", "--pid", str(process), f"--fsize={limit}:"]
+            errors = None if pause else subprocess.DEVNULL  # the server has often ended by then
+            subprocess.run(command, user=owner.st_uid, group=owner.st_gid, check=bool(pause), stderr=errors)
+            time.sleep(pause)
+
+    def volume_lost(self, cluster):
+        """Only where all are well: without a majority of the volumes nobody could keep the data."""
+        peers = cluster.peers()
+        if len(peers) < 3 or not all(peers.values()) or sum(map(is_ready, cluster.pods())) != len(peers):
+            raise LookupError("not every server is well")
+        pod = self._server(cluster)
+        name = pod["metadata"]["name"]
+        api.delete("PersistentVolumeClaim", cluster.namespace, f"data-{name}")
+
+        def is_gone():
+            """A pod that was made in the same moment keeps the claim, and has to go too."""
+            claim = api.get("PersistentVolumeClaim", cluster.namespace, f"data-{name}")
+            if not claim or "deletionTimestamp" not in claim["metadata"]:
+                return True
+            holder = api.get("Pod", cluster.namespace, name)
+            if holder and holder["spec"].get("nodeName") and is_ready(holder):
+                with contextlib.suppress(AssertionError):  # its server has just ended
+                    cluster.kill_pod(holder)
+            return False
+
+        until(f"the volume of {name} to go", lambda: patiently(is_gone), 120, 1)
+
+    def kubelet_killed(self, _cluster):
+        cluster_command("restart", "kubelet", str(SECONDS))
+
+    def api_server_killed(self, _cluster):
+        cluster_command("restart", "apiserver", str(SECONDS // 2))
+
+    def etcd_frozen(self, _cluster):
+        freeze(int((CLUSTER_DIR / "etcd.pid").read_text()), SECONDS)
+
+    def signing_key_changed(self, _cluster):
+        cluster_command("signing-key", "sign")
+
+    def tokens_revoked(self, cluster):
+        """Of the operator, of its Jobs and of the clients. REQUIRES: they log in, and use no root token."""
+
+        def revoke():
+            path = "sys/leases/revoke-prefix/auth/jwt-operator"
+            status, _answer = cluster.service("-active").call("PUT", path, {}, cluster.token())
+            if status not in (200, 202, 204):
+                raise LookupError(f"the tokens were not revoked: {status}")
+
+        patiently(revoke, 2 * SECONDS)
+
+    def authority_lost(self, cluster):
+        api.delete("Secret", cluster.namespace, f"{cluster.name}-tls-ca")
+        cluster.touch()
+
+    def lease_from_another_clock(self, _cluster):
+        """The operator dies, and its lease looks as if its node had been an hour ahead."""
+        installation.kill()
+        ahead = datetime.datetime.now(datetime.UTC) + datetime.timedelta(hours=1)
+        patch = {"spec": {"renewTime": ahead.strftime("%Y-%m-%dT%H:%M:%S.%fZ")}}
+        api.merge("Lease", installation.NAMESPACE, installation.lease()["metadata"]["name"], patch)

@@ -1,0 +1,50 @@
+"""The files of config/samples as a person applies them: with kubectl, after the places that are theirs
+to change were changed."""
+
+import json
+import subprocess
+
+import yaml
+
+from dev import ROOT
+from dev.stage import KUBE_DIRECTORY
+
+SAMPLES = ROOT / "config" / "samples"
+
+
+def documents(name, namespace):
+    """Of one file, for a namespace that stands in for the one that the file names."""
+    read = [one for one in yaml.safe_load_all((SAMPLES / f"{name}.yaml").read_text()) if one]
+    named = {one["metadata"].pop("namespace", None) for one in read} - {None}
+    text = json.dumps(read)
+    for old in named:
+        text = text.replace(f"system:serviceaccount:{old}:", f"system:serviceaccount:{namespace}:")
+    return json.loads(text)
+
+
+def merged(value, changes):
+    """As a merge patch changes it: null takes a field away."""
+    if not isinstance(changes, dict):
+        return changes
+    result = dict(value) if isinstance(value, dict) else {}
+    for key, change in changes.items():
+        if change is None:
+            del result[key]  # a sample without the field has outrun its test
+        else:
+            result[key] = merged(result.get(key), change)
+    return result
+
+
+def apply(name, namespace, **changes):
+    """`changes` are those to spec of the OpenBaoCluster or OpenBaoRestore in the file."""
+    written = documents(name, namespace)
+    for one in written:
+        if one["kind"].startswith("OpenBao"):
+            one["spec"] = merged(one["spec"], changes)
+    command = [KUBE_DIRECTORY / "kubectl", "-n", namespace, "apply", "-f", "-"]
+    done = subprocess.run(
+        command, input=yaml.safe_dump_all(written), capture_output=True, text=True, check=False
+    )
+    if done.returncode:
+        raise AssertionError(f"{name}: {done.stdout}{done.stderr}")
+    return written

@@ -1,0 +1,1 @@
+"""The scenes of dev/demo and the screen that shows them."""

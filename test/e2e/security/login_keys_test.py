@@ -1,0 +1,121 @@
+"""The API server signs with another key: logins go on, and clusters that cannot follow say so."""
+
+import os
+import subprocess
+import tempfile
+
+from dev import ROOT
+from dev.stage.cases.story import Story, main
+from dev.stage.clients import api, self_init
+from dev.stage.waiting import until
+
+# What the operator could do in clusters that were made before it followed the keys.
+EARLIER_POLICY = """path "sys/storage/raft/autopilot/configuration" { capabilities = ["read", "update"] }
+path "sys/storage/raft/configuration" { capabilities = ["read"] }"""
+
+
+class LoginKeys(Story):
+    def setUp(self):
+        super().setUp()
+        self_init.make_account(self.namespace)
+        self.vault = self.cluster().create(1, selfInit=self_init.spec(self.namespace))
+        wanted = self_init.spec(self.namespace)
+        wanted["requests"] += [
+            {
+                "name": "earlier-policy",
+                "operation": "update",
+                "path": "sys/policies/acl/openbao-operator",
+                "policy": {"policy": EARLIER_POLICY},
+            },
+            {
+                "name": "no-second-way-in",
+                "operation": "update",
+                "path": "auth/jwt-operator-discovery/role/openbao-operator",
+                "data": {"role_type": "jwt", "user_claim": "sub", "bound_subject": "nobody"},
+            },
+        ]
+        self.earlier = self.cluster("earlier").create(1, selfInit=wanted)
+        for cluster in self.clusters:
+            cluster.wait_running()
+        self.administrator = self.earlier.token()
+
+    def known_keys(self):
+        return api.at(self.vault.status(), "workload", "loginKeysHash")
+
+    def change_key(self, step):
+        subprocess.run([ROOT / "dev" / "cluster" / "signing-key", step], check=True)
+
+    def wait_new_keys(self, before):
+        self.vault.touch()
+        until("OpenBao to have the new keys", lambda: self.known_keys() not in (None, before), 60)
+
+    def check_login(self, trailing):
+        """The operator changes a setting of the servers, which needs a login of now."""
+        self.vault.change(configuration={"raft": {"autopilot": {"maxTrailingLogs": trailing}}})
+        where = "sys/storage/raft/autopilot/configuration"
+
+        def sent():
+            leader = self.vault.leader_endpoint()
+            _, answer = leader.call("GET", where, token=self.vault.token())
+            return api.at(answer, "data", "max_trailing_logs") == trailing
+
+        until("the operator to send a setting", sent, 60)
+        self.assertEqual(self.vault.condition("Degraded")["status"], "False")
+        # Its pod could not come back while the API server restarts with another key.
+        restarted = lambda: self.vault.is_running() and not self.vault.condition("Restarting")
+        until("the server to have restarted with it", restarted, 120, last=self.vault.describe)
+
+    def run_advice(self, message):
+        """What an administrator does: the command of the message, as it stands there."""
+        command = message.partition("with a token of your own: ")[2]
+        self.assertTrue(command, message)
+        server = self.earlier.server(0)
+        version = self.earlier.object()["spec"]["version"]
+        cache = os.environ.get("CLUSTER_CACHE", os.path.expanduser("~/.cache/cluster"))
+        with tempfile.NamedTemporaryFile("w", suffix=".crt") as ca:
+            ca.write(self.earlier.ca())
+            ca.flush()
+            subprocess.run(
+                ["sh", "-c", command],
+                check=True,
+                env={
+                    "PATH": f"{cache}/openbao-{version}:{os.environ['PATH']}",
+                    "BAO_ADDR": f"https://{server.address}:8200",
+                    "BAO_CACERT": ca.name,
+                    "BAO_TLS_SERVER_NAME": server.server_name,
+                    "BAO_TOKEN": self.administrator,
+                },
+            )
+        self.earlier.touch()
+
+    def test_signing_key_changes(self):
+        until("OpenBao to have today's keys", self.known_keys, 60)
+        self.earlier.wait_condition("Degraded", "LoginKeysNotFollowed", "True", 60)
+
+        before = self.known_keys()
+        self.change_key("publish")
+        self.wait_new_keys(before)
+        self.change_key("sign")
+        self.check_login(2001)
+
+        # Nobody ran the command in time: now the keys are wanted, then the right.
+        self.earlier.touch()
+        found = self.earlier.wait_condition("Degraded", "OperatorLoginRefused", "True", 120)
+        self.run_advice(found["message"])
+        found = self.earlier.wait_condition("Degraded", "LoginKeysNotFollowed", "True", 120)
+        self.run_advice(found["message"])
+        until(
+            "the earlier cluster to follow",
+            lambda: self.earlier.condition("Degraded")["status"] == "False",
+            120,
+        )
+
+        # Signed with a key that nobody could know before: the second way in is left.
+        before = self.known_keys()
+        self.change_key("sign")
+        self.wait_new_keys(before)
+        self.check_login(2002)
+
+
+if __name__ == "__main__":
+    main()
