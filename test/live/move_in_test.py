@@ -40,9 +40,6 @@ class MoveIn(LiveStory, move_story.MoveStory):
     def test_the_operator_is_killed_in_each_phase(self):
         self.kill_in_each_phase("static")
 
-    def test_there_and_back(self):
-        self.go_back_from("AwaitingRelease", "static")
-
     def test_people_unseal_the_old_servers_and_take_the_move_back(self):
         """Before a new server leads; an old one that restarts opens with the same keys as ever."""
         old = self.go_back_from("AwaitingPromotion", "shamir")

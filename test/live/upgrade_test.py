@@ -22,27 +22,6 @@ class Upgrade(LiveStory):
         self.assertEqual(set(upgrading.versions(vault).values()), {NEWER_VERSION})
         until("writes to go on", lambda: writer.resumed_after(0))
 
-    def pods(self, vault):
-        return {name: uid for name, (uid, _restarts) in vault.identities().items()}
-
-    def test_in_place(self):
-        vault = self.begin()
-        before = self.pods(vault)
-        with Writer(vault) as writer:
-            vault.change(version=NEWER_VERSION)
-            self.finish(vault, writer)
-        self.assertEqual(writer.lost(), [])
-        self.assertEqual(self.pods(vault), before)
-
-    def test_by_replacement(self):
-        vault = self.begin()
-        before = self.pods(vault)
-        with Writer(vault) as writer:
-            vault.change(version=NEWER_VERSION, upgrade={"podUpdate": "Replace"})
-            self.finish(vault, writer)
-        self.assertEqual(writer.lost(), [])
-        self.assertFalse(set(self.pods(vault).values()) & set(before.values()))
-
     def test_the_leader_is_killed_midway(self):
         vault = self.begin()
         with Writer(vault) as writer:

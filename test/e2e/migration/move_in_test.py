@@ -5,7 +5,7 @@ With OPENBAO_CHART the chart itself makes the old servers (dev/stage/services/op
 
 import subprocess
 
-from dev.stage import CLUSTER_DIR, installation
+from dev.stage import CLUSTER_DIR
 from dev.stage.cases import move_story
 from dev.stage.cases.story import Story, main
 from dev.stage.clients import api
@@ -22,14 +22,8 @@ class MoveIn(Story, move_story.MoveStory):
         images = ["ctr", "--address", CLUSTER_DIR / "containerd.sock", "-n", "k8s.io", "images"]
         subprocess.run([*images, "tag", "--force", *names], check=True, capture_output=True)
 
-    def kill_operator(self):
-        installation.kill()
-
     def test_the_defaults_of_the_chart(self):
         self.move("shamir", tls=False)
-
-    def test_the_operator_is_killed_in_each_phase(self):
-        self.kill_in_each_phase("static")
 
     def test_there_and_back(self):
         self.go_back_from("AwaitingRelease", "static")
