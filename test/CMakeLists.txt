@@ -4,6 +4,11 @@ add_library(gtest ALIAS GTest::gtest)
 add_library(gmock ALIAS GTest::gmock)
 add_library(gtest_main ALIAS GTest::gtest_main)
 
+# baokeeper_label(LABEL TEST...): dev/testing/plan.py explains the labels that are no tiers.
+function(baokeeper_label label)
+  set_property(TEST ${ARGN} APPEND PROPERTY LABELS ${label})
+endfunction()
+
 foreach(module base telemetry async net kube_types kube bao objectstore job pki registry schedule snapshot api resources runtime status servers workload operations pod crds takeover app)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/${module}/*_test.cpp)
   if(module STREQUAL operations)
@@ -43,6 +48,8 @@ foreach(model operations blue_green)
   set_tests_properties(${model}_model_sample PROPERTIES TIMEOUT 300
                        ENVIRONMENT "BAOKEEPER_MODEL_TROUBLES=1;BAOKEEPER_WORLDS=20;BAOKEEPER_STATES=12000")
   baokeeper_in_gate(${model}_model_test ${model}_model_sample)
+  baokeeper_label(covered_by=${model}_model_test ${model}_model_sample)
+  baokeeper_label(pure ${model}_model_sample)
 endforeach()
 
 # Its model checks are ten times slower there: fewer random worlds, and time for the rest.
@@ -104,7 +111,7 @@ foreach(tier fuzz seeded)  # each has a build of its own
   set_tests_properties(${tier}_command PROPERTIES LABELS ${tier} TIMEOUT 5400)
 endforeach()
 
-foreach(directory toolchain docs crd sim job scenario fault contract live alerts layers style e2e release)
+foreach(directory toolchain docs crd sim job scenario fault contract live alerts layers style runner e2e release)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${directory}/CMakeLists.txt)
     add_subdirectory(${directory})
   endif()

@@ -1,5 +1,5 @@
 """What is made at the lowest priority while something else runs: the parts of the node (Kubernetes,
-OpenBao, object stores) beside the C++ builds and tests, a C++ build beside tests that mostly wait."""
+OpenBao, an object store) beside the C++ build."""
 
 import os
 import signal
@@ -9,12 +9,9 @@ import time
 from dev import ROOT
 
 PROGRESS_SECONDS = 15
-COMMAND = """
-dev/cluster/build
-# Where one cannot be had, its test says so.
-dev/objectstore/build || true
-BAO_ONLY=1 dev/cluster/openbao-image $(sed -E 's/.*openbao-(.*)\\/bao/\\1/' dev/cluster/openbao.sha256)
-"""
+FETCH_OPENBAO = r"BAO_ONLY=1 dev/cluster/openbao-image $(sed -E 's/.*openbao-(.*)\/bao/\1/' dev/cluster/openbao.sha256)"
+BUILD_STORE = "dev/objectstore/build versitygw || true"  # where it cannot be had, its tests say so
+COMMAND = f"dev/cluster/build; {BUILD_STORE}; {FETCH_OPENBAO}"
 
 
 class Work:
@@ -54,8 +51,3 @@ class Work:
 
 def node_parts(logs):
     return Work(["bash", "-ec", COMMAND], logs / "cluster-build.log")
-
-
-def build(preset, targets, logs):
-    command = ["dev/build", "--preset", preset, *targets]
-    return Work(command, logs / f"build-{preset}-beside.log")

@@ -1,1 +1,1 @@
-"""Parts of dev/test: ctest and its results, background builds."""
+"""Parts of dev/test. tiers.py is the command: it makes a plan of jobs, and the scheduler runs them."""

@@ -1,74 +1,73 @@
-"""Runs ctest on a selection of tests and reads what became of each."""
+"""Reads the tests that CMake has registered, and the reports of their cases."""
 
-import contextlib
 import json
-import os
 import re
-import select
-import signal
 import subprocess
-import sys
-import threading
-import time
 import xml.etree.ElementTree
+from pathlib import Path
+from typing import Any
 
-# Sessions of their own: Ctrl-C reaches dev/test alone, which ends them before it takes down what
-# they use.
-_running = set()
-END_SECONDS = 40
-SKIP_WORDS = re.compile(r"skip", re.IGNORECASE)
+from dev.testing.jobs import Command
+
+# An entry with any other property, such as WILL_FAIL, is run through ctest.
+UNDERSTOOD = {
+    "COST", "DEPENDS", "ENVIRONMENT", "FIXTURES_REQUIRED", "LABELS", "RUN_SERIAL", "SKIP_RETURN_CODE", "TIMEOUT",
+    "WORKING_DIRECTORY",
+}
 
 
-class Selection:
-    """Tests of a build directory with one of the labels, not with that other one, and a name that
-    matches."""
+class Entry:
+    """One add_test of a build directory."""
 
-    def __init__(self, directory, labels, pattern=None, without=None):
-        self.command = ["ctest", "--test-dir", str(directory), "-L", f"^({'|'.join(labels)})$"]
-        if without:
-            self.command += ["-LE", f"^{without}$"]
-        if pattern:
-            self.command += ["-R", pattern]
+    def __init__(self, directory: Path, name: str, properties: dict[str, Any]) -> None:
+        self._directory, self.name, self._properties = directory, name, properties
+        self.labels: list[str] = properties.get("LABELS", [])
+        self.cost: float = properties.get("COST", 0)
+        self.timeout: float | None = properties.get("TIMEOUT") or None
+        self.is_serial = bool(properties.get("RUN_SERIAL"))
+        # It starts or stops the node for plain ctest. dev/test has a step for that.
+        self.is_fixture = "stage" in properties.get("FIXTURES_SETUP", []) + properties.get("FIXTURES_CLEANUP", [])
 
-    def names(self):
-        listed = subprocess.run(
-            [*self.command, "--show-only=json-v1"], capture_output=True, text=True, check=False
-        )
-        return [test["name"] for test in json.loads(listed.stdout or "{}").get("tests", [])]
+    def values(self, key: str) -> list[str]:
+        """Of the labels that have the form KEY=VALUE."""
+        return [label.partition("=")[2] for label in self.labels if label.startswith(f"{key}=")]
+
+    def command(self) -> Command:
+        only = ["-R", f"^{re.escape(self.name)}$", "--fixture-exclude-any", "^stage$"]
+        words = next((test.get("command") for test in _listed(self._directory, *only) if test["name"] == self.name), None)
+        # If the program was not built, ctest reports that as the failure.
+        if not words or not UNDERSTOOD.issuperset(self._properties):
+            return Command(["ctest", "--test-dir", str(self._directory), *only, "--output-on-failure", "--no-tests=error"])
+        environment = dict(setting.split("=", 1) for setting in self._properties.get("ENVIRONMENT", []))
+        directory = Path(self._properties["WORKING_DIRECTORY"])
+        return Command(words, directory, environment, self.timeout, self._properties.get("SKIP_RETURN_CODE"))
+
+
+def _listed(directory: Path, *options: str) -> list[dict[str, Any]]:
+    command = ["ctest", "--show-only=json-v1", *options]
+    return json.loads(subprocess.run(command, cwd=directory, capture_output=True, check=True).stdout)["tests"]
+
+
+def entries(directory: Path) -> list[Entry]:
+    return [
+        Entry(directory, test["name"], {one["name"]: one["value"] for one in test.get("properties", [])})
+        for test in _listed(directory)
+    ]
 
 
 class Result:
-    def __init__(self, tier):
-        self.tier, self.seconds, self.why = tier, 0.0, ""
-        self.passed = self.failed = self.skipped = self.cases = self.points = self.all_points = 0
+    """The cases of one test."""
+
+    def __init__(self, name):
+        self.name = name
+        self.failed = self.cases = self.points = self.all_points = 0
         self.skipped_why, self.failed_names = [], []
 
-    @staticmethod
-    def broken(tier, why):
-        result = Result(tier)
-        result.failed, result.why = 1, why
-        return result
-
-    def line(self):
-        counts = f"{self.passed} passed, {self.failed} failed, {self.skipped} skipped"
-        points = f", {self.points} of {self.all_points} points spoiled" if self.points else ""
-        cases = f" ({self.cases} cases{points})" if self.cases else ""
-        return (
-            f"{self.seconds:6.0f} s  {self.tier}: {counts}{cases}{self.why and '; ' + self.why}"
-        )
-
-    def read_tests(self, path):
-        for test in self._testcases(path):
-            skipped = test.find("skipped")
-            if skipped is not None:
-                self.skipped += 1
-                words = test.findtext("system-out", "")
-                self.skipped_why.append((test.get("name"), _reason(words, skipped)))
-            elif test.get("status") == "run":
-                self.passed += 1
-            else:
-                self.failed += 1
-                self.failed_names.append(test.get("name"))
+    def read_unittest(self, output: str) -> None:
+        skipped = sum(map(int, re.findall(r"(?m)^OK \(skipped=(\d+)", output)))
+        self.cases += max(0, sum(map(int, re.findall(r"(?m)^Ran (\d+) tests? in ", output))) - skipped)
+        if skipped:
+            self.skipped_why.append((f"{skipped} of the cases in {self.name}", "skipped"))
 
     def read_cases(self, directory):
         """Cases inside the GoogleTest programs; one that skips itself is named."""
@@ -94,112 +93,3 @@ class Result:
             self.failed += 1
             self.failed_names.append(f"{path.name} ({why})")
             return []
-
-
-def _reason(words, skipped):
-    telling = [line.strip() for line in words.splitlines() if SKIP_WORDS.search(line)]
-    return telling[-1] if telling else skipped.get("message", "no reason given")
-
-
-def run(tier, selection, logs, jobs, prefix, environment, shown=True):
-    """Shows ctest's own words as they come; a tier without a test is a failure."""
-    if shown:
-        print(f"== {tier}", flush=True)
-    cases = logs / f"{tier}-cases"
-    cases.mkdir(exist_ok=True)
-    report = logs / f"{tier}.xml"
-    command = [*prefix, *selection.command, "--output-on-failure", "--no-tests=error"]
-    command += ["-j", str(jobs), "--output-junit", str(report)]
-    surroundings = {**os.environ, "GTEST_OUTPUT": f"xml:{cases}/", **environment}
-    result, began = Result(tier), time.monotonic()
-    with open(logs / f"{tier}.log", "w", encoding="utf-8") as log:
-        running = subprocess.Popen(
-            command,
-            env=surroundings,
-            stdin=subprocess.DEVNULL,
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            text=True,
-            errors="replace",
-            start_new_session=True,
-        )
-        _running.add(running)
-        try:
-            for line in running.stdout:
-                log.write(line)
-                if shown:
-                    sys.stdout.write(line)
-                    sys.stdout.flush()
-            running.wait()
-        finally:
-            _end(running)
-    result.seconds = time.monotonic() - began
-    if report.exists():
-        result.read_tests(report)
-        result.read_cases(cases)
-    if running.returncode and not result.failed:
-        result.failed, result.why = 1, f"ctest ended with {running.returncode}"
-    return result
-
-
-def end_all():
-    for running in list(_running):
-        _end(running)
-
-
-def _end(running):
-    """As Ctrl-C would, so that tests tidy up; then for good. ctest gives each a session of its own."""
-    _running.discard(running)
-    if running.poll() is not None:
-        return
-    every = []
-    for process in [running.pid, *_descendants(running.pid)]:
-        with contextlib.suppress(ProcessLookupError):  # it has ended meanwhile
-            every.append(os.pidfd_open(process))
-    try:
-        for number, seconds in ((signal.SIGINT, END_SECONDS), (signal.SIGKILL, 1)):
-            for process in every:
-                with contextlib.suppress(ProcessLookupError):
-                    signal.pidfd_send_signal(process, number)
-            _wait_all(every, seconds)
-        running.wait()
-    finally:
-        for process in every:
-            os.close(process)
-
-
-def _descendants(process):
-    found = []
-    with contextlib.suppress(FileNotFoundError):
-        for thread in os.listdir(f"/proc/{process}/task"):
-            with open(f"/proc/{process}/task/{thread}/children", encoding="ascii") as file:
-                for child in file.read().split():
-                    found += [int(child), *_descendants(child)]
-    return found
-
-
-def _wait_all(processes, seconds):
-    """A descriptor of a process is readable once it has ended."""
-    end = time.monotonic() + seconds
-    for process in processes:
-        select.select([process], [], [], max(0.0, end - time.monotonic()))
-
-
-class Beside:
-    """A tier that runs while others wait; its words come all at once when it is joined."""
-
-    def __init__(self, tier, selection, logs, jobs):
-        print(f"== {tier} (runs beside the next; its words follow)", flush=True)
-        self._log = logs / f"{tier}.log"
-        self._result = Result.broken(tier, "was interrupted")
-        arguments = (tier, selection, logs, jobs, ("nice", "-n", "19"), {}, False)
-        self._thread = threading.Thread(target=self._run, args=arguments, daemon=True)
-        self._thread.start()
-
-    def _run(self, *arguments):
-        self._result = run(*arguments)
-
-    def join(self):
-        self._thread.join()
-        print(f"== {self._result.tier}\n{self._log.read_text(encoding='utf-8')}", flush=True)
-        return self._result

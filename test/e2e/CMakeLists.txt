@@ -11,16 +11,16 @@ endfunction()
 e2e_program(stage_up 2400 ${CMAKE_SOURCE_DIR}/dev/stage up)
 set_tests_properties(e2e_stage_up PROPERTIES FIXTURES_SETUP stage)
 
-# Two of these side by side: each has a namespace of its own, and mostly waits.
+# These share the node: each has a namespace of its own, and mostly waits.
 set(side_by_side access upgrade upgrade_disturbed restore refusal drill isolation distroless backup upgrade_stops backup_trouble
     neighbours quorum_lost upgrade_pending lost_volume leader_loss rotation seals config_change drift
     backup_load services self_init growth pause deletion upgrade_snapshot
     blue_green blue_green_rollback blue_green_switch blue_green_trouble blue_green_by_hand own_certificates samples waiting_tools
-    read_replicas network quota mirror)
+    read_replicas network quota mirror move_in sick_pods)
 # These hurt the operator or the node of all, or measure them.
-set(alone create cured sick_pods drain login_keys operator_loss operator_upgrade operator_rollback upgrade_operator_killed backup_operator_killed
+set(alone create cured drain login_keys operator_loss operator_upgrade operator_rollback upgrade_operator_killed backup_operator_killed
     restore_operator_killed drill_operator_killed blue_green_operator_killed one_namespace uninstall
-    flux argocd release_files take_over move_in tenants openshift registry chaos)
+    flux argocd release_files take_over tenants openshift registry chaos)
 foreach(story ${side_by_side} ${alone})
   file(GLOB file ${CMAKE_CURRENT_SOURCE_DIR}/*/${story}_test.py)
   if(NOT file)
@@ -32,6 +32,12 @@ endforeach()
 # The first time they build Flux, Argo CD or a release.
 set_tests_properties(e2e_flux e2e_argocd e2e_waiting_tools e2e_release_files PROPERTIES TIMEOUT 3600)
 set_tests_properties(e2e_chaos PROPERTIES TIMEOUT 1800)
+baokeeper_label(quiet e2e_chaos)
+baokeeper_label(needs=flux e2e_flux)
+baokeeper_label(needs=argocd e2e_argocd)
+baokeeper_label(needs=helm4 e2e_waiting_tools e2e_take_over)
+baokeeper_label(needs=next_version e2e_operator_rollback)
+baokeeper_label(needs=shipped_files e2e_release_files)
 foreach(story ${alone})
   set_tests_properties(e2e_${story} PROPERTIES RUN_SERIAL ON)
 endforeach()
@@ -45,4 +51,4 @@ set_tests_properties(e2e_demo PROPERTIES FIXTURES_REQUIRED stage RUN_SERIAL ON)
 
 # The same with simulated servers.
 add_test(NAME demo_in_memory COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/dev/stage/demo --simulated)
-set_tests_properties(demo_in_memory PROPERTIES LABELS scenario TIMEOUT 600)
+set_tests_properties(demo_in_memory PROPERTIES LABELS "scenario;real_time" TIMEOUT 600)

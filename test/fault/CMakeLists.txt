@@ -19,22 +19,21 @@ foreach(story ${stories})
   add_test(NAME fault_${name} COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/Fault.*/${name}:Stories/People.*/${name} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   # No time limit: all points of a story can take a day, and each point has a limit of its own.
   # A third of the time goes to malloc and free; a larger cache there saves a tenth.
-  # One report a story: GTEST_OUTPUT names a directory, and stories that run side by side would write the same file there.
-  set_tests_properties(fault_${name} PROPERTIES LABELS fault COST ${cost} ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.tcache_count=65535
-                       ENVIRONMENT_MODIFICATION GTEST_OUTPUT=string_append:fault_${name}.xml)
+  set_tests_properties(fault_${name} PROPERTIES LABELS fault COST ${cost} ENVIRONMENT GLIBC_TUNABLES=glibc.malloc.tcache_count=65535)
+  if(NOT BAOKEEPER_SANITIZE)
+    baokeeper_label(sampled fault_${name})
+  endif()
 endforeach()
 
 # People act once in each phase of each operation, whatever the day's sample has.
 if(NOT BAOKEEPER_SANITIZE)
   foreach(operation move_in key_rotation seal_change rolling_upgrade blue_green restore restore_test)
     add_test(NAME people_in_${operation} COMMAND fault_test --gtest_brief=1 --gtest_filter=Operations/EveryPhase.*/${operation} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
-    set_tests_properties(people_in_${operation} PROPERTIES LABELS fault COST 100
-                         ENVIRONMENT_MODIFICATION GTEST_OUTPUT=string_append:people_in_${operation}.xml)
+    set_tests_properties(people_in_${operation} PROPERTIES LABELS fault COST 100)
   endforeach()
   # One act of each kind, and the proof that the oracle sees lost writes.
   add_test(NAME people_sample COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/People.*/people_restore:Oracle.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
-  set_tests_properties(people_sample PROPERTIES LABELS fault TIMEOUT 300 ENVIRONMENT BAOKEEPER_FAULT_SAMPLE=story
-                       ENVIRONMENT_MODIFICATION GTEST_OUTPUT=string_append:people_sample.xml)
+  set_tests_properties(people_sample PROPERTIES LABELS fault TIMEOUT 300 ENVIRONMENT BAOKEEPER_FAULT_SAMPLE=story)
   baokeeper_in_gate(fault_test people_sample)
 endif()
 
@@ -42,7 +41,6 @@ endif()
 if(NOT BAOKEEPER_SANITIZE)
   foreach(half 0 1)
     add_test(NAME successor_${half} COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/Successor.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
-    set_tests_properties(successor_${half} PROPERTIES LABELS scenario TIMEOUT 1800 ENVIRONMENT "GTEST_TOTAL_SHARDS=2;GTEST_SHARD_INDEX=${half}"
-                         ENVIRONMENT_MODIFICATION GTEST_OUTPUT=string_append:successor_${half}.xml)
+    set_tests_properties(successor_${half} PROPERTIES LABELS scenario TIMEOUT 1800 ENVIRONMENT "GTEST_TOTAL_SHARDS=2;GTEST_SHARD_INDEX=${half}")
   endforeach()
 endif()

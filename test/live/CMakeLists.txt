@@ -19,6 +19,7 @@ foreach(story sick_pods backup backup_load backup_trouble restore drill quorum_l
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/story_test.py ${story})
   set_tests_properties(live_${story} PROPERTIES
     LABELS live TIMEOUT 900 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+  baokeeper_label(covered_by=e2e_${story} live_${story})
 endforeach()
 
 # An image without a shell, and the check that a restored copy is isolated.
@@ -54,4 +55,9 @@ foreach(story can_lead stale_cache)
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
   set_tests_properties(live_${story} PROPERTIES
     LABELS live TIMEOUT 1500 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+endforeach()
+
+baokeeper_label(needs=kubernetes live_take_over)  # for Helm
+foreach(story distroless read_replicas)
+  baokeeper_label(covered_by=e2e_${story} live_${story})
 endforeach()

@@ -11,3 +11,4 @@ set_tests_properties(release_parts PROPERTIES LABELS "contract" TIMEOUT 120)
 # The plugin has a build of its own, which does not notice by itself when the plugin needs another module.
 add_test(NAME plugin_cross_build COMMAND ${CMAKE_SOURCE_DIR}/dev/plugin darwin-arm64)
 set_tests_properties(plugin_cross_build PROPERTIES LABELS toolchain TIMEOUT 1800)
+baokeeper_label(covered_by=release_made_twice plugin_cross_build)

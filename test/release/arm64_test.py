@@ -13,7 +13,9 @@ import yaml
 
 from dev import ROOT
 from dev.releasing import sysroot, version
+from test.release import shipped
 
+PROGRAM = shipped.CLONE / "build/release-arm64/baokeeper"
 # Decisions, parsers, text and time: quick even when they are emulated.
 QUICK = ("base_test", "kube_types_test", "schedule_test", "api_test", "pki_test")
 
@@ -25,20 +27,20 @@ class Arm64(unittest.TestCase):
     def setUpClass(cls):
         cls.qemu = sysroot.tool("qemu-user-static") / "usr/bin/qemu-aarch64-static"
         environment = {**os.environ, "BAOKEEPER_SYSROOT": str(sysroot.sysroot("arm64"))}
-        for preset, targets in (("release-arm64", ["baokeeper"]), ("tests-arm64", QUICK)):
-            subprocess.run([ROOT / "dev/build", "--preset", preset, *targets], env=environment, check=True)
+        subprocess.run([ROOT / "dev/build", "--preset", "tests-arm64", *QUICK], env=environment, check=True)
+        shipped.make()
 
     def emulate(self, program, *arguments):
-        command = [self.qemu, ROOT / "build" / program, *arguments]
+        command = [self.qemu, program, *arguments]
         return subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=600, check=False)
 
     def test_says_its_version(self):
-        done = self.emulate("release-arm64/baokeeper", "version")
+        done = self.emulate(PROGRAM, "version")
         self.assertEqual(done.returncode, 0, done.stderr)
         self.assertIn(version.version(), done.stdout)
 
     def test_prints_the_definitions(self):
-        done = self.emulate("release-arm64/baokeeper", "crds", "print")
+        done = self.emulate(PROGRAM, "crds", "print")
         self.assertEqual(done.returncode, 0, done.stderr)
         names = [one["metadata"]["name"] for one in yaml.safe_load_all(done.stdout) if one]
         self.assertEqual(len(names), len(list((ROOT / "config/crd").glob("*.yaml"))))
@@ -47,7 +49,7 @@ class Arm64(unittest.TestCase):
         for name in QUICK:
             with self.subTest(name):
                 # A release leaves assert() out, and those wait for it.
-                done = self.emulate(f"tests-arm64/test/{name}", "--gtest_brief=1", "--gtest_filter=-*DeathTest*")
+                done = self.emulate(ROOT / f"build/tests-arm64/test/{name}", "--gtest_brief=1", "--gtest_filter=-*DeathTest*")
                 self.assertEqual(done.returncode, 0, done.stdout[-3000:] + done.stderr[-3000:])
 
 

@@ -1,38 +1,46 @@
 """The same commit gives the same release, byte for byte, in two folders and with nothing from the compiler cache.
 
-It builds the product twice for each architecture: half an hour on two cores.
+With BAOKEEPER_RECOMPILE=one, only one architecture is compiled without the cache; BAOKEEPER_FAULT_SEED chooses which.
 """
 
 import os
 import subprocess
-import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+from dev import ROOT
+from dev.releasing import sysroot
+from test.release import shipped
 
 
-def release(directory, **environment):
-    """File name -> content of a release of this tree's commit, made in a clone at `directory`."""
-    subprocess.run(["git", "clone", "--quiet", "--no-hardlinks", ROOT, directory], check=True)
-    done = subprocess.run([directory / "dev/release"], env={**os.environ, **environment}, check=False)
-    if done.returncode:
-        raise AssertionError(f"dev/release in {directory} ended with {done.returncode}")
-    (made,) = (path for path in (directory / "build").glob("release-*") if (path / "SHA256SUMS").exists())
-    return {path.name: path.read_bytes() for path in made.iterdir()}
+def contents(directory):
+    return {path.name: path.read_bytes() for path in directory.iterdir()}
+
+
+def release_again(clone):
+    subprocess.run(["git", "clone", "--quiet", "--no-hardlinks", ROOT, clone], check=True)
+    # Recompiled: objects of the cache would be the same whatever the compiler does.
+    environment = {**os.environ, "TZ": "Asia/Tokyo", "CCACHE_RECACHE": "1"}
+    if os.environ.get("BAOKEEPER_RECOMPILE") == "one":
+        # These objects replace the first ones in the cache, from where dev/release takes them.
+        architecture = ("amd64", "arm64")[int(os.environ.get("BAOKEEPER_FAULT_SEED", "0")) % 2]
+        build = [clone / "dev/build", "--preset", f"release-{architecture}", "baokeeper"]
+        subprocess.run(build, env={**environment, "BAOKEEPER_SYSROOT": str(sysroot.sysroot(architecture))}, check=True)
+        del environment["CCACHE_RECACHE"]
+    subprocess.run([clone / "dev/release", "--image", shipped.REPOSITORY], env=environment, check=True)
+    return shipped.files_of(clone)
 
 
 class MadeTwice(unittest.TestCase):
     def test_has_the_same_bytes(self):
+        first = contents(shipped.make())
         with tempfile.TemporaryDirectory() as directory:
-            first = release(Path(directory) / "first")
-            # Recompiled: objects of the cache would be the same whatever the compiler does.
-            second = release(Path(directory) / "another/folder/with-a-longer-name", CCACHE_RECACHE="1", TZ="Asia/Tokyo")
+            second = contents(release_again(Path(directory) / "another/folder/with-a-longer-name"))
         self.assertEqual(sorted(first), sorted(second))
         self.assertEqual([name for name in first if first[name] != second[name]], [])
         self.assertGreaterEqual(len(first), 11)
 
 
 if __name__ == "__main__":
-    sys.exit(unittest.main())
+    unittest.main()

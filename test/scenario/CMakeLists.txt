@@ -65,18 +65,30 @@ baokeeper_test(move_in_test SOURCES move_in_test.cpp LIBS scenario TIER scenario
 baokeeper_test(blue_green_test SOURCES blue_green_test.cpp LIBS scenario TIER scenario TIMEOUT 300)
 baokeeper_test(blue_green_questions_test SOURCES blue_green_questions_test.cpp LIBS scenario baokeeper_operations TIER scenario TIMEOUT 300)
 
-# Ten times slower there, and by far the longest: every second story, in parts, so that no core waits for it.
+# scenario_test plays the stories of every list, but not with the variables that some lists set.
+get_property(lists DIRECTORY PROPERTY TESTS)
+list(FILTER lists INCLUDE REGEX "^stories_")
+list(REMOVE_ITEM lists stories_of_tenants)
+foreach(list ${lists})
+  get_test_property(${list} ENVIRONMENT variables)
+  if(NOT variables)
+    baokeeper_label(covered_by=scenario_test ${list})
+  endif()
+endforeach()
+baokeeper_label(covered_by=tenants_test stories_of_tenants)
+baokeeper_label(real_time metrics_endpoint_test)
+set_tests_properties(scenario_test PROPERTIES COST 1000)
+
+# Stories are ten times slower there, so a run plays only some of these shards.
 if(BAOKEEPER_SANITIZE)
-  set_property(TEST stories_of_clusters stories_of_keys stories_of_operations stories_of_two_colours
-                    stories_of_backups stories_of_restores stories_of_kubernetes stories_of_moves APPEND PROPERTY LABELS pure)  # the parts play them, too
-  set(shards 8)
-  set_tests_properties(scenario_test PROPERTIES COST 1000
+  baokeeper_label(pure more_with_sidecars more_of_other_group)  # the gate's lists have the same variables
+  set(shards 16)
+  set_tests_properties(scenario_test PROPERTIES LABELS "scenario;sampled"
                        ENVIRONMENT "GTEST_TOTAL_SHARDS=${shards};GTEST_SHARD_INDEX=0")
   math(EXPR last "${shards} - 1")
-  foreach(shard RANGE 2 ${last} 2)
+  foreach(shard RANGE 1 ${last})
     add_test(NAME scenario_test_${shard} COMMAND scenario_test --gtest_brief=1 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
-    set_tests_properties(scenario_test_${shard} PROPERTIES LABELS scenario TIMEOUT 2400 COST 1000
-                         ENVIRONMENT "GTEST_TOTAL_SHARDS=${shards};GTEST_SHARD_INDEX=${shard}"
-                         ENVIRONMENT_MODIFICATION GTEST_OUTPUT=string_append:scenario_test_${shard}.xml)
+    set_tests_properties(scenario_test_${shard} PROPERTIES LABELS "scenario;sampled" TIMEOUT 2400 COST 1000
+                         ENVIRONMENT "GTEST_TOTAL_SHARDS=${shards};GTEST_SHARD_INDEX=${shard}")
   endforeach()
 endif()

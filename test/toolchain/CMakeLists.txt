@@ -19,3 +19,4 @@ endforeach()
 
 add_test(NAME hardening_test COMMAND Python3::Interpreter -B ${CMAKE_SOURCE_DIR}/test/hardening_test.py)
 set_tests_properties(hardening_test PROPERTIES LABELS toolchain TIMEOUT 1800)
+baokeeper_label(needs=static_binary hardening_test)

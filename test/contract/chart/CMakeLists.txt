@@ -7,3 +7,4 @@ add_test(NAME chart_helm4_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_S
 set_tests_properties(chart_helm4_test PROPERTIES LABELS contract TIMEOUT 900 SKIP_RETURN_CODE 77)
 add_test(NAME chart_group_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/group_test.py $<TARGET_FILE_DIR:baokeeper>)
 set_tests_properties(chart_group_test PROPERTIES LABELS contract TIMEOUT 300 SKIP_RETURN_CODE 77)
+baokeeper_label(needs=helm4 chart_helm4_test)

@@ -1,19 +1,19 @@
 """The previous release is put back after an upgrade, good or bad: clusters go on, and no server restarts."""
 
-import shutil
 import subprocess
 import time
 
 from dev import ROOT
 from dev.releasing import version
-from dev.stage import STATE, installation
+from dev.stage import installation
 from dev.stage.cases.story import Story, main
 from dev.stage.clients import api
 from dev.stage.clients.writer import Writer
 from dev.stage.installation import helm
 from dev.stage.waiting import until
+from test.release import next_version
 
-NEWER = STATE / "newer-release"
+NEWER = next_version.TREE
 
 
 def upgrade(chart, *words, fails=False):
@@ -29,20 +29,10 @@ def back():
 
 def newer_release():
     """Today's sources as the next version: its chart, and the tag of its image, which the node has then."""
-    numbers = version.version().split(".")
-    number = f"{numbers[0]}.{int(numbers[1]) + 1}.0"
-    listed = subprocess.run(["git", "ls-files", "-z"], cwd=ROOT, capture_output=True, text=True, check=True).stdout
-    # Files that did not change keep their time, so that a second run compiles nothing.
-    for name in filter(None, listed.split("\0")):
-        source, target = ROOT / name, NEWER / name
-        target.parent.mkdir(parents=True, exist_ok=True)
-        if source.is_file() and (not target.exists() or target.stat().st_mtime < source.stat().st_mtime):
-            shutil.copy2(source, target)
-    version.write(number, NEWER)
+    number = next_version.build()
     archive = NEWER / "image.tar"
     repository = installation.image().rpartition(":")[0]
     for command in (
-        ["dev/build", "--preset", "release", "baokeeper"],
         ["dev/image", "--binary", "build/release/baokeeper", "--tag", f"{repository}:{number}", archive],
         ["dev/cluster/load", archive],
     ):

@@ -9,9 +9,8 @@ import time
 
 import yaml
 
-from dev import ROOT
 from dev.releasing import version
-from dev.stage import CLUSTER_DIR, STATE, installation, machine, network
+from dev.stage import CLUSTER_DIR, installation, machine, network
 from dev.stage.cases.delivery_story import DeliveryStory
 from dev.stage.cases.story import main
 from dev.stage.clients import api
@@ -19,27 +18,19 @@ from dev.stage.clients.cluster import NEWER_VERSION, VERSION
 from dev.stage.clients.writer import Writer
 from dev.stage.services.gitops import kubectl
 from dev.stage.waiting import until
+from test.release import shipped
 
 NUMBER = version.version()
-REPOSITORY = "registry.example.com/team/baokeeper"
-CLONE = STATE / "released"
-
-
-def make_release():
-    """Of the last commit, outside of the cluster's network: it fetches what it is built with."""
-    shutil.rmtree(CLONE, ignore_errors=True)
-    subprocess.run(["git", "clone", "--quiet", ROOT, CLONE], check=True)
-    subprocess.run([CLONE / "dev/release", "--image", REPOSITORY], check=True)
 
 
 class ReleaseFiles(DeliveryStory):
     def setUp(self):
         super().setUp()
         self.without_the_operator()
-        self.files = shutil.copytree(CLONE / "build" / f"release-{NUMBER}", self.directory / "files")
+        self.files = shutil.copytree(shipped.files_of(shipped.CLONE), self.directory / "files")
         self.type("sha256sum", "--check", "SHA256SUMS")
         self.type("ctr", "--address", CLUSTER_DIR / "containerd.sock", "-n", "k8s.io", "images", "import",
-                  "--digests", "--base-name", REPOSITORY, f"baokeeper-{NUMBER}-image.tar")
+                  "--digests", "--base-name", shipped.REPOSITORY, f"baokeeper-{NUMBER}-image.tar")
         machine_name = {"x86_64": "amd64", "aarch64": "arm64"}[platform.machine()]
         with tarfile.open(self.files / f"kubectl-baokeeper-{NUMBER}-linux-{machine_name}.tar.gz") as plugin:
             plugin.extract("kubectl-baokeeper", self.files)
@@ -94,5 +85,5 @@ class ReleaseFiles(DeliveryStory):
 
 if __name__ == "__main__":
     if not machine.lacks() and not network.inside():
-        make_release()
+        shipped.make()
     main()
