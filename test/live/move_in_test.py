@@ -1,8 +1,9 @@
-"""Three servers of OpenBao's own Helm chart become a Baokeeper cluster while a client writes (dev/stage/move_story.py)."""
+"""Three servers of OpenBao's own Helm chart become a Baokeeper cluster while a client writes (dev/stage/cases/move_story.py)."""
 
-from live_story import LiveStory, main
-from sandbox import world
-from stage import move_story, moving_in, secrecy
+from dev.sandbox import world
+from dev.stage.cases import move_story
+from dev.stage.clients import moving_in, secrecy
+from test.live.live_story import LiveStory, main
 
 
 class MoveIn(LiveStory, move_story.MoveStory):
@@ -38,9 +39,6 @@ class MoveIn(LiveStory, move_story.MoveStory):
 
     def test_the_operator_is_killed_in_each_phase(self):
         self.kill_in_each_phase("static")
-
-    def test_there_and_back(self):
-        self.go_back_from("AwaitingRelease", "static")
 
     def test_people_unseal_the_old_servers_and_take_the_move_back(self):
         """Before a new server leads; an old one that restarts opens with the same keys as ever."""

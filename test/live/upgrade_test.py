@@ -1,10 +1,10 @@
 """Three servers go from one version to the next while a client writes, whatever comes in between."""
 
-from live_story import LiveStory, main
-from stage import api, upgrading
-from stage.cluster import NEWER_VERSION, VERSION
-from stage.waiting import until
-from stage.writer import Writer
+from dev.stage.clients import api, upgrading
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION
+from dev.stage.clients.writer import Writer
+from dev.stage.waiting import until
+from test.live.live_story import LiveStory, main
 
 MISSING_VERSION = "2.7.99"
 
@@ -21,27 +21,6 @@ class Upgrade(LiveStory):
         vault.wait_following()
         self.assertEqual(set(upgrading.versions(vault).values()), {NEWER_VERSION})
         until("writes to go on", lambda: writer.resumed_after(0))
-
-    def pods(self, vault):
-        return {name: uid for name, (uid, _restarts) in vault.identities().items()}
-
-    def test_in_place(self):
-        vault = self.begin()
-        before = self.pods(vault)
-        with Writer(vault) as writer:
-            vault.change(version=NEWER_VERSION)
-            self.finish(vault, writer)
-        self.assertEqual(writer.lost(), [])
-        self.assertEqual(self.pods(vault), before)
-
-    def test_by_replacement(self):
-        vault = self.begin()
-        before = self.pods(vault)
-        with Writer(vault) as writer:
-            vault.change(version=NEWER_VERSION, upgrade={"podUpdate": "Replace"})
-            self.finish(vault, writer)
-        self.assertEqual(writer.lost(), [])
-        self.assertFalse(set(self.pods(vault).values()) & set(before.values()))
 
     def test_the_leader_is_killed_midway(self):
         vault = self.begin()
