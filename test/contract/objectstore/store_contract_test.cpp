@@ -76,7 +76,8 @@ TEST_F(StoreContract, OnePartAfterTheOther) {
 TEST_F(StoreContract, ContentThatIsNotVerifiedNeverAppears) {
   for (const std::size_t size : {std::size_t{0}, std::size_t{1000}, kPart, 2 * kPart + 5}) {
     const std::string name = key(std::to_string(size));
-    GivenContent content(noise(size), make_error(ErrorKind::Malformed, "no snapshot", "Mine"));
+    GivenContent content(
+        noise(size), make_error(ErrorKind::Malformed, "no snapshot", Reason::from_text("Mine")));
     const auto stored = put(name, content);
     ASSERT_FALSE(stored.ok());
     EXPECT_EQ(stored.error().reason, "Mine");
