@@ -24,6 +24,14 @@ std::int64_t count(const Object& object, std::string_view member) {
   return std::max<std::int64_t>(0, kube::number_at(object, {member}));
 }
 
+std::string text(const Object& object, const schema::Text& field) {
+  return std::string(text_at(object, field));
+}
+
+std::int64_t count(const Object& object, const schema::Integer& field) {
+  return std::max<std::int64_t>(0, number_at(object, field));
+}
+
 int small_count(const Object& object, std::string_view member) {
   return static_cast<int>(
       std::min<std::int64_t>(count(object, member), std::numeric_limits<int>::max()));

@@ -34,9 +34,11 @@ std::string_view name_of(const Table& table, Value wanted) {
 }
 
 std::string text(const Object& object, std::string_view member);
+std::string text(const Object& object, const schema::Text& field);
 std::optional<WallTime> time(const Object& object, std::string_view member);
 /// A number of at least 0; 0 for anything else.
 std::int64_t count(const Object& object, std::string_view member);
+std::int64_t count(const Object& object, const schema::Integer& field);
 int small_count(const Object& object, std::string_view member);
 
 void put(Object& object, std::string_view member, std::string_view value);

@@ -109,7 +109,7 @@ std::string ingress_name(const Cluster& cluster) { return cluster.key.name; }
 std::string active_service_name(const Cluster& cluster) { return cluster.key.name + "-active"; }
 
 std::string service_account_name(const Cluster& cluster) {
-  const auto wanted = kube::text_at(cluster.spec, {"serviceAccount", "name"});
+  const auto wanted = text_at(cluster.spec, schema::kSpec.serviceAccount.name);
   return wanted.empty() ? cluster.key.name + "-serviceaccount" : std::string(wanted);
 }
 

@@ -58,10 +58,11 @@ ServerNames server_names(const Cluster& cluster, std::string_view domain) {
   if (read_service_wanted(cluster)) {
     add_service(read_set_name(cluster) + ns);
   }
-  for (const auto& [block, member] :
-       {std::pair("ingress", "host"), std::pair("gateway", "hostname")}) {
-    const auto host = kube::text_at(cluster.spec, {block, member});
-    if (kube::flag_at(cluster.spec, {block, "enabled"}, false) && !host.empty()) {
+  for (const auto& [enabled, name] :
+       {std::pair(&schema::kSpec.ingress.enabled, &schema::kSpec.ingress.host),
+        std::pair(&schema::kSpec.gateway.enabled, &schema::kSpec.gateway.hostname)}) {
+    const auto host = text_at(cluster.spec, *name);
+    if (flag_at(cluster.spec, *enabled) && !host.empty()) {
       dns.emplace(host);
     }
   }

@@ -2,6 +2,7 @@
 #include "output/text.hpp"
 #include "view.hpp"
 
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/manual.hpp"
 
 namespace baokeeper::plugin {
@@ -31,8 +32,8 @@ std::string about_backups(const Object& cluster, const View& view, const std::st
   if (at(cluster, {"status", "backup", "blocked"}).is_object()) {
     return "a backup is due and cannot begin; the line \"backup\" says why.";
   }
-  if (!at(cluster, {"spec", "backup"}).is_object() &&
-      text_at(cluster, {"spec", "profile"}) == "Hardened") {
+  if (!at(cluster, schema::kOpenBaoCluster.spec.backup).is_object() &&
+      text_at(cluster, schema::kOpenBaoCluster.spec.profile) == "Hardened") {
     return "set spec.backup: nothing brings the data back when the volumes are lost. " +
            manual_page("docs/operations/backup.md") + " has an example.";
   }

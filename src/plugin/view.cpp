@@ -2,6 +2,7 @@
 
 #include "output/text.hpp"
 
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/duration.hpp"
 
 #include <algorithm>
@@ -55,7 +56,7 @@ State state_of(const Object& cluster, const View& view) {
   if (kube::is_deleting(cluster)) {
     return State::Deleting;
   }
-  if (kube::flag_at(cluster, {"spec", "paused"})) {
+  if (flag_at(cluster, schema::kOpenBaoCluster.spec.paused)) {
     return State::Paused;
   }
   if (array_at(cluster, {"status", "conditions"}).empty()) {
@@ -122,7 +123,7 @@ View view_of(const Object& cluster, const std::string& flags) {
   view.name = text_at(cluster, {"metadata", "name"});
   view.where = text_at(cluster, {"metadata", "namespace"});
   view.ready = number_at(cluster, {"status", "readyReplicas"});
-  view.replicas = number_at(cluster, {"spec", "replicas"}, 3);
+  view.replicas = number_at(cluster, schema::kOpenBaoCluster.spec.replicas, 3);
   view.version = text_at(cluster, {"status", "currentVersion"});
   view.leader = text_at(cluster, {"status", "activeLeader"});
   view.operations = operations_of(cluster, flags);

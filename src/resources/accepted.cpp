@@ -6,6 +6,7 @@
 
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/schema/types.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_change.hpp"
 #include "baokeeper/base/hash.hpp"
@@ -19,15 +20,6 @@ namespace {
 constexpr std::string_view kTemplateKey = "template.json";
 constexpr std::string_view kSpecKey = "spec.json";
 
-/// Fields of spec that no pod depends on, or that an operation brings to the pods.
-constexpr std::string_view kNotOfPods[] = {
-    "version",           "image",          "replicas",     "storage",
-    "upgrade",           "backup",         "restore",      "paused",
-    "service",           "ingress",        "gateway",      "network",
-    "maintenance",       "deletionPolicy", "runtime",      "profile",
-    "breakGlassAck",     "readReplicas",   "recoveryKeys", "selfInit",
-    "reconcilePolicies", "moveFrom",       "jobResources", "jobPodMetadata"};
-
 std::string short_hash(const Object& object) {
   return sha256_hex(kube::canonical_text(object)).substr(0, 16);
 }
@@ -35,11 +27,9 @@ std::string short_hash(const Object& object) {
 /// Without what a person may have written secrets into, and nobody needs once the cluster exists.
 Object spec_to_keep(const api::Cluster& cluster) {
   Object spec = cluster.spec;
-  if (auto* self_init = spec.contains("selfInit") ? spec["selfInit"].if_object() : nullptr) {
-    self_init->erase("requests");
-  }
-  if (const auto* unseal = spec.contains("unseal") ? spec["unseal"].if_object() : nullptr) {
-    spec["unseal"] = api::without_credentials(*unseal);
+  erase_at(spec, schema::kSpec.selfInit.requests);
+  if (const auto* unseal = at(spec, schema::kSpec.unseal).if_object()) {
+    put_at(spec, schema::kSpec.unseal) = api::without_credentials(*unseal);
   }
   return spec;
 }
@@ -54,24 +44,26 @@ Object parse_object(std::string_view text) {
 
 std::string settings_hash(const Inputs& inputs) {
   Object spec = inputs.cluster.spec;
-  for (const auto field : kNotOfPods) {
+  for (const auto field : schema::fields_outside_pod_hash()) {
     spec.erase(field);
   }
-  if (kube::text_at(spec, {"controllerJWTMode"}) == "Target") {
-    spec.erase("controllerJWTMode");  // Shared stays, because earlier releases have it in the hash
+  if (text_at(spec, schema::kSpec.controllerJWTMode) == "Target") {
+    erase_at(spec,
+             schema::kSpec
+                 .controllerJWTMode);  // Shared stays, because earlier releases have it in the hash
   }
   // No pod depends on whose signatures count. A block that is switched off was always hashed.
-  for (const auto* policy : {"imageVerification", "operatorImageVerification"}) {
-    if (kube::flag_at(spec, {policy, "enabled"})) {
-      spec.erase(policy);
+  for (const auto* policy :
+       {&schema::kSpec.imageVerification, &schema::kSpec.operatorImageVerification}) {
+    if (flag_at(spec, policy->enabled)) {
+      erase_at(spec, *policy);
     }
   }
-  if (auto* tls = spec.contains("tls") ? spec["tls"].if_object() : nullptr) {
-    tls->erase("rotationPeriod");
-    tls->erase("extraSANs");
-  }
-  if (const auto* unseal = spec.contains("unseal") ? spec["unseal"].if_object() : nullptr) {
-    spec["unseal"] = api::without_credentials(*unseal);  // a PIN could be guessed from a hash
+  erase_at(spec, schema::kSpec.tls.rotationPeriod);
+  erase_at(spec, schema::kSpec.tls.extraSANs);
+  if (const auto* unseal = at(spec, schema::kSpec.unseal).if_object()) {
+    put_at(spec, schema::kSpec.unseal) =
+        api::without_credentials(*unseal);  // a PIN could be guessed from a hash
   }
   Object settings{{"spec", std::move(spec)},
                   {"restartAt", inputs.cluster.restart_at()},

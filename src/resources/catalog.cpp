@@ -57,7 +57,7 @@ bool public_wanted(const Inputs& inputs) { return inputs.cluster.public_service_
 bool acme_wanted(const Inputs& inputs) { return api::acme(inputs.cluster).has_value(); }
 
 bool ingress_wanted(const Inputs& inputs) {
-  return kube::flag_at(inputs.cluster.spec, {"ingress", "enabled"}, false);
+  return flag_at(inputs.cluster.spec, schema::kSpec.ingress.enabled, false);
 }
 
 /// While the cluster initialises itself. Pods that another operator made start only with it; for
@@ -136,7 +136,7 @@ std::vector<Desired> render(const Inputs& inputs) {
     desired.push_back(sealed(kube::kPersistentVolumeClaims, acme_claim(inputs.cluster)));
   }
   if (const auto audit = api::audit_storage(inputs.cluster); audit && audit->makes_claim) {
-    const auto& wanted = kube::object_at(inputs.cluster.spec, {"auditFileStorage"});
+    const auto& wanted = object_at(inputs.cluster.spec, schema::kSpec.auditFileStorage);
     desired.push_back(
         sealed(kube::kPersistentVolumeClaims, shared_claim(inputs.cluster, audit->claim, wanted)));
   }

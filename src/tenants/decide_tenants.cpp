@@ -87,7 +87,7 @@ std::string_view to_string(TenantVerdict::Reason reason) {
 }
 
 std::string target_of(const kube::Object& tenant) {
-  return std::string(kube::text_at(tenant, {"spec", "targetNamespace"}));
+  return std::string(text_at(tenant, schema::kOpenBaoTenant.spec.targetNamespace));
 }
 
 std::vector<TenantVerdict> judge_tenants(const std::vector<kube::Object>& tenants,
@@ -149,12 +149,12 @@ const std::vector<TenantPart>& tenant_parts() {
   static const auto* const parts = new std::vector<TenantPart>{
       {{"", "v1", "limitranges", "LimitRange"},
        "openbao-operator-tenant-limits",
-       "limitRange",
+       &schema::kOpenBaoTenant.spec.limitRange,
        R"({"limits": [{"type": "Container", "default": {"cpu": "500m", "memory": "512Mi"},
                        "defaultRequest": {"cpu": "100m", "memory": "128Mi"}}]})"},
       {{"", "v1", "resourcequotas", "ResourceQuota"},
        "openbao-operator-tenant-quota",
-       "quota",
+       &schema::kOpenBaoTenant.spec.quota,
        R"({"hard": {"pods": "50", "requests.cpu": "20", "requests.memory": "64Gi",
                     "limits.cpu": "40", "limits.memory": "128Gi"}})"}};
   return *parts;
@@ -173,7 +173,7 @@ kube::Object render_binding(const kube::Object& tenant, const workload::Settings
 
 kube::Object render_part(const TenantPart& part, const kube::Object& tenant) {
   kube::Object object = object_of_tenant(part.resource, part.name, tenant);
-  const auto& given = kube::at(tenant, {"spec", part.field});
+  const auto& given = at(tenant, *part.field);
   object["spec"] = given.is_object() ? given : kube::parse_or_null(part.standard);
   return object;
 }

@@ -166,7 +166,7 @@ async::Task<Result<TenantVerdict>> Tenants::prepare(kube::Object tenant, TenantV
     kube::Object wanted = render_part(part, tenant);
     const auto written = co_await write_part(std::move(ref), std::move(wanted));
     if (!written) {
-      const auto what = fmt::format("the {} of spec.{}", part.resource.kind, part.field);
+      const auto what = fmt::format("the {} of spec.{}", part.resource.kind, name_of(*part.field));
       outcome = verdict_of(tenant, what, written.error());
     }
     if (written.is(ErrorKind::NotFound)) {

@@ -1,8 +1,7 @@
 #!/usr/bin/python3
-"""Checks config/crd without a server: every field is listed, described, structural and consistent.
+"""Checks config/crd without a server: every field is described, structural and consistent.
 
-The schemas are edited by hand, so this test is what keeps them whole: paths.txt lists every field with its type and is
-compared in both directions; blocks that appear in two places must be equal; defaults must satisfy their own schema.
+dev/schema generates these files, so a finding is fixed in config/schema.
 What only an API server can tell (rules, messages, defaulting) is in server_test.py.
 """
 import json
@@ -23,26 +22,6 @@ LARGEST_CRD = 250_000
 LONGEST_MESSAGE = 260
 OPEN = 'x-kubernetes-preserve-unknown-fields'
 EITHER = 'x-kubernetes-int-or-string'
-# The same block of fields, wherever it stands.
-EQUAL_BLOCKS = (
-    ('OpenBaoCluster.spec.backup.target', 'OpenBaoRestore.spec.source.target'),
-    ('OpenBaoCluster.spec.backup.restoreTest.clusterTemplate', 'OpenBaoRestore.spec.clusterTemplate'),
-    ('OpenBaoCluster.spec.backup.restoreTest.isolation', 'OpenBaoRestore.spec.isolation'),
-    ('OpenBaoCluster.spec.backup.restoreTest.scratchVolume', 'OpenBaoRestore.spec.scratchVolume'),
-    ('OpenBaoCluster.spec.imageVerification', 'OpenBaoCluster.spec.operatorImageVerification'),
-    ('OpenBaoCluster.spec.tls', 'OpenBaoRestore.spec.clusterTemplate.tls'),
-    ('OpenBaoCluster.spec.unseal', 'OpenBaoRestore.spec.clusterTemplate.unseal'),
-    ('OpenBaoCluster.spec.audit', 'OpenBaoRestore.spec.clusterTemplate.audit'),
-    ('OpenBaoCluster.spec.plugins[]', 'OpenBaoRestore.spec.clusterTemplate.plugins[]'),
-    ('OpenBaoCluster.spec.initContainer', 'OpenBaoRestore.spec.clusterTemplate.initContainer'),
-    ('OpenBaoCluster.spec.jobResources', 'OpenBaoRestore.spec.clusterTemplate.jobResources'),
-    ('OpenBaoCluster.spec.podMetadata', 'OpenBaoCluster.spec.readReplicas.template.metadata'),
-    ('OpenBaoCluster.spec.resources', 'OpenBaoCluster.spec.readReplicas.template.resources'),
-    ('OpenBaoCluster.spec.network.egressRules[].to[]', 'OpenBaoCluster.spec.network.ingressRules[].from[]'),
-    ('OpenBaoCluster.spec.network.trustedIngressPeers[]', 'OpenBaoCluster.spec.network.ingressRules[].from[]'),
-    ('OpenBaoCluster.status.conditions[]', 'OpenBaoRestore.status.conditions[]'),
-    ('OpenBaoCluster.status.conditions[]', 'OpenBaoTenant.status.conditions[]'),
-)
 
 
 def load(name):
@@ -59,25 +38,6 @@ def version_of(crd):
 
 def root_schema(kind):
     return version_of(CRDS[kind])['schema']['openAPIV3Schema']
-
-
-def type_name(schema):
-    """The word that paths.txt uses for a schema."""
-    if schema.get(EITHER):
-        return 'int-or-string'
-    kind = schema.get('type')
-    if kind == 'array':
-        inner = type_name(schema['items'])
-        return '[object]' if inner == 'object' else f'[{inner}]'
-    if kind == 'object' and 'additionalProperties' in schema:
-        return f"map[{type_name(schema['additionalProperties'])}]"
-    if schema.get(OPEN):
-        return 'json'
-    if kind == 'integer':
-        return schema['format']
-    if kind == 'string' and schema.get('format') == 'date-time':
-        return 'time'
-    return kind
 
 
 def fields(schema, path=''):
@@ -122,15 +82,6 @@ def block(reference):
         schema = schema['properties'][step.removesuffix('[]')]
         if step.endswith('[]'):
             schema = schema['items']
-    return schema
-
-
-def shape(schema):
-    """A schema without its descriptions and rules on changes, which may differ from place to place."""
-    if isinstance(schema, dict):
-        return {key: shape(value) for key, value in schema.items() if key != 'description' or isinstance(value, dict)}
-    if isinstance(schema, list):
-        return [shape(value) for value in schema if not (isinstance(value, dict) and value.get('rule', '').endswith('== oldSelf'))]
     return schema
 
 
@@ -180,28 +131,6 @@ class Definition(unittest.TestCase):
     def test_fits_into_the_annotation_of_kubectl_apply(self):
         for kind, crd in CRDS.items():
             self.assertLess(len(json.dumps(crd, separators=(',', ':'))), LARGEST_CRD, kind)
-
-
-class Paths(unittest.TestCase):
-    maxDiff = None
-
-    def listed(self):
-        table = {}
-        with open(os.path.join(HERE, 'paths.txt'), encoding='utf-8') as file:
-            for line in file:
-                if line.strip() and not line.startswith('#'):
-                    kind, path, kind_of_value = line.split()
-                    self.assertNotIn((kind, path), table, 'listed twice')
-                    table[kind, path] = kind_of_value
-        return table
-
-    def test_schema_and_list_agree(self):
-        listed = self.listed()
-        found = {(kind, path): type_name(schema) for kind in CRDS for path, schema in api_fields(kind)}
-        self.assertEqual(sorted(set(listed) - set(found)), [], 'listed in paths.txt but not in a schema')
-        self.assertEqual(sorted(set(found) - set(listed)), [], 'in a schema but not listed in paths.txt')
-        wrong = {key: (listed[key], found[key]) for key in listed if listed[key] != found[key]}
-        self.assertEqual(wrong, {}, 'type in paths.txt against type in the schema')
 
 
 class Schema(unittest.TestCase):
@@ -281,10 +210,6 @@ class Schema(unittest.TestCase):
                 step = rule.get('fieldPath', '').lstrip('.').split('.')[0]
                 if step and step != 'metadata':
                     self.assertTrue(step in schema['properties'], f'{path}: fieldPath {rule["fieldPath"]} is no field')
-
-    def test_equal_blocks_are_equal(self):
-        for one, other in EQUAL_BLOCKS:
-            self.assertTrue(shape(block(one)) == shape(block(other)), f'{one} and {other} differ')
 
     def test_cleared_parts_of_status_may_be_null(self):
         for name in ('operationLock', 'readReplicas', 'adminOps', 'workload', 'upgrade', 'upgrade.failure', 'blueGreen', 'backup'):

@@ -78,20 +78,17 @@ spec:
           optionalOldSelf: true
         - rule: >-
             !(has(self.spec.upgrade) && has(self.spec.upgrade.strategy) && self.spec.upgrade.strategy == 'BlueGreen')
-            || self.metadata.name.size() <= 35 || (oldSelf.hasValue() && has(oldSelf.value().spec.upgrade) &&
-            has(oldSelf.value().spec.upgrade.strategy) && oldSelf.value().spec.upgrade.strategy == 'BlueGreen')
-            || (oldSelf.hasValue() && self.spec == oldSelf.value().spec)
+            || self.metadata.name.size() <= 35 || (oldSelf.hasValue() && has(oldSelf.value().spec.upgrade) && has(oldSelf.value().spec.upgrade.strategy)
+            && oldSelf.value().spec.upgrade.strategy == 'BlueGreen') || (oldSelf.hasValue() && self.spec == oldSelf.value().spec)
           message: >-
             strategy BlueGreen allows cluster names of at most 35 characters, because the revision adds 17 to names
             that must fit in 63; use RollingUpdate or a shorter name
           fieldPath: .spec.upgrade.strategy
           optionalOldSelf: true
         - rule: >-
-            !has(self.status) || !has(self.status.initialized) || !self.status.initialized ||
-            (has(self.spec.storage.storageClassName) == has(oldSelf.spec.storage.storageClassName) &&
-            (!has(self.spec.storage.storageClassName) ||
-            self.spec.storage.storageClassName == oldSelf.spec.storage.storageClassName))
-            || self.spec == oldSelf.spec
+            !has(self.status) || !has(self.status.initialized) || !self.status.initialized || (has(self.spec.storage.storageClassName)
+            == has(oldSelf.spec.storage.storageClassName) && (!has(self.spec.storage.storageClassName) || self.spec.storage.storageClassName
+            == oldSelf.spec.storage.storageClassName)) || self.spec == oldSelf.spec
           message: >-
             cannot be set, changed or removed once the cluster is initialized, because volumes keep their class; for
             another class, create a new cluster and restore a backup into it
@@ -115,74 +112,63 @@ spec:
             required: [profile, replicas, storage, tls, version]
             x-kubernetes-validations:
             - rule: >-
-                !(has(self.maintenance) && has(self.maintenance.restartAt) && has(self.runtime) &&
-                has(self.runtime.restartAt)) || self.maintenance.restartAt == self.runtime.restartAt ||
-                self.maintenance.restartAt == '' || self.runtime.restartAt == ''
-                || (oldSelf.hasValue() && self == oldSelf.value())
+                !(has(self.maintenance) && has(self.maintenance.restartAt) && has(self.runtime) && has(self.runtime.restartAt))
+                || self.maintenance.restartAt == self.runtime.restartAt || self.maintenance.restartAt == '' || self.runtime.restartAt
+                == '' || (oldSelf.hasValue() && self == oldSelf.value())
               optionalOldSelf: true
               message: maintenance.restartAt is the older form of runtime.restartAt; set only one of them
               fieldPath: .maintenance.restartAt
             - rule: >-
-                !has(self.recoveryKeys) || !has(self.recoveryKeys.initial) || (has(self.selfInit) &&
-                self.selfInit.enabled)
+                !has(self.recoveryKeys) || !has(self.recoveryKeys.initial) || (has(self.selfInit) && self.selfInit.enabled)
                 || (oldSelf.hasValue() && self == oldSelf.value())
               optionalOldSelf: true
               message: 'initial needs selfInit.enabled: true'
               fieldPath: .recoveryKeys
             - rule: >-
-                !has(self.controllerJWTMode) || self.controllerJWTMode != 'Target' || (has(self.selfInit) &&
-                self.selfInit.enabled && has(self.selfInit.oidc) && self.selfInit.oidc.enabled)
-                || (oldSelf.hasValue() && self == oldSelf.value())
+                !has(self.controllerJWTMode) || self.controllerJWTMode != 'Target' || (has(self.selfInit) && self.selfInit.enabled
+                && has(self.selfInit.oidc) && self.selfInit.oidc.enabled) || (oldSelf.hasValue() && self == oldSelf.value())
               optionalOldSelf: true
               message: 'Target needs selfInit.enabled: true and selfInit.oidc.enabled: true'
               fieldPath: .controllerJWTMode
             - rule: >-
-                !has(oldSelf.controllerJWTMode) || oldSelf.controllerJWTMode != 'Target' ||
-                (has(self.controllerJWTMode) && self.controllerJWTMode == 'Target')
-                || self == oldSelf
+                !has(oldSelf.controllerJWTMode) || oldSelf.controllerJWTMode != 'Target' || (has(self.controllerJWTMode)
+                && self.controllerJWTMode == 'Target') || self == oldSelf
               message: cannot go back from Target; keep Target
               fieldPath: .controllerJWTMode
             - rule: >-
-                !has(self.configuration) || !has(self.configuration.listener) ||
-                !has(self.configuration.listener.tlsKeyExchangePreferences) ||
-                self.version.matches('^v?(2\\.([7-9]|[1-9][0-9]+)|([3-9]|[1-9][0-9]+)\\.[0-9]+)\\.') ||
-                (oldSelf.hasValue() && self.version == oldSelf.value().version &&
-                has(oldSelf.value().configuration) && has(oldSelf.value().configuration.listener) &&
-                has(oldSelf.value().configuration.listener.tlsKeyExchangePreferences))
-                || (oldSelf.hasValue() && self == oldSelf.value())
-              message: listener.tlsKeyExchangePreferences needs version 2.7.0 or newer; upgrade first, then set it
+                !has(self.configuration) || !has(self.configuration.listener) || !has(self.configuration.listener.tlsKeyExchangePreferences)
+                || self.version.matches('^v?(2\\.([7-9]|[1-9][0-9]+)|([3-9]|[1-9][0-9]+)\\.[0-9]+)\\.') || (oldSelf.hasValue()
+                && self.version == oldSelf.value().version && has(oldSelf.value().configuration) && has(oldSelf.value().configuration.listener)
+                && has(oldSelf.value().configuration.listener.tlsKeyExchangePreferences)) || (oldSelf.hasValue() &&
+                self == oldSelf.value())
+              message: >-
+                listener.tlsKeyExchangePreferences needs version 2.7.0 or newer; upgrade first, then set it
               fieldPath: .configuration
               optionalOldSelf: true
             - rule: >-
-                !has(self.configuration) || !has(self.configuration.plugin) ||
-                !(has(self.configuration.plugin.autoDownload) || has(self.configuration.plugin.autoRegister) ||
-                has(self.configuration.plugin.downloadBehavior)) ||
-                self.version.matches('^v?(2\\.([5-9]|[1-9][0-9]+)|([3-9]|[1-9][0-9]+)\\.[0-9]+)\\.') ||
-                (oldSelf.hasValue() && self.version == oldSelf.value().version &&
-                has(oldSelf.value().configuration) && has(oldSelf.value().configuration.plugin) &&
-                (has(oldSelf.value().configuration.plugin.autoDownload) ||
-                has(oldSelf.value().configuration.plugin.autoRegister) ||
-                has(oldSelf.value().configuration.plugin.downloadBehavior)))
-                || (oldSelf.hasValue() && self == oldSelf.value())
+                !has(self.configuration) || !has(self.configuration.plugin) || !(has(self.configuration.plugin.autoDownload)
+                || has(self.configuration.plugin.autoRegister) || has(self.configuration.plugin.downloadBehavior))
+                || self.version.matches('^v?(2\\.([5-9]|[1-9][0-9]+)|([3-9]|[1-9][0-9]+)\\.[0-9]+)\\.') || (oldSelf.hasValue()
+                && self.version == oldSelf.value().version && has(oldSelf.value().configuration) && has(oldSelf.value().configuration.plugin)
+                && (has(oldSelf.value().configuration.plugin.autoDownload) || has(oldSelf.value().configuration.plugin.autoRegister)
+                || has(oldSelf.value().configuration.plugin.downloadBehavior))) || (oldSelf.hasValue() && self ==
+                oldSelf.value())
               message: plugin.autoDownload, autoRegister and downloadBehavior need version 2.5.0 or newer
               fieldPath: .configuration
               optionalOldSelf: true
             - rule: >-
-                !has(self.plugins) ||
-                self.version.matches('^v?(2\\.([7-9]|[1-9][0-9]+)|([3-9]|[1-9][0-9]+)\\.[0-9]+)\\.') ||
-                self.plugins.all(p, has(p.version) && has(p.binaryName) && has(p.sha256sum)) ||
-                (oldSelf.hasValue() && self.version == oldSelf.value().version && has(oldSelf.value().plugins) &&
-                !oldSelf.value().plugins.all(p, has(p.version) && has(p.binaryName) && has(p.sha256sum)))
-                || (oldSelf.hasValue() && self == oldSelf.value())
+                !has(self.plugins) || self.version.matches('^v?(2\\.([7-9]|[1-9][0-9]+)|([3-9]|[1-9][0-9]+)\\.[0-9]+)\\.')
+                || self.plugins.all(p, has(p.version) && has(p.binaryName) && has(p.sha256sum)) || (oldSelf.hasValue()
+                && self.version == oldSelf.value().version && has(oldSelf.value().plugins) && !oldSelf.value().plugins.all(p,
+                has(p.version) && has(p.binaryName) && has(p.sha256sum))) || (oldSelf.hasValue() && self == oldSelf.value())
               message: before version 2.7.0 every plugin needs version, binaryName and sha256sum
               fieldPath: .plugins
               optionalOldSelf: true
             properties:
               version:
                 description: >-
-                  OpenBao version to run, for example 2.7.2; a change starts an upgrade, which has no way back once a server of
-                  the new version has led. A leading v is allowed, a tag
-                  such as latest is not.
+                  OpenBao version to run, for example 2.7.2; a change starts an upgrade, which has no way back once
+                  a server of the new version has led. A leading v is allowed, a tag such as latest is not.
                 type: string
                 pattern: >-
                   ^v?(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*)(\.(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*))*)?(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?$
@@ -190,16 +176,16 @@ spec:
                 maxLength: 64
                 x-kubernetes-validations:
                 - rule: >-
-                    self.matches('^v?[0-9]+\\.[0-9]+\\.[0-9]+([-+].+)?$')
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.matches('^v?[0-9]+\\.[0-9]+\\.[0-9]+([-+].+)?$') || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: >-
-                    must be a full version of three numbers, for example 2.7.2 or v2.7.2-rc1; tags such as latest or
-                    2.7 say nothing about what runs and are refused
+                    must be a full version of three numbers, for example 2.7.2 or v2.7.2-rc1; tags such as latest
+                    or 2.7 say nothing about what runs and are refused
               profile:
                 description: >-
-                  Security posture: Hardened for production (certificates of your own, self-initialisation, at least 3 servers;
-                  condition ProductionReady also wants the seal key in a KMS), Development for everything else.
+                  Security posture: Hardened for production (certificates of your own, self-initialisation, at least
+                  3 servers; condition ProductionReady also wants the seal key in a KMS), Development for everything
+                  else.
                 type: string
                 enum: [Hardened, Development]
               replicas:
@@ -228,14 +214,14 @@ spec:
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: >-
-                        isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0')) || (oldSelf.hasValue()
+                        && self == oldSelf.value())
                       optionalOldSelf: true
                       message: must be a Kubernetes quantity greater than zero, for example 10Gi
                   storageClassName:
                     description: >-
-                      StorageClass of the volumes, for example fast-ssd; absent means the default class of the
-                      Kubernetes cluster. It can be changed until the cluster is initialized.
+                      StorageClass of the volumes, for example fast-ssd; absent means the default class of the Kubernetes
+                      cluster. It can be changed until the cluster is initialized.
                     type: string
                     maxLength: 253
               tls:
@@ -244,14 +230,13 @@ spec:
                 required: [enabled]
                 x-kubernetes-validations:
                 - rule: >-
-                    !self.enabled || self.mode != 'ACME' || has(self.acme)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    !self.enabled || self.mode != 'ACME' || has(self.acme) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: mode ACME needs acme with at least directoryURL
                   fieldPath: .acme
                 - rule: >-
-                    self.mode == 'ACME' || !has(self.acme) || !has(self.acme.sharedCache)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.mode == 'ACME' || !has(self.acme) || !has(self.acme.sharedCache) || (oldSelf.hasValue() &&
+                    self == oldSelf.value())
                   optionalOldSelf: true
                   message: acme.sharedCache needs mode ACME; remove it or change mode
                   fieldPath: .acme
@@ -278,20 +263,19 @@ spec:
                     maxLength: 64
                     x-kubernetes-validations:
                     - rule: >-
-                        self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$') || (oldSelf.hasValue() && self
+                        == oldSelf.value())
                       optionalOldSelf: true
                       message: must be a duration of numbers with the units h, m or s, for example 720h
                     - rule: >-
                         !self.matches('^([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+$') || (duration(self) > duration('0s')
-                        && duration(self) < duration('8760h'))
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        && duration(self) < duration('8760h')) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: must be longer than 0 and shorter than 8760h, the lifetime of a server certificate
                   extraSANs:
                     description: >-
-                      Further names and addresses for the server certificate, for example ["bao.example.com",
-                      "192.0.2.10"]. Only with mode OperatorManaged.
+                      Further names and addresses for the server certificate, for example ["bao.example.com", "192.0.2.10"].
+                      Only with mode OperatorManaged.
                     type: array
                     maxItems: 256
                     items:
@@ -305,15 +289,14 @@ spec:
                     required: [directoryURL]
                     x-kubernetes-validations:
                     - rule: >-
-                        !(has(self.domain) && has(self.domains) && self.domains.size() > 0)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        !(has(self.domain) && has(self.domains) && self.domains.size() > 0) || (oldSelf.hasValue()
+                        && self == oldSelf.value())
                       optionalOldSelf: true
                       message: set domain or domains, not both; domains is the newer form
                       fieldPath: .domain
                     properties:
                       directoryURL:
-                        description: >-
-                          Directory of the ACME service, for example https://acme-v02.api.letsencrypt.org/directory.
+                        description: Directory of the ACME service, for example https://acme-v02.api.letsencrypt.org/directory.
                         type: string
                         minLength: 1
                         maxLength: 2048
@@ -324,8 +307,7 @@ spec:
                         maxLength: 253
                       domains:
                         description: >-
-                          Names to ask for, for example ["bao.example.com"]; absent means
-                          <cluster>-acme.<namespace>.svc.
+                          Names to ask for, for example ["bao.example.com"]; absent means <cluster>-acme.<namespace>.svc.
                         type: array
                         minItems: 1
                         maxItems: 100
@@ -340,8 +322,8 @@ spec:
                         type: string
                       caSecretRef:
                         description: >-
-                          Secret in the same namespace whose key ca.crt says who signed the certificate of the
-                          directory itself; absent means a public authority.
+                          Secret in the same namespace whose key ca.crt says who signed the certificate of the directory
+                          itself; absent means a public authority.
                         type: object
                         required: [name]
                         properties:
@@ -351,39 +333,35 @@ spec:
                             minLength: 1
                             maxLength: 253
                       sharedCache:
-                        description: >-
-                          ReadWriteMany volume on which all servers keep account and certificates.
+                        description: ReadWriteMany volume on which all servers keep account and certificates.
                         type: object
                         required: [mode]
                         x-kubernetes-validations:
                         - rule: >-
-                            self.mode != 'ManagedPVC' || has(self.size)
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            self.mode != 'ManagedPVC' || has(self.size) || (oldSelf.hasValue() && self == oldSelf.value())
                           optionalOldSelf: true
                           message: mode ManagedPVC needs size, for example 1Gi
                           fieldPath: .size
                         - rule: >-
-                            self.mode != 'ManagedPVC' || !has(self.existingClaimName)
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            self.mode != 'ManagedPVC' || !has(self.existingClaimName) || (oldSelf.hasValue() && self
+                            == oldSelf.value())
                           optionalOldSelf: true
                           message: only mode ExistingPVC takes existingClaimName; remove it or change mode
                           fieldPath: .existingClaimName
                         - rule: >-
-                            self.mode != 'ExistingPVC' || has(self.existingClaimName)
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            self.mode != 'ExistingPVC' || has(self.existingClaimName) || (oldSelf.hasValue() && self
+                            == oldSelf.value())
                           optionalOldSelf: true
                           message: mode ExistingPVC needs existingClaimName, the name of a claim in this namespace
                           fieldPath: .existingClaimName
                         - rule: >-
-                            self.mode != 'ExistingPVC' || !has(self.size)
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            self.mode != 'ExistingPVC' || !has(self.size) || (oldSelf.hasValue() && self == oldSelf.value())
                           optionalOldSelf: true
                           message: only mode ManagedPVC takes size; an existing claim keeps its own
                           fieldPath: .size
                         - rule: >-
                             self.mode != 'ExistingPVC' || !has(self.storageClassName) || self.storageClassName.size()
-                            == 0
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            == 0 || (oldSelf.hasValue() && self == oldSelf.value())
                           optionalOldSelf: true
                           message: only mode ManagedPVC takes storageClassName; an existing claim keeps its own
                           fieldPath: .storageClassName
@@ -395,8 +373,7 @@ spec:
                             type: string
                             enum: [ManagedPVC, ExistingPVC]
                           existingClaimName:
-                            description: >-
-                              Name of a ReadWriteMany claim in the same namespace; only with mode ExistingPVC.
+                            description: Name of a ReadWriteMany claim in the same namespace; only with mode ExistingPVC.
                             type: string
                             minLength: 1
                             maxLength: 253
@@ -413,14 +390,13 @@ spec:
                             maxLength: 32
                             x-kubernetes-validations:
                             - rule: >-
-                                isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0')) ||
+                                (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: must be a Kubernetes quantity greater than zero, for example 10Gi
                             - rule: >-
-                                !isQuantity(string(self)) || !isQuantity(string(oldSelf)) ||
-                                quantity(string(self)).compareTo(quantity(string(oldSelf))) >= 0
-                                || self == oldSelf
+                                !isQuantity(string(self)) || !isQuantity(string(oldSelf)) || quantity(string(self)).compareTo(quantity(string(oldSelf)))
+                                >= 0 || self == oldSelf
                               message: 'volumes cannot shrink: keep the present size or ask for more'
                           storageClassName:
                             description: >-
@@ -542,8 +518,7 @@ spec:
                     description: OnRootMismatch changes volume ownership only where needed, Always on every start.
                     type: string
                   runAsGroup:
-                    description: >-
-                      Primary group id of the processes; absent means 1000, or the namespace range on OpenShift.
+                    description: Primary group id of the processes; absent means 1000, or the namespace range on OpenShift.
                     type: integer
                     format: int64
                   runAsNonRoot:
@@ -613,8 +588,8 @@ spec:
                     properties:
                       gmsaCredentialSpec:
                         description: >-
-                          Contents of the GMSA credential specification; OpenBao runs on Linux nodes, where it has no
-                          effect.
+                          Contents of the GMSA credential specification; OpenBao runs on Linux nodes, where it has
+                          no effect.
                         type: string
                       gmsaCredentialSpecName:
                         description: >-
@@ -640,8 +615,8 @@ spec:
                     type: boolean
               jobPodMetadata:
                 description: >-
-                  Further labels and annotations of the short-lived pods: backups, restores, upgrades and hooks.
-                  They replace the defaults that keep out mesh sidecars and node autoscalers.
+                  Further labels and annotations of the short-lived pods: backups, restores, upgrades and hooks. They
+                  replace the defaults that keep out mesh sidecars and node autoscalers.
                 type: object
                 properties:
                   labels:
@@ -658,8 +633,8 @@ spec:
                       type: string
               jobResources:
                 description: >-
-                  Requests and limits of the short-lived pods: backups, restores, upgrades and hooks. Each
-                  amount replaces the operator's own. Set it where a LimitRange refuses those.
+                  Requests and limits of the short-lived pods: backups, restores, upgrades and hooks. Each amount
+                  replaces the operator's own. Set it where a LimitRange refuses those.
                 type: object
                 properties:
                   requests:
@@ -680,26 +655,23 @@ spec:
                       x-kubernetes-preserve-unknown-fields: true
               initContainer:
                 description: >-
-                  Init container that puts the configuration into the pod; leave it out unless you need your own
-                  image.
+                  Init container that puts the configuration into the pod; leave it out unless you need your own image.
                 type: object
                 x-kubernetes-validations:
-                - rule: >-
-                    !has(self.enabled) || self.enabled
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                - rule: '!has(self.enabled) || self.enabled || (oldSelf.hasValue() && self == oldSelf.value())'
                   optionalOldSelf: true
                   message: 'cannot be false: pods without the init container have no configuration; remove the field'
                   fieldPath: .enabled
                 properties:
                   enabled:
-                    description: >-
-                      Must stay true: the init container puts the configuration and the probe into the pod.
+                    description: 'Must stay true: the init container puts the configuration and the probe into the
+                      pod.'
                     type: boolean
                     default: true
                   image:
                     description: >-
-                      Image of the init container, for example registry.example.com/baokeeper:0.1.0; absent means the
-                      image of the operator.
+                      Image of the init container, for example registry.example.com/baokeeper:0.1.0; absent means
+                      the image of the operator.
                     type: string
                     maxLength: 1024
               configuration:
@@ -722,21 +694,22 @@ spec:
                     properties:
                       format:
                         description: >-
-                          standard for lines of text, json for one JSON object per line; absent leaves the default of
-                          OpenBao.
+                          standard for lines of text, json for one JSON object per line; absent leaves the default
+                          of OpenBao.
                         type: string
                         enum: [standard, json]
                       file:
                         description: >-
-                          File below /var/log, /tmp or /bao/data, gone with the pod in the first two; absent means standard
-                          error, which kubectl logs shows.
+                          File below /var/log, /tmp or /bao/data, gone with the pod in the first two; absent means
+                          standard error, which kubectl logs shows.
                         type: string
                       pidFile:
-                        description: File that receives the process id, for example /tmp/openbao.pid; absent means none.
+                        description: File that receives the process id, for example /tmp/openbao.pid; absent means
+                          none.
                         type: string
                       rotateBytes:
-                        description: >-
-                          Bytes after which the log file is rotated, for example 104857600; absent means no limit.
+                        description: Bytes after which the log file is rotated, for example 104857600; absent means
+                          no limit.
                         type: integer
                         format: int64
                         minimum: 0
@@ -747,8 +720,8 @@ spec:
                         maxLength: 64
                         x-kubernetes-validations:
                         - rule: >-
-                            self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                            && self == oldSelf.value())
                           optionalOldSelf: true
                           message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                       rotateMaxFiles:
@@ -761,34 +734,31 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - rule: >-
-                        !(has(self.tlsMinVersion) && has(self.tlsMaxVersion) && self.tlsMinVersion == 'tls13' &&
-                        self.tlsMaxVersion == 'tls12')
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        !(has(self.tlsMinVersion) && has(self.tlsMaxVersion) && self.tlsMinVersion == 'tls13' && self.tlsMaxVersion
+                        == 'tls12') || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: must not be older than tlsMinVersion
                       fieldPath: .tlsMaxVersion
                     - rule: >-
-                        !has(self.tlsDisable) || !self.tlsDisable || !(has(self.tlsMinVersion) ||
-                        has(self.tlsMaxVersion) || has(self.tlsKeyExchangePreferences))
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        !has(self.tlsDisable) || !self.tlsDisable || !(has(self.tlsMinVersion) || has(self.tlsMaxVersion)
+                        || has(self.tlsKeyExchangePreferences)) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: >-
-                        true leaves no TLS to configure; remove tlsMinVersion, tlsMaxVersion and
-                        tlsKeyExchangePreferences
+                        true leaves no TLS to configure; remove tlsMinVersion, tlsMaxVersion and tlsKeyExchangePreferences
                       fieldPath: .tlsDisable
                     - rule: >-
-                        !has(self.tlsKeyExchangePreferences) || self.tlsKeyExchangePreferences.exists(g, g in
-                        ['X25519', 'CurveP256', 'CurveP384', 'CurveP521']) || (has(self.tlsMinVersion) &&
-                        self.tlsMinVersion == 'tls13')
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        !has(self.tlsKeyExchangePreferences) || self.tlsKeyExchangePreferences.exists(g, g in ['X25519',
+                        'CurveP256', 'CurveP384', 'CurveP521']) || (has(self.tlsMinVersion) && self.tlsMinVersion
+                        == 'tls13') || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: >-
-                        a list of post-quantum groups only needs tlsMinVersion tls13, because TLS 1.2 has none of them
+                        a list of post-quantum groups only needs tlsMinVersion tls13, because TLS 1.2 has none of
+                        them
                       fieldPath: .tlsKeyExchangePreferences
                     properties:
                       proxyProtocolBehavior:
-                        description: >-
-                          Whose PROXY protocol headers are believed; absent means that the protocol is not spoken.
+                        description: Whose PROXY protocol headers are believed; absent means that the protocol is
+                          not spoken.
                         type: string
                         enum: [use_always, allow_any, allow_authorized, deny_unauthorized]
                       proxyProtocolAuthorizedAddrs:
@@ -846,8 +816,8 @@ spec:
                         minimum: 0
                       maxEntrySize:
                         description: >-
-                          Largest value that one write may store, in bytes, for example 4194304; a transaction may have
-                          eight times as much; absent means 1048576.
+                          Largest value that one write may store, in bytes, for example 4194304; a transaction may
+                          have eight times as much; absent means 1048576.
                         type: integer
                         format: int64
                         minimum: 1048576
@@ -858,8 +828,8 @@ spec:
                         properties:
                           cleanupDeadServers:
                             description: >-
-                              true removes dead servers from Raft (the default); without the block autopilot it is off
-                              for clusters of fewer than 3 servers.
+                              true removes dead servers from Raft (the default); without the block autopilot it is
+                              off for clusters of fewer than 3 servers.
                             type: boolean
                             default: true
                           deadServerLastContactThreshold:
@@ -872,8 +842,8 @@ spec:
                             maxLength: 64
                             x-kubernetes-validations:
                             - rule: >-
-                                self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                                && self == oldSelf.value())
                               optionalOldSelf: true
                               message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                           lastContactThreshold:
@@ -883,20 +853,20 @@ spec:
                             maxLength: 64
                             x-kubernetes-validations:
                             - rule: >-
-                                self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                                && self == oldSelf.value())
                               optionalOldSelf: true
                               message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                           maxTrailingLogs:
-                            description: >-
-                              Log entries a server may lag before it counts as unhealthy; absent means 1000.
+                            description: Log entries a server may lag before it counts as unhealthy; absent means
+                              1000.
                             type: integer
                             format: int32
                             minimum: 0
                           minQuorum:
                             description: >-
-                              Servers that must stay when dead ones are removed, at least 3; absent means all
-                              replicas, on Hardened clusters at least 3.
+                              Servers that must stay when dead ones are removed, at least 3; absent means all replicas,
+                              on Hardened clusters at least 3.
                             type: integer
                             format: int32
                             minimum: 3
@@ -907,8 +877,8 @@ spec:
                             maxLength: 64
                             x-kubernetes-validations:
                             - rule: >-
-                                self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                                && self == oldSelf.value())
                               optionalOldSelf: true
                               message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                   plugin:
@@ -947,8 +917,8 @@ spec:
                     maxLength: 64
                     x-kubernetes-validations:
                     - rule: >-
-                        self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                        && self == oldSelf.value())
                       optionalOldSelf: true
                       message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                   maxLeaseTTL:
@@ -958,8 +928,8 @@ spec:
                     maxLength: 64
                     x-kubernetes-validations:
                     - rule: >-
-                        self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                        && self == oldSelf.value())
                       optionalOldSelf: true
                       message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                   cacheSize:
@@ -1006,118 +976,95 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: >-
-                    self.type != 'awskms' || has(self.awskms)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.type != 'awskms' || has(self.awskms) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: type awskms needs the block awskms
                   fieldPath: .awskms
                 - rule: >-
-                    self.type != 'gcpckms' || has(self.gcpCloudKMS)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.type != 'gcpckms' || has(self.gcpCloudKMS) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: type gcpckms needs the block gcpCloudKMS
                   fieldPath: .gcpCloudKMS
                 - rule: >-
-                    self.type != 'azurekeyvault' || has(self.azureKeyVault)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.type != 'azurekeyvault' || has(self.azureKeyVault) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: type azurekeyvault needs the block azureKeyVault
                   fieldPath: .azureKeyVault
                 - rule: >-
-                    self.type != 'transit' || has(self.transit)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.type != 'transit' || has(self.transit) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: type transit needs the block transit
                   fieldPath: .transit
-                - rule: >-
-                    self.type != 'kmip' || has(self.kmip)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                - rule: self.type != 'kmip' || has(self.kmip) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: type kmip needs the block kmip
                   fieldPath: .kmip
                 - rule: >-
-                    self.type != 'ocikms' || has(self.ocikms)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.type != 'ocikms' || has(self.ocikms) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: type ocikms needs the block ocikms
                   fieldPath: .ocikms
                 - rule: >-
-                    self.type != 'pkcs11' || has(self.pkcs11)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.type != 'pkcs11' || has(self.pkcs11) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: type pkcs11 needs the block pkcs11
                   fieldPath: .pkcs11
-                - rule: >-
-                    self.type != 'kms' || has(self.kms)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                - rule: self.type != 'kms' || has(self.kms) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: type kms needs the block kms
                   fieldPath: .kms
                 - rule: >-
-                    self.type == 'static' || !has(self.static)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.type == 'static' || !has(self.static) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: the block static belongs to type static; remove it or change type
                   fieldPath: .static
                 - rule: >-
-                    self.type == 'awskms' || !has(self.awskms)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.type == 'awskms' || !has(self.awskms) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: the block awskms belongs to type awskms; remove it or change type
                   fieldPath: .awskms
                 - rule: >-
-                    self.type == 'gcpckms' || !has(self.gcpCloudKMS)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.type == 'gcpckms' || !has(self.gcpCloudKMS) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: the block gcpCloudKMS belongs to type gcpckms; remove it or change type
                   fieldPath: .gcpCloudKMS
                 - rule: >-
-                    self.type == 'azurekeyvault' || !has(self.azureKeyVault)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.type == 'azurekeyvault' || !has(self.azureKeyVault) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: the block azureKeyVault belongs to type azurekeyvault; remove it or change type
                   fieldPath: .azureKeyVault
                 - rule: >-
-                    self.type == 'transit' || !has(self.transit)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.type == 'transit' || !has(self.transit) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: the block transit belongs to type transit; remove it or change type
                   fieldPath: .transit
-                - rule: >-
-                    self.type == 'kmip' || !has(self.kmip)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                - rule: self.type == 'kmip' || !has(self.kmip) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: the block kmip belongs to type kmip; remove it or change type
                   fieldPath: .kmip
                 - rule: >-
-                    self.type == 'ocikms' || !has(self.ocikms)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.type == 'ocikms' || !has(self.ocikms) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: the block ocikms belongs to type ocikms; remove it or change type
                   fieldPath: .ocikms
                 - rule: >-
-                    self.type == 'pkcs11' || !has(self.pkcs11)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.type == 'pkcs11' || !has(self.pkcs11) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: the block pkcs11 belongs to type pkcs11; remove it or change type
                   fieldPath: .pkcs11
-                - rule: >-
-                    self.type == 'kms' || !has(self.kms)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                - rule: self.type == 'kms' || !has(self.kms) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: the block kms belongs to type kms; remove it or change type
                   fieldPath: .kms
                 properties:
                   type:
-                    description: >-
-                      How the servers unseal themselves; static (the default) keeps the key in a Secret.
+                    description: How the servers unseal themselves; static (the default) keeps the key in a Secret.
                     type: string
                     default: static
                     enum: [static, awskms, gcpckms, azurekeyvault, transit, kmip, ocikms, pkcs11, kms]
                   static:
                     description: >-
-                      Settings of type static; absent means the key that the operator keeps in Secret
-                      <cluster>-unseal-key.
+                      Settings of type static; absent means the key that the operator keeps in Secret <cluster>-unseal-key.
                     type: object
                     properties:
                       currentKey:
@@ -1130,8 +1077,8 @@ spec:
                         type: string
                       previousKeySecretRef:
                         description: >-
-                          Secret in the same namespace whose key "key" the servers can open data with, too, so that an
-                          old snapshot can be restored; absent means the key before the last rotation.
+                          Secret in the same namespace whose key "key" the servers can open data with, too, so that
+                          an old snapshot can be restored; absent means the key before the last rotation.
                         type: object
                         x-kubernetes-map-type: atomic
                         properties:
@@ -1204,8 +1151,7 @@ spec:
                         description: Access key id in clear text; prefer credentialsSecretRef or workload identity.
                         type: string
                       secretKey:
-                        description: >-
-                          Secret access key in clear text; prefer credentialsSecretRef or workload identity.
+                        description: Secret access key in clear text; prefer credentialsSecretRef or workload identity.
                         type: string
                       sessionToken:
                         description: Session token in clear text; prefer credentialsSecretRef or workload identity.
@@ -1228,12 +1174,10 @@ spec:
                         type: string
                       clientID:
                         description: >-
-                          Application id; absent means AZURE_CLIENT_ID of credentialsSecretRef or the managed
-                          identity.
+                          Application id; absent means AZURE_CLIENT_ID of credentialsSecretRef or the managed identity.
                         type: string
                       clientSecret:
-                        description: >-
-                          Application secret in clear text; prefer credentialsSecretRef or workload identity.
+                        description: Application secret in clear text; prefer credentialsSecretRef or workload identity.
                         type: string
                       environment:
                         description: Azure cloud, for example AzurePublicCloud.
@@ -1243,8 +1187,8 @@ spec:
                         type: string
                       authMethod:
                         description: >-
-                          How the servers sign in; workload_identity on AKS. Absent means the secret of credentialsSecretRef, or the
-                          managed identity.
+                          How the servers sign in; workload_identity on AKS. Absent means the secret of credentialsSecretRef,
+                          or the managed identity.
                         type: string
                         enum: [client_secret, certificate, managed_identity, workload_identity, environment, default]
                       workloadIdentity:
@@ -1283,13 +1227,11 @@ spec:
                           credentialsSecretRef, or workload identity.
                         type: string
                   kmip:
-                    description: >-
-                      Settings of type kmip: endpoint with its members, or the older address with its own.
+                    description: 'Settings of type kmip: endpoint with its members, or the older address with its
+                      own.'
                     type: object
                     x-kubernetes-validations:
-                    - rule: >-
-                        has(self.endpoint) != has(self.address)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                    - rule: has(self.endpoint) != has(self.address) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: set endpoint or its older form address, and only one of them
                       fieldPath: .endpoint
@@ -1300,22 +1242,21 @@ spec:
                       message: endpoint needs kmsKeyID, clientCert and clientKey beside it
                       fieldPath: .endpoint
                     - rule: >-
-                        !has(self.endpoint) || !(has(self.certificate) || has(self.key) || has(self.tlsServerName) ||
-                        has(self.tlsSkipVerify))
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        !has(self.endpoint) || !(has(self.certificate) || has(self.key) || has(self.tlsServerName)
+                        || has(self.tlsSkipVerify)) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: >-
                         certificate, key, tlsServerName and tlsSkipVerify belong to the older address; with endpoint
                         use clientCert, clientKey and serverName
                       fieldPath: .endpoint
                     - rule: >-
-                        !has(self.address) || !(has(self.kmsKeyID) || has(self.clientCert) || has(self.clientKey) ||
-                        has(self.serverName) || has(self.timeout) || has(self.encryptAlg) || has(self.tls12Ciphers))
+                        !has(self.address) || !(has(self.kmsKeyID) || has(self.clientCert) || has(self.clientKey)
+                        || has(self.serverName) || has(self.timeout) || has(self.encryptAlg) || has(self.tls12Ciphers))
                         || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: >-
-                        kmsKeyID, clientCert, clientKey, serverName, timeout, encryptAlg and tls12Ciphers need
-                        endpoint instead of address
+                        kmsKeyID, clientCert, clientKey, serverName, timeout, encryptAlg and tls12Ciphers need endpoint
+                        instead of address
                       fieldPath: .address
                     properties:
                       endpoint:
@@ -1377,8 +1318,7 @@ spec:
                     required: [cryptoEndpoint, keyID, managementEndpoint]
                     x-kubernetes-validations:
                     - rule: >-
-                        !(has(self.authType) && has(self.authTypeAPIKey))
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        !(has(self.authType) && has(self.authTypeAPIKey)) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: set authTypeAPIKey or its older form authType, not both
                       fieldPath: .authType
@@ -1389,14 +1329,12 @@ spec:
                         minLength: 1
                       cryptoEndpoint:
                         description: >-
-                          URL of the cryptographic endpoint of the vault, for example
-                          https://example-crypto.kms.us-ashburn-1.oraclecloud.com.
+                          URL of the cryptographic endpoint of the vault, for example https://example-crypto.kms.us-ashburn-1.oraclecloud.com.
                         type: string
                         minLength: 1
                       managementEndpoint:
                         description: >-
-                          URL of the management endpoint of the vault, for example
-                          https://example-management.kms.us-ashburn-1.oraclecloud.com.
+                          URL of the management endpoint of the vault, for example https://example-management.kms.us-ashburn-1.oraclecloud.com.
                         type: string
                         minLength: 1
                       authTypeAPIKey:
@@ -1419,22 +1357,21 @@ spec:
                     required: [lib]
                     x-kubernetes-validations:
                     - rule: >-
-                        (has(self.slot) && self.slot != '') || (has(self.tokenLabel) && self.tokenLabel != '')
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        (has(self.slot) && self.slot != '') || (has(self.tokenLabel) && self.tokenLabel != '') ||
+                        (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: set slot or tokenLabel to name the token
                       fieldPath: .slot
                     - rule: >-
-                        has(self.keyLabel) || (has(self.keyID) && self.keyID != '')
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        has(self.keyLabel) || (has(self.keyID) && self.keyID != '') || (oldSelf.hasValue() && self
+                        == oldSelf.value())
                       optionalOldSelf: true
                       message: needs keyLabel or keyID to name the key
                       fieldPath: .keyLabel
                     properties:
                       lib:
                         description: >-
-                          File of the PKCS#11 library of the vendor inside the image, for example
-                          /usr/lib/softhsm/libsofthsm2.so.
+                          File of the PKCS#11 library of the vendor inside the image, for example /usr/lib/softhsm/libsofthsm2.so.
                         type: string
                         minLength: 1
                       slot:
@@ -1451,15 +1388,15 @@ spec:
                         type: string
                         minLength: 1
                       keyID:
-                        description: >-
-                          Identifier of the key, as hexadecimal digits, for example 0x01; may replace keyLabel.
+                        description: Identifier of the key, as hexadecimal digits, for example 0x01; may replace keyLabel.
                         type: string
                       hmacKeyLabel:
                         description: Label of the HMAC key, for mechanisms that need one; older servers only.
                         type: string
                       mechanism:
                         description: >-
-                          Mechanism by name or number, for example CKM_AES_GCM; absent means the best one for the key.
+                          Mechanism by name or number, for example CKM_AES_GCM; absent means the best one for the
+                          key.
                         type: string
                       generateKey:
                         description: true creates the key when it does not exist; older servers only.
@@ -1506,8 +1443,7 @@ spec:
                                   minLength: 1
                                   maxLength: 253
                           fileEnv:
-                            description: >-
-                              Environment variables whose value is the path of a mounted key of credentialsSecretRef.
+                            description: Environment variables whose value is the path of a mounted key of credentialsSecretRef.
                             type: array
                             maxItems: 16
                             items:
@@ -1548,9 +1484,9 @@ spec:
                           type: string
                   credentialsSecretRef:
                     description: >-
-                      Secret in the same namespace with what the seal needs (for example AWS_ACCESS_KEY_ID,
-                      credentials.json, token, BAO_HSM_PIN); its keys are also files under /etc/bao/seal-creds. Absent
-                      means workload identity.
+                      Secret in the same namespace with what the seal needs (for example AWS_ACCESS_KEY_ID, credentials.json,
+                      token, BAO_HSM_PIN); its keys are also files under /etc/bao/seal-creds. Absent means workload
+                      identity.
                     type: object
                     x-kubernetes-map-type: atomic
                     properties:
@@ -1574,8 +1510,8 @@ spec:
                     default: false
                   requests:
                     description: >-
-                      API calls of the first start, in order; at most 64. Enable a way for people to sign in here, or
-                      nobody can.
+                      API calls of the first start, in order; at most 64. Enable a way for people to sign in here,
+                      or nobody can.
                     type: array
                     maxItems: 64
                     x-kubernetes-list-type: map
@@ -1586,42 +1522,41 @@ spec:
                       required: [name, operation, path]
                       x-kubernetes-validations:
                       - rule: >-
-                          self.path.startsWith('sys/audit/') == has(self.auditDevice)
-                          || (oldSelf.hasValue() && self == oldSelf.value())
+                          self.path.startsWith('sys/audit/') == has(self.auditDevice) || (oldSelf.hasValue() && self
+                          == oldSelf.value())
                         optionalOldSelf: true
                         message: paths under sys/audit/ need auditDevice, and only they take it
                         fieldPath: .auditDevice
                       - rule: >-
-                          self.path.startsWith('sys/auth/') == has(self.authMethod)
-                          || (oldSelf.hasValue() && self == oldSelf.value())
+                          self.path.startsWith('sys/auth/') == has(self.authMethod) || (oldSelf.hasValue() && self
+                          == oldSelf.value())
                         optionalOldSelf: true
                         message: paths under sys/auth/ need authMethod, and only they take it
                         fieldPath: .authMethod
                       - rule: >-
-                          self.path.startsWith('sys/mounts/') == has(self.secretEngine)
-                          || (oldSelf.hasValue() && self == oldSelf.value())
+                          self.path.startsWith('sys/mounts/') == has(self.secretEngine) || (oldSelf.hasValue() &&
+                          self == oldSelf.value())
                         optionalOldSelf: true
                         message: paths under sys/mounts/ need secretEngine, and only they take it
                         fieldPath: .secretEngine
                       - rule: >-
-                          self.path.startsWith('sys/policies/') == has(self.policy)
-                          || (oldSelf.hasValue() && self == oldSelf.value())
+                          self.path.startsWith('sys/policies/') == has(self.policy) || (oldSelf.hasValue() && self
+                          == oldSelf.value())
                         optionalOldSelf: true
                         message: paths under sys/policies/ need policy, and only they take it
                         fieldPath: .policy
                       - rule: >-
                           !has(dyn(self).data) || !(has(self.auditDevice) || has(self.authMethod) || has(self.secretEngine)
-                          || has(self.policy))
-                          || (oldSelf.hasValue() && self == oldSelf.value())
+                          || has(self.policy)) || (oldSelf.hasValue() && self == oldSelf.value())
                         optionalOldSelf: true
-                        message: >-
-                          data is not sent together with auditDevice, authMethod, secretEngine or policy; remove it
+                        message: data is not sent together with auditDevice, authMethod, secretEngine or policy; remove
+                          it
                         fieldPath: .data
                       properties:
                         name:
                           description: >-
-                            Name of the call, unique in the list, for example enable-kv; letters, digits, - and _, not
-                            starting with a digit.
+                            Name of the call, unique in the list, for example enable-kv; letters, digits, - and _,
+                            not starting with a digit.
                           type: string
                           pattern: ^[A-Za-z_][A-Za-z0-9_-]*$
                           minLength: 1
@@ -1632,8 +1567,8 @@ spec:
                           enum: [create, read, update, delete, list, patch]
                         path:
                           description: >-
-                            API path without /v1/, for example sys/auth/kubernetes or auth/userpass/users/ops; at most
-                            256 characters.
+                            API path without /v1/, for example sys/auth/kubernetes or auth/userpass/users/ops; at
+                            most 256 characters.
                           type: string
                           minLength: 1
                           maxLength: 256
@@ -1648,13 +1583,13 @@ spec:
                               type: string
                         when:
                           description: >-
-                            Whether to make the call: true, false, or an OpenBao expression object such as
-                            {eval_source: cel, eval_type: bool, expression: "true"}; absent means true.
+                            Whether to make the call: true, false, or an OpenBao expression object such as {eval_source:
+                            cel, eval_type: bool, expression: "true"}; absent means true.
                           x-kubernetes-preserve-unknown-fields: true
                         dataFrom:
                           description: >-
-                            Values from Secrets of this namespace, each under the name that it has in data; needs version
-                            2.6.0 or newer.
+                            Values from Secrets of this namespace, each under the name that it has in data; needs
+                            version 2.6.0 or newer.
                           type: object
                           additionalProperties:
                             description: Where the value of this key is.
@@ -1671,8 +1606,8 @@ spec:
                                     description: Key in the Secret.
                                     type: string
                         allowFailure:
-                          description: >-
-                            true goes on when the call fails; absent means that a failure stops the server for good.
+                          description: true goes on when the call fails; absent means that a failure stops the server
+                            for good.
                           type: boolean
                         auditDevice:
                           description: Device to enable; needed for, and only for, paths under sys/audit/.
@@ -1680,38 +1615,34 @@ spec:
                           required: [type]
                           x-kubernetes-validations:
                           - rule: >-
-                              self.type == 'file' || !has(self.fileOptions)
-                              || (oldSelf.hasValue() && self == oldSelf.value())
+                              self.type == 'file' || !has(self.fileOptions) || (oldSelf.hasValue() && self == oldSelf.value())
                             optionalOldSelf: true
                             message: only a device of type file takes fileOptions; change type or remove the block
                             fieldPath: .fileOptions
                           - rule: >-
-                              self.type == 'http' || !has(self.httpOptions)
-                              || (oldSelf.hasValue() && self == oldSelf.value())
+                              self.type == 'http' || !has(self.httpOptions) || (oldSelf.hasValue() && self == oldSelf.value())
                             optionalOldSelf: true
                             message: only a device of type http takes httpOptions; change type or remove the block
                             fieldPath: .httpOptions
                           - rule: >-
-                              self.type == 'syslog' || !has(self.syslogOptions)
-                              || (oldSelf.hasValue() && self == oldSelf.value())
+                              self.type == 'syslog' || !has(self.syslogOptions) || (oldSelf.hasValue() && self ==
+                              oldSelf.value())
                             optionalOldSelf: true
                             message: only a device of type syslog takes syslogOptions; change type or remove the block
                             fieldPath: .syslogOptions
                           - rule: >-
-                              self.type == 'socket' || !has(self.socketOptions)
-                              || (oldSelf.hasValue() && self == oldSelf.value())
+                              self.type == 'socket' || !has(self.socketOptions) || (oldSelf.hasValue() && self ==
+                              oldSelf.value())
                             optionalOldSelf: true
                             message: only a device of type socket takes socketOptions; change type or remove the block
                             fieldPath: .socketOptions
                           - rule: >-
-                              self.type != 'file' || has(self.fileOptions)
-                              || (oldSelf.hasValue() && self == oldSelf.value())
+                              self.type != 'file' || has(self.fileOptions) || (oldSelf.hasValue() && self == oldSelf.value())
                             optionalOldSelf: true
                             message: type file needs fileOptions.filePath
                             fieldPath: .fileOptions
                           - rule: >-
-                              self.type != 'http' || has(self.httpOptions)
-                              || (oldSelf.hasValue() && self == oldSelf.value())
+                              self.type != 'http' || has(self.httpOptions) || (oldSelf.hasValue() && self == oldSelf.value())
                             optionalOldSelf: true
                             message: type http needs httpOptions.uri
                             fieldPath: .httpOptions
@@ -1730,14 +1661,13 @@ spec:
                               properties:
                                 filePath:
                                   description: >-
-                                    File to append to, for example /tmp/audit.log; stdout writes to the
-                                    container log, discard throws away.
+                                    File to append to, for example /tmp/audit.log; stdout writes to the container
+                                    log, discard throws away.
                                   type: string
                                   minLength: 1
                                 mode:
-                                  description: >-
-                                    Octal file mode, for example "0640"; absent means 0600, "0000" leaves the mode
-                                    alone.
+                                  description: Octal file mode, for example "0640"; absent means 0600, "0000" leaves
+                                    the mode alone.
                                   type: string
                             httpOptions:
                               description: Settings of a device of type http.
@@ -1745,14 +1675,12 @@ spec:
                               required: [uri]
                               properties:
                                 uri:
-                                  description: >-
-                                    URL that every record is posted to, for example
-                                    https://collector.example.com/audit.
+                                  description: URL that every record is posted to, for example https://collector.example.com/audit.
                                   type: string
                                   minLength: 1
                                 headers:
-                                  description: >-
-                                    Request headers, each with a list of values, for example X-Source: ["openbao"].
+                                  description: 'Request headers, each with a list of values, for example X-Source:
+                                    ["openbao"].'
                                   type: object
                                   additionalProperties:
                                     description: Any JSON value.
@@ -1764,25 +1692,24 @@ spec:
                               properties:
                                 address:
                                   description: >-
-                                    Where to connect: host:port, or the path of a Unix socket; for example
-                                    collector.example.com:9090.
+                                    Where to connect: host:port, or the path of a Unix socket; for example collector.example.com:9090.
                                   type: string
                                 socketType:
                                   description: Network name, for example tcp, udp or unix; absent means tcp.
                                   type: string
                                 writeTimeout:
-                                  description: >-
-                                    Longest time one write may take, for example 2s (the default); 0 means no limit.
+                                  description: Longest time one write may take, for example 2s (the default); 0 means
+                                    no limit.
                                   type: string
                                   pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                                   maxLength: 64
                                   x-kubernetes-validations:
                                   - rule: >-
-                                      self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
-                                      || (oldSelf.hasValue() && self == oldSelf.value())
+                                      self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                                      && self == oldSelf.value())
                                     optionalOldSelf: true
-                                    message: >-
-                                      must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
+                                    message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts
+                                      seconds
                             syslogOptions:
                               description: Settings of a device of type syslog.
                               type: object
@@ -1840,8 +1767,7 @@ spec:
                               minLength: 1
                         data:
                           description: >-
-                            Body of the call for all other paths; it is stored in clear text, so it must hold no
-                            secrets.
+                            Body of the call for all other paths; it is stored in clear text, so it must hold no secrets.
                           type: object
                           additionalProperties:
                             description: Any JSON value.
@@ -1853,8 +1779,8 @@ spec:
                     required: [enabled]
                     properties:
                       enabled:
-                        description: >-
-                          true creates the auth method jwt-operator with policies and roles at the first start.
+                        description: true creates the auth method jwt-operator with policies and roles at the first
+                          start.
                         type: boolean
                       audience:
                         description: Audience of the tokens; absent means that of the operator, openbao-internal.
@@ -1867,8 +1793,7 @@ spec:
                         type: string
                         maxLength: 2048
                       policyApproverRef:
-                        description: >-
-                          Has no effect, because the operator never changes its policies in OpenBao.
+                        description: Has no effect, because the operator never changes its policies in OpenBao.
                         type: object
                         required: [name, namespace]
                         properties:
@@ -1886,8 +1811,8 @@ spec:
                             maxLength: 253
                       additionalSubjects:
                         description: >-
-                          Further identities for the same roles, so that a snapshot can be operated elsewhere after a
-                          restore.
+                          Further identities for the same roles, so that a snapshot can be operated elsewhere after
+                          a restore.
                         type: object
                         properties:
                           operator:
@@ -1896,11 +1821,9 @@ spec:
                             maxItems: 32
                             x-kubernetes-list-type: set
                             items:
-                              description: >-
-                                One subject, for example system:serviceaccount:bao-dr:ops-backup-serviceaccount.
+                              description: One subject, for example system:serviceaccount:bao-dr:ops-backup-serviceaccount.
                               type: string
-                              pattern: >-
-                                ^system:serviceaccount:[a-z0-9]([-a-z0-9]*[a-z0-9])?:[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                              pattern: ^system:serviceaccount:[a-z0-9]([-a-z0-9]*[a-z0-9])?:[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                               maxLength: 340
                           backup:
                             description: Further subjects of the role of backup Jobs.
@@ -1908,11 +1831,9 @@ spec:
                             maxItems: 32
                             x-kubernetes-list-type: set
                             items:
-                              description: >-
-                                One subject, for example system:serviceaccount:bao-dr:ops-backup-serviceaccount.
+                              description: One subject, for example system:serviceaccount:bao-dr:ops-backup-serviceaccount.
                               type: string
-                              pattern: >-
-                                ^system:serviceaccount:[a-z0-9]([-a-z0-9]*[a-z0-9])?:[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                              pattern: ^system:serviceaccount:[a-z0-9]([-a-z0-9]*[a-z0-9])?:[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                               maxLength: 340
                           restore:
                             description: Further subjects of the role of restore Jobs.
@@ -1920,11 +1841,9 @@ spec:
                             maxItems: 32
                             x-kubernetes-list-type: set
                             items:
-                              description: >-
-                                One subject, for example system:serviceaccount:bao-dr:ops-backup-serviceaccount.
+                              description: One subject, for example system:serviceaccount:bao-dr:ops-backup-serviceaccount.
                               type: string
-                              pattern: >-
-                                ^system:serviceaccount:[a-z0-9]([-a-z0-9]*[a-z0-9])?:[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                              pattern: ^system:serviceaccount:[a-z0-9]([-a-z0-9]*[a-z0-9])?:[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                               maxLength: 340
                           upgrade:
                             description: Further subjects of the role of upgrade Jobs.
@@ -1932,11 +1851,9 @@ spec:
                             maxItems: 32
                             x-kubernetes-list-type: set
                             items:
-                              description: >-
-                                One subject, for example system:serviceaccount:bao-dr:ops-backup-serviceaccount.
+                              description: One subject, for example system:serviceaccount:bao-dr:ops-backup-serviceaccount.
                               type: string
-                              pattern: >-
-                                ^system:serviceaccount:[a-z0-9]([-a-z0-9]*[a-z0-9])?:[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                              pattern: ^system:serviceaccount:[a-z0-9]([-a-z0-9]*[a-z0-9])?:[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                               maxLength: 340
               recoveryKeys:
                 description: Recovery keys of a self-initialised cluster, for people.
@@ -1947,15 +1864,11 @@ spec:
                     type: object
                     required: [recipients, shares, threshold]
                     x-kubernetes-validations:
-                    - rule: >-
-                        self.threshold <= self.shares
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                    - rule: self.threshold <= self.shares || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: must not be greater than shares
                       fieldPath: .threshold
-                    - rule: >-
-                        self.recipients.size() == self.shares
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                    - rule: self.recipients.size() == self.shares || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: must hold exactly as many entries as shares says
                       fieldPath: .recipients
@@ -2004,8 +1917,8 @@ spec:
                               maxLength: 65536
               reconcilePolicies:
                 description: >-
-                  Has no effect: where the operator's own policies in OpenBao lack rights, it replaces them if OpenBao lets
-                  it, and a condition says what to do if not.
+                  Has no effect: where the operator's own policies in OpenBao lack rights, it replaces them if OpenBao
+                  lets it, and a condition says what to do if not.
                 type: boolean
               controllerJWTMode:
                 description: >-
@@ -2020,25 +1933,25 @@ spec:
                 properties:
                   strategy:
                     description: >-
-                      RollingUpdate (the default) replaces the servers one by one, BlueGreen builds a second set
-                      beside them and moves over.
+                      RollingUpdate (the default) replaces the servers one by one, BlueGreen builds a second set beside
+                      them and moves over.
                     type: string
                     default: RollingUpdate
                     enum: [RollingUpdate, BlueGreen]
                   podUpdate:
                     description: >-
                       How running pods get a new image. InPlaceIfPossible (the default) changes the image of the running
-                      pod, so that its server is away for a second or two; where anything but the image differs, or the
-                      change is refused, pods are replaced, and status.upgrade.modeReason says why. Replace always
+                      pod, so that its server is away for a second or two; where anything but the image differs, or
+                      the change is refused, pods are replaced, and status.upgrade.modeReason says why. Replace always
                       replaces them.
                     type: string
                     default: InPlaceIfPossible
                     enum: [InPlaceIfPossible, Replace]
                   skipChecks:
                     description: >-
-                      Names of pre-flight checks that may fail, or be unable to run, without stopping an upgrade, for
-                      example [MountsSupported]. For a person who knows better: each one that was needed is shown in
-                      status.upgrade.checks as Overridden and in a Warning Event. Remove the list after the upgrade.
+                      Names of pre-flight checks that may fail, or be unable to run, without stopping an upgrade,
+                      for example [MountsSupported]. For a person who knows better: each one that was needed is shown
+                      in status.upgrade.checks as Overridden and in a Warning Event. Remove the list after the upgrade.
                     type: array
                     maxItems: 16
                     items:
@@ -2062,14 +1975,14 @@ spec:
                     type: boolean
                   jwtAuthRole:
                     description: >-
-                      JWT role at jwt-operator that step-down Jobs sign in with; absent means openbao-operator-upgrade with
-                      selfInit.oidc. Without either, leaders hand over when they are stopped, and no Job is made.
+                      JWT role at jwt-operator that step-down Jobs sign in with; absent means openbao-operator-upgrade
+                      with selfInit.oidc. Without either, leaders hand over when they are stopped, and no Job is made.
                     type: string
                     maxLength: 256
                   tokenSecretRef:
                     description: >-
-                      Older form, accepted without effect: upgrades use no token from a Secret. Where they log in, they use
-                      jwtAuthRole.
+                      Older form, accepted without effect: upgrades use no token from a Secret. Where they log in,
+                      they use jwtAuthRole.
                     type: object
                     x-kubernetes-map-type: atomic
                     properties:
@@ -2120,7 +2033,8 @@ spec:
                         description: true takes a snapshot first, like upgrade.preUpgradeSnapshot.
                         type: boolean
                       maxJobFailures:
-                        description: Failed attempts at one step before the upgrade is taken back; the default is 5.
+                        description: Failed attempts at one step before the upgrade is taken back; the default is
+                          5.
                         type: integer
                         format: int32
                         default: 5
@@ -2155,11 +2069,11 @@ spec:
                             maxLength: 64
                             x-kubernetes-validations:
                             - rule: >-
-                                self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$') || (oldSelf.hasValue()
+                                && self == oldSelf.value())
                               optionalOldSelf: true
-                              message: >-
-                                must be a duration of numbers with the units h, m or s, for example 30s, 5m or 720h
+                              message: must be a duration of numbers with the units h, m or s, for example 30s, 5m
+                                or 720h
                           prePromotionHook:
                             description: Job that must succeed before the new servers take over.
                             type: object
@@ -2191,18 +2105,18 @@ spec:
                       retiredDataHold:
                         description: >-
                           How long the volumes of replaced servers are kept, for example 24h; 0s deletes them at once.
-                          Absent means 24h with deletionPolicy DeletePVCs or DeleteAll; with Retain they are kept until
-                          a person deletes them. status.blueGreen.retired lists them.
+                          Absent means 24h with deletionPolicy DeletePVCs or DeleteAll; with Retain they are kept
+                          until a person deletes them. status.blueGreen.retired lists them.
                         type: string
                         pattern: ^(([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h))+)?$
                         maxLength: 64
                         x-kubernetes-validations:
                         - rule: >-
-                            self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$') || (oldSelf.hasValue() && self
+                            == oldSelf.value())
                           optionalOldSelf: true
-                          message: >-
-                            must be a duration of numbers with the units h, m or s, for example 30s, 5m or 720h
+                          message: must be a duration of numbers with the units h, m or s, for example 30s, 5m or
+                            720h
               backup:
                 description: Scheduled snapshots in an object store; absent means none.
                 type: object
@@ -2210,21 +2124,21 @@ spec:
                 properties:
                   schedule:
                     description: >-
-                      When to take snapshots, as five cron fields (minute hour day-of-month month day-of-week) in UTC,
-                      for example "0 3 * * *", or @daily and the like; CRON_TZ=Europe/Berlin may stand in front. At most
-                      one every 15 minutes.
+                      When to take snapshots, as five cron fields (minute hour day-of-month month day-of-week) in
+                      UTC, for example "0 3 * * *", or @daily and the like; CRON_TZ=Europe/Berlin may stand in front.
+                      At most one every 15 minutes.
                     type: string
                     pattern: ^((CRON_TZ|TZ)=\S+\s+)?(@[a-z]+|\S+(\s+\S+){4})$
                     minLength: 1
                     maxLength: 128
                     x-kubernetes-validations:
                     - rule: >-
-                        self.matches('^((CRON_TZ|TZ)=\\S+\\s+)?(@[a-z]+|\\S+(\\s+\\S+){4})$')
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.matches('^((CRON_TZ|TZ)=\\S+\\s+)?(@[a-z]+|\\S+(\\s+\\S+){4})$') || (oldSelf.hasValue()
+                        && self == oldSelf.value())
                       optionalOldSelf: true
                       message: >-
-                        must be five cron fields (minute hour day-of-month month day-of-week), for example 0 3 * * *, or
-                        a word such as @daily; seconds are not known
+                        must be five cron fields (minute hour day-of-month month day-of-week), for example 0 3 * *
+                        *, or a word such as @daily; seconds are not known
                   startingDeadlineSeconds:
                     description: >-
                       How many seconds late a scheduled snapshot may begin, for example 3600; one that is later waits
@@ -2238,39 +2152,35 @@ spec:
                     required: [bucket]
                     x-kubernetes-validations:
                     - rule: >-
-                        self.provider != 's3' || (has(self.endpoint) && self.endpoint != '')
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.provider != 's3' || (has(self.endpoint) && self.endpoint != '') || (oldSelf.hasValue()
+                        && self == oldSelf.value())
                       optionalOldSelf: true
                       message: provider s3 needs endpoint, for example https://s3.eu-central-1.amazonaws.com
                       fieldPath: .endpoint
                     - rule: >-
-                        self.provider == 'gcs' || !has(self.gcs)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.provider == 'gcs' || !has(self.gcs) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: the block gcs belongs to provider gcs; remove it or change provider
                       fieldPath: .gcs
                     - rule: >-
-                        self.provider == 'azure' || !has(self.azure)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.provider == 'azure' || !has(self.azure) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: the block azure belongs to provider azure; remove it or change provider
                       fieldPath: .azure
                     - rule: >-
-                        self.provider == 's3' || !has(self.objectLock)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.provider == 's3' || !has(self.objectLock) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: only provider s3 takes objectLock; set a retention policy on the bucket instead
                       fieldPath: .objectLock
                     - rule: >-
-                        self.provider == 's3' || !has(self.roleArn) || self.roleArn == ''
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.provider == 's3' || !has(self.roleArn) || self.roleArn == '' || (oldSelf.hasValue() &&
+                        self == oldSelf.value())
                       optionalOldSelf: true
                       message: only provider s3 takes roleArn; use workloadIdentity
                       fieldPath: .roleArn
                     properties:
                       provider:
-                        description: >-
-                          Kind of object store: s3 (the default, also for compatible stores), gcs or azure.
+                        description: 'Kind of object store: s3 (the default, also for compatible stores), gcs or azure.'
                         type: string
                         default: s3
                         enum: [s3, gcs, azure]
@@ -2328,8 +2238,8 @@ spec:
                         maxLength: 64
                       roleArn:
                         description: >-
-                          Role that Jobs assume with their ServiceAccount token, for example
-                          arn:aws:iam::123456789012:role/openbao-backup; only for s3.
+                          Role that Jobs assume with their ServiceAccount token, for example arn:aws:iam::123456789012:role/openbao-backup;
+                          only for s3.
                         type: string
                         maxLength: 2048
                       s3:
@@ -2348,8 +2258,8 @@ spec:
                             type: string
                             maxLength: 2048
                       usePathStyle:
-                        description: >-
-                          true puts the bucket into the path instead of the host name, as MinIO needs; only for s3.
+                        description: true puts the bucket into the path instead of the host name, as MinIO needs;
+                          only for s3.
                         type: boolean
                         default: false
                       storageClass:
@@ -2361,9 +2271,9 @@ spec:
                         maxLength: 64
                       encryptionKey:
                         description: >-
-                          Key with which the store encrypts snapshots: id or ARN of a KMS key (s3), resource name of a
-                          Cloud KMS key (gcs), or name of an encryption scope (azure); absent means the default of the
-                          bucket.
+                          Key with which the store encrypts snapshots: id or ARN of a KMS key (s3), resource name
+                          of a Cloud KMS key (gcs), or name of an encryption scope (azure); absent means the default
+                          of the bucket.
                         type: string
                         maxLength: 2048
                       objectLock:
@@ -2387,10 +2297,11 @@ spec:
                             maxLength: 64
                             x-kubernetes-validations:
                             - rule: >-
-                                self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$') || (oldSelf.hasValue()
+                                && self == oldSelf.value())
                               optionalOldSelf: true
-                              message: must be a duration of numbers with the units h, m or s, for example 30s, 5m or 720h
+                              message: must be a duration of numbers with the units h, m or s, for example 30s, 5m
+                                or 720h
                       httpsProxy:
                         description: >-
                           Proxy through which Jobs reach the store and the service that gives them an identity, for
@@ -2408,14 +2319,14 @@ spec:
                           workloadIdentityProvider:
                             description: >-
                               Provider of a workload identity pool that trusts this Kubernetes cluster, for example
-                              projects/123456/locations/global/workloadIdentityPools/pool/providers/k8s; Jobs sign in
-                              with their ServiceAccount token, also outside GKE.
+                              projects/123456/locations/global/workloadIdentityPools/pool/providers/k8s; Jobs sign
+                              in with their ServiceAccount token, also outside GKE.
                             type: string
                             maxLength: 512
                           serviceAccount:
                             description: >-
-                              Email of the service account that Jobs become with workloadIdentityProvider; absent means
-                              that the rights are those of the pool's identity.
+                              Email of the service account that Jobs become with workloadIdentityProvider; absent
+                              means that the rights are those of the pool's identity.
                             type: string
                             maxLength: 256
                       azure:
@@ -2433,8 +2344,8 @@ spec:
                             maxLength: 255
                           clientID:
                             description: >-
-                              Client id of an application or identity that trusts this Kubernetes cluster: Jobs sign in
-                              with their ServiceAccount token, also outside AKS. Needs tenantID.
+                              Client id of an application or identity that trusts this Kubernetes cluster: Jobs sign
+                              in with their ServiceAccount token, also outside AKS. Needs tenantID.
                             type: string
                             maxLength: 64
                           tenantID:
@@ -2468,17 +2379,18 @@ spec:
                         format: int32
                         minimum: 0
                       maxAge:
-                        description: >-
-                          Age after which a snapshot is deleted, for example 168h for seven days; absent keeps all.
+                        description: Age after which a snapshot is deleted, for example 168h for seven days; absent
+                          keeps all.
                         type: string
                         pattern: ^(([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h))+)?$
                         maxLength: 64
                         x-kubernetes-validations:
                         - rule: >-
-                            self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$') || (oldSelf.hasValue() && self
+                            == oldSelf.value())
                           optionalOldSelf: true
-                          message: must be a duration of numbers with the units h, m or s, for example 30s, 5m or 720h
+                          message: must be a duration of numbers with the units h, m or s, for example 30s, 5m or
+                            720h
                   jwtAuthRole:
                     description: >-
                       JWT role that backup Jobs sign in with; absent means openbao-operator-backup with selfInit.oidc,
@@ -2487,8 +2399,8 @@ spec:
                     maxLength: 256
                   tokenSecretRef:
                     description: >-
-                      Secret in the same namespace whose key token holds an OpenBao token with read on
-                      sys/storage/raft/snapshot; used when no JWT role is in force.
+                      Secret in the same namespace whose key token holds an OpenBao token with read on sys/storage/raft/snapshot;
+                      used when no JWT role is in force.
                     type: object
                     x-kubernetes-map-type: atomic
                     properties:
@@ -2511,38 +2423,34 @@ spec:
                     required: [clusterTemplate, namespace]
                     x-kubernetes-validations:
                     - rule: >-
-                        has(self.schedule) != has(self.everySuccessfulBackups)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        has(self.schedule) != has(self.everySuccessfulBackups) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: set schedule or everySuccessfulBackups, and only one of them
                       fieldPath: .schedule
                     - rule: >-
-                        self.clusterTemplate.tls.mode == 'OperatorManaged'
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.clusterTemplate.tls.mode == 'OperatorManaged' || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: >-
-                        clusterTemplate.tls.mode must be OperatorManaged, because the name of the new cluster is
-                        generated
+                        clusterTemplate.tls.mode must be OperatorManaged, because the name of the new cluster is generated
                       fieldPath: .clusterTemplate
                     properties:
                       schedule:
                         description: >-
-                          When to test, as five cron fields in UTC, for example "0 4 * * 0", or @weekly and the like; set
-                          this or everySuccessfulBackups.
+                          When to test, as five cron fields in UTC, for example "0 4 * * 0", or @weekly and the like;
+                          set this or everySuccessfulBackups.
                         type: string
                         minLength: 1
                         maxLength: 128
                       everySuccessfulBackups:
-                        description: >-
-                          Successful backups from one test to the next, for example 7; set this or schedule.
+                        description: Successful backups from one test to the next, for example 7; set this or schedule.
                         type: integer
                         format: int64
                         minimum: 1
                         maximum: 10000
                       maxSnapshotSizeBytes:
                         description: >-
-                          Largest snapshot in bytes that is tested; absent means any, since the size of the last backup is
-                          known.
+                          Largest snapshot in bytes that is tested; absent means any, since the size of the last backup
+                          is known.
                         type: integer
                         format: int64
                         minimum: 1
@@ -2558,15 +2466,15 @@ spec:
                         required: [storage, tls, unseal]
                         x-kubernetes-validations:
                         - rule: >-
-                            self.tls.enabled && self.tls.mode != 'ACME'
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            self.tls.enabled && self.tls.mode != 'ACME' || (oldSelf.hasValue() && self == oldSelf.value())
                           optionalOldSelf: true
                           message: a restore target needs TLS of mode OperatorManaged or External
                           fieldPath: .tls
                         properties:
                           version:
                             description: >-
-                              OpenBao version of the new cluster, for example 2.7.2; it must be the version that took the snapshot. A restore test may leave it out.
+                              OpenBao version of the new cluster, for example 2.7.2; it must be the version that took
+                              the snapshot. A restore test may leave it out.
                             type: string
                             pattern: >-
                               ^v?(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*)(\.(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*))*)?(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?$
@@ -2574,12 +2482,12 @@ spec:
                             maxLength: 64
                             x-kubernetes-validations:
                             - rule: >-
-                                self.matches('^v?[0-9]+\\.[0-9]+\\.[0-9]+([-+].+)?$')
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.matches('^v?[0-9]+\\.[0-9]+\\.[0-9]+([-+].+)?$') || (oldSelf.hasValue() && self
+                                == oldSelf.value())
                               optionalOldSelf: true
                               message: >-
-                                must be a full version of three numbers, for example 2.7.2 or v2.7.2-rc1; tags such as
-                                latest or 2.7 say nothing about what runs and are refused
+                                must be a full version of three numbers, for example 2.7.2 or v2.7.2-rc1; tags such
+                                as latest or 2.7 say nothing about what runs and are refused
                           image:
                             description: OpenBao image; absent means the one of version.
                             type: string
@@ -2608,8 +2516,8 @@ spec:
                                   message: must be a Kubernetes quantity greater than zero, for example 10Gi
                               storageClassName:
                                 description: >-
-                                  StorageClass of the volumes, for example fast-ssd; absent means the default class of
-                                  the Kubernetes cluster. Fixed at creation.
+                                  StorageClass of the volumes, for example fast-ssd; absent means the default class
+                                  of the Kubernetes cluster. Fixed at creation.
                                 type: string
                                 maxLength: 253
                           tls:
@@ -2618,22 +2526,22 @@ spec:
                             required: [enabled]
                             x-kubernetes-validations:
                             - rule: >-
-                                !self.enabled || self.mode != 'ACME' || has(self.acme)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                !self.enabled || self.mode != 'ACME' || has(self.acme) || (oldSelf.hasValue() && self
+                                == oldSelf.value())
                               optionalOldSelf: true
                               message: mode ACME needs acme with at least directoryURL
                               fieldPath: .acme
                             - rule: >-
-                                self.mode == 'ACME' || !has(self.acme) || !has(self.acme.sharedCache)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.mode == 'ACME' || !has(self.acme) || !has(self.acme.sharedCache) || (oldSelf.hasValue()
+                                && self == oldSelf.value())
                               optionalOldSelf: true
                               message: acme.sharedCache needs mode ACME; remove it or change mode
                               fieldPath: .acme
                             properties:
                               enabled:
                                 description: >-
-                                  true serves the API over TLS with the certificates that mode names; Hardened
-                                  clusters need true.
+                                  true serves the API over TLS with the certificates that mode names; Hardened clusters
+                                  need true.
                                 type: boolean
                               mode:
                                 description: >-
@@ -2645,30 +2553,29 @@ spec:
                                 enum: [OperatorManaged, External, ACME]
                               rotationPeriod:
                                 description: >-
-                                  Remaining lifetime below which the server certificate is issued anew, as a Go
-                                  duration; the default 720h means 30 days before its end. Only with mode
-                                  OperatorManaged.
+                                  Remaining lifetime below which the server certificate is issued anew, as a Go duration;
+                                  the default 720h means 30 days before its end. Only with mode OperatorManaged.
                                 type: string
                                 default: 720h
                                 pattern: ^(([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h))+)?$
                                 maxLength: 64
                                 x-kubernetes-validations:
                                 - rule: >-
-                                    self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
-                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                    self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$') || (oldSelf.hasValue()
+                                    && self == oldSelf.value())
                                   optionalOldSelf: true
                                   message: must be a duration of numbers with the units h, m or s, for example 720h
                                 - rule: >-
                                     !self.matches('^([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+$') || (duration(self) >
-                                    duration('0s') && duration(self) < duration('8760h'))
-                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                    duration('0s') && duration(self) < duration('8760h')) || (oldSelf.hasValue() &&
+                                    self == oldSelf.value())
                                   optionalOldSelf: true
-                                  message: >-
-                                    must be longer than 0 and shorter than 8760h, the lifetime of a server certificate
+                                  message: must be longer than 0 and shorter than 8760h, the lifetime of a server
+                                    certificate
                               extraSANs:
                                 description: >-
-                                  Further names and addresses for the server certificate, for example
-                                  ["bao.example.com", "192.0.2.10"]. Only with mode OperatorManaged.
+                                  Further names and addresses for the server certificate, for example ["bao.example.com",
+                                  "192.0.2.10"]. Only with mode OperatorManaged.
                                 type: array
                                 maxItems: 256
                                 items:
@@ -2682,29 +2589,26 @@ spec:
                                 required: [directoryURL]
                                 x-kubernetes-validations:
                                 - rule: >-
-                                    !(has(self.domain) && has(self.domains) && self.domains.size() > 0)
-                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                    !(has(self.domain) && has(self.domains) && self.domains.size() > 0) || (oldSelf.hasValue()
+                                    && self == oldSelf.value())
                                   optionalOldSelf: true
                                   message: set domain or domains, not both; domains is the newer form
                                   fieldPath: .domain
                                 properties:
                                   directoryURL:
-                                    description: >-
-                                      Directory of the ACME service, for example
-                                      https://acme-v02.api.letsencrypt.org/directory.
+                                    description: Directory of the ACME service, for example https://acme-v02.api.letsencrypt.org/directory.
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                   domain:
-                                    description: >-
-                                      One name to ask for, for example bao.example.com; the older form of domains.
+                                    description: One name to ask for, for example bao.example.com; the older form
+                                      of domains.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                   domains:
                                     description: >-
-                                      Names to ask for, for example ["bao.example.com"]; absent means
-                                      <cluster>-acme.<namespace>.svc.
+                                      Names to ask for, for example ["bao.example.com"]; absent means <cluster>-acme.<namespace>.svc.
                                     type: array
                                     minItems: 1
                                     maxItems: 100
@@ -2720,8 +2624,8 @@ spec:
                                     type: string
                                   caSecretRef:
                                     description: >-
-                                      Secret in the same namespace whose key ca.crt says who signed the certificate of
-                                      the directory itself; absent means a public authority.
+                                      Secret in the same namespace whose key ca.crt says who signed the certificate
+                                      of the directory itself; absent means a public authority.
                                     type: object
                                     required: [name]
                                     properties:
@@ -2731,44 +2635,42 @@ spec:
                                         minLength: 1
                                         maxLength: 253
                                   sharedCache:
-                                    description: >-
-                                      ReadWriteMany volume on which all servers keep account and certificates.
+                                    description: ReadWriteMany volume on which all servers keep account and certificates.
                                     type: object
                                     required: [mode]
                                     x-kubernetes-validations:
                                     - rule: >-
-                                        self.mode != 'ManagedPVC' || has(self.size)
-                                        || (oldSelf.hasValue() && self == oldSelf.value())
+                                        self.mode != 'ManagedPVC' || has(self.size) || (oldSelf.hasValue() && self
+                                        == oldSelf.value())
                                       optionalOldSelf: true
                                       message: mode ManagedPVC needs size, for example 1Gi
                                       fieldPath: .size
                                     - rule: >-
-                                        self.mode != 'ManagedPVC' || !has(self.existingClaimName)
-                                        || (oldSelf.hasValue() && self == oldSelf.value())
+                                        self.mode != 'ManagedPVC' || !has(self.existingClaimName) || (oldSelf.hasValue()
+                                        && self == oldSelf.value())
                                       optionalOldSelf: true
-                                      message: only mode ExistingPVC takes existingClaimName; remove it or change mode
+                                      message: only mode ExistingPVC takes existingClaimName; remove it or change
+                                        mode
                                       fieldPath: .existingClaimName
                                     - rule: >-
-                                        self.mode != 'ExistingPVC' || has(self.existingClaimName)
-                                        || (oldSelf.hasValue() && self == oldSelf.value())
+                                        self.mode != 'ExistingPVC' || has(self.existingClaimName) || (oldSelf.hasValue()
+                                        && self == oldSelf.value())
                                       optionalOldSelf: true
-                                      message: >-
-                                        mode ExistingPVC needs existingClaimName, the name of a claim in this
+                                      message: mode ExistingPVC needs existingClaimName, the name of a claim in this
                                         namespace
                                       fieldPath: .existingClaimName
                                     - rule: >-
-                                        self.mode != 'ExistingPVC' || !has(self.size)
-                                        || (oldSelf.hasValue() && self == oldSelf.value())
+                                        self.mode != 'ExistingPVC' || !has(self.size) || (oldSelf.hasValue() && self
+                                        == oldSelf.value())
                                       optionalOldSelf: true
                                       message: only mode ManagedPVC takes size; an existing claim keeps its own
                                       fieldPath: .size
                                     - rule: >-
-                                        self.mode != 'ExistingPVC' || !has(self.storageClassName) ||
-                                        self.storageClassName.size() == 0
-                                        || (oldSelf.hasValue() && self == oldSelf.value())
+                                        self.mode != 'ExistingPVC' || !has(self.storageClassName) || self.storageClassName.size()
+                                        == 0 || (oldSelf.hasValue() && self == oldSelf.value())
                                       optionalOldSelf: true
-                                      message: >-
-                                        only mode ManagedPVC takes storageClassName; an existing claim keeps its own
+                                      message: only mode ManagedPVC takes storageClassName; an existing claim keeps
+                                        its own
                                       fieldPath: .storageClassName
                                     properties:
                                       mode:
@@ -2778,9 +2680,8 @@ spec:
                                         type: string
                                         enum: [ManagedPVC, ExistingPVC]
                                       existingClaimName:
-                                        description: >-
-                                          Name of a ReadWriteMany claim in the same namespace; only with mode
-                                          ExistingPVC.
+                                        description: Name of a ReadWriteMany claim in the same namespace; only with
+                                          mode ExistingPVC.
                                         type: string
                                         minLength: 1
                                         maxLength: 253
@@ -2797,15 +2698,13 @@ spec:
                                         maxLength: 32
                                         x-kubernetes-validations:
                                         - rule: >-
-                                            isQuantity(string(self)) &&
-                                            quantity(string(self)).isGreaterThan(quantity('0'))
+                                            isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
                                             || (oldSelf.hasValue() && self == oldSelf.value())
                                           optionalOldSelf: true
                                           message: must be a Kubernetes quantity greater than zero, for example 10Gi
                                         - rule: >-
-                                            !isQuantity(string(self)) || !isQuantity(string(oldSelf)) ||
-                                            quantity(string(self)).compareTo(quantity(string(oldSelf))) >= 0
-                                            || self == oldSelf
+                                            !isQuantity(string(self)) || !isQuantity(string(oldSelf)) || quantity(string(self)).compareTo(quantity(string(oldSelf)))
+                                            >= 0 || self == oldSelf
                                           message: 'volumes cannot shrink: keep the present size or ask for more'
                                       storageClassName:
                                         description: >-
@@ -2818,111 +2717,95 @@ spec:
                             type: object
                             x-kubernetes-validations:
                             - rule: >-
-                                self.type != 'awskms' || has(self.awskms)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.type != 'awskms' || has(self.awskms) || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: type awskms needs the block awskms
                               fieldPath: .awskms
                             - rule: >-
-                                self.type != 'gcpckms' || has(self.gcpCloudKMS)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.type != 'gcpckms' || has(self.gcpCloudKMS) || (oldSelf.hasValue() && self ==
+                                oldSelf.value())
                               optionalOldSelf: true
                               message: type gcpckms needs the block gcpCloudKMS
                               fieldPath: .gcpCloudKMS
                             - rule: >-
-                                self.type != 'azurekeyvault' || has(self.azureKeyVault)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.type != 'azurekeyvault' || has(self.azureKeyVault) || (oldSelf.hasValue() &&
+                                self == oldSelf.value())
                               optionalOldSelf: true
                               message: type azurekeyvault needs the block azureKeyVault
                               fieldPath: .azureKeyVault
                             - rule: >-
-                                self.type != 'transit' || has(self.transit)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.type != 'transit' || has(self.transit) || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: type transit needs the block transit
                               fieldPath: .transit
-                            - rule: >-
-                                self.type != 'kmip' || has(self.kmip)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                            - rule: self.type != 'kmip' || has(self.kmip) || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: type kmip needs the block kmip
                               fieldPath: .kmip
                             - rule: >-
-                                self.type != 'ocikms' || has(self.ocikms)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.type != 'ocikms' || has(self.ocikms) || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: type ocikms needs the block ocikms
                               fieldPath: .ocikms
                             - rule: >-
-                                self.type != 'pkcs11' || has(self.pkcs11)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.type != 'pkcs11' || has(self.pkcs11) || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: type pkcs11 needs the block pkcs11
                               fieldPath: .pkcs11
-                            - rule: >-
-                                self.type != 'kms' || has(self.kms)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                            - rule: self.type != 'kms' || has(self.kms) || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: type kms needs the block kms
                               fieldPath: .kms
                             - rule: >-
-                                self.type == 'static' || !has(self.static)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.type == 'static' || !has(self.static) || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: the block static belongs to type static; remove it or change type
                               fieldPath: .static
                             - rule: >-
-                                self.type == 'awskms' || !has(self.awskms)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.type == 'awskms' || !has(self.awskms) || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: the block awskms belongs to type awskms; remove it or change type
                               fieldPath: .awskms
                             - rule: >-
-                                self.type == 'gcpckms' || !has(self.gcpCloudKMS)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.type == 'gcpckms' || !has(self.gcpCloudKMS) || (oldSelf.hasValue() && self ==
+                                oldSelf.value())
                               optionalOldSelf: true
                               message: the block gcpCloudKMS belongs to type gcpckms; remove it or change type
                               fieldPath: .gcpCloudKMS
                             - rule: >-
-                                self.type == 'azurekeyvault' || !has(self.azureKeyVault)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.type == 'azurekeyvault' || !has(self.azureKeyVault) || (oldSelf.hasValue() &&
+                                self == oldSelf.value())
                               optionalOldSelf: true
-                              message: the block azureKeyVault belongs to type azurekeyvault; remove it or change type
+                              message: the block azureKeyVault belongs to type azurekeyvault; remove it or change
+                                type
                               fieldPath: .azureKeyVault
                             - rule: >-
-                                self.type == 'transit' || !has(self.transit)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.type == 'transit' || !has(self.transit) || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: the block transit belongs to type transit; remove it or change type
                               fieldPath: .transit
-                            - rule: >-
-                                self.type == 'kmip' || !has(self.kmip)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                            - rule: self.type == 'kmip' || !has(self.kmip) || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: the block kmip belongs to type kmip; remove it or change type
                               fieldPath: .kmip
                             - rule: >-
-                                self.type == 'ocikms' || !has(self.ocikms)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.type == 'ocikms' || !has(self.ocikms) || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: the block ocikms belongs to type ocikms; remove it or change type
                               fieldPath: .ocikms
                             - rule: >-
-                                self.type == 'pkcs11' || !has(self.pkcs11)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.type == 'pkcs11' || !has(self.pkcs11) || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: the block pkcs11 belongs to type pkcs11; remove it or change type
                               fieldPath: .pkcs11
-                            - rule: >-
-                                self.type == 'kms' || !has(self.kms)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                            - rule: self.type == 'kms' || !has(self.kms) || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: the block kms belongs to type kms; remove it or change type
                               fieldPath: .kms
                             properties:
                               type:
-                                description: >-
-                                  How the servers unseal themselves; static (the default) keeps the key in a Secret.
+                                description: How the servers unseal themselves; static (the default) keeps the key
+                                  in a Secret.
                                 type: string
                                 default: static
                                 enum: [static, awskms, gcpckms, azurekeyvault, transit, kmip, ocikms, pkcs11, kms]
@@ -2933,8 +2816,7 @@ spec:
                                 type: object
                                 properties:
                                   currentKey:
-                                    description: >-
-                                      Where the server reads the key; absent means file:///etc/bao/unseal/key.
+                                    description: Where the server reads the key; absent means file:///etc/bao/unseal/key.
                                     type: string
                                   currentKeyID:
                                     description: >-
@@ -2984,8 +2866,7 @@ spec:
                                     type: boolean
                                   tlsCACert:
                                     description: >-
-                                      File with the CA of the other server; with credentialsSecretRef,
-                                      /etc/bao/seal-creds/ca.crt.
+                                      File with the CA of the other server; with credentialsSecretRef, /etc/bao/seal-creds/ca.crt.
                                     type: string
                                   tlsClientCert:
                                     description: File with a client certificate.
@@ -3013,21 +2894,19 @@ spec:
                                     type: string
                                     minLength: 1
                                   endpoint:
-                                    description: >-
-                                      URL of the KMS service; absent means the public endpoint of the region.
+                                    description: URL of the KMS service; absent means the public endpoint of the region.
                                     type: string
                                   accessKey:
-                                    description: >-
-                                      Access key id in clear text; prefer credentialsSecretRef or workload identity.
+                                    description: Access key id in clear text; prefer credentialsSecretRef or workload
+                                      identity.
                                     type: string
                                   secretKey:
-                                    description: >-
-                                      Secret access key in clear text; prefer credentialsSecretRef or workload
+                                    description: Secret access key in clear text; prefer credentialsSecretRef or workload
                                       identity.
                                     type: string
                                   sessionToken:
-                                    description: >-
-                                      Session token in clear text; prefer credentialsSecretRef or workload identity.
+                                    description: Session token in clear text; prefer credentialsSecretRef or workload
+                                      identity.
                                     type: string
                               azureKeyVault:
                                 description: Settings of type azurekeyvault.
@@ -3051,9 +2930,8 @@ spec:
                                       managed identity.
                                     type: string
                                   clientSecret:
-                                    description: >-
-                                      Application secret in clear text; prefer credentialsSecretRef or workload
-                                      identity.
+                                    description: Application secret in clear text; prefer credentialsSecretRef or
+                                      workload identity.
                                     type: string
                                   environment:
                                     description: Azure cloud, for example AzurePublicCloud.
@@ -3063,10 +2941,11 @@ spec:
                                     type: string
                                   authMethod:
                                     description: >-
-                                      How the servers sign in; workload_identity on AKS. Absent means the secret of credentialsSecretRef, or the
-                                      managed identity.
+                                      How the servers sign in; workload_identity on AKS. Absent means the secret of
+                                      credentialsSecretRef, or the managed identity.
                                     type: string
-                                    enum: [client_secret, certificate, managed_identity, workload_identity, environment, default]
+                                    enum: [client_secret, certificate, managed_identity, workload_identity, environment,
+                                      default]
                                   workloadIdentity:
                                     description: Identity of the servers' pods on AKS, with authMethod workload_identity.
                                     type: object
@@ -3099,41 +2978,36 @@ spec:
                                     minLength: 1
                                   credentials:
                                     description: >-
-                                      File with a service account key; absent means
-                                      /etc/bao/seal-creds/credentials.json with credentialsSecretRef, or workload
-                                      identity.
+                                      File with a service account key; absent means /etc/bao/seal-creds/credentials.json
+                                      with credentialsSecretRef, or workload identity.
                                     type: string
                               kmip:
-                                description: >-
-                                  Settings of type kmip: endpoint with its members, or the older address with its own.
+                                description: 'Settings of type kmip: endpoint with its members, or the older address
+                                  with its own.'
                                 type: object
                                 x-kubernetes-validations:
-                                - rule: >-
-                                    has(self.endpoint) != has(self.address)
-                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                - rule: has(self.endpoint) != has(self.address) || (oldSelf.hasValue() && self ==
+                                    oldSelf.value())
                                   optionalOldSelf: true
                                   message: set endpoint or its older form address, and only one of them
                                   fieldPath: .endpoint
                                 - rule: >-
-                                    !has(self.endpoint) || (has(self.kmsKeyID) && has(self.clientCert) &&
-                                    has(self.clientKey))
+                                    !has(self.endpoint) || (has(self.kmsKeyID) && has(self.clientCert) && has(self.clientKey))
                                     || (oldSelf.hasValue() && self == oldSelf.value())
                                   optionalOldSelf: true
                                   message: endpoint needs kmsKeyID, clientCert and clientKey beside it
                                   fieldPath: .endpoint
                                 - rule: >-
-                                    !has(self.endpoint) || !(has(self.certificate) || has(self.key) ||
-                                    has(self.tlsServerName) || has(self.tlsSkipVerify))
-                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                    !has(self.endpoint) || !(has(self.certificate) || has(self.key) || has(self.tlsServerName)
+                                    || has(self.tlsSkipVerify)) || (oldSelf.hasValue() && self == oldSelf.value())
                                   optionalOldSelf: true
                                   message: >-
                                     certificate, key, tlsServerName and tlsSkipVerify belong to the older address;
                                     with endpoint use clientCert, clientKey and serverName
                                   fieldPath: .endpoint
                                 - rule: >-
-                                    !has(self.address) || !(has(self.kmsKeyID) || has(self.clientCert) ||
-                                    has(self.clientKey) || has(self.serverName) || has(self.timeout) ||
-                                    has(self.encryptAlg) || has(self.tls12Ciphers))
+                                    !has(self.address) || !(has(self.kmsKeyID) || has(self.clientCert) || has(self.clientKey)
+                                    || has(self.serverName) || has(self.timeout) || has(self.encryptAlg) || has(self.tls12Ciphers))
                                     || (oldSelf.hasValue() && self == oldSelf.value())
                                   optionalOldSelf: true
                                   message: >-
@@ -3146,8 +3020,7 @@ spec:
                                     type: string
                                     minLength: 1
                                   kmsKeyID:
-                                    description: >-
-                                      Unique identifier of the key on the KMIP server; needed with endpoint.
+                                    description: Unique identifier of the key on the KMIP server; needed with endpoint.
                                     type: string
                                     minLength: 1
                                   clientCert:
@@ -3165,9 +3038,8 @@ spec:
                                     description: Name to expect in the certificate of the KMIP server.
                                     type: string
                                   timeout:
-                                    description: >-
-                                      Seconds one request may take, for example 10; absent leaves the default of
-                                      OpenBao.
+                                    description: Seconds one request may take, for example 10; absent leaves the default
+                                      of OpenBao.
                                     type: integer
                                     format: int32
                                     minimum: 1
@@ -3179,8 +3051,8 @@ spec:
                                     description: Cipher suites allowed for TLS 1.2.
                                     type: string
                                   disabled:
-                                    description: >-
-                                      true keeps the block but does not use it, as a seal migration asks for.
+                                    description: true keeps the block but does not use it, as a seal migration asks
+                                      for.
                                     type: boolean
                                   address:
                                     description: Older form of endpoint.
@@ -3196,8 +3068,8 @@ spec:
                                     description: Older form of serverName; only with address.
                                     type: string
                                   tlsSkipVerify:
-                                    description: >-
-                                      true accepts any certificate; refused for Hardened clusters; only with address.
+                                    description: true accepts any certificate; refused for Hardened clusters; only
+                                      with address.
                                     type: boolean
                               ocikms:
                                 description: Settings of type ocikms.
@@ -3205,8 +3077,8 @@ spec:
                                 required: [cryptoEndpoint, keyID, managementEndpoint]
                                 x-kubernetes-validations:
                                 - rule: >-
-                                    !(has(self.authType) && has(self.authTypeAPIKey))
-                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                    !(has(self.authType) && has(self.authTypeAPIKey)) || (oldSelf.hasValue() && self
+                                    == oldSelf.value())
                                   optionalOldSelf: true
                                   message: set authTypeAPIKey or its older form authType, not both
                                   fieldPath: .authType
@@ -3217,14 +3089,12 @@ spec:
                                     minLength: 1
                                   cryptoEndpoint:
                                     description: >-
-                                      URL of the cryptographic endpoint of the vault, for example
-                                      https://example-crypto.kms.us-ashburn-1.oraclecloud.com.
+                                      URL of the cryptographic endpoint of the vault, for example https://example-crypto.kms.us-ashburn-1.oraclecloud.com.
                                     type: string
                                     minLength: 1
                                   managementEndpoint:
                                     description: >-
-                                      URL of the management endpoint of the vault, for example
-                                      https://example-management.kms.us-ashburn-1.oraclecloud.com.
+                                      URL of the management endpoint of the vault, for example https://example-management.kms.us-ashburn-1.oraclecloud.com.
                                     type: string
                                     minLength: 1
                                   authTypeAPIKey:
@@ -3233,8 +3103,8 @@ spec:
                                       of the instance.
                                     type: boolean
                                   disabled:
-                                    description: >-
-                                      true keeps the block but does not use it, as a seal migration asks for.
+                                    description: true keeps the block but does not use it, as a seal migration asks
+                                      for.
                                     type: boolean
                                   authType:
                                     description: Older form of authTypeAPIKey.
@@ -3248,23 +3118,21 @@ spec:
                                 required: [lib]
                                 x-kubernetes-validations:
                                 - rule: >-
-                                    (has(self.slot) && self.slot != '') || (has(self.tokenLabel) && self.tokenLabel !=
-                                    '')
-                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                    (has(self.slot) && self.slot != '') || (has(self.tokenLabel) && self.tokenLabel
+                                    != '') || (oldSelf.hasValue() && self == oldSelf.value())
                                   optionalOldSelf: true
                                   message: set slot or tokenLabel to name the token
                                   fieldPath: .slot
                                 - rule: >-
-                                    has(self.keyLabel) || (has(self.keyID) && self.keyID != '')
-                                    || (oldSelf.hasValue() && self == oldSelf.value())
+                                    has(self.keyLabel) || (has(self.keyID) && self.keyID != '') || (oldSelf.hasValue()
+                                    && self == oldSelf.value())
                                   optionalOldSelf: true
                                   message: needs keyLabel or keyID to name the key
                                   fieldPath: .keyLabel
                                 properties:
                                   lib:
                                     description: >-
-                                      File of the PKCS#11 library of the vendor inside the image, for example
-                                      /usr/lib/softhsm/libsofthsm2.so.
+                                      File of the PKCS#11 library of the vendor inside the image, for example /usr/lib/softhsm/libsofthsm2.so.
                                     type: string
                                     minLength: 1
                                   slot:
@@ -3277,22 +3145,22 @@ spec:
                                     description: PIN in clear text; prefer key BAO_HSM_PIN of credentialsSecretRef.
                                     type: string
                                   keyLabel:
-                                    description: Label of the key, for example openbao-seal; needed unless keyID is set.
+                                    description: Label of the key, for example openbao-seal; needed unless keyID is
+                                      set.
                                     type: string
                                     minLength: 1
                                   keyID:
-                                    description: >-
-                                      Identifier of the key, as hexadecimal digits, for example 0x01; may replace
-                                      keyLabel.
+                                    description: Identifier of the key, as hexadecimal digits, for example 0x01; may
+                                      replace keyLabel.
                                     type: string
                                   hmacKeyLabel:
-                                    description: >-
-                                      Label of the HMAC key, for mechanisms that need one; older servers only.
+                                    description: Label of the HMAC key, for mechanisms that need one; older servers
+                                      only.
                                     type: string
                                   mechanism:
                                     description: >-
-                                      Mechanism by name or number, for example CKM_AES_GCM; absent means the best one
-                                      for the key.
+                                      Mechanism by name or number, for example CKM_AES_GCM; absent means the best
+                                      one for the key.
                                     type: string
                                   generateKey:
                                     description: true creates the key when it does not exist; older servers only.
@@ -3308,8 +3176,8 @@ spec:
                                     description: true leaves all encryption to the module.
                                     type: boolean
                                   disabled:
-                                    description: >-
-                                      true keeps the block but does not use it, as a seal migration asks for.
+                                    description: true keeps the block but does not use it, as a seal migration asks
+                                      for.
                                     type: boolean
                                   runtime:
                                     description: What the library of the vendor needs around it.
@@ -3319,8 +3187,7 @@ spec:
                                         description: Directory added to LD_LIBRARY_PATH of the server.
                                         type: string
                                       env:
-                                        description: >-
-                                          Environment variables whose value is a key of credentialsSecretRef.
+                                        description: Environment variables whose value is a key of credentialsSecretRef.
                                         type: array
                                         maxItems: 16
                                         items:
@@ -3335,17 +3202,15 @@ spec:
                                               minLength: 1
                                               maxLength: 256
                                             secretKey:
-                                              description: >-
-                                                Key of credentialsSecretRef that holds the value, for example
+                                              description: Key of credentialsSecretRef that holds the value, for example
                                                 hsm-config.
                                               type: string
                                               pattern: ^[-._A-Za-z0-9]+$
                                               minLength: 1
                                               maxLength: 253
                                       fileEnv:
-                                        description: >-
-                                          Environment variables whose value is the path of a mounted key of
-                                          credentialsSecretRef.
+                                        description: Environment variables whose value is the path of a mounted key
+                                          of credentialsSecretRef.
                                         type: array
                                         maxItems: 16
                                         items:
@@ -3360,8 +3225,8 @@ spec:
                                               minLength: 1
                                               maxLength: 256
                                             secretKey:
-                                              description: >-
-                                                Key of credentialsSecretRef whose file is meant, for example hsm.conf.
+                                              description: Key of credentialsSecretRef whose file is meant, for example
+                                                hsm.conf.
                                               type: string
                                               pattern: ^[-._A-Za-z0-9]+$
                                               minLength: 1
@@ -3387,9 +3252,9 @@ spec:
                                       type: string
                               credentialsSecretRef:
                                 description: >-
-                                  Secret in the same namespace with what the seal needs (for example
-                                  AWS_ACCESS_KEY_ID, credentials.json, token, BAO_HSM_PIN); its keys are also files
-                                  under /etc/bao/seal-creds. Absent means workload identity.
+                                  Secret in the same namespace with what the seal needs (for example AWS_ACCESS_KEY_ID,
+                                  credentials.json, token, BAO_HSM_PIN); its keys are also files under /etc/bao/seal-creds.
+                                  Absent means workload identity.
                                 type: object
                                 x-kubernetes-map-type: atomic
                                 properties:
@@ -3410,8 +3275,8 @@ spec:
                                 maxLength: 253
                               annotations:
                                 description: >-
-                                  Annotations of the ServiceAccount, for example eks.amazonaws.com/role-arn for
-                                  workload identity.
+                                  Annotations of the ServiceAccount, for example eks.amazonaws.com/role-arn for workload
+                                  identity.
                                 type: object
                                 additionalProperties:
                                   description: Value of this key.
@@ -3426,8 +3291,8 @@ spec:
                                 properties:
                                   failureThreshold:
                                     description: >-
-                                      Times 5 seconds for a server to start before it is killed, for example 240 for a large store; absent means
-                                      60, which is 5 minutes.
+                                      Times 5 seconds for a server to start before it is killed, for example 240 for
+                                      a large store; absent means 60, which is 5 minutes.
                                     type: integer
                                     format: int32
                                     minimum: 60
@@ -3438,11 +3303,12 @@ spec:
                             properties:
                               ipFamilyPolicy:
                                 description: >-
-                                  Whether the Service has addresses of one IP family or of both; absent means the cluster's default.
+                                  Whether the Service has addresses of one IP family or of both; absent means the
+                                  cluster's default.
                                 type: string
                                 enum: [SingleStack, PreferDualStack, RequireDualStack]
                               ipFamilies:
-                                description: 'IP families of the Service, the first one first, for example [IPv6, IPv4].'
+                                description: IP families of the Service, the first one first, for example [IPv6, IPv4].
                                 type: array
                                 maxItems: 2
                                 items:
@@ -3475,18 +3341,18 @@ spec:
                                 properties:
                                   autoDownload:
                                     description: >-
-                                      true (the default) downloads the images of spec.plugins at start, false lets the
-                                      nodes pull them; from OpenBao 2.5.0 on.
+                                      true (the default) downloads the images of spec.plugins at start, false lets
+                                      the nodes pull them; from OpenBao 2.5.0 on.
                                     type: boolean
                                   autoRegister:
                                     description: >-
-                                      true makes each new leader register spec.plugins in the catalog, as OpenBao 2.7
-                                      does by default; from OpenBao 2.5.0 on.
+                                      true makes each new leader register spec.plugins in the catalog, as OpenBao
+                                      2.7 does by default; from OpenBao 2.5.0 on.
                                     type: boolean
                                   downloadBehavior:
                                     description: >-
-                                      What a failed download means: fail stops the start, continue goes on; standard and direct
-                                      are older values. From OpenBao 2.5.0 on.
+                                      What a failed download means: fail stops the start, continue goes on; standard
+                                      and direct are older values. From OpenBao 2.5.0 on.
                                     type: string
                                     enum: [standard, direct, fail, continue]
                                   filePermissions:
@@ -3494,7 +3360,8 @@ spec:
                                     type: string
                                   fileUID:
                                     description: >-
-                                      User id that must own the plugin files, for example 100; absent leaves the default of OpenBao.
+                                      User id that must own the plugin files, for example 100; absent leaves the default
+                                      of OpenBao.
                                     type: integer
                                     format: int64
                           audit:
@@ -3509,34 +3376,36 @@ spec:
                               required: [path, type]
                               x-kubernetes-validations:
                               - rule: >-
-                                  self.type == 'file' || !has(self.fileOptions)
-                                  || (oldSelf.hasValue() && self == oldSelf.value())
+                                  self.type == 'file' || !has(self.fileOptions) || (oldSelf.hasValue() && self ==
+                                  oldSelf.value())
                                 optionalOldSelf: true
                                 message: only a device of type file takes fileOptions; change type or remove the block
                                 fieldPath: .fileOptions
                               - rule: >-
-                                  self.type == 'http' || !has(self.httpOptions)
-                                  || (oldSelf.hasValue() && self == oldSelf.value())
+                                  self.type == 'http' || !has(self.httpOptions) || (oldSelf.hasValue() && self ==
+                                  oldSelf.value())
                                 optionalOldSelf: true
                                 message: only a device of type http takes httpOptions; change type or remove the block
                                 fieldPath: .httpOptions
                               - rule: >-
-                                  self.type == 'syslog' || !has(self.syslogOptions)
-                                  || (oldSelf.hasValue() && self == oldSelf.value())
+                                  self.type == 'syslog' || !has(self.syslogOptions) || (oldSelf.hasValue() && self
+                                  == oldSelf.value())
                                 optionalOldSelf: true
-                                message: only a device of type syslog takes syslogOptions; change type or remove the block
+                                message: only a device of type syslog takes syslogOptions; change type or remove the
+                                  block
                                 fieldPath: .syslogOptions
                               - rule: >-
-                                  self.type == 'socket' || !has(self.socketOptions)
-                                  || (oldSelf.hasValue() && self == oldSelf.value())
+                                  self.type == 'socket' || !has(self.socketOptions) || (oldSelf.hasValue() && self
+                                  == oldSelf.value())
                                 optionalOldSelf: true
-                                message: only a device of type socket takes socketOptions; change type or remove the block
+                                message: only a device of type socket takes socketOptions; change type or remove the
+                                  block
                                 fieldPath: .socketOptions
                               properties:
                                 path:
                                   description: >-
-                                    Name of the device, unique in the list, for example stdout. Once its settings change, OpenBao
-                                    lists it with a suffix.
+                                    Name of the device, unique in the list, for example stdout. Once its settings
+                                    change, OpenBao lists it with a suffix.
                                   type: string
                                   minLength: 1
                                   maxLength: 256
@@ -3559,8 +3428,8 @@ spec:
                                       type: string
                                       minLength: 1
                                     mode:
-                                      description: >-
-                                        Octal file mode, for example "0640"; absent means 0600, "0000" leaves the mode alone.
+                                      description: Octal file mode, for example "0640"; absent means 0600, "0000"
+                                        leaves the mode alone.
                                       type: string
                                 httpOptions:
                                   description: Settings of a device of type http.
@@ -3568,13 +3437,12 @@ spec:
                                   required: [uri]
                                   properties:
                                     uri:
-                                      description: >-
-                                        URL that every record is posted to, for example https://collector.example.com/audit.
+                                      description: URL that every record is posted to, for example https://collector.example.com/audit.
                                       type: string
                                       minLength: 1
                                     headers:
-                                      description: >-
-                                        Request headers, each with a list of values, for example X-Source: ["openbao"].
+                                      description: 'Request headers, each with a list of values, for example X-Source:
+                                        ["openbao"].'
                                       type: object
                                       additionalProperties:
                                         description: Any JSON value.
@@ -3597,7 +3465,9 @@ spec:
                                             minLength: 1
                                             maxLength: 128
                                           secretKeyRef:
-                                            description: Where its whole value is, without a line break at the end; servers read it when they start.
+                                            description: >-
+                                              Where its whole value is, without a line break at the end; servers read
+                                              it when they start.
                                             type: object
                                             required: [name, key]
                                             properties:
@@ -3617,24 +3487,24 @@ spec:
                                   properties:
                                     address:
                                       description: >-
-                                        Where to connect: host:port, or the path of a Unix socket; for example
-                                        collector.example.com:9090.
+                                        Where to connect: host:port, or the path of a Unix socket; for example collector.example.com:9090.
                                       type: string
                                     socketType:
                                       description: Network name, for example tcp, udp or unix; absent means tcp.
                                       type: string
                                     writeTimeout:
-                                      description: >-
-                                        Longest time one write may take, for example 2s (the default); 0 means no limit.
+                                      description: Longest time one write may take, for example 2s (the default);
+                                        0 means no limit.
                                       type: string
                                       pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                                       maxLength: 64
                                       x-kubernetes-validations:
                                       - rule: >-
-                                          self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
-                                          || (oldSelf.hasValue() && self == oldSelf.value())
+                                          self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                                          && self == oldSelf.value())
                                         optionalOldSelf: true
-                                        message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
+                                        message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts
+                                          seconds
                                 syslogOptions:
                                   description: Settings of a device of type syslog.
                                   type: object
@@ -3647,7 +3517,8 @@ spec:
                                       type: string
                                 options:
                                   description: >-
-                                    Options of the device by their OpenBao names; used when the block of the type sets nothing.
+                                    Options of the device by their OpenBao names; used when the block of the type
+                                    sets nothing.
                                   type: object
                                   additionalProperties:
                                     description: Any JSON value.
@@ -3655,8 +3526,9 @@ spec:
                                     x-kubernetes-preserve-unknown-fields: true
                           formerAuditFiles:
                             description: >-
-                              Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods get an empty directory
-                              for each, because a server that can open none of the devices in its data cannot lead.
+                              Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods
+                              get an empty directory for each, because a server that can open none of the devices
+                              in its data cannot lead.
                             type: array
                             items:
                               description: One file, for example /vault/audit/audit.log.
@@ -3682,16 +3554,15 @@ spec:
                                   minLength: 1
                                   maxLength: 64
                                 name:
-                                  description: >-
-                                    Name under which mounts use the plugin, for example vault-plugin-secrets-example.
+                                  description: Name under which mounts use the plugin, for example vault-plugin-secrets-example.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                 image:
                                   description: >-
-                                    OCI image that holds the binary, for example registry.example.com/plugin; version is
-                                    its tag. From OpenBao 2.7 on it may have a tag and a digest of its own. Wins over
-                                    command.
+                                    OCI image that holds the binary, for example registry.example.com/plugin; version
+                                    is its tag. From OpenBao 2.7 on it may have a tag and a digest of its own. Wins
+                                    over command.
                                   type: string
                                   maxLength: 1024
                                 command:
@@ -3716,25 +3587,23 @@ spec:
                                   maxLength: 253
                                 sha256sum:
                                   description: >-
-                                    SHA-256 of the binary as 64 hexadecimal digits, for example
-                                    0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef; needed before
-                                    OpenBao 2.7, and to download an image without a digest.
+                                    SHA-256 of the binary as 64 hexadecimal digits, for example 0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef;
+                                    needed before OpenBao 2.7, and to download an image without a digest.
                                   type: string
                                   pattern: ^[0-9a-fA-F]{64}$
                                   minLength: 64
                                   maxLength: 64
                                 args:
-                                  description: >-
-                                    Arguments of the plugin process; of no effect for a plugin that is registered by
-                                    hand.
+                                  description: Arguments of the plugin process; of no effect for a plugin that is
+                                    registered by hand.
                                   type: array
                                   items:
                                     description: One argument.
                                     type: string
                                 env:
                                   description: >-
-                                    Environment of the plugin process as KEY=value; of no effect for a plugin that is
-                                    registered by hand.
+                                    Environment of the plugin process as KEY=value; of no effect for a plugin that
+                                    is registered by hand.
                                   type: array
                                   items:
                                     description: One KEY=value.
@@ -3764,8 +3633,7 @@ spec:
                                     ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                   x-kubernetes-preserve-unknown-fields: true
                               claims:
-                                description: >-
-                                  Dynamic resource claims of the pod that this container uses; rarely needed.
+                                description: Dynamic resource claims of the pod that this container uses; rarely needed.
                                 type: array
                                 x-kubernetes-list-type: map
                                 x-kubernetes-list-map-keys: [name]
@@ -3778,13 +3646,13 @@ spec:
                                       description: Name of an entry of resourceClaims of the pod.
                                       type: string
                                     request:
-                                      description: >-
-                                        Request inside the claim that this container uses; absent means all of it.
+                                      description: Request inside the claim that this container uses; absent means
+                                        all of it.
                                       type: string
                           jobResources:
                             description: >-
-                              Requests and limits of the short-lived pods: backups, restores, upgrades and hooks. Each
-                              amount replaces the operator's own. Set it where a LimitRange refuses those.
+                              Requests and limits of the short-lived pods: backups, restores, upgrades and hooks.
+                              Each amount replaces the operator's own. Set it where a LimitRange refuses those.
                             type: object
                             properties:
                               requests:
@@ -3807,19 +3675,15 @@ spec:
                             description: Init container of the pods.
                             type: object
                             x-kubernetes-validations:
-                            - rule: >-
-                                !has(self.enabled) || self.enabled
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                            - rule: '!has(self.enabled) || self.enabled || (oldSelf.hasValue() && self == oldSelf.value())'
                               optionalOldSelf: true
-                              message: >-
-                                cannot be false: pods without the init container have no configuration; remove the
-                                field
+                              message: 'cannot be false: pods without the init container have no configuration; remove
+                                the field'
                               fieldPath: .enabled
                             properties:
                               enabled:
-                                description: >-
-                                  Must stay true: the init container puts the configuration and the probe into the
-                                  pod.
+                                description: 'Must stay true: the init container puts the configuration and the probe
+                                  into the pod.'
                                 type: boolean
                                 default: true
                               image:
@@ -3855,14 +3719,14 @@ spec:
                             type: string
                       serviceAccountName:
                         description: >-
-                          Existing ServiceAccount in that namespace that reads the snapshot, for example snapshot-reader. With it the
-                          test takes no Secret and no cloud identity from backup.target.
+                          Existing ServiceAccount in that namespace that reads the snapshot, for example snapshot-reader.
+                          With it the test takes no Secret and no cloud identity from backup.target.
                         type: string
                         maxLength: 253
                       roleArn:
                         description: >-
-                          Role that the test assumes with the token of serviceAccountName, for example
-                          arn:aws:iam::123456789012:role/openbao-reader; only for s3.
+                          Role that the test assumes with the token of serviceAccountName, for example arn:aws:iam::123456789012:role/openbao-reader;
+                          only for s3.
                         type: string
                         maxLength: 2048
                       workloadIdentity:
@@ -3889,13 +3753,13 @@ spec:
                         properties:
                           acceptRisk:
                             description: >-
-                              true restores without that proof. The copy may then drop database users and change
-                              passwords that the original still uses.
+                              true restores without that proof. The copy may then drop database users and change passwords
+                              that the original still uses.
                             type: boolean
                           kmsCIDRs:
                             description: >-
-                              Networks that the copy may reach where its seal would open a port to every address, for
-                              example 10.0.8.0/28 for a private KMS endpoint. Such a seal needs them.
+                              Networks that the copy may reach where its seal would open a port to every address,
+                              for example 10.0.8.0/28 for a private KMS endpoint. Such a seal needs them.
                             type: array
                             maxItems: 64
                             items:
@@ -3909,7 +3773,8 @@ spec:
                         type: object
                         properties:
                           storageClassName:
-                            description: StorageClass of that PVC, for example standard; absent means the default class.
+                            description: StorageClass of that PVC, for example standard; absent means the default
+                              class.
                             type: string
                       cleanupAfterSeconds:
                         description: >-
@@ -3930,16 +3795,16 @@ spec:
                     maxLength: 256
               moveFrom:
                 description: >-
-                  OpenBao servers elsewhere whose data this cluster takes over while they run. The new servers join them,
-                  get all data, then the votes and the lead; the old ones leave when a person says so. Read until the
-                  cluster has its data, and without effect afterwards.
+                  OpenBao servers elsewhere whose data this cluster takes over while they run. The new servers join
+                  them, get all data, then the votes and the lead; the old ones leave when a person says so. Read
+                  until the cluster has its data, and without effect afterwards.
                 type: object
                 required: [addresses, tokenSecretRef]
                 properties:
                   addresses:
                     description: >-
-                      API address of each old server, for example
-                      https://openbao-0.openbao-internal.vault.svc:8200, with the host that Raft lists it under.
+                      API address of each old server, for example https://openbao-0.openbao-internal.vault.svc:8200,
+                      with the host that Raft lists it under.
                     type: array
                     minItems: 1
                     maxItems: 16
@@ -3951,8 +3816,8 @@ spec:
                       maxLength: 512
                   caSecretRef:
                     description: >-
-                      Secret in the same namespace whose key ca.crt holds the CA of the old servers' certificates; absent
-                      for addresses with http.
+                      Secret in the same namespace whose key ca.crt holds the CA of the old servers' certificates;
+                      absent for addresses with http.
                     type: object
                     x-kubernetes-map-type: atomic
                     required: [name]
@@ -3964,8 +3829,8 @@ spec:
                         maxLength: 253
                   tokenSecretRef:
                     description: >-
-                      Secret in the same namespace whose key token holds a token of an administrator of the old servers. It
-                      is needed until the move is over; delete it then, and revoke the token.
+                      Secret in the same namespace whose key token holds a token of an administrator of the old servers.
+                      It is needed until the move is over; delete it then, and revoke the token.
                     type: object
                     x-kubernetes-map-type: atomic
                     required: [name]
@@ -3977,9 +3842,9 @@ spec:
                         maxLength: 253
                   unsealKeysSecretRef:
                     description: >-
-                      Secret in the same namespace with as many unseal keys as it takes to open an old server, one under
-                      each key. Only where people unseal the old servers by hand (Shamir). The operator opens the new
-                      servers with them, and keeps them nowhere; delete the Secret when the move is over.
+                      Secret in the same namespace with as many unseal keys as it takes to open an old server, one
+                      under each key. Only where people unseal the old servers by hand (Shamir). The operator opens
+                      the new servers with them, and keeps them nowhere; delete the Secret when the move is over.
                     type: object
                     x-kubernetes-map-type: atomic
                     required: [name]
@@ -4007,8 +3872,7 @@ spec:
                 type: object
                 properties:
                   restartAt:
-                    description: >-
-                      A new value restarts the servers one by one, for example the time 2026-01-15T10:00:00Z.
+                    description: A new value restarts the servers one by one, for example the time 2026-01-15T10:00:00Z.
                     type: string
                     maxLength: 256
               probes:
@@ -4021,8 +3885,8 @@ spec:
                     properties:
                       failureThreshold:
                         description: >-
-                          Times 5 seconds for a server to start before it is killed, for example 240 for a large store; absent means
-                          60, which is 5 minutes.
+                          Times 5 seconds for a server to start before it is killed, for example 240 for a large store;
+                          absent means 60, which is 5 minutes.
                         type: integer
                         format: int32
                         minimum: 60
@@ -4055,7 +3919,7 @@ spec:
                     type: string
                     enum: [SingleStack, PreferDualStack, RequireDualStack]
                   ipFamilies:
-                    description: 'IP families of the Service, the first one first, for example [IPv6, IPv4].'
+                    description: IP families of the Service, the first one first, for example [IPv6, IPv4].
                     type: array
                     maxItems: 2
                     items:
@@ -4073,10 +3937,10 @@ spec:
                 type: object
                 x-kubernetes-validations:
                 - rule: >-
-                    !(has(self.enabled) && self.enabled) || (has(self.host) && self.host.size() > 0)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    !(has(self.enabled) && self.enabled) || (has(self.host) && self.host.size() > 0) || (oldSelf.hasValue()
+                    && self == oldSelf.value())
                   optionalOldSelf: true
-                  message: 'host is needed while the Ingress is enabled, for example bao.example.com'
+                  message: host is needed while the Ingress is enabled, for example bao.example.com
                   fieldPath: .host
                 properties:
                   enabled:
@@ -4102,8 +3966,7 @@ spec:
                     type: string
                     maxLength: 253
                   tlsSecretName:
-                    description: >-
-                      Secret with the certificate that the Ingress serves; absent means <cluster>-tls-server.
+                    description: Secret with the certificate that the Ingress serves; absent means <cluster>-tls-server.
                     type: string
                     maxLength: 253
                   annotations:
@@ -4125,15 +3988,14 @@ spec:
                 required: [enabled]
                 x-kubernetes-validations:
                 - rule: >-
-                    !self.enabled || (has(self.hostname) && self.hostname.size() > 0)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    !self.enabled || (has(self.hostname) && self.hostname.size() > 0) || (oldSelf.hasValue() && self
+                    == oldSelf.value())
                   optionalOldSelf: true
-                  message: 'hostname is needed while the route is enabled, for example bao.example.com'
+                  message: hostname is needed while the route is enabled, for example bao.example.com
                   fieldPath: .hostname
                 - rule: >-
-                    !self.enabled || (has(self.gatewayRef) && has(self.gatewayRef.name) && self.gatewayRef.name.size() >
-                    0)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    !self.enabled || (has(self.gatewayRef) && has(self.gatewayRef.name) && self.gatewayRef.name.size()
+                    > 0) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: 'gatewayRef.name is needed while the route is enabled: the Gateway that carries it'
                   fieldPath: .gatewayRef
@@ -4155,8 +4017,8 @@ spec:
                         maxLength: 63
                   hostname:
                     description: >-
-                      Host name of the route, for example bao.example.com; needed while enabled is true. It is added to
-                      the server certificate.
+                      Host name of the route, for example bao.example.com; needed while enabled is true. It is added
+                      to the server certificate.
                     type: string
                     maxLength: 253
                   listenerName:
@@ -4185,8 +4047,7 @@ spec:
                         type: boolean
                         default: true
                       hostname:
-                        description: >-
-                          Name to expect in the server certificate; absent means <cluster>-public.<namespace>.svc.
+                        description: Name to expect in the server certificate; absent means <cluster>-public.<namespace>.svc.
                         type: string
                         maxLength: 253
               network:
@@ -4199,11 +4060,14 @@ spec:
                     required: [mode]
                     properties:
                       mode:
-                        description: Cilium makes a CiliumNetworkPolicy, because Cilium does not know the API server by its addresses.
+                        description: >-
+                          Cilium makes a CiliumNetworkPolicy, because Cilium does not know the API server by its addresses.
                         type: string
                         enum: [Cilium]
                       port:
-                        description: Port of the API server behind its Service, for example 443 on EKS and AKS; the default is 6443.
+                        description: >-
+                          Port of the API server behind its Service, for example 443 on EKS and AKS; the default is
+                          6443.
                         type: integer
                         format: int32
                         default: 6443
@@ -4217,8 +4081,8 @@ spec:
                     maxLength: 2048
                   noProxy:
                     description: >-
-                      Further names that the servers reach directly, for example [kms.example.com]. Addresses and names of Services
-                      never go through the proxy.
+                      Further names that the servers reach directly, for example [kms.example.com]. Addresses and
+                      names of Services never go through the proxy.
                     type: array
                     maxItems: 64
                     items:
@@ -4233,8 +4097,8 @@ spec:
                     maxLength: 64
                   apiServerEndpointIPs:
                     description: >-
-                      Addresses of API servers behind the Service, reached on port 6443, for example
-                      ["192.168.166.2"]; some network plugins need them.
+                      Addresses of API servers behind the Service, reached on port 6443, for example ["192.168.166.2"];
+                      some network plugins need them.
                     type: array
                     maxItems: 64
                     items:
@@ -4271,8 +4135,8 @@ spec:
                             properties:
                               podSelector:
                                 description: >-
-                                  Pods; in the namespaces of namespaceSelector, or in the own namespace without it. An
-                                  empty selector means all pods.
+                                  Pods; in the namespaces of namespaceSelector, or in the own namespace without it.
+                                  An empty selector means all pods.
                                 type: object
                                 x-kubernetes-map-type: atomic
                                 properties:
@@ -4297,8 +4161,7 @@ spec:
                                           description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
                                           type: string
                                         values:
-                                          description: >-
-                                            Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                          description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
                                           type: array
                                           items:
                                             description: One label value.
@@ -4329,8 +4192,7 @@ spec:
                                           description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
                                           type: string
                                         values:
-                                          description: >-
-                                            Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                          description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
                                           type: array
                                           items:
                                             description: One label value.
@@ -4363,8 +4225,8 @@ spec:
                                 - type: string
                                 x-kubernetes-int-or-string: true
                               endPort:
-                                description: >-
-                                  Last port of a range that starts at port, for example 32767; needs port as a number.
+                                description: Last port of a range that starts at port, for example 32767; needs port
+                                  as a number.
                                 type: integer
                                 format: int32
                               protocol:
@@ -4387,8 +4249,8 @@ spec:
                             properties:
                               podSelector:
                                 description: >-
-                                  Pods; in the namespaces of namespaceSelector, or in the own namespace without it. An
-                                  empty selector means all pods.
+                                  Pods; in the namespaces of namespaceSelector, or in the own namespace without it.
+                                  An empty selector means all pods.
                                 type: object
                                 x-kubernetes-map-type: atomic
                                 properties:
@@ -4413,8 +4275,7 @@ spec:
                                           description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
                                           type: string
                                         values:
-                                          description: >-
-                                            Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                          description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
                                           type: array
                                           items:
                                             description: One label value.
@@ -4445,8 +4306,7 @@ spec:
                                           description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
                                           type: string
                                         values:
-                                          description: >-
-                                            Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                          description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
                                           type: array
                                           items:
                                             description: One label value.
@@ -4479,8 +4339,8 @@ spec:
                                 - type: string
                                 x-kubernetes-int-or-string: true
                               endPort:
-                                description: >-
-                                  Last port of a range that starts at port, for example 32767; needs port as a number.
+                                description: Last port of a range that starts at port, for example 32767; needs port
+                                  as a number.
                                 type: integer
                                 format: int32
                               protocol:
@@ -4488,8 +4348,7 @@ spec:
                                 type: string
                   trustedIngressPeers:
                     description: >-
-                      Peers of NetworkPolicy that may reach port 8200, for example the namespace of the ingress
-                      controller.
+                      Peers of NetworkPolicy that may reach port 8200, for example the namespace of the ingress controller.
                     type: array
                     maxItems: 128
                     items:
@@ -4584,10 +4443,9 @@ spec:
                     required: [enabled]
                     x-kubernetes-validations:
                     - rule: >-
-                        !self.enabled || !has(self.scrapeProfile) || self.scrapeProfile != 'AllNodes' ||
-                        !has(self.metricsOnlyListener) || !has(self.metricsOnlyListener.enabled) ||
-                        self.metricsOnlyListener.enabled
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        !self.enabled || !has(self.scrapeProfile) || self.scrapeProfile != 'AllNodes' || !has(self.metricsOnlyListener)
+                        || !has(self.metricsOnlyListener.enabled) || self.metricsOnlyListener.enabled || (oldSelf.hasValue()
+                        && self == oldSelf.value())
                       optionalOldSelf: true
                       message: 'scrapeProfile AllNodes needs the listener; remove enabled: false'
                       fieldPath: .metricsOnlyListener.enabled
@@ -4598,8 +4456,7 @@ spec:
                         default: false
                       scrapeProfile:
                         description: >-
-                          Active (the default) scrapes the active server, AllNodes scrapes every server through
-                          metricsOnlyListener.
+                          Active (the default) scrapes the active server, AllNodes scrapes every server through metricsOnlyListener.
                         type: string
                         default: Active
                         enum: [Active, AllNodes]
@@ -4637,11 +4494,11 @@ spec:
                             maxLength: 64
                             x-kubernetes-validations:
                             - rule: >-
-                                self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$') || (oldSelf.hasValue()
+                                && self == oldSelf.value())
                               optionalOldSelf: true
-                              message: >-
-                                must be a duration of numbers with the units h, m or s, for example 30s, 5m or 720h
+                              message: must be a duration of numbers with the units h, m or s, for example 30s, 5m
+                                or 720h
                           scrapeTimeout:
                             description: Longest time of one scrape, cut to the interval; the default is 10s.
                             type: string
@@ -4650,11 +4507,11 @@ spec:
                             maxLength: 64
                             x-kubernetes-validations:
                             - rule: >-
-                                self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$') || (oldSelf.hasValue()
+                                && self == oldSelf.value())
                               optionalOldSelf: true
-                              message: >-
-                                must be a duration of numbers with the units h, m or s, for example 30s, 5m or 720h
+                              message: must be a duration of numbers with the units h, m or s, for example 30s, 5m
+                                or 720h
                           labels:
                             description: Labels of the ServiceMonitor, for example those that your Prometheus selects.
                             type: object
@@ -4668,8 +4525,7 @@ spec:
                               description: Value of this key.
                               type: string
                           jobLabel:
-                            description: >-
-                              Label of the Service that becomes the label job; absent means app.kubernetes.io/name.
+                            description: Label of the Service that becomes the label job; absent means app.kubernetes.io/name.
                             type: string
                             maxLength: 317
                           authorization:
@@ -4697,9 +4553,8 @@ spec:
                             type: object
                             x-kubernetes-validations:
                             - rule: >-
-                                !(has(self.caConfigMap) && self.caConfigMap.name != '' && has(self.caSecret) &&
-                                self.caSecret.name != '')
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                !(has(self.caConfigMap) && self.caConfigMap.name != '' && has(self.caSecret) && self.caSecret.name
+                                != '') || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: set caConfigMap or caSecret, not both
                               fieldPath: .caSecret
@@ -4747,8 +4602,8 @@ spec:
                     maxLength: 64
                     x-kubernetes-validations:
                     - rule: >-
-                        self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                        && self == oldSelf.value())
                       optionalOldSelf: true
                       message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                   maximumGaugeCardinality:
@@ -4772,21 +4627,21 @@ spec:
                     maxLength: 64
                     x-kubernetes-validations:
                     - rule: >-
-                        self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                        && self == oldSelf.value())
                       optionalOldSelf: true
                       message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                   prometheusRetentionTime:
                     description: >-
-                      How long Prometheus metrics are kept in memory, for example 24h; absent means 30s with
-                      observability.metrics, else the default of OpenBao.
+                      How long Prometheus metrics are kept in memory, for example 24h; absent means 30s with observability.metrics,
+                      else the default of OpenBao.
                     type: string
                     pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                     maxLength: 64
                     x-kubernetes-validations:
                     - rule: >-
-                        self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                        && self == oldSelf.value())
                       optionalOldSelf: true
                       message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                   statsiteAddress:
@@ -4864,26 +4719,22 @@ spec:
                   required: [path, type]
                   x-kubernetes-validations:
                   - rule: >-
-                      self.type == 'file' || !has(self.fileOptions)
-                      || (oldSelf.hasValue() && self == oldSelf.value())
+                      self.type == 'file' || !has(self.fileOptions) || (oldSelf.hasValue() && self == oldSelf.value())
                     optionalOldSelf: true
                     message: only a device of type file takes fileOptions; change type or remove the block
                     fieldPath: .fileOptions
                   - rule: >-
-                      self.type == 'http' || !has(self.httpOptions)
-                      || (oldSelf.hasValue() && self == oldSelf.value())
+                      self.type == 'http' || !has(self.httpOptions) || (oldSelf.hasValue() && self == oldSelf.value())
                     optionalOldSelf: true
                     message: only a device of type http takes httpOptions; change type or remove the block
                     fieldPath: .httpOptions
                   - rule: >-
-                      self.type == 'syslog' || !has(self.syslogOptions)
-                      || (oldSelf.hasValue() && self == oldSelf.value())
+                      self.type == 'syslog' || !has(self.syslogOptions) || (oldSelf.hasValue() && self == oldSelf.value())
                     optionalOldSelf: true
                     message: only a device of type syslog takes syslogOptions; change type or remove the block
                     fieldPath: .syslogOptions
                   - rule: >-
-                      self.type == 'socket' || !has(self.socketOptions)
-                      || (oldSelf.hasValue() && self == oldSelf.value())
+                      self.type == 'socket' || !has(self.socketOptions) || (oldSelf.hasValue() && self == oldSelf.value())
                     optionalOldSelf: true
                     message: only a device of type socket takes socketOptions; change type or remove the block
                     fieldPath: .socketOptions
@@ -4909,13 +4760,13 @@ spec:
                       properties:
                         filePath:
                           description: >-
-                            File to append to, for example /tmp/audit.log; stdout writes to the container
-                            log, discard throws away.
+                            File to append to, for example /tmp/audit.log; stdout writes to the container log, discard
+                            throws away.
                           type: string
                           minLength: 1
                         mode:
-                          description: >-
-                            Octal file mode, for example "0640"; absent means 0600, "0000" leaves the mode alone.
+                          description: Octal file mode, for example "0640"; absent means 0600, "0000" leaves the mode
+                            alone.
                           type: string
                     httpOptions:
                       description: Settings of a device of type http.
@@ -4923,13 +4774,11 @@ spec:
                       required: [uri]
                       properties:
                         uri:
-                          description: >-
-                            URL that every record is posted to, for example https://collector.example.com/audit.
+                          description: URL that every record is posted to, for example https://collector.example.com/audit.
                           type: string
                           minLength: 1
                         headers:
-                          description: >-
-                            Request headers, each with a list of values, for example X-Source: ["openbao"].
+                          description: 'Request headers, each with a list of values, for example X-Source: ["openbao"].'
                           type: object
                           additionalProperties:
                             description: Any JSON value.
@@ -4952,7 +4801,9 @@ spec:
                                 minLength: 1
                                 maxLength: 128
                               secretKeyRef:
-                                description: Where its whole value is, without a line break at the end; servers read it when they start.
+                                description: >-
+                                  Where its whole value is, without a line break at the end; servers read it when
+                                  they start.
                                 type: object
                                 required: [name, key]
                                 properties:
@@ -4972,22 +4823,20 @@ spec:
                       properties:
                         address:
                           description: >-
-                            Where to connect: host:port, or the path of a Unix socket; for example
-                            collector.example.com:9090.
+                            Where to connect: host:port, or the path of a Unix socket; for example collector.example.com:9090.
                           type: string
                         socketType:
                           description: Network name, for example tcp, udp or unix; absent means tcp.
                           type: string
                         writeTimeout:
-                          description: >-
-                            Longest time one write may take, for example 2s (the default); 0 means no limit.
+                          description: Longest time one write may take, for example 2s (the default); 0 means no limit.
                           type: string
                           pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                           maxLength: 64
                           x-kubernetes-validations:
                           - rule: >-
-                              self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
-                              || (oldSelf.hasValue() && self == oldSelf.value())
+                              self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                              && self == oldSelf.value())
                             optionalOldSelf: true
                             message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                     syslogOptions:
@@ -5010,8 +4859,8 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
               formerAuditFiles:
                 description: >-
-                  Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods get an empty directory
-                  for each, because a server that can open none of the devices in its data cannot lead.
+                  Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods get an empty
+                  directory for each, because a server that can open none of the devices in its data cannot lead.
                 type: array
                 items:
                   description: One file, for example /vault/audit/audit.log.
@@ -5022,26 +4871,22 @@ spec:
                 required: [mode]
                 x-kubernetes-validations:
                 - rule: >-
-                    self.mode != 'ManagedPVC' || has(self.size)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.mode != 'ManagedPVC' || has(self.size) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: mode ManagedPVC needs size, for example 1Gi
                   fieldPath: .size
                 - rule: >-
-                    self.mode != 'ManagedPVC' || !has(self.existingClaimName)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.mode != 'ManagedPVC' || !has(self.existingClaimName) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: only mode ExistingPVC takes existingClaimName; remove it or change mode
                   fieldPath: .existingClaimName
                 - rule: >-
-                    self.mode != 'ExistingPVC' || has(self.existingClaimName)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.mode != 'ExistingPVC' || has(self.existingClaimName) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: mode ExistingPVC needs existingClaimName, the name of a claim in this namespace
                   fieldPath: .existingClaimName
                 - rule: >-
-                    self.mode != 'ExistingPVC' || !has(self.size)
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.mode != 'ExistingPVC' || !has(self.size) || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: only mode ManagedPVC takes size; an existing claim keeps its own
                   fieldPath: .size
@@ -5076,14 +4921,13 @@ spec:
                     maxLength: 32
                     x-kubernetes-validations:
                     - rule: >-
-                        isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0')) || (oldSelf.hasValue()
+                        && self == oldSelf.value())
                       optionalOldSelf: true
                       message: must be a Kubernetes quantity greater than zero, for example 10Gi
                     - rule: >-
-                        !isQuantity(string(self)) || !isQuantity(string(oldSelf)) ||
-                        quantity(string(self)).compareTo(quantity(string(oldSelf))) >= 0
-                        || self == oldSelf
+                        !isQuantity(string(self)) || !isQuantity(string(oldSelf)) || quantity(string(self)).compareTo(quantity(string(oldSelf)))
+                        >= 0 || self == oldSelf
                       message: 'volumes cannot shrink: keep the present size or ask for more'
                   storageClassName:
                     description: >-
@@ -5098,9 +4942,7 @@ spec:
                     minLength: 1
                     maxLength: 1024
                     x-kubernetes-validations:
-                    - rule: >-
-                        self.startsWith('/') && self != '/'
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                    - rule: self.startsWith('/') && self != '/' || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: must be an absolute path below /, for example /openbao/audit
               plugins:
@@ -5109,8 +4951,8 @@ spec:
                 maxItems: 64
                 x-kubernetes-validations:
                 - rule: >-
-                    self.all(p, (has(p.image) && p.image != '') || (has(p.command) && p.command != ''))
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.all(p, (has(p.image) && p.image != '') || (has(p.command) && p.command != '')) || (oldSelf.hasValue()
+                    && self == oldSelf.value())
                   optionalOldSelf: true
                   message: each plugin needs image or command to say where its binary is
                 items:
@@ -5136,8 +4978,7 @@ spec:
                       maxLength: 1024
                     command:
                       description: >-
-                        File of a binary that is already in the plugin directory of the image, for example
-                        openbao-plugin-secrets-example.
+                        File of a binary that is already in the plugin directory of the image, for example openbao-plugin-secrets-example.
                       type: string
                       maxLength: 4096
                     version:
@@ -5156,24 +4997,23 @@ spec:
                       maxLength: 253
                     sha256sum:
                       description: >-
-                        SHA-256 of the binary as 64 hexadecimal digits, for example
-                        0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef; needed before OpenBao 2.7, and
-                        to download an image without a digest.
+                        SHA-256 of the binary as 64 hexadecimal digits, for example 0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef;
+                        needed before OpenBao 2.7, and to download an image without a digest.
                       type: string
                       pattern: ^[0-9a-fA-F]{64}$
                       minLength: 64
                       maxLength: 64
                     args:
-                      description: >-
-                        Arguments of the plugin process; of no effect for a plugin that is registered by hand.
+                      description: Arguments of the plugin process; of no effect for a plugin that is registered by
+                        hand.
                       type: array
                       items:
                         description: One argument.
                         type: string
                     env:
                       description: >-
-                        Environment of the plugin process as KEY=value; of no effect for a plugin that is registered by
-                        hand.
+                        Environment of the plugin process as KEY=value; of no effect for a plugin that is registered
+                        by hand.
                       type: array
                       items:
                         description: One KEY=value.
@@ -5186,16 +5026,15 @@ spec:
                 - rule: >-
                     !self.enabled || (has(self.publicKey) && self.publicKey != '') || (has(self.issuer) && self.issuer
                     != '' && has(self.subject) && self.subject != '') || (has(self.issuerRegExp) && self.issuerRegExp
-                    != '' && has(self.subjectRegExp) && self.subjectRegExp != '')
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    != '' && has(self.subjectRegExp) && self.subjectRegExp != '') || (oldSelf.hasValue() && self ==
+                    oldSelf.value())
                   optionalOldSelf: true
                   message: >-
                     needs publicKey, or issuer and subject, or issuerRegExp and subjectRegExp to know whose signature
                     to trust
                 - rule: >-
-                    !self.enabled || (has(self.issuerRegExp) && self.issuerRegExp != '') ==
-                    (has(self.subjectRegExp) && self.subjectRegExp != '')
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    !self.enabled || (has(self.issuerRegExp) && self.issuerRegExp != '') == (has(self.subjectRegExp)
+                    && self.subjectRegExp != '') || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: issuerRegExp and subjectRegExp only work together; set both or none
                   fieldPath: .issuerRegExp
@@ -5211,8 +5050,7 @@ spec:
                     default: Block
                     enum: [Warn, Block]
                   publicKey:
-                    description: >-
-                      Cosign public key as PEM: the content of cosign.pub. Absent means keyless verification.
+                    description: 'Cosign public key as PEM: the content of cosign.pub. Absent means keyless verification.'
                     type: string
                     maxLength: 16384
                   caSecretRef:
@@ -5228,14 +5066,12 @@ spec:
                         default: ''
                   issuer:
                     description: >-
-                      OIDC issuer of the signer for keyless verification, for example
-                      https://token.actions.githubusercontent.com.
+                      OIDC issuer of the signer for keyless verification, for example https://token.actions.githubusercontent.com.
                     type: string
                     maxLength: 2048
                   subject:
                     description: >-
-                      Identity of the signer for keyless verification, for example
-                      https://github.com/example/release/.github/workflows/release.yml@refs/heads/main.
+                      Identity of the signer for keyless verification, for example https://github.com/example/release/.github/workflows/release.yml@refs/heads/main.
                     type: string
                     maxLength: 2048
                   issuerRegExp:
@@ -5270,16 +5106,15 @@ spec:
                 - rule: >-
                     !self.enabled || (has(self.publicKey) && self.publicKey != '') || (has(self.issuer) && self.issuer
                     != '' && has(self.subject) && self.subject != '') || (has(self.issuerRegExp) && self.issuerRegExp
-                    != '' && has(self.subjectRegExp) && self.subjectRegExp != '')
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    != '' && has(self.subjectRegExp) && self.subjectRegExp != '') || (oldSelf.hasValue() && self ==
+                    oldSelf.value())
                   optionalOldSelf: true
                   message: >-
                     needs publicKey, or issuer and subject, or issuerRegExp and subjectRegExp to know whose signature
                     to trust
                 - rule: >-
-                    !self.enabled || (has(self.issuerRegExp) && self.issuerRegExp != '') ==
-                    (has(self.subjectRegExp) && self.subjectRegExp != '')
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    !self.enabled || (has(self.issuerRegExp) && self.issuerRegExp != '') == (has(self.subjectRegExp)
+                    && self.subjectRegExp != '') || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: issuerRegExp and subjectRegExp only work together; set both or none
                   fieldPath: .issuerRegExp
@@ -5295,8 +5130,7 @@ spec:
                     default: Block
                     enum: [Warn, Block]
                   publicKey:
-                    description: >-
-                      Cosign public key as PEM: the content of cosign.pub. Absent means keyless verification.
+                    description: 'Cosign public key as PEM: the content of cosign.pub. Absent means keyless verification.'
                     type: string
                     maxLength: 16384
                   caSecretRef:
@@ -5312,14 +5146,12 @@ spec:
                         default: ''
                   issuer:
                     description: >-
-                      OIDC issuer of the signer for keyless verification, for example
-                      https://token.actions.githubusercontent.com.
+                      OIDC issuer of the signer for keyless verification, for example https://token.actions.githubusercontent.com.
                     type: string
                     maxLength: 2048
                   subject:
                     description: >-
-                      Identity of the signer for keyless verification, for example
-                      https://github.com/example/release/.github/workflows/release.yml@refs/heads/main.
+                      Identity of the signer for keyless verification, for example https://github.com/example/release/.github/workflows/release.yml@refs/heads/main.
                     type: string
                     maxLength: 2048
                   issuerRegExp:
@@ -5356,7 +5188,8 @@ spec:
                     format: int32
                     minimum: 0
                   service:
-                    description: Service NAME-read of these servers; while none of them is ready, the voters answer there.
+                    description: Service NAME-read of these servers; while none of them is ready, the voters answer
+                      there.
                     type: object
                     properties:
                       enabled:
@@ -5368,11 +5201,12 @@ spec:
                         enum: [ClusterIP, NodePort, LoadBalancer]
                       ipFamilyPolicy:
                         description: >-
-                          Whether the Service has addresses of one IP family or of both; absent means the cluster's default.
+                          Whether the Service has addresses of one IP family or of both; absent means the cluster's
+                          default.
                         type: string
                         enum: [SingleStack, PreferDualStack, RequireDualStack]
                       ipFamilies:
-                        description: 'IP families of the Service, the first one first, for example [IPv6, IPv4].'
+                        description: IP families of the Service, the first one first, for example [IPv6, IPv4].
                         type: array
                         maxItems: 2
                         items:
@@ -5402,14 +5236,13 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: >-
-                            isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0')) || (oldSelf.hasValue()
+                            && self == oldSelf.value())
                           optionalOldSelf: true
                           message: must be a Kubernetes quantity greater than zero, for example 10Gi
                         - rule: >-
-                            !isQuantity(string(self)) || !isQuantity(string(oldSelf)) ||
-                            quantity(string(self)).compareTo(quantity(string(oldSelf))) >= 0
-                            || self == oldSelf
+                            !isQuantity(string(self)) || !isQuantity(string(oldSelf)) || quantity(string(self)).compareTo(quantity(string(oldSelf)))
+                            >= 0 || self == oldSelf
                           message: 'volumes cannot shrink: keep the present size or ask for more'
                       storageClassName:
                         description: StorageClass of the volumes. Without it they have the class of the voters.
@@ -5451,8 +5284,8 @@ spec:
                               x-kubernetes-preserve-unknown-fields: true
                           limits:
                             description: >-
-                              Most that the container may use of each resource, for example cpu: "1" and memory:
-                              512Mi; absent means no limit.
+                              Most that the container may use of each resource, for example cpu: "1" and memory: 512Mi;
+                              absent means no limit.
                             type: object
                             additionalProperties:
                               description: Most that may be used of this resource.
@@ -5473,8 +5306,8 @@ spec:
                                   description: Name of an entry of resourceClaims of the pod.
                                   type: string
                                 request:
-                                  description: >-
-                                    Request inside the claim that this container uses; absent means all of it.
+                                  description: Request inside the claim that this container uses; absent means all
+                                    of it.
                                   type: string
                       scheduling:
                         description: Where these pods run.
@@ -5494,8 +5327,8 @@ spec:
                               type: object
                               properties:
                                 key:
-                                  description: >-
-                                    Key of the taint; empty together with operator Exists tolerates every taint.
+                                  description: Key of the taint; empty together with operator Exists tolerates every
+                                    taint.
                                   type: string
                                 operator:
                                   description: Exists ignores the value, Equal compares it; absent means Equal.
@@ -5510,8 +5343,8 @@ spec:
                                   type: string
                                 tolerationSeconds:
                                   description: >-
-                                    Seconds a running pod stays after a NoExecute taint appears, for example 300; absent
-                                    means for ever.
+                                    Seconds a running pod stays after a NoExecute taint appears, for example 300;
+                                    absent means for ever.
                                   type: integer
                                   format: int64
                           affinity:
@@ -5551,16 +5384,15 @@ spec:
                                                     description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
                                                     type: string
                                                   values:
-                                                    description: >-
-                                                      Values to compare with; empty for Exists and DoesNotExist, one
-                                                      number for Gt and Lt.
+                                                    description: Values to compare with; empty for Exists and DoesNotExist,
+                                                      one number for Gt and Lt.
                                                     type: array
                                                     items:
                                                       description: One value.
                                                       type: string
                                             matchFields:
-                                              description: >-
-                                                Conditions on node fields such as metadata.name that must all hold.
+                                              description: Conditions on node fields such as metadata.name that must
+                                                all hold.
                                               type: array
                                               items:
                                                 description: One condition.
@@ -5574,9 +5406,8 @@ spec:
                                                     description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
                                                     type: string
                                                   values:
-                                                    description: >-
-                                                      Values to compare with; empty for Exists and DoesNotExist, one
-                                                      number for Gt and Lt.
+                                                    description: Values to compare with; empty for Exists and DoesNotExist,
+                                                      one number for Gt and Lt.
                                                     type: array
                                                     items:
                                                       description: One value.
@@ -5613,16 +5444,15 @@ spec:
                                                     description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
                                                     type: string
                                                   values:
-                                                    description: >-
-                                                      Values to compare with; empty for Exists and DoesNotExist, one
-                                                      number for Gt and Lt.
+                                                    description: Values to compare with; empty for Exists and DoesNotExist,
+                                                      one number for Gt and Lt.
                                                     type: array
                                                     items:
                                                       description: One value.
                                                       type: string
                                             matchFields:
-                                              description: >-
-                                                Conditions on node fields such as metadata.name that must all hold.
+                                              description: Conditions on node fields such as metadata.name that must
+                                                all hold.
                                               type: array
                                               items:
                                                 description: One condition.
@@ -5636,9 +5466,8 @@ spec:
                                                     description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
                                                     type: string
                                                   values:
-                                                    description: >-
-                                                      Values to compare with; empty for Exists and DoesNotExist, one
-                                                      number for Gt and Lt.
+                                                    description: Values to compare with; empty for Exists and DoesNotExist,
+                                                      one number for Gt and Lt.
                                                     type: array
                                                     items:
                                                       description: One value.
@@ -5683,20 +5512,19 @@ spec:
                                                     description: Label key the condition is about.
                                                     type: string
                                                   operator:
-                                                    description: >-
-                                                      How the label is compared: In, NotIn, Exists or DoesNotExist.
+                                                    description: 'How the label is compared: In, NotIn, Exists or
+                                                      DoesNotExist.'
                                                     type: string
                                                   values:
-                                                    description: >-
-                                                      Values for In and NotIn; leave empty for Exists and
+                                                    description: Values for In and NotIn; leave empty for Exists and
                                                       DoesNotExist.
                                                     type: array
                                                     items:
                                                       description: One label value.
                                                       type: string
                                         namespaceSelector:
-                                          description: >-
-                                            Namespaces whose pods are looked at, besides those listed in namespaces.
+                                          description: Namespaces whose pods are looked at, besides those listed in
+                                            namespaces.
                                           type: object
                                           x-kubernetes-map-type: atomic
                                           properties:
@@ -5718,21 +5546,19 @@ spec:
                                                     description: Label key the condition is about.
                                                     type: string
                                                   operator:
-                                                    description: >-
-                                                      How the label is compared: In, NotIn, Exists or DoesNotExist.
+                                                    description: 'How the label is compared: In, NotIn, Exists or
+                                                      DoesNotExist.'
                                                     type: string
                                                   values:
-                                                    description: >-
-                                                      Values for In and NotIn; leave empty for Exists and
+                                                    description: Values for In and NotIn; leave empty for Exists and
                                                       DoesNotExist.
                                                     type: array
                                                     items:
                                                       description: One label value.
                                                       type: string
                                         namespaces:
-                                          description: >-
-                                            Names of namespaces whose pods are looked at; absent means the namespace
-                                            of the pod.
+                                          description: Names of namespaces whose pods are looked at; absent means
+                                            the namespace of the pod.
                                           type: array
                                           items:
                                             description: One namespace.
@@ -5768,8 +5594,8 @@ spec:
                                           properties:
                                             topologyKey:
                                               description: >-
-                                                Node label that names the domain in which pods count as being
-                                                together, for example kubernetes.io/hostname.
+                                                Node label that names the domain in which pods count as being together,
+                                                for example kubernetes.io/hostname.
                                               type: string
                                             labelSelector:
                                               description: Pods the rule is about; absent matches none.
@@ -5777,8 +5603,8 @@ spec:
                                               x-kubernetes-map-type: atomic
                                               properties:
                                                 matchLabels:
-                                                  description: >-
-                                                    Labels that must all be present with exactly these values.
+                                                  description: Labels that must all be present with exactly these
+                                                    values.
                                                   type: object
                                                   additionalProperties:
                                                     description: Required value of this label.
@@ -5795,28 +5621,25 @@ spec:
                                                         description: Label key the condition is about.
                                                         type: string
                                                       operator:
-                                                        description: >-
-                                                          How the label is compared: In, NotIn, Exists or
-                                                          DoesNotExist.
+                                                        description: 'How the label is compared: In, NotIn, Exists
+                                                          or DoesNotExist.'
                                                         type: string
                                                       values:
-                                                        description: >-
-                                                          Values for In and NotIn; leave empty for Exists and
-                                                          DoesNotExist.
+                                                        description: Values for In and NotIn; leave empty for Exists
+                                                          and DoesNotExist.
                                                         type: array
                                                         items:
                                                           description: One label value.
                                                           type: string
                                             namespaceSelector:
-                                              description: >-
-                                                Namespaces whose pods are looked at, besides those listed in
-                                                namespaces.
+                                              description: Namespaces whose pods are looked at, besides those listed
+                                                in namespaces.
                                               type: object
                                               x-kubernetes-map-type: atomic
                                               properties:
                                                 matchLabels:
-                                                  description: >-
-                                                    Labels that must all be present with exactly these values.
+                                                  description: Labels that must all be present with exactly these
+                                                    values.
                                                   type: object
                                                   additionalProperties:
                                                     description: Required value of this label.
@@ -5833,22 +5656,19 @@ spec:
                                                         description: Label key the condition is about.
                                                         type: string
                                                       operator:
-                                                        description: >-
-                                                          How the label is compared: In, NotIn, Exists or
-                                                          DoesNotExist.
+                                                        description: 'How the label is compared: In, NotIn, Exists
+                                                          or DoesNotExist.'
                                                         type: string
                                                       values:
-                                                        description: >-
-                                                          Values for In and NotIn; leave empty for Exists and
-                                                          DoesNotExist.
+                                                        description: Values for In and NotIn; leave empty for Exists
+                                                          and DoesNotExist.
                                                         type: array
                                                         items:
                                                           description: One label value.
                                                           type: string
                                             namespaces:
-                                              description: >-
-                                                Names of namespaces whose pods are looked at; absent means the
-                                                namespace of the pod.
+                                              description: Names of namespaces whose pods are looked at; absent means
+                                                the namespace of the pod.
                                               type: array
                                               items:
                                                 description: One namespace.
@@ -5860,8 +5680,8 @@ spec:
                                                 description: One label key.
                                                 type: string
                                             mismatchLabelKeys:
-                                              description: >-
-                                                Label keys whose values must differ from those of the new pod.
+                                              description: Label keys whose values must differ from those of the new
+                                                pod.
                                               type: array
                                               items:
                                                 description: One label key.
@@ -5906,20 +5726,19 @@ spec:
                                                     description: Label key the condition is about.
                                                     type: string
                                                   operator:
-                                                    description: >-
-                                                      How the label is compared: In, NotIn, Exists or DoesNotExist.
+                                                    description: 'How the label is compared: In, NotIn, Exists or
+                                                      DoesNotExist.'
                                                     type: string
                                                   values:
-                                                    description: >-
-                                                      Values for In and NotIn; leave empty for Exists and
+                                                    description: Values for In and NotIn; leave empty for Exists and
                                                       DoesNotExist.
                                                     type: array
                                                     items:
                                                       description: One label value.
                                                       type: string
                                         namespaceSelector:
-                                          description: >-
-                                            Namespaces whose pods are looked at, besides those listed in namespaces.
+                                          description: Namespaces whose pods are looked at, besides those listed in
+                                            namespaces.
                                           type: object
                                           x-kubernetes-map-type: atomic
                                           properties:
@@ -5941,21 +5760,19 @@ spec:
                                                     description: Label key the condition is about.
                                                     type: string
                                                   operator:
-                                                    description: >-
-                                                      How the label is compared: In, NotIn, Exists or DoesNotExist.
+                                                    description: 'How the label is compared: In, NotIn, Exists or
+                                                      DoesNotExist.'
                                                     type: string
                                                   values:
-                                                    description: >-
-                                                      Values for In and NotIn; leave empty for Exists and
+                                                    description: Values for In and NotIn; leave empty for Exists and
                                                       DoesNotExist.
                                                     type: array
                                                     items:
                                                       description: One label value.
                                                       type: string
                                         namespaces:
-                                          description: >-
-                                            Names of namespaces whose pods are looked at; absent means the namespace
-                                            of the pod.
+                                          description: Names of namespaces whose pods are looked at; absent means
+                                            the namespace of the pod.
                                           type: array
                                           items:
                                             description: One namespace.
@@ -5991,8 +5808,8 @@ spec:
                                           properties:
                                             topologyKey:
                                               description: >-
-                                                Node label that names the domain in which pods count as being
-                                                together, for example kubernetes.io/hostname.
+                                                Node label that names the domain in which pods count as being together,
+                                                for example kubernetes.io/hostname.
                                               type: string
                                             labelSelector:
                                               description: Pods the rule is about; absent matches none.
@@ -6000,8 +5817,8 @@ spec:
                                               x-kubernetes-map-type: atomic
                                               properties:
                                                 matchLabels:
-                                                  description: >-
-                                                    Labels that must all be present with exactly these values.
+                                                  description: Labels that must all be present with exactly these
+                                                    values.
                                                   type: object
                                                   additionalProperties:
                                                     description: Required value of this label.
@@ -6018,28 +5835,25 @@ spec:
                                                         description: Label key the condition is about.
                                                         type: string
                                                       operator:
-                                                        description: >-
-                                                          How the label is compared: In, NotIn, Exists or
-                                                          DoesNotExist.
+                                                        description: 'How the label is compared: In, NotIn, Exists
+                                                          or DoesNotExist.'
                                                         type: string
                                                       values:
-                                                        description: >-
-                                                          Values for In and NotIn; leave empty for Exists and
-                                                          DoesNotExist.
+                                                        description: Values for In and NotIn; leave empty for Exists
+                                                          and DoesNotExist.
                                                         type: array
                                                         items:
                                                           description: One label value.
                                                           type: string
                                             namespaceSelector:
-                                              description: >-
-                                                Namespaces whose pods are looked at, besides those listed in
-                                                namespaces.
+                                              description: Namespaces whose pods are looked at, besides those listed
+                                                in namespaces.
                                               type: object
                                               x-kubernetes-map-type: atomic
                                               properties:
                                                 matchLabels:
-                                                  description: >-
-                                                    Labels that must all be present with exactly these values.
+                                                  description: Labels that must all be present with exactly these
+                                                    values.
                                                   type: object
                                                   additionalProperties:
                                                     description: Required value of this label.
@@ -6056,22 +5870,19 @@ spec:
                                                         description: Label key the condition is about.
                                                         type: string
                                                       operator:
-                                                        description: >-
-                                                          How the label is compared: In, NotIn, Exists or
-                                                          DoesNotExist.
+                                                        description: 'How the label is compared: In, NotIn, Exists
+                                                          or DoesNotExist.'
                                                         type: string
                                                       values:
-                                                        description: >-
-                                                          Values for In and NotIn; leave empty for Exists and
-                                                          DoesNotExist.
+                                                        description: Values for In and NotIn; leave empty for Exists
+                                                          and DoesNotExist.
                                                         type: array
                                                         items:
                                                           description: One label value.
                                                           type: string
                                             namespaces:
-                                              description: >-
-                                                Names of namespaces whose pods are looked at; absent means the
-                                                namespace of the pod.
+                                              description: Names of namespaces whose pods are looked at; absent means
+                                                the namespace of the pod.
                                               type: array
                                               items:
                                                 description: One namespace.
@@ -6083,8 +5894,8 @@ spec:
                                                 description: One label key.
                                                 type: string
                                             mismatchLabelKeys:
-                                              description: >-
-                                                Label keys whose values must differ from those of the new pod.
+                                              description: Label keys whose values must differ from those of the new
+                                                pod.
                                               type: array
                                               items:
                                                 description: One label key.
@@ -6098,17 +5909,16 @@ spec:
                               required: [maxSkew, topologyKey, whenUnsatisfiable]
                               properties:
                                 topologyKey:
-                                  description: >-
-                                    Node label that names the domain, for example topology.kubernetes.io/zone.
+                                  description: Node label that names the domain, for example topology.kubernetes.io/zone.
                                   type: string
                                 maxSkew:
-                                  description: >-
-                                    Largest allowed difference of pod counts between two domains, at least 1.
+                                  description: Largest allowed difference of pod counts between two domains, at least
+                                    1.
                                   type: integer
                                   format: int32
                                 whenUnsatisfiable:
-                                  description: >-
-                                    DoNotSchedule keeps a pod pending, ScheduleAnyway only prefers the better node.
+                                  description: DoNotSchedule keeps a pod pending, ScheduleAnyway only prefers the
+                                    better node.
                                   type: string
                                 labelSelector:
                                   description: Pods that are counted; absent counts none.
@@ -6133,12 +5943,10 @@ spec:
                                             description: Label key the condition is about.
                                             type: string
                                           operator:
-                                            description: >-
-                                              How the label is compared: In, NotIn, Exists or DoesNotExist.
+                                            description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
                                             type: string
                                           values:
-                                            description: >-
-                                              Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                            description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
                                             type: array
                                             items:
                                               description: One label value.
@@ -6150,8 +5958,7 @@ spec:
                                     description: One label key.
                                     type: string
                                 minDomains:
-                                  description: >-
-                                    Least number of domains that must exist, for example 3; only with DoNotSchedule.
+                                  description: Least number of domains that must exist, for example 3; only with DoNotSchedule.
                                   type: integer
                                   format: int32
                                 nodeAffinityPolicy:
@@ -6161,14 +5968,14 @@ spec:
                                   type: string
                                 nodeTaintsPolicy:
                                   description: >-
-                                    Honor leaves out nodes whose taints the pod does not tolerate, Ignore (the
-                                    default) counts all.
+                                    Honor leaves out nodes whose taints the pod does not tolerate, Ignore (the default)
+                                    counts all.
                                   type: string
           status:
             description: What the operator observed and decided.
             type: object
-            # Before the operator has looked, tools that wait would take a cluster without a status for a finished one.
-            default: {observedGeneration: -1}
+            default:
+              observedGeneration: -1
             properties:
               observedGeneration:
                 description: metadata.generation that this status was computed from; -1 before there is one.
@@ -6194,8 +6001,8 @@ spec:
                 type: string
               release:
                 description: >-
-                  Version and image that pods are rendered with; written at creation and by upgrades, never by an edit
-                  of spec.
+                  Version and image that pods are rendered with; written at creation and by upgrades, never by an
+                  edit of spec.
                 type: object
                 nullable: true
                 properties:
@@ -6209,8 +6016,8 @@ spec:
                     maxLength: 1024
                   raftTimings:
                     description: >-
-                      Fast when the configuration carries the short Raft timings, Server when it leaves them to
-                      OpenBao as in adopted clusters.
+                      Fast when the configuration carries the short Raft timings, Server when it leaves them to OpenBao
+                      as in adopted clusters.
                     type: string
                     enum: [Fast, Server]
               initialized:
@@ -6242,8 +6049,8 @@ spec:
                     type: string
               upgradeCheck:
                 description: >-
-                  Answer to the annotation openbao.org/check-upgrade: what the checks before an upgrade say of a version that
-                  nobody has asked to run yet.
+                  Answer to the annotation openbao.org/check-upgrade: what the checks before an upgrade say of a version
+                  that nobody has asked to run yet.
                 type: object
                 nullable: true
                 properties:
@@ -6271,8 +6078,9 @@ spec:
                           type: string
                         verdict:
                           description: >-
-                            Passed; Refused, it found a reason not to upgrade; Unknown, it could not run, which counts as not
-                            passed; Overridden, it would have stopped the upgrade, and spec.upgrade.skipChecks names it.
+                            Passed; Refused, it found a reason not to upgrade; Unknown, it could not run, which counts
+                            as not passed; Overridden, it would have stopped the upgrade, and spec.upgrade.skipChecks
+                            names it.
                           type: string
                           enum: [Passed, Refused, Unknown, Overridden]
                         message:
@@ -6307,15 +6115,7 @@ spec:
                   phase:
                     description: Step of the upgrade, in the order of docs/operations/rolling-upgrade.md.
                     type: string
-                    enum:
-                    - Preflight
-                    - Snapshot
-                    - PullImage
-                    - PlaceLeader
-                    - AcceptTemplate
-                    - Pods
-                    - Converge
-                    - Done
+                    enum: [Preflight, Snapshot, PullImage, PlaceLeader, AcceptTemplate, Pods, Converge, Done]
                   phaseStartedAt:
                     description: When the step began; its deadline counts from here, without pauses.
                     type: string
@@ -6344,7 +6144,8 @@ spec:
                     type: string
                     format: date-time
                   commitTarget:
-                    description: Raft index that the current pod's server must pass to count as back; made after it restarted.
+                    description: >-
+                      Raft index that the current pod's server must pass to count as back; made after it restarted.
                     type: integer
                     format: int64
                     minimum: 0
@@ -6383,8 +6184,8 @@ spec:
                     type: string
                   wayBack:
                     description: >-
-                      Open while the upgrade can be taken back by setting spec.version to what it was; Closed once a server of
-                      the new version has led, because no older server can lead on that data any more.
+                      Open while the upgrade can be taken back by setting spec.version to what it was; Closed once
+                      a server of the new version has led, because no older server can lead on that data any more.
                     type: string
                     enum: [Open, Closed]
                   waitingFor:
@@ -6408,8 +6209,9 @@ spec:
                           type: string
                         verdict:
                           description: >-
-                            Passed; Refused, it found a reason not to upgrade; Unknown, it could not run, which counts as not
-                            passed; Overridden, it would have stopped the upgrade, and spec.upgrade.skipChecks names it.
+                            Passed; Refused, it found a reason not to upgrade; Unknown, it could not run, which counts
+                            as not passed; Overridden, it would have stopped the upgrade, and spec.upgrade.skipChecks
+                            names it.
                           type: string
                           enum: [Passed, Refused, Unknown, Overridden]
                         message:
@@ -6417,13 +6219,13 @@ spec:
                           type: string
                   snapshot:
                     description: >-
-                      What upgrade.preUpgradeSnapshot came to; absent before its first attempt, and where none is asked for.
+                      What upgrade.preUpgradeSnapshot came to; absent before its first attempt, and where none is
+                      asked for.
                     type: object
                     properties:
                       attempts:
                         description: >-
-                          Attempts that were begun; after the third that failed the upgrade stops with
-                          PreUpgradeBackupFailed.
+                          Attempts that were begun; after the third that failed the upgrade stops with PreUpgradeBackupFailed.
                         type: integer
                         format: int32
                         minimum: 0
@@ -6439,8 +6241,8 @@ spec:
                         format: date-time
                       completedAt:
                         description: >-
-                          When the snapshot under key was found whole and stored; absent until then, and no server changes
-                          before.
+                          When the snapshot under key was found whole and stored; absent until then, and no server
+                          changes before.
                         type: string
                         format: date-time
                       size:
@@ -6628,8 +6430,8 @@ spec:
                         description: Hash of the hook as it was when prepared.
                         type: string
                       stage:
-                        description: >-
-                          How far it is known to have come; Unknown when it may have run and cannot be run again.
+                        description: How far it is known to have come; Unknown when it may have run and cannot be
+                          run again.
                         type: string
                         enum: [Prepared, Committed, Created, TerminalObserved, Unknown]
                       jobName:
@@ -6720,8 +6522,9 @@ spec:
                           type: string
                         verdict:
                           description: >-
-                            Passed; Refused, it found a reason not to upgrade; Unknown, it could not run, which counts as not
-                            passed; Overridden, it would have stopped the upgrade, and spec.upgrade.skipChecks names it.
+                            Passed; Refused, it found a reason not to upgrade; Unknown, it could not run, which counts
+                            as not passed; Overridden, it would have stopped the upgrade, and spec.upgrade.skipChecks
+                            names it.
                           type: string
                           enum: [Passed, Refused, Unknown, Overridden]
                         message:
@@ -6729,13 +6532,13 @@ spec:
                           type: string
                   snapshot:
                     description: >-
-                      What upgrade.preUpgradeSnapshot came to; absent before its first attempt, and where none is asked for.
+                      What upgrade.preUpgradeSnapshot came to; absent before its first attempt, and where none is
+                      asked for.
                     type: object
                     properties:
                       attempts:
                         description: >-
-                          Attempts that were begun; after the third that failed the upgrade stops with
-                          PreUpgradeBackupFailed.
+                          Attempts that were begun; after the third that failed the upgrade stops with PreUpgradeBackupFailed.
                         type: integer
                         format: int32
                         minimum: 0
@@ -6751,8 +6554,8 @@ spec:
                         format: date-time
                       completedAt:
                         description: >-
-                          When the snapshot under key was found whole and stored; absent until then, and no server changes
-                          before.
+                          When the snapshot under key was found whole and stored; absent until then, and no server
+                          changes before.
                         type: string
                         format: date-time
                       size:
@@ -6906,8 +6709,8 @@ spec:
                     type: string
                   ownSealSince:
                     description: >-
-                      Since when the new servers start with the seal in spec.unseal. Only where people unseal the old
-                      servers by hand (Shamir); before, the new ones join without a seal of their own.
+                      Since when the new servers start with the seal in spec.unseal. Only where people unseal the
+                      old servers by hand (Shamir); before, the new ones join without a seal of their own.
                     type: string
                     format: date-time
                   oldServers:
@@ -6983,16 +6786,16 @@ spec:
                           type: string
                         verdict:
                           description: >-
-                            Passed; Refused, it found a reason not to move; Unknown, it could not run, which counts as not
-                            passed; Overridden, it would have stopped the move, and spec.upgrade.skipChecks names it.
+                            Passed; Refused, it found a reason not to move; Unknown, it could not run, which counts
+                            as not passed; Overridden, it would have stopped the move, and spec.upgrade.skipChecks
+                            names it.
                           type: string
                           enum: [Passed, Refused, Unknown, Overridden]
                         message:
                           description: What it found, as a sentence.
                           type: string
                   failure:
-                    description: >-
-                      Why it takes longer than it should, or was taken back; absent while it goes on.
+                    description: Why it takes longer than it should, or was taken back; absent while it goes on.
                     type: object
                     nullable: true
                     properties:
@@ -7092,7 +6895,8 @@ spec:
                         type: string
                         format: date-time
                   blocked:
-                    description: Why a backup that is due does not begin. Absent when none is due or nothing is in its way.
+                    description: Why a backup that is due does not begin. Absent when none is due or nothing is in
+                      its way.
                     type: object
                     nullable: true
                     required: [reason, message, since]
@@ -7367,8 +7171,7 @@ spec:
                         format: date-time
                   initialization:
                     description: >-
-                      Initialisation by the operator, noted before the call so that an unknown outcome is never
-                      repeated.
+                      Initialisation by the operator, noted before the call so that an unknown outcome is never repeated.
                     type: object
                     nullable: true
                     properties:
@@ -7417,7 +7220,8 @@ spec:
                         description: Which request failed, without its data.
                         type: string
                       applied:
-                        description: spec.selfInit as it was when the cluster was made; later changes of it have no effect.
+                        description: spec.selfInit as it was when the cluster was made; later changes of it have no
+                          effect.
                         type: object
                         nullable: true
                         properties:
@@ -7439,8 +7243,8 @@ spec:
                     properties:
                       paths:
                         description: >-
-                          For each path of spec.audit, a hash of the settings that it was first declared with. A device with other
-                          settings is stored under its path, a dash and their hash.
+                          For each path of spec.audit, a hash of the settings that it was first declared with. A device
+                          with other settings is stored under its path, a dash and their hash.
                         type: object
                         additionalProperties:
                           description: The hash, or unknown.
@@ -7452,12 +7256,13 @@ spec:
                           description: One file, or a directory with a slash at its end.
                           type: string
                       unknownOrigin:
-                        description: true when the data came from elsewhere, so that every new device gets a path with a hash.
+                        description: true when the data came from elsewhere, so that every new device gets a path
+                          with a hash.
                         type: boolean
                   keptFields:
                     description: >-
-                      Hashes of fields that an earlier release of the operator accepted and this one would refuse. They go on
-                      working until an edit changes them.
+                      Hashes of fields that an earlier release of the operator accepted and this one would refuse.
+                      They go on working until an edit changes them.
                     type: array
                     items:
                       description: Hash of one field with its value.
@@ -7525,7 +7330,9 @@ spec:
                         description: true when no server has led for minutes; a corrected spec then applies directly.
                         type: boolean
                   sealKeyLocation:
-                    description: Which key of the KMS the data is sealed with, and at which address. When spec.unseal names another, the data moves there.
+                    description: >-
+                      Which key of the KMS the data is sealed with, and at which address. When spec.unseal names another,
+                      the data moves there.
                     type: string
                   startupSecrets:
                     description: Secrets that a server reads only when it starts.
@@ -7546,8 +7353,8 @@ spec:
                           format: date-time
                   auditDevices:
                     description: >-
-                      Hash of the devices of spec.audit that every server was started with; "restarting" while they change. A
-                      rolling upgrade waits for it.
+                      Hash of the devices of spec.audit that every server was started with; "restarting" while they
+                      change. A rolling upgrade waits for it.
                     type: string
                   sealPlugin:
                     description: Plugin for the seal that every server was started with.
@@ -7570,7 +7377,8 @@ spec:
                         description: What the servers call the new key.
                         type: string
                       stage:
-                        description: NewKeyKnown, NewKeyUsed and NewKeyAlone while servers restart with it, then OldSecretLeaves.
+                        description: >-
+                          NewKeyKnown, NewKeyUsed and NewKeyAlone while servers restart with it, then OldSecretLeaves.
                         type: string
                   sealChange:
                     description: The data moves from one seal to another.
@@ -7598,7 +7406,8 @@ spec:
                         description: The move was dropped, and the servers get their earlier seal again.
                         type: boolean
                   sealKeyFingerprint:
-                    description: Fingerprint of the seal key that the data is sealed with; another key is not taken for it.
+                    description: Fingerprint of the seal key that the data is sealed with; another key is not taken
+                      for it.
                     type: string
                   policyRevision:
                     description: Revision of the policies of the operator that OpenBao was last seen to hold.

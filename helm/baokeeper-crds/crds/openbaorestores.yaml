@@ -66,47 +66,43 @@ spec:
               message: 'needs force: true'
               fieldPath: .overrideOperationLock
             - rule: >-
-                !has(self.clusterTemplate) || has(self.targetLifecycle)
-                || (oldSelf.hasValue() && self == oldSelf.value())
+                !has(self.clusterTemplate) || has(self.targetLifecycle) || (oldSelf.hasValue() && self == oldSelf.value())
               optionalOldSelf: true
               message: 'is needed with clusterTemplate: Retain or Disposable'
               fieldPath: .targetLifecycle
             - rule: >-
-                !has(self.clusterTemplate) || (has(self.force) && self.force)
-                || (oldSelf.hasValue() && self == oldSelf.value())
+                !has(self.clusterTemplate) || (has(self.force) && self.force) || (oldSelf.hasValue() && self == oldSelf.value())
               optionalOldSelf: true
               message: must be true with clusterTemplate
               fieldPath: .force
             - rule: >-
-                !has(self.clusterTemplate) || !(has(self.tokenSecretRef) || has(self.jwtAuthRole))
-                || (oldSelf.hasValue() && self == oldSelf.value())
+                !has(self.clusterTemplate) || !(has(self.tokenSecretRef) || has(self.jwtAuthRole)) || (oldSelf.hasValue()
+                && self == oldSelf.value())
               optionalOldSelf: true
               message: >-
                 excludes jwtAuthRole and tokenSecretRef, because the new cluster makes its own sign-in; remove them
               fieldPath: .clusterTemplate
             - rule: >-
-                !has(self.clusterTemplate) || !has(self.overrideOperationLock) || !self.overrideOperationLock
-                || (oldSelf.hasValue() && self == oldSelf.value())
+                !has(self.clusterTemplate) || !has(self.overrideOperationLock) || !self.overrideOperationLock || (oldSelf.hasValue()
+                && self == oldSelf.value())
               optionalOldSelf: true
               message: has no use with clusterTemplate; remove it
               fieldPath: .overrideOperationLock
             - rule: >-
-                !has(self.clusterTemplate) || (has(self.source.expectedClusterID) && self.source.expectedClusterID !=
-                '')
-                || (oldSelf.hasValue() && self == oldSelf.value())
+                !has(self.clusterTemplate) || (has(self.source.expectedClusterID) && self.source.expectedClusterID
+                != '') || (oldSelf.hasValue() && self == oldSelf.value())
               optionalOldSelf: true
               message: expectedClusterID is needed with clusterTemplate
               fieldPath: .source
             - rule: >-
-                !has(self.clusterTemplate) || (has(self.source.expectedVersion) && has(self.clusterTemplate.version) &&
-                self.source.expectedVersion == self.clusterTemplate.version)
-                || (oldSelf.hasValue() && self == oldSelf.value())
+                !has(self.clusterTemplate) || (has(self.source.expectedVersion) && has(self.clusterTemplate.version)
+                && self.source.expectedVersion == self.clusterTemplate.version) || (oldSelf.hasValue() && self ==
+                oldSelf.value())
               optionalOldSelf: true
               message: expectedVersion must be set and equal to clusterTemplate.version
               fieldPath: .source
             - rule: >-
-                has(self.clusterTemplate) || !has(self.targetLifecycle)
-                || (oldSelf.hasValue() && self == oldSelf.value())
+                has(self.clusterTemplate) || !has(self.targetLifecycle) || (oldSelf.hasValue() && self == oldSelf.value())
               optionalOldSelf: true
               message: needs clusterTemplate; remove it for a restore into an existing cluster
               fieldPath: .targetLifecycle
@@ -135,39 +131,35 @@ spec:
                     required: [bucket]
                     x-kubernetes-validations:
                     - rule: >-
-                        self.provider != 's3' || (has(self.endpoint) && self.endpoint != '')
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.provider != 's3' || (has(self.endpoint) && self.endpoint != '') || (oldSelf.hasValue()
+                        && self == oldSelf.value())
                       optionalOldSelf: true
                       message: provider s3 needs endpoint, for example https://s3.eu-central-1.amazonaws.com
                       fieldPath: .endpoint
                     - rule: >-
-                        self.provider == 'gcs' || !has(self.gcs)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.provider == 'gcs' || !has(self.gcs) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: the block gcs belongs to provider gcs; remove it or change provider
                       fieldPath: .gcs
                     - rule: >-
-                        self.provider == 'azure' || !has(self.azure)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.provider == 'azure' || !has(self.azure) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: the block azure belongs to provider azure; remove it or change provider
                       fieldPath: .azure
                     - rule: >-
-                        self.provider == 's3' || !has(self.objectLock)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.provider == 's3' || !has(self.objectLock) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: only provider s3 takes objectLock; set a retention policy on the bucket instead
                       fieldPath: .objectLock
                     - rule: >-
-                        self.provider == 's3' || !has(self.roleArn) || self.roleArn == ''
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.provider == 's3' || !has(self.roleArn) || self.roleArn == '' || (oldSelf.hasValue() &&
+                        self == oldSelf.value())
                       optionalOldSelf: true
                       message: only provider s3 takes roleArn; use workloadIdentity
                       fieldPath: .roleArn
                     properties:
                       provider:
-                        description: >-
-                          Kind of object store: s3 (the default, also for compatible stores), gcs or azure.
+                        description: 'Kind of object store: s3 (the default, also for compatible stores), gcs or azure.'
                         type: string
                         default: s3
                         enum: [s3, gcs, azure]
@@ -225,8 +217,8 @@ spec:
                         maxLength: 64
                       roleArn:
                         description: >-
-                          Role that Jobs assume with their ServiceAccount token, for example
-                          arn:aws:iam::123456789012:role/openbao-backup; only for s3.
+                          Role that Jobs assume with their ServiceAccount token, for example arn:aws:iam::123456789012:role/openbao-backup;
+                          only for s3.
                         type: string
                         maxLength: 2048
                       s3:
@@ -245,8 +237,8 @@ spec:
                             type: string
                             maxLength: 2048
                       usePathStyle:
-                        description: >-
-                          true puts the bucket into the path instead of the host name, as MinIO needs; only for s3.
+                        description: true puts the bucket into the path instead of the host name, as MinIO needs;
+                          only for s3.
                         type: boolean
                         default: false
                       storageClass:
@@ -258,9 +250,9 @@ spec:
                         maxLength: 64
                       encryptionKey:
                         description: >-
-                          Key with which the store encrypts snapshots: id or ARN of a KMS key (s3), resource name of a
-                          Cloud KMS key (gcs), or name of an encryption scope (azure); absent means the default of the
-                          bucket.
+                          Key with which the store encrypts snapshots: id or ARN of a KMS key (s3), resource name
+                          of a Cloud KMS key (gcs), or name of an encryption scope (azure); absent means the default
+                          of the bucket.
                         type: string
                         maxLength: 2048
                       objectLock:
@@ -284,10 +276,11 @@ spec:
                             maxLength: 64
                             x-kubernetes-validations:
                             - rule: >-
-                                self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$') || (oldSelf.hasValue()
+                                && self == oldSelf.value())
                               optionalOldSelf: true
-                              message: must be a duration of numbers with the units h, m or s, for example 30s, 5m or 720h
+                              message: must be a duration of numbers with the units h, m or s, for example 30s, 5m
+                                or 720h
                       httpsProxy:
                         description: >-
                           Proxy through which Jobs reach the store and the service that gives them an identity, for
@@ -305,14 +298,14 @@ spec:
                           workloadIdentityProvider:
                             description: >-
                               Provider of a workload identity pool that trusts this Kubernetes cluster, for example
-                              projects/123456/locations/global/workloadIdentityPools/pool/providers/k8s; Jobs sign in
-                              with their ServiceAccount token, also outside GKE.
+                              projects/123456/locations/global/workloadIdentityPools/pool/providers/k8s; Jobs sign
+                              in with their ServiceAccount token, also outside GKE.
                             type: string
                             maxLength: 512
                           serviceAccount:
                             description: >-
-                              Email of the service account that Jobs become with workloadIdentityProvider; absent means
-                              that the rights are those of the pool's identity.
+                              Email of the service account that Jobs become with workloadIdentityProvider; absent
+                              means that the rights are those of the pool's identity.
                             type: string
                             maxLength: 256
                       azure:
@@ -330,8 +323,8 @@ spec:
                             maxLength: 255
                           clientID:
                             description: >-
-                              Client id of an application or identity that trusts this Kubernetes cluster: Jobs sign in
-                              with their ServiceAccount token, also outside AKS. Needs tenantID.
+                              Client id of an application or identity that trusts this Kubernetes cluster: Jobs sign
+                              in with their ServiceAccount token, also outside AKS. Needs tenantID.
                             type: string
                             maxLength: 64
                           tenantID:
@@ -357,8 +350,7 @@ spec:
                         type: boolean
                   key:
                     description: >-
-                      Full key of the snapshot in the bucket, for example
-                      prod/team/bao/2026-01-15T03-00-00Z-1a2b3c4d.snap.
+                      Full key of the snapshot in the bucket, for example prod/team/bao/2026-01-15T03-00-00Z-1a2b3c4d.snap.
                     type: string
                     minLength: 1
                     maxLength: 1024
@@ -372,8 +364,7 @@ spec:
                     maxLength: 64
                   expectedDigest:
                     description: >-
-                      SHA-256 that the snapshot must have, 64 lower-case hexadecimal digits, for example
-                      sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef.
+                      SHA-256 that the snapshot must have, 64 lower-case hexadecimal digits, for example sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef.
                     type: string
                     pattern: ^sha256:[a-f0-9]{64}$
                     maxLength: 71
@@ -385,17 +376,17 @@ spec:
                     maximum: 5497558138880
                   maxSnapshotSizeBytes:
                     description: >-
-                      Largest snapshot in bytes that is fetched; the Job reserves so much scratch space, and time in
-                      proportion. Absent means 8589934592 (8 GiB), or more where expectedSize or the last backup of the
-                      cluster is larger.
+                      Largest snapshot in bytes that is fetched; the Job reserves so much scratch space, and time
+                      in proportion. Absent means 8589934592 (8 GiB), or more where expectedSize or the last backup
+                      of the cluster is larger.
                     type: integer
                     format: int64
                     minimum: 1
                     maximum: 5497558138880
               force:
                 description: >-
-                  true restores although the cluster is unhealthy or the seal key of the snapshot is another one; the
-                  default is false.
+                  true restores although the cluster is unhealthy or the seal key of the snapshot is another one;
+                  the default is false.
                 type: boolean
                 default: false
               overrideOperationLock:
@@ -405,8 +396,8 @@ spec:
                 default: false
               serviceAccountName:
                 description: >-
-                  Existing ServiceAccount that the Job runs as, for example snapshot-reader; the operator does not change it.
-                  Absent means CLUSTER-restore-serviceaccount, which the operator makes.
+                  Existing ServiceAccount that the Job runs as, for example snapshot-reader; the operator does not
+                  change it. Absent means CLUSTER-restore-serviceaccount, which the operator makes.
                 type: string
                 maxLength: 253
               jwtAuthRole:
@@ -417,8 +408,8 @@ spec:
                 maxLength: 256
               tokenSecretRef:
                 description: >-
-                  Secret in the same namespace whose key token holds an OpenBao token with update on
-                  sys/storage/raft/snapshot (with force, on snapshot-force); used when no JWT role is in force.
+                  Secret in the same namespace whose key token holds an OpenBao token with update on sys/storage/raft/snapshot
+                  (with force, on snapshot-force); used when no JWT role is in force.
                 type: object
                 x-kubernetes-map-type: atomic
                 properties:
@@ -441,15 +432,15 @@ spec:
                 required: [storage, tls, unseal]
                 x-kubernetes-validations:
                 - rule: >-
-                    self.tls.enabled && self.tls.mode != 'ACME'
-                    || (oldSelf.hasValue() && self == oldSelf.value())
+                    self.tls.enabled && self.tls.mode != 'ACME' || (oldSelf.hasValue() && self == oldSelf.value())
                   optionalOldSelf: true
                   message: a restore target needs TLS of mode OperatorManaged or External
                   fieldPath: .tls
                 properties:
                   version:
                     description: >-
-                      OpenBao version of the new cluster, for example 2.7.2; it must be the version that took the snapshot. A restore test may leave it out.
+                      OpenBao version of the new cluster, for example 2.7.2; it must be the version that took the
+                      snapshot. A restore test may leave it out.
                     type: string
                     pattern: >-
                       ^v?(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*)(\.(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*))*)?(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?$
@@ -457,8 +448,7 @@ spec:
                     maxLength: 64
                     x-kubernetes-validations:
                     - rule: >-
-                        self.matches('^v?[0-9]+\\.[0-9]+\\.[0-9]+([-+].+)?$')
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.matches('^v?[0-9]+\\.[0-9]+\\.[0-9]+([-+].+)?$') || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: >-
                         must be a full version of three numbers, for example 2.7.2 or v2.7.2-rc1; tags such as latest
@@ -485,8 +475,8 @@ spec:
                         maxLength: 32
                         x-kubernetes-validations:
                         - rule: >-
-                            isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0')) || (oldSelf.hasValue()
+                            && self == oldSelf.value())
                           optionalOldSelf: true
                           message: must be a Kubernetes quantity greater than zero, for example 10Gi
                       storageClassName:
@@ -501,14 +491,13 @@ spec:
                     required: [enabled]
                     x-kubernetes-validations:
                     - rule: >-
-                        !self.enabled || self.mode != 'ACME' || has(self.acme)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        !self.enabled || self.mode != 'ACME' || has(self.acme) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: mode ACME needs acme with at least directoryURL
                       fieldPath: .acme
                     - rule: >-
-                        self.mode == 'ACME' || !has(self.acme) || !has(self.acme.sharedCache)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.mode == 'ACME' || !has(self.acme) || !has(self.acme.sharedCache) || (oldSelf.hasValue()
+                        && self == oldSelf.value())
                       optionalOldSelf: true
                       message: acme.sharedCache needs mode ACME; remove it or change mode
                       fieldPath: .acme
@@ -520,30 +509,29 @@ spec:
                         type: boolean
                       mode:
                         description: >-
-                          Who issues certificates: OperatorManaged keeps a CA for the cluster and renews (the
-                          default), External reads Secrets <cluster>-tls-ca and <cluster>-tls-server that someone else
-                          writes, ACME lets the servers ask an ACME directory.
+                          Who issues certificates: OperatorManaged keeps a CA for the cluster and renews (the default),
+                          External reads Secrets <cluster>-tls-ca and <cluster>-tls-server that someone else writes,
+                          ACME lets the servers ask an ACME directory.
                         type: string
                         default: OperatorManaged
                         enum: [OperatorManaged, External, ACME]
                       rotationPeriod:
                         description: >-
-                          Remaining lifetime below which the server certificate is issued anew, as a Go duration; the
-                          default 720h means 30 days before its end. Only with mode OperatorManaged.
+                          Remaining lifetime below which the server certificate is issued anew, as a Go duration;
+                          the default 720h means 30 days before its end. Only with mode OperatorManaged.
                         type: string
                         default: 720h
                         pattern: ^(([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h))+)?$
                         maxLength: 64
                         x-kubernetes-validations:
                         - rule: >-
-                            self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$')
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$') || (oldSelf.hasValue() && self
+                            == oldSelf.value())
                           optionalOldSelf: true
                           message: must be a duration of numbers with the units h, m or s, for example 720h
                         - rule: >-
-                            !self.matches('^([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+$') || (duration(self) >
-                            duration('0s') && duration(self) < duration('8760h'))
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            !self.matches('^([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+$') || (duration(self) > duration('0s')
+                            && duration(self) < duration('8760h')) || (oldSelf.hasValue() && self == oldSelf.value())
                           optionalOldSelf: true
                           message: must be longer than 0 and shorter than 8760h, the lifetime of a server certificate
                       extraSANs:
@@ -563,16 +551,14 @@ spec:
                         required: [directoryURL]
                         x-kubernetes-validations:
                         - rule: >-
-                            !(has(self.domain) && has(self.domains) && self.domains.size() > 0)
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            !(has(self.domain) && has(self.domains) && self.domains.size() > 0) || (oldSelf.hasValue()
+                            && self == oldSelf.value())
                           optionalOldSelf: true
                           message: set domain or domains, not both; domains is the newer form
                           fieldPath: .domain
                         properties:
                           directoryURL:
-                            description: >-
-                              Directory of the ACME service, for example
-                              https://acme-v02.api.letsencrypt.org/directory.
+                            description: Directory of the ACME service, for example https://acme-v02.api.letsencrypt.org/directory.
                             type: string
                             minLength: 1
                             maxLength: 2048
@@ -583,8 +569,7 @@ spec:
                             maxLength: 253
                           domains:
                             description: >-
-                              Names to ask for, for example ["bao.example.com"]; absent means
-                              <cluster>-acme.<namespace>.svc.
+                              Names to ask for, for example ["bao.example.com"]; absent means <cluster>-acme.<namespace>.svc.
                             type: array
                             minItems: 1
                             maxItems: 100
@@ -611,52 +596,47 @@ spec:
                                 minLength: 1
                                 maxLength: 253
                           sharedCache:
-                            description: >-
-                              ReadWriteMany volume on which all servers keep account and certificates.
+                            description: ReadWriteMany volume on which all servers keep account and certificates.
                             type: object
                             required: [mode]
                             x-kubernetes-validations:
                             - rule: >-
-                                self.mode != 'ManagedPVC' || has(self.size)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.mode != 'ManagedPVC' || has(self.size) || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: mode ManagedPVC needs size, for example 1Gi
                               fieldPath: .size
                             - rule: >-
-                                self.mode != 'ManagedPVC' || !has(self.existingClaimName)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.mode != 'ManagedPVC' || !has(self.existingClaimName) || (oldSelf.hasValue() &&
+                                self == oldSelf.value())
                               optionalOldSelf: true
                               message: only mode ExistingPVC takes existingClaimName; remove it or change mode
                               fieldPath: .existingClaimName
                             - rule: >-
-                                self.mode != 'ExistingPVC' || has(self.existingClaimName)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.mode != 'ExistingPVC' || has(self.existingClaimName) || (oldSelf.hasValue() &&
+                                self == oldSelf.value())
                               optionalOldSelf: true
                               message: mode ExistingPVC needs existingClaimName, the name of a claim in this namespace
                               fieldPath: .existingClaimName
                             - rule: >-
-                                self.mode != 'ExistingPVC' || !has(self.size)
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.mode != 'ExistingPVC' || !has(self.size) || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: only mode ManagedPVC takes size; an existing claim keeps its own
                               fieldPath: .size
                             - rule: >-
-                                self.mode != 'ExistingPVC' || !has(self.storageClassName) ||
-                                self.storageClassName.size() == 0
-                                || (oldSelf.hasValue() && self == oldSelf.value())
+                                self.mode != 'ExistingPVC' || !has(self.storageClassName) || self.storageClassName.size()
+                                == 0 || (oldSelf.hasValue() && self == oldSelf.value())
                               optionalOldSelf: true
                               message: only mode ManagedPVC takes storageClassName; an existing claim keeps its own
                               fieldPath: .storageClassName
                             properties:
                               mode:
                                 description: >-
-                                  ManagedPVC lets the operator create the claim (size is needed), ExistingPVC uses the
-                                  claim that existingClaimName names.
+                                  ManagedPVC lets the operator create the claim (size is needed), ExistingPVC uses
+                                  the claim that existingClaimName names.
                                 type: string
                                 enum: [ManagedPVC, ExistingPVC]
                               existingClaimName:
-                                description: >-
-                                  Name of a ReadWriteMany claim in the same namespace; only with mode ExistingPVC.
+                                description: Name of a ReadWriteMany claim in the same namespace; only with mode ExistingPVC.
                                 type: string
                                 minLength: 1
                                 maxLength: 253
@@ -678,14 +658,13 @@ spec:
                                   optionalOldSelf: true
                                   message: must be a Kubernetes quantity greater than zero, for example 10Gi
                                 - rule: >-
-                                    !isQuantity(string(self)) || !isQuantity(string(oldSelf)) ||
-                                    quantity(string(self)).compareTo(quantity(string(oldSelf))) >= 0
-                                    || self == oldSelf
+                                    !isQuantity(string(self)) || !isQuantity(string(oldSelf)) || quantity(string(self)).compareTo(quantity(string(oldSelf)))
+                                    >= 0 || self == oldSelf
                                   message: 'volumes cannot shrink: keep the present size or ask for more'
                               storageClassName:
                                 description: >-
-                                  StorageClass of the created claim, which must allow ReadWriteMany; absent means the
-                                  default class; only with mode ManagedPVC.
+                                  StorageClass of the created claim, which must allow ReadWriteMany; absent means
+                                  the default class; only with mode ManagedPVC.
                                 type: string
                                 maxLength: 253
                   unseal:
@@ -693,119 +672,99 @@ spec:
                     type: object
                     x-kubernetes-validations:
                     - rule: >-
-                        self.type != 'awskms' || has(self.awskms)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.type != 'awskms' || has(self.awskms) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: type awskms needs the block awskms
                       fieldPath: .awskms
                     - rule: >-
-                        self.type != 'gcpckms' || has(self.gcpCloudKMS)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.type != 'gcpckms' || has(self.gcpCloudKMS) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: type gcpckms needs the block gcpCloudKMS
                       fieldPath: .gcpCloudKMS
                     - rule: >-
-                        self.type != 'azurekeyvault' || has(self.azureKeyVault)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.type != 'azurekeyvault' || has(self.azureKeyVault) || (oldSelf.hasValue() && self ==
+                        oldSelf.value())
                       optionalOldSelf: true
                       message: type azurekeyvault needs the block azureKeyVault
                       fieldPath: .azureKeyVault
                     - rule: >-
-                        self.type != 'transit' || has(self.transit)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.type != 'transit' || has(self.transit) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: type transit needs the block transit
                       fieldPath: .transit
-                    - rule: >-
-                        self.type != 'kmip' || has(self.kmip)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                    - rule: self.type != 'kmip' || has(self.kmip) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: type kmip needs the block kmip
                       fieldPath: .kmip
                     - rule: >-
-                        self.type != 'ocikms' || has(self.ocikms)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.type != 'ocikms' || has(self.ocikms) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: type ocikms needs the block ocikms
                       fieldPath: .ocikms
                     - rule: >-
-                        self.type != 'pkcs11' || has(self.pkcs11)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.type != 'pkcs11' || has(self.pkcs11) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: type pkcs11 needs the block pkcs11
                       fieldPath: .pkcs11
-                    - rule: >-
-                        self.type != 'kms' || has(self.kms)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                    - rule: self.type != 'kms' || has(self.kms) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: type kms needs the block kms
                       fieldPath: .kms
                     - rule: >-
-                        self.type == 'static' || !has(self.static)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.type == 'static' || !has(self.static) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: the block static belongs to type static; remove it or change type
                       fieldPath: .static
                     - rule: >-
-                        self.type == 'awskms' || !has(self.awskms)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.type == 'awskms' || !has(self.awskms) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: the block awskms belongs to type awskms; remove it or change type
                       fieldPath: .awskms
                     - rule: >-
-                        self.type == 'gcpckms' || !has(self.gcpCloudKMS)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.type == 'gcpckms' || !has(self.gcpCloudKMS) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: the block gcpCloudKMS belongs to type gcpckms; remove it or change type
                       fieldPath: .gcpCloudKMS
                     - rule: >-
-                        self.type == 'azurekeyvault' || !has(self.azureKeyVault)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.type == 'azurekeyvault' || !has(self.azureKeyVault) || (oldSelf.hasValue() && self ==
+                        oldSelf.value())
                       optionalOldSelf: true
                       message: the block azureKeyVault belongs to type azurekeyvault; remove it or change type
                       fieldPath: .azureKeyVault
                     - rule: >-
-                        self.type == 'transit' || !has(self.transit)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.type == 'transit' || !has(self.transit) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: the block transit belongs to type transit; remove it or change type
                       fieldPath: .transit
-                    - rule: >-
-                        self.type == 'kmip' || !has(self.kmip)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                    - rule: self.type == 'kmip' || !has(self.kmip) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: the block kmip belongs to type kmip; remove it or change type
                       fieldPath: .kmip
                     - rule: >-
-                        self.type == 'ocikms' || !has(self.ocikms)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.type == 'ocikms' || !has(self.ocikms) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: the block ocikms belongs to type ocikms; remove it or change type
                       fieldPath: .ocikms
                     - rule: >-
-                        self.type == 'pkcs11' || !has(self.pkcs11)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.type == 'pkcs11' || !has(self.pkcs11) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: the block pkcs11 belongs to type pkcs11; remove it or change type
                       fieldPath: .pkcs11
-                    - rule: >-
-                        self.type == 'kms' || !has(self.kms)
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                    - rule: self.type == 'kms' || !has(self.kms) || (oldSelf.hasValue() && self == oldSelf.value())
                       optionalOldSelf: true
                       message: the block kms belongs to type kms; remove it or change type
                       fieldPath: .kms
                     properties:
                       type:
                         description: >-
-                          How the servers unseal themselves; static (the default) uses a key in a Secret and is
-                          refused for Hardened clusters.
+                          How the servers unseal themselves; static (the default) uses a key in a Secret and is refused
+                          for Hardened clusters.
                         type: string
                         default: static
                         enum: [static, awskms, gcpckms, azurekeyvault, transit, kmip, ocikms, pkcs11, kms]
                       static:
                         description: >-
-                          Settings of type static; absent means the key that the operator keeps in Secret
-                          <cluster>-unseal-key.
+                          Settings of type static; absent means the key that the operator keeps in Secret <cluster>-unseal-key.
                         type: object
                         properties:
                           currentKey:
@@ -858,8 +817,7 @@ spec:
                             type: boolean
                           tlsCACert:
                             description: >-
-                              File with the CA of the other server; with credentialsSecretRef,
-                              /etc/bao/seal-creds/ca.crt.
+                              File with the CA of the other server; with credentialsSecretRef, /etc/bao/seal-creds/ca.crt.
                             type: string
                           tlsClientCert:
                             description: File with a client certificate.
@@ -890,16 +848,14 @@ spec:
                             description: URL of the KMS service; absent means the public endpoint of the region.
                             type: string
                           accessKey:
-                            description: >-
-                              Access key id in clear text; prefer credentialsSecretRef or workload identity.
+                            description: Access key id in clear text; prefer credentialsSecretRef or workload identity.
                             type: string
                           secretKey:
-                            description: >-
-                              Secret access key in clear text; prefer credentialsSecretRef or workload identity.
+                            description: Secret access key in clear text; prefer credentialsSecretRef or workload
+                              identity.
                             type: string
                           sessionToken:
-                            description: >-
-                              Session token in clear text; prefer credentialsSecretRef or workload identity.
+                            description: Session token in clear text; prefer credentialsSecretRef or workload identity.
                             type: string
                       azureKeyVault:
                         description: Settings of type azurekeyvault.
@@ -923,8 +879,8 @@ spec:
                               identity.
                             type: string
                           clientSecret:
-                            description: >-
-                              Application secret in clear text; prefer credentialsSecretRef or workload identity.
+                            description: Application secret in clear text; prefer credentialsSecretRef or workload
+                              identity.
                             type: string
                           environment:
                             description: Azure cloud, for example AzurePublicCloud.
@@ -934,8 +890,8 @@ spec:
                             type: string
                           authMethod:
                             description: >-
-                              How the servers sign in; workload_identity on AKS. Absent means the secret of credentialsSecretRef, or the
-                              managed identity.
+                              How the servers sign in; workload_identity on AKS. Absent means the secret of credentialsSecretRef,
+                              or the managed identity.
                             type: string
                             enum: [client_secret, certificate, managed_identity, workload_identity, environment, default]
                           workloadIdentity:
@@ -974,13 +930,11 @@ spec:
                               credentialsSecretRef, or workload identity.
                             type: string
                       kmip:
-                        description: >-
-                          Settings of type kmip: endpoint with its members, or the older address with its own.
+                        description: 'Settings of type kmip: endpoint with its members, or the older address with
+                          its own.'
                         type: object
                         x-kubernetes-validations:
-                        - rule: >-
-                            has(self.endpoint) != has(self.address)
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                        - rule: has(self.endpoint) != has(self.address) || (oldSelf.hasValue() && self == oldSelf.value())
                           optionalOldSelf: true
                           message: set endpoint or its older form address, and only one of them
                           fieldPath: .endpoint
@@ -992,17 +946,15 @@ spec:
                           fieldPath: .endpoint
                         - rule: >-
                             !has(self.endpoint) || !(has(self.certificate) || has(self.key) || has(self.tlsServerName)
-                            || has(self.tlsSkipVerify))
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            || has(self.tlsSkipVerify)) || (oldSelf.hasValue() && self == oldSelf.value())
                           optionalOldSelf: true
                           message: >-
-                            certificate, key, tlsServerName and tlsSkipVerify belong to the older address; with
-                            endpoint use clientCert, clientKey and serverName
+                            certificate, key, tlsServerName and tlsSkipVerify belong to the older address; with endpoint
+                            use clientCert, clientKey and serverName
                           fieldPath: .endpoint
                         - rule: >-
                             !has(self.address) || !(has(self.kmsKeyID) || has(self.clientCert) || has(self.clientKey)
-                            || has(self.serverName) || has(self.timeout) || has(self.encryptAlg) ||
-                            has(self.tls12Ciphers))
+                            || has(self.serverName) || has(self.timeout) || has(self.encryptAlg) || has(self.tls12Ciphers))
                             || (oldSelf.hasValue() && self == oldSelf.value())
                           optionalOldSelf: true
                           message: >-
@@ -1033,8 +985,8 @@ spec:
                             description: Name to expect in the certificate of the KMIP server.
                             type: string
                           timeout:
-                            description: >-
-                              Seconds one request may take, for example 10; absent leaves the default of OpenBao.
+                            description: Seconds one request may take, for example 10; absent leaves the default of
+                              OpenBao.
                             type: integer
                             format: int32
                             minimum: 1
@@ -1062,8 +1014,7 @@ spec:
                             description: Older form of serverName; only with address.
                             type: string
                           tlsSkipVerify:
-                            description: >-
-                              true accepts any certificate; refused for Hardened clusters; only with address.
+                            description: true accepts any certificate; refused for Hardened clusters; only with address.
                             type: boolean
                       ocikms:
                         description: Settings of type ocikms.
@@ -1071,8 +1022,7 @@ spec:
                         required: [cryptoEndpoint, keyID, managementEndpoint]
                         x-kubernetes-validations:
                         - rule: >-
-                            !(has(self.authType) && has(self.authTypeAPIKey))
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            !(has(self.authType) && has(self.authTypeAPIKey)) || (oldSelf.hasValue() && self == oldSelf.value())
                           optionalOldSelf: true
                           message: set authTypeAPIKey or its older form authType, not both
                           fieldPath: .authType
@@ -1083,20 +1033,18 @@ spec:
                             minLength: 1
                           cryptoEndpoint:
                             description: >-
-                              URL of the cryptographic endpoint of the vault, for example
-                              https://example-crypto.kms.us-ashburn-1.oraclecloud.com.
+                              URL of the cryptographic endpoint of the vault, for example https://example-crypto.kms.us-ashburn-1.oraclecloud.com.
                             type: string
                             minLength: 1
                           managementEndpoint:
                             description: >-
-                              URL of the management endpoint of the vault, for example
-                              https://example-management.kms.us-ashburn-1.oraclecloud.com.
+                              URL of the management endpoint of the vault, for example https://example-management.kms.us-ashburn-1.oraclecloud.com.
                             type: string
                             minLength: 1
                           authTypeAPIKey:
                             description: >-
-                              true signs in with the API key of an SDK config file; absent means the principal of the
-                              instance.
+                              true signs in with the API key of an SDK config file; absent means the principal of
+                              the instance.
                             type: boolean
                           disabled:
                             description: true keeps the block but does not use it, as a seal migration asks for.
@@ -1119,16 +1067,15 @@ spec:
                           message: set slot or tokenLabel to name the token
                           fieldPath: .slot
                         - rule: >-
-                            has(self.keyLabel) || (has(self.keyID) && self.keyID != '')
-                            || (oldSelf.hasValue() && self == oldSelf.value())
+                            has(self.keyLabel) || (has(self.keyID) && self.keyID != '') || (oldSelf.hasValue() &&
+                            self == oldSelf.value())
                           optionalOldSelf: true
                           message: needs keyLabel or keyID to name the key
                           fieldPath: .keyLabel
                         properties:
                           lib:
                             description: >-
-                              File of the PKCS#11 library of the vendor inside the image, for example
-                              /usr/lib/softhsm/libsofthsm2.so.
+                              File of the PKCS#11 library of the vendor inside the image, for example /usr/lib/softhsm/libsofthsm2.so.
                             type: string
                             minLength: 1
                           slot:
@@ -1145,16 +1092,16 @@ spec:
                             type: string
                             minLength: 1
                           keyID:
-                            description: >-
-                              Identifier of the key, as hexadecimal digits, for example 0x01; may replace keyLabel.
+                            description: Identifier of the key, as hexadecimal digits, for example 0x01; may replace
+                              keyLabel.
                             type: string
                           hmacKeyLabel:
                             description: Label of the HMAC key, for mechanisms that need one; older servers only.
                             type: string
                           mechanism:
                             description: >-
-                              Mechanism by name or number, for example CKM_AES_GCM; absent means the best one for the
-                              key.
+                              Mechanism by name or number, for example CKM_AES_GCM; absent means the best one for
+                              the key.
                             type: string
                           generateKey:
                             description: true creates the key when it does not exist; older servers only.
@@ -1195,16 +1142,13 @@ spec:
                                       minLength: 1
                                       maxLength: 256
                                     secretKey:
-                                      description: >-
-                                        Key of credentialsSecretRef that holds the value, for example hsm-config.
+                                      description: Key of credentialsSecretRef that holds the value, for example hsm-config.
                                       type: string
                                       pattern: ^[-._A-Za-z0-9]+$
                                       minLength: 1
                                       maxLength: 253
                               fileEnv:
-                                description: >-
-                                  Environment variables whose value is the path of a mounted key of
-                                  credentialsSecretRef.
+                                description: Environment variables whose value is the path of a mounted key of credentialsSecretRef.
                                 type: array
                                 maxItems: 16
                                 items:
@@ -1219,8 +1163,7 @@ spec:
                                       minLength: 1
                                       maxLength: 256
                                     secretKey:
-                                      description: >-
-                                        Key of credentialsSecretRef whose file is meant, for example hsm.conf.
+                                      description: Key of credentialsSecretRef whose file is meant, for example hsm.conf.
                                       type: string
                                       pattern: ^[-._A-Za-z0-9]+$
                                       minLength: 1
@@ -1246,9 +1189,9 @@ spec:
                               type: string
                       credentialsSecretRef:
                         description: >-
-                          Secret in the same namespace with what the seal needs (for example AWS_ACCESS_KEY_ID,
-                          credentials.json, token, BAO_HSM_PIN); its keys are also files under /etc/bao/seal-creds.
-                          Absent means workload identity.
+                          Secret in the same namespace with what the seal needs (for example AWS_ACCESS_KEY_ID, credentials.json,
+                          token, BAO_HSM_PIN); its keys are also files under /etc/bao/seal-creds. Absent means workload
+                          identity.
                         type: object
                         x-kubernetes-map-type: atomic
                         properties:
@@ -1269,8 +1212,7 @@ spec:
                         maxLength: 253
                       annotations:
                         description: >-
-                          Annotations of the ServiceAccount, for example eks.amazonaws.com/role-arn for workload
-                          identity.
+                          Annotations of the ServiceAccount, for example eks.amazonaws.com/role-arn for workload identity.
                         type: object
                         additionalProperties:
                           description: Value of this key.
@@ -1285,8 +1227,8 @@ spec:
                         properties:
                           failureThreshold:
                             description: >-
-                              Times 5 seconds for a server to start before it is killed, for example 240 for a large store; absent means
-                              60, which is 5 minutes.
+                              Times 5 seconds for a server to start before it is killed, for example 240 for a large
+                              store; absent means 60, which is 5 minutes.
                             type: integer
                             format: int32
                             minimum: 60
@@ -1297,11 +1239,12 @@ spec:
                     properties:
                       ipFamilyPolicy:
                         description: >-
-                          Whether the Service has addresses of one IP family or of both; absent means the cluster's default.
+                          Whether the Service has addresses of one IP family or of both; absent means the cluster's
+                          default.
                         type: string
                         enum: [SingleStack, PreferDualStack, RequireDualStack]
                       ipFamilies:
-                        description: 'IP families of the Service, the first one first, for example [IPv6, IPv4].'
+                        description: IP families of the Service, the first one first, for example [IPv6, IPv4].
                         type: array
                         maxItems: 2
                         items:
@@ -1339,8 +1282,8 @@ spec:
                             type: boolean
                           autoRegister:
                             description: >-
-                              true makes each new leader register spec.plugins in the catalog, as OpenBao 2.7 does by
-                              default; from OpenBao 2.5.0 on.
+                              true makes each new leader register spec.plugins in the catalog, as OpenBao 2.7 does
+                              by default; from OpenBao 2.5.0 on.
                             type: boolean
                           downloadBehavior:
                             description: >-
@@ -1353,7 +1296,8 @@ spec:
                             type: string
                           fileUID:
                             description: >-
-                              User id that must own the plugin files, for example 100; absent leaves the default of OpenBao.
+                              User id that must own the plugin files, for example 100; absent leaves the default of
+                              OpenBao.
                             type: integer
                             format: int64
                   audit:
@@ -1368,34 +1312,30 @@ spec:
                       required: [path, type]
                       x-kubernetes-validations:
                       - rule: >-
-                          self.type == 'file' || !has(self.fileOptions)
-                          || (oldSelf.hasValue() && self == oldSelf.value())
+                          self.type == 'file' || !has(self.fileOptions) || (oldSelf.hasValue() && self == oldSelf.value())
                         optionalOldSelf: true
                         message: only a device of type file takes fileOptions; change type or remove the block
                         fieldPath: .fileOptions
                       - rule: >-
-                          self.type == 'http' || !has(self.httpOptions)
-                          || (oldSelf.hasValue() && self == oldSelf.value())
+                          self.type == 'http' || !has(self.httpOptions) || (oldSelf.hasValue() && self == oldSelf.value())
                         optionalOldSelf: true
                         message: only a device of type http takes httpOptions; change type or remove the block
                         fieldPath: .httpOptions
                       - rule: >-
-                          self.type == 'syslog' || !has(self.syslogOptions)
-                          || (oldSelf.hasValue() && self == oldSelf.value())
+                          self.type == 'syslog' || !has(self.syslogOptions) || (oldSelf.hasValue() && self == oldSelf.value())
                         optionalOldSelf: true
                         message: only a device of type syslog takes syslogOptions; change type or remove the block
                         fieldPath: .syslogOptions
                       - rule: >-
-                          self.type == 'socket' || !has(self.socketOptions)
-                          || (oldSelf.hasValue() && self == oldSelf.value())
+                          self.type == 'socket' || !has(self.socketOptions) || (oldSelf.hasValue() && self == oldSelf.value())
                         optionalOldSelf: true
                         message: only a device of type socket takes socketOptions; change type or remove the block
                         fieldPath: .socketOptions
                       properties:
                         path:
                           description: >-
-                            Name of the device, unique in the list, for example stdout. Once its settings change, OpenBao
-                            lists it with a suffix.
+                            Name of the device, unique in the list, for example stdout. Once its settings change,
+                            OpenBao lists it with a suffix.
                           type: string
                           minLength: 1
                           maxLength: 256
@@ -1413,13 +1353,13 @@ spec:
                           properties:
                             filePath:
                               description: >-
-                                File to append to, for example /tmp/audit.log; stdout writes to the container
-                                log, discard throws away.
+                                File to append to, for example /tmp/audit.log; stdout writes to the container log,
+                                discard throws away.
                               type: string
                               minLength: 1
                             mode:
-                              description: >-
-                                Octal file mode, for example "0640"; absent means 0600, "0000" leaves the mode alone.
+                              description: Octal file mode, for example "0640"; absent means 0600, "0000" leaves the
+                                mode alone.
                               type: string
                         httpOptions:
                           description: Settings of a device of type http.
@@ -1427,13 +1367,11 @@ spec:
                           required: [uri]
                           properties:
                             uri:
-                              description: >-
-                                URL that every record is posted to, for example https://collector.example.com/audit.
+                              description: URL that every record is posted to, for example https://collector.example.com/audit.
                               type: string
                               minLength: 1
                             headers:
-                              description: >-
-                                Request headers, each with a list of values, for example X-Source: ["openbao"].
+                              description: 'Request headers, each with a list of values, for example X-Source: ["openbao"].'
                               type: object
                               additionalProperties:
                                 description: Any JSON value.
@@ -1456,7 +1394,9 @@ spec:
                                     minLength: 1
                                     maxLength: 128
                                   secretKeyRef:
-                                    description: Where its whole value is, without a line break at the end; servers read it when they start.
+                                    description: >-
+                                      Where its whole value is, without a line break at the end; servers read it when
+                                      they start.
                                     type: object
                                     required: [name, key]
                                     properties:
@@ -1476,22 +1416,21 @@ spec:
                           properties:
                             address:
                               description: >-
-                                Where to connect: host:port, or the path of a Unix socket; for example
-                                collector.example.com:9090.
+                                Where to connect: host:port, or the path of a Unix socket; for example collector.example.com:9090.
                               type: string
                             socketType:
                               description: Network name, for example tcp, udp or unix; absent means tcp.
                               type: string
                             writeTimeout:
-                              description: >-
-                                Longest time one write may take, for example 2s (the default); 0 means no limit.
+                              description: Longest time one write may take, for example 2s (the default); 0 means
+                                no limit.
                               type: string
                               pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                               maxLength: 64
                               x-kubernetes-validations:
                               - rule: >-
-                                  self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
-                                  || (oldSelf.hasValue() && self == oldSelf.value())
+                                  self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                                  && self == oldSelf.value())
                                 optionalOldSelf: true
                                 message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                         syslogOptions:
@@ -1514,8 +1453,9 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                   formerAuditFiles:
                     description: >-
-                      Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods get an empty directory
-                      for each, because a server that can open none of the devices in its data cannot lead.
+                      Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods get
+                      an empty directory for each, because a server that can open none of the devices in its data
+                      cannot lead.
                     type: array
                     items:
                       description: One file, for example /vault/audit/audit.log.
@@ -1526,8 +1466,8 @@ spec:
                     maxItems: 16
                     x-kubernetes-validations:
                     - rule: >-
-                        self.all(p, (has(p.image) && p.image != '') || (has(p.command) && p.command != ''))
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                        self.all(p, (has(p.image) && p.image != '') || (has(p.command) && p.command != '')) || (oldSelf.hasValue()
+                        && self == oldSelf.value())
                       optionalOldSelf: true
                       message: each plugin needs image or command to say where its binary is
                     items:
@@ -1553,8 +1493,7 @@ spec:
                           maxLength: 1024
                         command:
                           description: >-
-                            File of a binary that is already in the plugin directory of the image, for example
-                            openbao-plugin-secrets-example.
+                            File of a binary that is already in the plugin directory of the image, for example openbao-plugin-secrets-example.
                           type: string
                           maxLength: 4096
                         version:
@@ -1573,16 +1512,15 @@ spec:
                           maxLength: 253
                         sha256sum:
                           description: >-
-                            SHA-256 of the binary as 64 hexadecimal digits, for example
-                            0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef; needed before OpenBao 2.7,
-                            and to download an image without a digest.
+                            SHA-256 of the binary as 64 hexadecimal digits, for example 0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef;
+                            needed before OpenBao 2.7, and to download an image without a digest.
                           type: string
                           pattern: ^[0-9a-fA-F]{64}$
                           minLength: 64
                           maxLength: 64
                         args:
-                          description: >-
-                            Arguments of the plugin process; of no effect for a plugin that is registered by hand.
+                          description: Arguments of the plugin process; of no effect for a plugin that is registered
+                            by hand.
                           type: array
                           items:
                             description: One argument.
@@ -1633,12 +1571,13 @@ spec:
                               description: Name of an entry of resourceClaims of the pod.
                               type: string
                             request:
-                              description: Request inside the claim that this container uses; absent means all of it.
+                              description: Request inside the claim that this container uses; absent means all of
+                                it.
                               type: string
                   jobResources:
                     description: >-
-                      Requests and limits of the short-lived pods: backups, restores, upgrades and hooks. Each
-                      amount replaces the operator's own. Set it where a LimitRange refuses those.
+                      Requests and limits of the short-lived pods: backups, restores, upgrades and hooks. Each amount
+                      replaces the operator's own. Set it where a LimitRange refuses those.
                     type: object
                     properties:
                       requests:
@@ -1661,17 +1600,15 @@ spec:
                     description: Init container of the pods.
                     type: object
                     x-kubernetes-validations:
-                    - rule: >-
-                        !has(self.enabled) || self.enabled
-                        || (oldSelf.hasValue() && self == oldSelf.value())
+                    - rule: '!has(self.enabled) || self.enabled || (oldSelf.hasValue() && self == oldSelf.value())'
                       optionalOldSelf: true
-                      message: >-
-                        cannot be false: pods without the init container have no configuration; remove the field
+                      message: 'cannot be false: pods without the init container have no configuration; remove the
+                        field'
                       fieldPath: .enabled
                     properties:
                       enabled:
-                        description: >-
-                          Must stay true: the init container puts the configuration and the probe into the pod.
+                        description: 'Must stay true: the init container puts the configuration and the probe into
+                          the pod.'
                         type: boolean
                         default: true
                       image:
@@ -1695,25 +1632,25 @@ spec:
                           default: ''
               targetLifecycle:
                 description: >-
-                  What becomes of the new cluster: Retain keeps it, Disposable deletes it after the restore was
-                  confirmed; needed with clusterTemplate.
+                  What becomes of the new cluster: Retain keeps it, Disposable deletes it after the restore was confirmed;
+                  needed with clusterTemplate.
                 type: string
                 enum: [Retain, Disposable]
               isolation:
                 description: >-
-                  A restored copy revokes leases and rotates passwords of the original if it can reach their
-                  systems. So a Disposable cluster gets no snapshot until its pod has shown that it is isolated.
+                  A restored copy revokes leases and rotates passwords of the original if it can reach their systems.
+                  So a Disposable cluster gets no snapshot until its pod has shown that it is isolated.
                 type: object
                 properties:
                   acceptRisk:
                     description: >-
-                      true restores without that proof. The copy may then drop database users and change
-                      passwords that the original still uses.
+                      true restores without that proof. The copy may then drop database users and change passwords
+                      that the original still uses.
                     type: boolean
                   kmsCIDRs:
                     description: >-
-                      Networks that the copy may reach where its seal would open a port to every address, for
-                      example 10.0.8.0/28 for a private KMS endpoint. Such a seal needs them.
+                      Networks that the copy may reach where its seal would open a port to every address, for example
+                      10.0.8.0/28 for a private KMS endpoint. Such a seal needs them.
                     type: array
                     maxItems: 64
                     items:
@@ -1722,8 +1659,8 @@ spec:
                       maxLength: 43
               scratchVolume:
                 description: >-
-                  The Job keeps the snapshot on a PVC of the size that it needs, which is deleted with its
-                  pod; absent uses the node's ephemeral storage.
+                  The Job keeps the snapshot on a PVC of the size that it needs, which is deleted with its pod; absent
+                  uses the node's ephemeral storage.
                 type: object
                 properties:
                   storageClassName:
@@ -1739,7 +1676,6 @@ spec:
           status:
             description: What the operator observed and decided.
             type: object
-            # Before the operator has looked, tools that wait would take a restore without a status for a finished one.
             default:
               phase: Pending
               conditions:
@@ -1747,7 +1683,7 @@ spec:
                 status: Unknown
                 reason: Pending
                 message: The operator has not looked at the restore yet.
-                lastTransitionTime: "1970-01-01T00:00:00Z"
+                lastTransitionTime: '1970-01-01T00:00:00Z'
             properties:
               phase:
                 description: >-

@@ -70,8 +70,8 @@ spec:
                 type: object
                 properties:
                   hard:
-                    description: >-
-                      Limit of each resource or object count, for example pods: "50" or requests.cpu: "20".
+                    description: 'Limit of each resource or object count, for example pods: "50" or requests.cpu:
+                      "20".'
                     type: object
                     additionalProperties:
                       description: Limit.

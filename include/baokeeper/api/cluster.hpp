@@ -4,6 +4,7 @@
 // of the fields are those of openbao.org/v1alpha1.
 #pragma once
 
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/result.hpp"
 #include "baokeeper/kube/object.hpp"
 

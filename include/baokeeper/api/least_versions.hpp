@@ -18,8 +18,8 @@ inline constexpr std::string_view kShortPluginEntriesSince = "2.7.0";
 inline constexpr std::string_view kRegistersByDefaultSince = "2.7.0";
 
 struct LeastVersion {
-  std::string_view path;   // below spec; "[]" stands for each element of a list
-  std::string_view value;  // only this one needs the version; "" for any
+  const schema::Field& field;  // its path starts at spec
+  std::string_view value;      // only this one needs the version; "" for any
   std::string_view since;
   std::string_view otherwise;  // what an earlier server does with it: "ignores it"
   /// That does harm, so the field cannot come in the same edit as the version that has it: servers

@@ -25,18 +25,18 @@ inline constexpr std::string_view kMovedToSecret = "(in a Secret)";
 /// One member of the block in spec.
 struct SealSetting {
   enum Kind {
-    Text,
-    Flag,
-    Integer,
-    Tree,
+    Plain,
     Secret,  // the operator moves it to a Secret; `key` is the key there
   };
   /// Instead of a key: used, but not in the configuration.
   static constexpr std::string_view kElsewhere = "-";
 
-  std::string_view member;
-  std::string_view key;  // in the server's configuration; "" where no server knows it
-  Kind kind = Text;
+  const schema::Field& field;  // relative to the block
+  std::string_view key;        // in the server's configuration; "" where no server knows it
+  Kind kind = Plain;
+
+  /// Its value in `block`, or "" where that is not a string.
+  std::string_view text_in(const Object& block) const;
 };
 
 /// One key of the Secret with credentials, and how the server gets it.
@@ -60,8 +60,8 @@ struct SealPeer {
 };
 
 struct SealKind {
-  std::string_view type;   // spec.unseal.type
-  std::string_view block;  // member of spec.unseal
+  std::string_view type;       // spec.unseal.type
+  const schema::Block& block;  // relative to spec.unseal
   std::span<const SealSetting> settings;
   std::span<const SealCredential> credentials;
   /// Of the plugin that the servers need from `plugin_since` on; "" where they never need one.
@@ -77,6 +77,8 @@ std::span<const SealKind* const> seal_kinds();
 
 /// Of `cluster`; type static where spec says nothing.
 const SealKind& seal_kind(const Cluster& cluster);
+/// The block of spec.unseal that has the settings of that seal.
+const Object& seal_block(const Cluster& cluster);
 bool has_static_seal(const Cluster& cluster);
 /// Names the stanza in the server's configuration, and the plugin: "awskms".
 std::string seal_name(const Cluster& cluster);

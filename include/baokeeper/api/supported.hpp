@@ -1,7 +1,6 @@
 // A field that the schema accepts works, or the object is refused with a message that names the
-// field: this is where the refusals come from. Which fields work in this release is a table
-// (src/api/validation/fields.cpp), a row per path; rules between fields are in
-// src/api/validation/field_rules.cpp.
+// field: this is where the refusals come from. Types come from config/schema. The rules for
+// single fields and between fields are in src/api/validation.
 #pragma once
 
 #include "baokeeper/api/cluster.hpp"
@@ -22,6 +21,7 @@ struct FieldProblem {
   std::string path;     // "spec.upgrade.strategy", "spec.plugins[2].sha256sum", "metadata.name"
   std::string reason;   // CamelCase, fit for a condition
   std::string message;  // a sentence that says what to change; never holds a field's secret value
+  bool unknown_field = false;  // the schema of this release does not have it
 
   bool operator==(const FieldProblem&) const = default;
 };

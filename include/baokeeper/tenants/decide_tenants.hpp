@@ -3,6 +3,7 @@
 // tenants.hpp looks and acts.
 #pragma once
 
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/result.hpp"
 #include "baokeeper/kube/object.hpp"
 #include "baokeeper/kube/resource.hpp"
@@ -52,8 +53,8 @@ TenantVerdict refused_tenant(const kube::Object& tenant, std::string_view what, 
 struct TenantPart {
   kube::Resource resource;
   std::string_view name;
-  std::string_view field;     // of the tenant's spec
-  std::string_view standard;  // its spec in JSON, where the tenant lacks that field
+  const schema::Block* field;  // of the tenant's spec
+  std::string_view standard;   // its spec in JSON, where the tenant lacks that field
 };
 
 /// In the order in which they are made: a quota refuses pods that the LimitRange has not filled in.

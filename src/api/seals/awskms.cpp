@@ -8,12 +8,12 @@ namespace {
 using enum SealSetting::Kind;
 
 constexpr SealSetting kAwsKmsSettings[] = {
-    {"region", "region"},
-    {"kmsKeyID", "kms_key_id"},
-    {"endpoint", "endpoint"},
-    {"accessKey", "AWS_ACCESS_KEY_ID", Secret},
-    {"secretKey", "AWS_SECRET_ACCESS_KEY", Secret},
-    {"sessionToken", "AWS_SESSION_TOKEN", Secret},
+    {schema::kAwsSeal.region, "region"},
+    {schema::kAwsSeal.kmsKeyID, "kms_key_id"},
+    {schema::kAwsSeal.endpoint, "endpoint"},
+    {schema::kAwsSeal.accessKey, "AWS_ACCESS_KEY_ID", Secret},
+    {schema::kAwsSeal.secretKey, "AWS_SECRET_ACCESS_KEY", Secret},
+    {schema::kAwsSeal.sessionToken, "AWS_SESSION_TOKEN", Secret},
 };
 
 constexpr SealCredential kAwsKmsCredentials[] = {
@@ -24,7 +24,7 @@ constexpr SealCredential kAwsKmsCredentials[] = {
 
 std::vector<SealPeer> aws_peers(const Cluster& cluster, const Object& unseal) {
   std::vector<SealPeer> peers{{}};
-  const bool has_role = kube::object_at(cluster.spec, {"serviceAccount", "annotations"})
+  const bool has_role = object_at(cluster.spec, schema::kSpec.serviceAccount.annotations)
                             .contains("eks.amazonaws.com/role-arn");
   if (uses_identity(unseal) && !has_role) {
     peers.push_back({"169.254.170.23/32", 80});  // the agent of EKS Pod Identity
@@ -37,7 +37,7 @@ std::vector<SealPeer> aws_peers(const Cluster& cluster, const Object& unseal) {
 }  // namespace
 
 const SealKind kAwsKms{.type = "awskms",
-                       .block = "awskms",
+                       .block = schema::kUnseal.awskms,
                        .settings = kAwsKmsSettings,
                        .credentials = kAwsKmsCredentials,
                        .plugin_image = "ghcr.io/openbao/openbao-plugin-kms-aws",

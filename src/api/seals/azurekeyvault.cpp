@@ -9,15 +9,15 @@ namespace {
 using enum SealSetting::Kind;
 
 constexpr SealSetting kAzureSettings[] = {
-    {"vaultName", "vault_name"},
-    {"keyName", "key_name"},
-    {"tenantID", "tenant_id"},
-    {"clientID", "client_id"},
-    {"clientSecret", "AZURE_CLIENT_SECRET", Secret},
-    {"environment", "environment"},
-    {"resource", "resource"},
-    {"authMethod", "auth_method"},
-    {"workloadIdentity", SealSetting::kElsewhere, Tree},
+    {schema::kAzureSeal.vaultName, "vault_name"},
+    {schema::kAzureSeal.keyName, "key_name"},
+    {schema::kAzureSeal.tenantID, "tenant_id"},
+    {schema::kAzureSeal.clientID, "client_id"},
+    {schema::kAzureSeal.clientSecret, "AZURE_CLIENT_SECRET", Secret},
+    {schema::kAzureSeal.environment, "environment"},
+    {schema::kAzureSeal.resource, "resource"},
+    {schema::kAzureSeal.authMethod, "auth_method"},
+    {schema::kAzureSeal.workloadIdentity, SealSetting::kElsewhere},
 };
 
 constexpr SealCredential kAzureCredentials[] = {
@@ -29,7 +29,7 @@ constexpr SealCredential kAzureCredentials[] = {
 };
 
 bool has_workload_identity(const Object& unseal) {
-  return kube::text_at(unseal, {"azureKeyVault", "authMethod"}) == "workload_identity";
+  return text_at(unseal, schema::kUnseal.azureKeyVault.authMethod) == "workload_identity";
 }
 
 std::vector<SealPeer> azure_peers(const Cluster&, const Object& unseal) {
@@ -41,9 +41,9 @@ std::vector<SealPeer> azure_peers(const Cluster&, const Object& unseal) {
 }
 
 void check_azure(const Cluster& cluster, Problems& problems) {
-  const auto& unseal = kube::object_at(cluster.spec, {"unseal"});
+  const auto& unseal = object_at(cluster.spec, schema::kSpec.unseal);
   const bool names_client =
-      !kube::text_at(unseal, {"azureKeyVault", "workloadIdentity", "clientID"}).empty();
+      !text_at(unseal, schema::kUnseal.azureKeyVault.workloadIdentity.clientID).empty();
   if (names_client && !has_workload_identity(unseal)) {
     invalid(problems,
             "spec.unseal.azureKeyVault.authMethod",
@@ -55,7 +55,7 @@ void check_azure(const Cluster& cluster, Problems& problems) {
 }  // namespace
 
 const SealKind kAzureKeyVault{.type = "azurekeyvault",
-                              .block = "azureKeyVault",
+                              .block = schema::kUnseal.azureKeyVault,
                               .settings = kAzureSettings,
                               .credentials = kAzureCredentials,
                               .plugin_image = "ghcr.io/openbao/openbao-plugin-kms-azure",

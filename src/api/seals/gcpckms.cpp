@@ -8,11 +8,11 @@ namespace {
 constexpr int kGkePort = 988;  // where GKE's own metadata server listens behind the redirection
 
 constexpr SealSetting kGoogleSettings[] = {
-    {"project", "project"},
-    {"region", "region"},
-    {"keyRing", "key_ring"},
-    {"cryptoKey", "crypto_key"},
-    {"credentials", "credentials"},
+    {schema::kGcpSeal.project, "project"},
+    {schema::kGcpSeal.region, "region"},
+    {schema::kGcpSeal.keyRing, "key_ring"},
+    {schema::kGcpSeal.cryptoKey, "crypto_key"},
+    {schema::kGcpSeal.credentials, "credentials"},
 };
 
 constexpr SealCredential kGoogleCredentials[] = {
@@ -31,7 +31,7 @@ std::vector<SealPeer> google_peers(const Cluster&, const Object& unseal) {
 }  // namespace
 
 const SealKind kGcpCloudKms{.type = "gcpckms",
-                            .block = "gcpCloudKMS",
+                            .block = schema::kUnseal.gcpCloudKMS,
                             .settings = kGoogleSettings,
                             .credentials = kGoogleCredentials,
                             .plugin_image = "ghcr.io/openbao/openbao-plugin-kms-gcp",

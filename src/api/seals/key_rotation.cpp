@@ -46,10 +46,11 @@ std::optional<PreviousKey> previous_key(const Cluster& cluster) {
   if (!has_static_seal(cluster) || needs_both_keys(key_rotation(cluster.status))) {
     return std::nullopt;
   }
-  const auto& seal = kube::object_at(cluster.spec, {"unseal", "static"});
-  const auto secret = kube::text_at(seal, {"previousKeySecretRef", "name"});
+  const auto& seal = object_at(cluster.spec, schema::kSpec.unseal.static_);
+  const auto secret = text_at(seal, schema::kStaticSeal.previousKeySecretRef.name);
   if (!secret.empty()) {
-    return PreviousKey{std::string(secret), std::string(kube::text_at(seal, {"previousKeyID"}))};
+    return PreviousKey{std::string(secret),
+                       std::string(text_at(seal, schema::kStaticSeal.previousKeyID))};
   }
   const auto known = kube::text_at(cluster.status, {"workload", "previousKeyID"});
   return known.empty()
@@ -58,7 +59,7 @@ std::optional<PreviousKey> previous_key(const Cluster& cluster) {
 }
 
 std::string wanted_key_id(const Cluster& cluster) {
-  const auto wanted = kube::text_at(cluster.spec, {"unseal", "static", "currentKeyID"});
+  const auto wanted = text_at(cluster.spec, schema::kSpec.unseal.static_.currentKeyID);
   return has_static_seal(cluster) && wanted != kNameOfOld ? std::string(wanted) : std::string();
 }
 

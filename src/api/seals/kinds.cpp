@@ -22,43 +22,50 @@ constexpr const SealKind* kKinds[] = {&seals::kStatic,
 /// Azure's workload identity: the only one that has to be named on both the pod and its account.
 std::string_view azure_workload_client(const Cluster& cluster) {
   return &seal_kind(cluster) == &seals::kAzureKeyVault
-             ? kube::text_at(cluster.spec,
-                             {"unseal", "azureKeyVault", "workloadIdentity", "clientID"})
+             ? text_at(cluster.spec, schema::kSpec.unseal.azureKeyVault.workloadIdentity.clientID)
              : std::string_view{};
 }
 
 }  // namespace
 
+std::string_view SealSetting::text_in(const Object& block) const {
+  return kube::text_at(block, {name_of(field)});
+}
+
 std::span<const SealKind* const> seal_kinds() { return kKinds; }
 
 const SealKind& seal_kind(const Cluster& cluster) {
-  const auto type = kube::text_at(cluster.spec, {"unseal", "type"});
+  const auto type = text_at(cluster.spec, schema::kSpec.unseal.type);
   const auto found = std::find_if(std::begin(kKinds), std::end(kKinds), [type](const auto* kind) {
     return kind->type == type;
   });
   return found == std::end(kKinds) ? seals::kStatic : **found;
 }
 
+const Object& seal_block(const Cluster& cluster) {
+  return object_at(object_at(cluster.spec, schema::kSpec.unseal), seal_kind(cluster).block);
+}
+
 bool has_static_seal(const Cluster& cluster) { return &seal_kind(cluster) == &seals::kStatic; }
 
 bool brings_seal_key(const Cluster& cluster) {
   return has_static_seal(cluster) &&
-         !kube::text_at(cluster.spec, {"unseal", "credentialsSecretRef", "name"}).empty();
+         !text_at(cluster.spec, schema::kSpec.unseal.credentialsSecretRef.name).empty();
 }
 
 std::string seal_name(const Cluster& cluster) {
   const SealKind& kind = seal_kind(cluster);
   return std::string(&kind == &seals::kPlugin
-                         ? kube::text_at(cluster.spec, {"unseal", "kms", "pluginName"})
+                         ? text_at(cluster.spec, schema::kSpec.unseal.kms.pluginName)
                          : kind.type);
 }
 
 const Object* seal_plugin(const Cluster& cluster) {
   const std::string name = seal_name(cluster);
-  for (const auto& element : kube::array_at(cluster.spec, {"plugins"})) {
+  for (const auto& element : array_at(cluster.spec, schema::kSpec.plugins)) {
     const auto* plugin = element.if_object();
-    if (plugin != nullptr && kube::text_at(*plugin, {"type"}) == "kms" &&
-        kube::text_at(*plugin, {"name"}) == name) {
+    if (plugin != nullptr && text_at(*plugin, schema::kPlugin.type) == "kms" &&
+        text_at(*plugin, schema::kPlugin.name) == name) {
       return plugin;
     }
   }
@@ -80,7 +87,7 @@ std::map<std::string, Sensitive<std::string>> written_credentials(const Cluster&
   const SealKind& kind = seal_kind(cluster);
   std::map<std::string, Sensitive<std::string>> written;
   for (const SealSetting& setting : kind.settings) {
-    const auto value = kube::text_at(cluster.spec, {"unseal", kind.block, setting.member});
+    const auto value = setting.text_in(seal_block(cluster));
     if (setting.kind == SealSetting::Secret && !value.empty()) {
       written.emplace(setting.key, std::string(value));
     }
@@ -90,11 +97,10 @@ std::map<std::string, Sensitive<std::string>> written_credentials(const Cluster&
 
 Object without_credentials(Object unseal) {
   for (const SealKind* kind : kKinds) {
-    auto* block = unseal.contains(kind->block) ? unseal[kind->block].if_object() : nullptr;
     for (const SealSetting& setting : kind->settings) {
-      if (block != nullptr && setting.kind == SealSetting::Secret &&
-          !kube::text_at(*block, {setting.member}).empty()) {
-        (*block)[setting.member] = kMovedToSecret;
+      if (setting.kind == SealSetting::Secret &&
+          !setting.text_in(object_at(unseal, kind->block)).empty()) {
+        put_at(make_at(unseal, kind->block), setting.field) = kMovedToSecret;
       }
     }
   }
@@ -105,7 +111,7 @@ std::string seal_secret_name(const Cluster& cluster) {
   if (has_static_seal(cluster)) {
     return {};
   }
-  const auto name = kube::text_at(cluster.spec, {"unseal", "credentialsSecretRef", "name"});
+  const auto name = text_at(cluster.spec, schema::kSpec.unseal.credentialsSecretRef.name);
   return name.empty() && !written_credentials(cluster).empty() ? seal_credentials_name(cluster)
                                                                : std::string(name);
 }

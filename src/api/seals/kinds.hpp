@@ -18,12 +18,9 @@ extern const SealKind kPlugin;
 /// Where clouds lend machines and pods an identity.
 inline constexpr std::string_view kMachineIdentity = "169.254.169.254/32";
 
-inline const Object& block_of(const Object& unseal, const SealKind& kind) {
-  return kube::object_at(unseal, {kind.block});
-}
 /// No Secret names credentials, so the identity of pod or machine counts.
 inline bool uses_identity(const Object& unseal) {
-  return kube::text_at(unseal, {"credentialsSecretRef", "name"}).empty();
+  return text_at(unseal, schema::kUnseal.credentialsSecretRef.name).empty();
 }
 
 }  // namespace baokeeper::api::seals

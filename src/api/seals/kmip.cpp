@@ -7,43 +7,41 @@
 namespace baokeeper::api::seals {
 namespace {
 
-using enum SealSetting::Kind;
-
 constexpr int kKmipPort = 5696;
 
 constexpr SealSetting kKmipSettings[] = {
-    {"endpoint", "endpoint"},
-    {"kmsKeyID", "kms_key_id"},
-    {"clientCert", "client_cert"},
-    {"clientKey", "client_key"},
-    {"caCert", "ca_cert"},
-    {"serverName", "server_name"},
-    {"timeout", "timeout", Integer},
-    {"encryptAlg", "encrypt_alg"},
-    {"tls12Ciphers", "tls12_ciphers"},
-    {"disabled", "", Flag},
-    {"address", ""},
-    {"certificate", ""},
-    {"key", ""},
-    {"tlsServerName", ""},
-    {"tlsSkipVerify", "", Flag},
+    {schema::kKmipSeal.endpoint, "endpoint"},
+    {schema::kKmipSeal.kmsKeyID, "kms_key_id"},
+    {schema::kKmipSeal.clientCert, "client_cert"},
+    {schema::kKmipSeal.clientKey, "client_key"},
+    {schema::kKmipSeal.caCert, "ca_cert"},
+    {schema::kKmipSeal.serverName, "server_name"},
+    {schema::kKmipSeal.timeout, "timeout"},
+    {schema::kKmipSeal.encryptAlg, "encrypt_alg"},
+    {schema::kKmipSeal.tls12Ciphers, "tls12_ciphers"},
+    {schema::kKmipSeal.disabled, ""},
+    {schema::kKmipSeal.address, ""},
+    {schema::kKmipSeal.certificate, ""},
+    {schema::kKmipSeal.key, ""},
+    {schema::kKmipSeal.tlsServerName, ""},
+    {schema::kKmipSeal.tlsSkipVerify, ""},
 };
 
 std::vector<SealPeer> kmip_peers(const Cluster&, const Object& unseal) {
-  const auto endpoint = kube::text_at(unseal, {"kmip", "endpoint"});
+  const auto endpoint = text_at(unseal, schema::kUnseal.kmip.endpoint);
   const auto colon = endpoint.rfind(':');
   const bool has_port = colon != std::string_view::npos;
   return {{std::string(endpoint.substr(0, colon)), has_port ? store_port(endpoint) : kKmipPort}};
 }
 
 void check_kmip(const Cluster& cluster, Problems& problems) {
-  const auto& block = kube::object_at(cluster.spec, {"unseal", "kmip"});
-  if (!kube::text_at(block, {"address"}).empty()) {
+  const auto& block = object_at(cluster.spec, schema::kSpec.unseal.kmip);
+  if (!text_at(block, schema::kKmipSeal.address).empty()) {
     invalid(problems,
             "spec.unseal.kmip.address",
             "names no key, so no server could start with it: use endpoint, kmsKeyID, clientCert "
             "and clientKey instead of address, certificate and key");
-  } else if (kube::text_at(block, {"endpoint"}).find(':') == std::string_view::npos) {
+  } else if (text_at(block, schema::kKmipSeal.endpoint).find(':') == std::string_view::npos) {
     invalid(problems, "spec.unseal.kmip.endpoint", "must be host:port, usually with port 5696");
   }
 }
@@ -51,7 +49,7 @@ void check_kmip(const Cluster& cluster, Problems& problems) {
 }  // namespace
 
 const SealKind kKmip{.type = "kmip",
-                     .block = "kmip",
+                     .block = schema::kUnseal.kmip,
                      .settings = kKmipSettings,
                      .peers = kmip_peers,
                      .check = check_kmip};

@@ -4,16 +4,14 @@
 namespace baokeeper::api::seals {
 namespace {
 
-using enum SealSetting::Kind;
-
 constexpr SealSetting kOciSettings[] = {
-    {"keyID", "key_id"},
-    {"cryptoEndpoint", "crypto_endpoint"},
-    {"managementEndpoint", "management_endpoint"},
-    {"authTypeAPIKey", "auth_type_api_key", Flag},
-    {"disabled", "", Flag},
-    {"authType", ""},
-    {"compartmentID", ""},
+    {schema::kOciSeal.keyID, "key_id"},
+    {schema::kOciSeal.cryptoEndpoint, "crypto_endpoint"},
+    {schema::kOciSeal.managementEndpoint, "management_endpoint"},
+    {schema::kOciSeal.authTypeAPIKey, "auth_type_api_key"},
+    {schema::kOciSeal.disabled, ""},
+    {schema::kOciSeal.authType, ""},
+    {schema::kOciSeal.compartmentID, ""},
 };
 
 constexpr SealCredential kOciCredentials[] = {
@@ -32,7 +30,7 @@ std::vector<SealPeer> oci_peers(const Cluster&, const Object& unseal) {
 
 // Later plugins than v0.1.1 take auth_type_api_key for its opposite.
 const SealKind kOciKms{.type = "ocikms",
-                       .block = "ocikms",
+                       .block = schema::kUnseal.ocikms,
                        .settings = kOciSettings,
                        .credentials = kOciCredentials,
                        .plugin_image = "ghcr.io/openbao/openbao-plugin-kms-oci",

@@ -8,20 +8,20 @@ namespace {
 using enum SealSetting::Kind;
 
 constexpr SealSetting kPkcs11Settings[] = {
-    {"lib", "lib"},
-    {"slot", "slot"},
-    {"tokenLabel", "token_label"},
-    {"pin", "BAO_HSM_PIN", Secret},
-    {"keyLabel", "key_label"},
-    {"keyID", "key_id"},
-    {"mechanism", "mechanism"},
-    {"rsaOAEPHash", "rsa_oaep_hash"},
-    {"disableSoftwareEncryption", "disable_software_encryption", Flag},
-    {"disabled", "", Flag},
-    {"hmacKeyLabel", ""},
-    {"generateKey", "", Flag},
-    {"rsaEncryptLocal", "", Flag},
-    {"runtime", SealSetting::kElsewhere, Tree},
+    {schema::kPkcs11Seal.lib, "lib"},
+    {schema::kPkcs11Seal.slot, "slot"},
+    {schema::kPkcs11Seal.tokenLabel, "token_label"},
+    {schema::kPkcs11Seal.pin, "BAO_HSM_PIN", Secret},
+    {schema::kPkcs11Seal.keyLabel, "key_label"},
+    {schema::kPkcs11Seal.keyID, "key_id"},
+    {schema::kPkcs11Seal.mechanism, "mechanism"},
+    {schema::kPkcs11Seal.rsaOAEPHash, "rsa_oaep_hash"},
+    {schema::kPkcs11Seal.disableSoftwareEncryption, "disable_software_encryption"},
+    {schema::kPkcs11Seal.disabled, ""},
+    {schema::kPkcs11Seal.hmacKeyLabel, ""},
+    {schema::kPkcs11Seal.generateKey, ""},
+    {schema::kPkcs11Seal.rsaEncryptLocal, ""},
+    {schema::kPkcs11Seal.runtime, SealSetting::kElsewhere},
 };
 
 constexpr SealCredential kPkcs11Credentials[] = {
@@ -31,7 +31,7 @@ constexpr SealCredential kPkcs11Credentials[] = {
 }  // namespace
 
 const SealKind kPkcs11{.type = "pkcs11",
-                       .block = "pkcs11",
+                       .block = schema::kUnseal.pkcs11,
                        .settings = kPkcs11Settings,
                        .credentials = kPkcs11Credentials,
                        .plugin_image = "ghcr.io/openbao/openbao-plugin-kms-pkcs11",

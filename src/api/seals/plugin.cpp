@@ -6,11 +6,9 @@
 namespace baokeeper::api::seals {
 namespace {
 
-using enum SealSetting::Kind;
-
 constexpr SealSetting kPluginSettings[] = {
-    {"pluginName", SealSetting::kElsewhere},
-    {"config", SealSetting::kElsewhere, Tree},
+    {schema::kPluginSeal.pluginName, SealSetting::kElsewhere},
+    {schema::kPluginSeal.config, SealSetting::kElsewhere},
 };
 
 std::vector<SealPeer> plugin_peers(const Cluster&, const Object&) { return {{}}; }
@@ -18,7 +16,7 @@ std::vector<SealPeer> plugin_peers(const Cluster&, const Object&) { return {{}};
 }  // namespace
 
 const SealKind kPlugin{.type = "kms",
-                       .block = "kms",
+                       .block = schema::kUnseal.kms,
                        .settings = kPluginSettings,
                        .plugin_since = kKmsPluginsSince,
                        .peers = plugin_peers};

@@ -45,9 +45,9 @@ Object to_json(const SealChange& change) {
 Cluster with_seal(const Cluster& cluster, const Object& unseal) {
   Cluster other = cluster;
   if (unseal.empty()) {
-    other.spec.erase("unseal");
+    erase_at(other.spec, schema::kSpec.unseal);
   } else {
-    other.spec["unseal"] = unseal;
+    put_at(other.spec, schema::kSpec.unseal) = unseal;
   }
   return other;
 }

@@ -33,11 +33,12 @@ std::string location_setting(const Cluster& cluster, std::string_view key) {
     return {};
   }
   const SealKind& kind = seal_kind(cluster);
-  const auto& block = kube::object_at(cluster.spec, {"unseal", kind.block});
+  const auto& block = seal_block(cluster);
   const auto setting = std::ranges::find(kind.settings, key, &SealSetting::key);
-  const std::string_view value = setting == kind.settings.end()
-                                     ? kube::text_at(block, {"config", key})
-                                     : kube::text_at(block, {setting->member});
+  const std::string_view value =
+      setting == kind.settings.end()
+          ? kube::text_at(object_at(block, schema::kPluginSeal.config), {key})
+          : setting->text_in(block);
   return std::string(value.substr(0, value.find_last_not_of('/') + 1));
 }
 

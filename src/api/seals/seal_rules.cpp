@@ -11,21 +11,6 @@
 namespace baokeeper::api {
 namespace {
 
-Shape shape_of(SealSetting::Kind kind) {
-  switch (kind) {
-    case SealSetting::Text:
-    case SealSetting::Secret:
-      return Shape::Text;
-    case SealSetting::Flag:
-      return Shape::Flag;
-    case SealSetting::Integer:
-      return Shape::Integer;
-    case SealSetting::Tree:
-      return Shape::Tree;
-  }
-  return Shape::Text;
-}
-
 constexpr std::string_view kOwnSecrets[] = {"-unseal-key",
                                             "-unseal-key-copy",
                                             "-unseal-key-next",
@@ -44,24 +29,24 @@ bool is_operators_own(std::string_view secret) {
 }
 
 void check_blocks(const Cluster& cluster, const SealKind& kind, Problems& problems) {
-  const auto& unseal = kube::object_at(cluster.spec, {"unseal"});
+  const auto& unseal = object_at(cluster.spec, schema::kSpec.unseal);
   for (const SealKind* other : seal_kinds()) {
-    if (other != &kind && kube::at(unseal, {other->block}).is_object()) {
+    if (other != &kind && at(unseal, other->block).is_object()) {
       invalid(problems,
-              fmt::format("spec.unseal.{}", other->block),
+              fmt::format("spec.unseal.{}", name_of(other->block)),
               fmt::format("belongs to type {}; remove it or change spec.unseal.type", other->type));
     }
   }
-  if (!has_static_seal(cluster) && !kube::at(unseal, {kind.block}).is_object()) {
+  if (!has_static_seal(cluster) && !at(unseal, kind.block).is_object()) {
     invalid(problems,
-            fmt::format("spec.unseal.{}", kind.block),
+            fmt::format("spec.unseal.{}", name_of(kind.block)),
             fmt::format("is needed for type {}", kind.type));
   }
 }
 
 void check_credentials(const Cluster& cluster, Problems& problems) {
   const std::string path = "spec.unseal.credentialsSecretRef";
-  const auto name = kube::text_at(cluster.spec, {"unseal", "credentialsSecretRef", "name"});
+  const auto name = text_at(cluster.spec, schema::kSpec.unseal.credentialsSecretRef.name);
   if (!name.empty() && !written_credentials(cluster).empty()) {
     invalid(problems,
             path,
@@ -76,7 +61,7 @@ void check_credentials(const Cluster& cluster, Problems& problems) {
 
 void check_previous_key(const Cluster& cluster, Problems& problems) {
   if (is_operators_own(
-          kube::text_at(cluster.spec, {"unseal", "static", "previousKeySecretRef", "name"}))) {
+          text_at(cluster.spec, schema::kSpec.unseal.static_.previousKeySecretRef.name))) {
     invalid(problems,
             "spec.unseal.static.previousKeySecretRef.name",
             "must not name a Secret in which the operator keeps keys or tokens; copy the key into "
@@ -113,23 +98,8 @@ void check_plugin(const Cluster& cluster, const SealKind& kind, Problems& proble
 
 }  // namespace
 
-void add_seals(std::vector<FieldRow>& rows, std::deque<std::string>& texts) {
-  for (const SealKind* kind : seal_kinds()) {
-    if (kind->settings.empty()) {
-      continue;  // type static has rows of its own
-    }
-    const auto& block = texts.emplace_back(fmt::format("unseal.{}", kind->block));
-    rows.push_back({.path = block, .shape = Shape::Object});
-    for (const SealSetting& setting : kind->settings) {
-      const FieldRow row{.path = texts.emplace_back(fmt::format("{}.{}", block, setting.member)),
-                         .shape = shape_of(setting.kind)};
-      rows.push_back(row);
-    }
-  }
-}
-
 void check_seal(const Cluster& cluster, Problems& problems) {
-  const auto type = kube::text_at(cluster.spec, {"unseal", "type"});
+  const auto type = text_at(cluster.spec, schema::kSpec.unseal.type);
   const SealKind& kind = seal_kind(cluster);
   if (!type.empty() && type != kind.type) {
     std::string types;
@@ -151,7 +121,7 @@ void check_seal(const Cluster& cluster, Problems& problems) {
 void notice_seal(const Cluster& cluster, Problems& notices) {
   const SealKind& kind = seal_kind(cluster);
   if (!written_credentials(cluster).empty()) {
-    const std::string path = fmt::format("spec.unseal.{}", kind.block);
+    const std::string path = fmt::format("spec.unseal.{}", name_of(kind.block));
     notices.push_back({path,
                        "SecretInSpec",
                        fmt::format("{0} has secrets, which everybody sees who may read the "
@@ -161,10 +131,11 @@ void notice_seal(const Cluster& cluster, Problems& notices) {
                                    path,
                                    seal_credentials_name(cluster))});
   }
-  const auto& block = kube::object_at(cluster.spec, {"unseal", kind.block});
+  const auto& block = seal_block(cluster);
   for (const SealSetting& setting : kind.settings) {
-    if (setting.key.empty() && block.contains(setting.member)) {
-      const std::string path = fmt::format("spec.unseal.{}.{}", kind.block, setting.member);
+    if (setting.key.empty() && block.contains(name_of(setting.field))) {
+      const std::string path =
+          fmt::format("spec.unseal.{}.{}", name_of(kind.block), name_of(setting.field));
       notices.push_back(
           {path,
            "SettingWithoutEffect",

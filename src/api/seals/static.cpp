@@ -8,21 +8,21 @@ namespace baokeeper::api::seals {
 namespace {
 
 void check_static(const Cluster& cluster, Problems& problems) {
-  const auto& seal = kube::object_at(cluster.spec, {"unseal", "static"});
-  const auto secret = kube::text_at(seal, {"previousKeySecretRef", "name"});
-  const auto key_id = kube::text_at(seal, {"previousKeyID"});
+  const auto& seal = object_at(cluster.spec, schema::kSpec.unseal.static_);
+  const auto secret = text_at(seal, schema::kStaticSeal.previousKeySecretRef.name);
+  const auto key_id = text_at(seal, schema::kStaticSeal.previousKeyID);
   if (secret.empty() != key_id.empty()) {
     invalid(problems,
             secret.empty() ? "spec.unseal.static.previousKeySecretRef"
                            : "spec.unseal.static.previousKeyID",
             "is needed too: the servers know an earlier key by its Secret and its name together");
-  } else if (!key_id.empty() && key_id == kube::text_at(seal, {"currentKeyID"})) {
+  } else if (!key_id.empty() && key_id == text_at(seal, schema::kStaticSeal.currentKeyID)) {
     invalid(problems, "spec.unseal.static.previousKeyID", "must differ from currentKeyID");
   }
 }
 
 }  // namespace
 
-const SealKind kStatic{.type = "static", .block = "static", .check = check_static};
+const SealKind kStatic{.type = "static", .block = schema::kUnseal.static_, .check = check_static};
 
 }  // namespace baokeeper::api::seals

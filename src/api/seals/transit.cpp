@@ -10,17 +10,17 @@ namespace {
 using enum SealSetting::Kind;
 
 constexpr SealSetting kTransitSettings[] = {
-    {"address", "address"},
-    {"keyName", "key_name"},
-    {"mountPath", "mount_path"},
-    {"namespace", "namespace"},
-    {"token", "token", Secret},
-    {"disableRenewal", "disable_renewal", Flag},
-    {"tlsCACert", "tls_ca_cert"},
-    {"tlsClientCert", "tls_client_cert"},
-    {"tlsClientKey", "tls_client_key"},
-    {"tlsServerName", "tls_server_name"},
-    {"tlsSkipVerify", "tls_skip_verify", Flag},
+    {schema::kTransitSeal.address, "address"},
+    {schema::kTransitSeal.keyName, "key_name"},
+    {schema::kTransitSeal.mountPath, "mount_path"},
+    {schema::kTransitSeal.namespace_, "namespace"},
+    {schema::kTransitSeal.token, "token", Secret},
+    {schema::kTransitSeal.disableRenewal, "disable_renewal"},
+    {schema::kTransitSeal.tlsCACert, "tls_ca_cert"},
+    {schema::kTransitSeal.tlsClientCert, "tls_client_cert"},
+    {schema::kTransitSeal.tlsClientKey, "tls_client_key"},
+    {schema::kTransitSeal.tlsServerName, "tls_server_name"},
+    {schema::kTransitSeal.tlsSkipVerify, "tls_skip_verify"},
 };
 
 /// The server takes a CA that is not there for a fault, so it is named only where the Secret has
@@ -41,12 +41,12 @@ std::string host_of(std::string_view url) {
 }
 
 std::vector<SealPeer> transit_peers(const Cluster&, const Object& unseal) {
-  const auto address = kube::text_at(unseal, {"transit", "address"});
+  const auto address = text_at(unseal, schema::kUnseal.transit.address);
   return {{host_of(address), store_port(address)}};
 }
 
 void check_transit(const Cluster& cluster, Problems& problems) {
-  const auto address = kube::text_at(cluster.spec, {"unseal", "transit", "address"});
+  const auto address = text_at(cluster.spec, schema::kSpec.unseal.transit.address);
   if (!address.starts_with("https://") && !address.starts_with("http://")) {
     invalid(problems, "spec.unseal.transit.address", "must begin with https:// or http://");
   }
@@ -56,7 +56,7 @@ void check_transit(const Cluster& cluster, Problems& problems) {
             "must name a Secret whose key token holds a token of the other OpenBao");
   }
   if (cluster.profile() == Profile::Hardened &&
-      kube::flag_at(cluster.spec, {"unseal", "transit", "tlsSkipVerify"})) {
+      flag_at(cluster.spec, schema::kSpec.unseal.transit.tlsSkipVerify)) {
     invalid(problems, "spec.unseal.transit.tlsSkipVerify", "must be false for profile Hardened");
   }
 }
@@ -64,7 +64,7 @@ void check_transit(const Cluster& cluster, Problems& problems) {
 }  // namespace
 
 const SealKind kTransit{.type = "transit",
-                        .block = "transit",
+                        .block = schema::kUnseal.transit,
                         .settings = kTransitSettings,
                         .credentials = kTransitCredentials,
                         .peers = transit_peers,

@@ -14,18 +14,18 @@ constexpr std::string_view kCredentials = "/etc/bao/seal-creds/";
 
 /// What ends TLS in front of the servers hides from them who asks for which name.
 void check_acme_edge(const Cluster& cluster, Problems& problems) {
-  const auto& annotations = kube::object_at(cluster.spec, {"ingress", "annotations"});
+  const auto& annotations = object_at(cluster.spec, schema::kSpec.ingress.annotations);
   const bool passes = std::any_of(annotations.begin(), annotations.end(), [](const auto& entry) {
     return std::string_view(entry.key()).ends_with("ssl-passthrough");
   });
-  if (kube::flag_at(cluster.spec, {"ingress", "enabled"}, false) && !passes) {
+  if (flag_at(cluster.spec, schema::kSpec.ingress.enabled, false) && !passes) {
     invalid(problems,
             "spec.ingress",
             "must hand TLS through with tls.mode ACME: set your controller's annotation for "
             "ssl-passthrough in spec.ingress.annotations, or use spec.gateway with tlsPassthrough");
   }
-  if (kube::flag_at(cluster.spec, {"gateway", "enabled"}, false) &&
-      !kube::flag_at(cluster.spec, {"gateway", "tlsPassthrough"}, false)) {
+  if (flag_at(cluster.spec, schema::kSpec.gateway.enabled, false) &&
+      !flag_at(cluster.spec, schema::kSpec.gateway.tlsPassthrough, false)) {
     invalid(problems, "spec.gateway.tlsPassthrough", "must be true with tls.mode ACME");
   }
 }
@@ -36,29 +36,29 @@ std::optional<Acme> acme(const Cluster& cluster) {
   if (!cluster.tls_enabled() || cluster.tls_mode() != TlsMode::Acme) {
     return std::nullopt;
   }
-  const auto& wanted = kube::object_at(cluster.spec, {"tls", "acme"});
-  const auto text = [&wanted](std::initializer_list<std::string_view> path) {
-    return std::string(kube::text_at(wanted, path));
+  const auto& wanted = object_at(cluster.spec, schema::kSpec.tls.acme);
+  const auto text = [&wanted](const schema::Text& field) {
+    return std::string(text_at(wanted, field));
   };
   Acme made;
-  made.directory = text({"directoryURL"});
-  made.email = text({"email"});
-  made.ca_secret = text({"caSecretRef", "name"});
-  made.ca_file = kube::text_at(cluster.spec, {"configuration", "acmeCARoot"});
-  for (const auto& domain : kube::array_at(wanted, {"domains"})) {
+  made.directory = text(schema::kAcme.directoryURL);
+  made.email = text(schema::kAcme.email);
+  made.ca_secret = text(schema::kAcme.caSecretRef.name);
+  made.ca_file = text_at(cluster.spec, schema::kSpec.configuration.acmeCARoot);
+  for (const auto& domain : array_at(wanted, schema::kAcme.domains)) {
     if (domain.is_string()) {
       made.domains.emplace_back(domain.get_string());
     }
   }
-  if (made.domains.empty() && !text({"domain"}).empty()) {
-    made.domains.push_back(text({"domain"}));
+  if (made.domains.empty() && !text(schema::kAcme.domain).empty()) {
+    made.domains.push_back(text(schema::kAcme.domain));
   }
   if (made.domains.empty()) {
     made.domains.push_back(acme_service_name(cluster) + "." + cluster.key.namespace_ + ".svc");
   }
-  made.makes_claim = text({"sharedCache", "mode"}) == "ManagedPVC";
-  made.cache_claim =
-      made.makes_claim ? acme_claim_name(cluster) : text({"sharedCache", "existingClaimName"});
+  made.makes_claim = text(schema::kAcme.sharedCache.mode) == "ManagedPVC";
+  made.cache_claim = made.makes_claim ? acme_claim_name(cluster)
+                                      : text(schema::kAcme.sharedCache.existingClaimName);
   return made;
 }
 

@@ -5,16 +5,17 @@
 namespace baokeeper::api {
 
 std::optional<AuditStorage> audit_storage(const Cluster& cluster) {
-  const auto& wanted = kube::object_at(cluster.spec, {"auditFileStorage"});
-  const auto mode = kube::text_at(wanted, {"mode"});
+  const auto& wanted = object_at(cluster.spec, schema::kSpec.auditFileStorage);
+  const auto mode = text_at(wanted, schema::kAuditFileStorage.mode);
   if (mode.empty()) {
     return std::nullopt;
   }
   AuditStorage storage;
   storage.makes_claim = mode == "ManagedPVC";
-  storage.claim = storage.makes_claim ? audit_claim_name(cluster)
-                                      : std::string(kube::text_at(wanted, {"existingClaimName"}));
-  storage.directory = kube::text_at(wanted, {"mountPath"});
+  storage.claim = storage.makes_claim
+                      ? audit_claim_name(cluster)
+                      : std::string(text_at(wanted, schema::kAuditFileStorage.existingClaimName));
+  storage.directory = text_at(wanted, schema::kAuditFileStorage.mountPath);
   if (storage.directory.empty()) {
     storage.directory = "/openbao/audit";
   }

@@ -9,7 +9,6 @@ namespace baokeeper::api {
 namespace {
 
 using kube::object_at;
-using kube::text_at;
 
 std::optional<LatestSnapshot> latest_snapshot(const Object& from) {
   LatestSnapshot latest{.cluster_id = text(from, "clusterID"),
@@ -38,17 +37,17 @@ std::optional<BlockedBackup> blocked_backup(const Object& from) {
 }  // namespace
 
 std::optional<BackupSpec> backup_spec(const Cluster& cluster) {
-  if (!kube::at(cluster.spec, {"backup"}).is_object()) {
+  if (!at(cluster.spec, schema::kSpec.backup).is_object()) {
     return std::nullopt;
   }
-  const Object& from = object_at(cluster.spec, {"backup"});
-  BackupSpec spec{.schedule = trimmed(text_at(from, {"schedule"})),
-                  .target = store_target(object_at(from, {"target"})),
-                  .max_count = count(object_at(from, {"retention"}), "maxCount")};
-  if (const auto deadline = count(from, "startingDeadlineSeconds"); deadline > 0) {
+  const Object& from = object_at(cluster.spec, schema::kSpec.backup);
+  BackupSpec spec{.schedule = trimmed(text_at(from, schema::kBackup.schedule)),
+                  .target = store_target(object_at(from, schema::kBackup.target)),
+                  .max_count = count(from, schema::kBackup.retention.maxCount)};
+  if (const auto deadline = count(from, schema::kBackup.startingDeadlineSeconds); deadline > 0) {
     spec.starting_deadline = std::chrono::seconds(deadline);
   }
-  const auto age = parse_duration(text_at(from, {"retention", "maxAge"}));
+  const auto age = parse_duration(text_at(from, schema::kBackup.retention.maxAge));
   if (age.ok() && age->count() > 0) {
     spec.max_age = std::chrono::ceil<std::chrono::seconds>(*age);
   }
@@ -122,7 +121,7 @@ Object to_json(const BackupStatus& backup) {
 }
 
 std::string backup_role(const Cluster& cluster) {
-  const auto wanted = trimmed(text_at(cluster.spec, {"backup", "jwtAuthRole"}));
+  const auto wanted = trimmed(text_at(cluster.spec, schema::kSpec.backup.jwtAuthRole));
   if (!wanted.empty()) {
     return wanted;
   }
@@ -131,12 +130,12 @@ std::string backup_role(const Cluster& cluster) {
 
 std::string backup_token_secret(const Cluster& cluster) {
   return backup_role(cluster).empty()
-             ? trimmed(text_at(cluster.spec, {"backup", "tokenSecretRef", "name"}))
+             ? trimmed(text_at(cluster.spec, schema::kSpec.backup.tokenSecretRef.name))
              : "";
 }
 
 std::string backup_image(const Cluster& cluster, std::string_view operator_image) {
-  return program_image_or(text_at(cluster.spec, {"backup", "image"}), operator_image);
+  return program_image_or(text_at(cluster.spec, schema::kSpec.backup.image), operator_image);
 }
 
 std::string manual_trigger(const Cluster& cluster) {

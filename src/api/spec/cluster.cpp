@@ -16,10 +16,8 @@ namespace {
 
 using kube::array_at;
 using kube::at;
-using kube::flag_at;
 using kube::number_at;
 using kube::object_at;
-using kube::text_at;
 
 constexpr std::chrono::hours kDefaultRotationPeriod{720};
 constexpr std::int64_t kDefaultReplicas = 3;
@@ -37,14 +35,16 @@ std::vector<std::string> texts(const kube::json::array& list) {
 
 }  // namespace
 
-std::int64_t Cluster::replicas() const { return number_at(spec, {"replicas"}, kDefaultReplicas); }
+std::int64_t Cluster::replicas() const {
+  return number_at(spec, schema::kSpec.replicas, kDefaultReplicas);
+}
 
-std::string Cluster::version() const { return trimmed(text_at(spec, {"version"})); }
+std::string Cluster::version() const { return trimmed(text_at(spec, schema::kSpec.version)); }
 
-std::string Cluster::image() const { return trimmed(text_at(spec, {"image"})); }
+std::string Cluster::image() const { return trimmed(text_at(spec, schema::kSpec.image)); }
 
 Profile Cluster::profile() const {
-  const auto text = text_at(spec, {"profile"});
+  const auto text = text_at(spec, schema::kSpec.profile);
   if (text.empty()) {
     return Profile::Unset;
   }
@@ -53,19 +53,19 @@ Profile Cluster::profile() const {
                                : Profile::Other;
 }
 
-bool Cluster::paused() const { return flag_at(spec, {"paused"}); }
+bool Cluster::paused() const { return flag_at(spec, schema::kSpec.paused); }
 
-bool Cluster::maintenance() const { return flag_at(spec, {"maintenance", "enabled"}); }
+bool Cluster::maintenance() const { return flag_at(spec, schema::kSpec.maintenance.enabled); }
 
 std::string Cluster::restart_at() const {
-  const auto runtime = trimmed(text_at(spec, {"runtime", "restartAt"}));
-  return runtime.empty() ? trimmed(text_at(spec, {"maintenance", "restartAt"})) : runtime;
+  const auto runtime = trimmed(text_at(spec, schema::kSpec.runtime.restartAt));
+  return runtime.empty() ? trimmed(text_at(spec, schema::kSpec.maintenance.restartAt)) : runtime;
 }
 
-bool Cluster::tls_enabled() const { return flag_at(spec, {"tls", "enabled"}, true); }
+bool Cluster::tls_enabled() const { return flag_at(spec, schema::kSpec.tls.enabled, true); }
 
 TlsMode Cluster::tls_mode() const {
-  const auto text = text_at(spec, {"tls", "mode"});
+  const auto text = text_at(spec, schema::kSpec.tls.mode);
   return text.empty() || text == "OperatorManaged" ? TlsMode::OperatorManaged
          : text == "External"                      ? TlsMode::External
          : text == "ACME"                          ? TlsMode::Acme
@@ -73,67 +73,70 @@ TlsMode Cluster::tls_mode() const {
 }
 
 std::chrono::nanoseconds Cluster::rotation_period() const {
-  const auto period = parse_duration(text_at(spec, {"tls", "rotationPeriod"}));
+  const auto period = parse_duration(text_at(spec, schema::kSpec.tls.rotationPeriod));
   return period.ok() && period->count() > 0 ? *period : kDefaultRotationPeriod;
 }
 
 std::vector<std::string> Cluster::extra_sans() const {
-  return texts(array_at(spec, {"tls", "extraSANs"}));
+  return texts(array_at(spec, schema::kSpec.tls.extraSANs));
 }
 
 std::optional<SelfInitRecord> Cluster::self_init_applied() const {
-  const auto& kept = object_at(status, {"workload", "selfInit", "applied"});
+  const auto& kept = object_at(status, schema::kStatus.workload.selfInit.applied);
   if (kept.empty()) {
     return std::nullopt;
   }
-  return SelfInitRecord{std::string(text_at(kept, {"hash"})),
-                        flag_at(kept, {"enabled"}),
-                        flag_at(kept, {"oidc"}),
-                        std::string(text_at(kept, {"audience"}))};
+  return SelfInitRecord{
+      std::string(text_at(kept, schema::kWorkloadStatusSelfInitApplied.hash)),
+      flag_at(kept, schema::kWorkloadStatusSelfInitApplied.enabled),
+      flag_at(kept, schema::kWorkloadStatusSelfInitApplied.oidc),
+      std::string(text_at(kept, schema::kWorkloadStatusSelfInitApplied.audience))};
 }
 
 bool Cluster::self_init() const {
   const auto made = self_init_applied();
-  return made ? made->enabled : flag_at(spec, {"selfInit", "enabled"});
+  return made ? made->enabled : flag_at(spec, schema::kSpec.selfInit.enabled);
 }
 
 bool Cluster::oidc() const {
   const auto made = self_init_applied();
-  return made ? made->oidc : self_init() && flag_at(spec, {"selfInit", "oidc", "enabled"});
+  return made ? made->oidc : self_init() && flag_at(spec, schema::kSpec.selfInit.oidc.enabled);
 }
 
 DeletionPolicy Cluster::deletion_policy() const {
-  const auto text = text_at(spec, {"deletionPolicy"});
+  const auto text = text_at(spec, schema::kSpec.deletionPolicy);
   return text == "DeletePVCs"  ? DeletionPolicy::DeletePvcs
          : text == "DeleteAll" ? DeletionPolicy::DeleteAll
                                : DeletionPolicy::Retain;
 }
 
 bool Cluster::public_service_wanted() const {
-  return at(spec, {"service"}).is_object() || flag_at(spec, {"ingress", "enabled"}) ||
-         flag_at(spec, {"gateway", "enabled"});
+  return at(spec, schema::kSpec.service).is_object() ||
+         flag_at(spec, schema::kSpec.ingress.enabled) ||
+         flag_at(spec, schema::kSpec.gateway.enabled);
 }
 
 bool Cluster::metrics_enabled() const {
-  return flag_at(spec, {"observability", "metrics", "enabled"});
+  return flag_at(spec, schema::kSpec.observability.metrics.enabled);
 }
 
 std::optional<int> Cluster::metrics_only_port() const {
-  const auto& listener = object_at(spec, {"observability", "metrics", "metricsOnlyListener"});
-  if (!metrics_enabled() || !flag_at(listener, {"enabled"}, scrapes_every_server())) {
+  const auto& listener = object_at(spec, schema::kSpec.observability.metrics.metricsOnlyListener);
+  if (!metrics_enabled() ||
+      !flag_at(listener, schema::kMetricsListener.enabled, scrapes_every_server())) {
     return std::nullopt;
   }
-  return static_cast<int>(number_at(listener, {"port"}, kDefaultMetricsPort));
+  return static_cast<int>(number_at(listener, schema::kMetricsListener.port, kDefaultMetricsPort));
 }
 
 bool Cluster::scrapes_every_server() const {
-  return text_at(spec, {"observability", "metrics", "scrapeProfile"}) == "AllNodes";
+  return text_at(spec, schema::kSpec.observability.metrics.scrapeProfile) == "AllNodes";
 }
 
 bool Cluster::service_monitor_wanted() const {
-  const auto& monitor = at(spec, {"observability", "metrics", "serviceMonitor"});
+  const auto& monitor = at(spec, schema::kSpec.observability.metrics.serviceMonitor);
   return metrics_enabled() && monitor.is_object() &&
-         flag_at(monitor.get_object(), {"enabled"}, true);
+         flag_at(monitor.get_object(), schema::kServiceMonitor.enabled, true);
 }
 
 bool Cluster::has_finalizer(std::string_view finalizer) const {
@@ -152,15 +155,15 @@ bool Cluster::has_uid(std::string_view other) const {
          std::ranges::count(former_uids(status), other) > 0;
 }
 
-bool Cluster::initialized() const { return flag_at(status, {"initialized"}); }
+bool Cluster::initialized() const { return flag_at(status, schema::kStatus.initialized); }
 
-bool Cluster::self_initialized() const { return flag_at(status, {"selfInitialized"}); }
+bool Cluster::self_initialized() const { return flag_at(status, schema::kStatus.selfInitialized); }
 
 std::optional<Release> Cluster::release() const {
-  const auto& accepted = object_at(status, {"release"});
-  Release release{std::string(text_at(accepted, {"version"})),
-                  std::string(text_at(accepted, {"image"})),
-                  text_at(accepted, {"raftTimings"}) == "Fast"};
+  const auto& accepted = object_at(status, schema::kStatus.release);
+  Release release{std::string(text_at(accepted, schema::kStatusRelease.version)),
+                  std::string(text_at(accepted, schema::kStatusRelease.image)),
+                  text_at(accepted, schema::kStatusRelease.raftTimings) == "Fast"};
   if (release.version.empty() || release.image.empty()) {
     return std::nullopt;
   }
@@ -168,21 +171,17 @@ std::optional<Release> Cluster::release() const {
 }
 
 std::string Cluster::current_version() const {
-  return std::string(text_at(status, {"currentVersion"}));
+  return std::string(text_at(status, schema::kStatus.currentVersion));
 }
 
-std::string Cluster::phase() const { return std::string(text_at(status, {"phase"})); }
+std::string Cluster::phase() const { return std::string(text_at(status, schema::kStatus.phase)); }
 
 void write_size_as_text(Object& spec) {
-  const auto write = [](Object& block) {
-    if (const auto& size = kube::at(block, {"storage", "size"}); size.is_number()) {
-      std::string text = kube::json::serialize(size);
-      kube::make_at(block, {"storage"})["size"] = text;
+  for (const auto* field :
+       {&schema::kSpec.storage.size, &schema::kSpec.readReplicas.storage.size}) {
+    if (const auto& size = at(spec, *field); size.is_number()) {
+      put_at(spec, *field) = kube::json::serialize(size);
     }
-  };
-  write(spec);
-  if (kube::at(spec, {"readReplicas"}).is_object()) {
-    write(kube::make_at(spec, {"readReplicas"}));
   }
 }
 
@@ -220,15 +219,15 @@ Object to_json(const Release& release) {
 }
 
 std::string init_image(const Cluster& cluster, std::string_view operator_image) {
-  return program_image_or(text_at(cluster.spec, {"initContainer", "image"}), operator_image);
+  return program_image_or(text_at(cluster.spec, schema::kSpec.initContainer.image), operator_image);
 }
 
 std::string executor_image(const Cluster& cluster, std::string_view operator_image) {
-  return program_image_or(text_at(cluster.spec, {"upgrade", "image"}), operator_image);
+  return program_image_or(text_at(cluster.spec, schema::kSpec.upgrade.image), operator_image);
 }
 
 std::string executor_role(const Cluster& cluster) {
-  const auto wanted = trimmed(text_at(cluster.spec, {"upgrade", "jwtAuthRole"}));
+  const auto wanted = trimmed(text_at(cluster.spec, schema::kSpec.upgrade.jwtAuthRole));
   if (!wanted.empty()) {
     return wanted;
   }
@@ -242,7 +241,7 @@ std::string executor_audience(const Cluster& cluster, std::string_view otherwise
 }
 
 std::string operator_audience(const Cluster& cluster, std::string_view otherwise) {
-  if (text_at(cluster.spec, {"controllerJWTMode"}) != "Target") {
+  if (text_at(cluster.spec, schema::kSpec.controllerJWTMode) != "Target") {
     return executor_audience(cluster, otherwise);
   }
   const std::vector<std::string> former = former_uids(cluster.status);
@@ -253,14 +252,14 @@ std::string operator_audience(const Cluster& cluster, std::string_view otherwise
 
 SelfInitRecord self_init_record(const Cluster& cluster) {
   constexpr std::size_t kHashDigits = 16;
-  const auto& wanted = object_at(cluster.spec, {"selfInit"});
+  const auto& wanted = object_at(cluster.spec, schema::kSpec.selfInit);
   SelfInitRecord record{"off",
-                        flag_at(wanted, {"enabled"}),
+                        flag_at(wanted, schema::kSelfInit.enabled),
                         false,
-                        std::string(text_at(wanted, {"oidc", "audience"}))};
+                        std::string(text_at(wanted, schema::kSelfInit.oidc.audience))};
   if (record.enabled) {
     record.hash = sha256_hex(kube::canonical_text(wanted)).substr(0, kHashDigits);
-    record.oidc = flag_at(wanted, {"oidc", "enabled"});
+    record.oidc = flag_at(wanted, schema::kSelfInit.oidc.enabled);
   }
   return record;
 }

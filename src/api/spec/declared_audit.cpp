@@ -1,61 +1,59 @@
 #include "declared_audit.hpp"
 
+#include "baokeeper/api/schema/paths.hpp"
+
 #include <algorithm>
 
 namespace baokeeper::api {
 namespace {
 
 using kube::Object;
-using kube::text_at;
 
 constexpr std::string_view kAuditPath = "sys/audit/";
 
 /// The entry of spec.audit for `request`; empty where it is another request.
 Object device_of(const kube::json::value& element) {
   const auto* request = element.if_object();
-  if (request == nullptr || kube::flag_at(*request, {"allowFailure"}) ||
-      text_at(*request, {"operation"}) == "delete") {
+  if (request == nullptr || flag_at(*request, schema::kInitRequest.allowFailure) ||
+      text_at(*request, schema::kInitRequest.operation) == "delete") {
     return {};
   }
-  const auto path = text_at(*request, {"path"});
-  Object device = kube::object_at(*request, {"auditDevice"});
+  const auto path = text_at(*request, schema::kInitRequest.path);
+  Object device = object_at(*request, schema::kInitRequest.auditDevice);
   if (!path.starts_with(kAuditPath) || path.size() == kAuditPath.size() || device.empty()) {
     return {};
   }
-  device["path"] = path.substr(kAuditPath.size());
+  device[name_of(schema::kAuditDevice.path)] = path.substr(kAuditPath.size());
   return device;
 }
 
 }  // namespace
 
 void declare_audit_devices(Object& spec) {
-  auto* self_init = spec.contains("selfInit") ? spec["selfInit"].if_object() : nullptr;
-  auto* requests = self_init != nullptr && self_init->contains("requests")
-                       ? (*self_init)["requests"].if_array()
-                       : nullptr;
-  if (requests == nullptr || !kube::flag_at(*self_init, {"enabled"}) ||
-      kube::flag_at(spec, {"configuration", "unsafeAllowAPIAuditCreation"})) {
+  const auto& requests = array_at(spec, schema::kSpec.selfInit.requests);
+  if (requests.empty() || !flag_at(spec, schema::kSpec.selfInit.enabled) ||
+      flag_at(spec, schema::kSpec.configuration.unsafeAllowAPIAuditCreation)) {
     return;
   }
-  kube::json::array devices = kube::array_at(spec, {"audit"});
+  kube::json::array devices = array_at(spec, schema::kSpec.audit);
   kube::json::array others;
-  for (const auto& element : *requests) {
+  for (const auto& element : requests) {
     Object device = device_of(element);
     if (device.empty()) {
       others.push_back(element);
       continue;
     }
     const bool there = std::any_of(devices.begin(), devices.end(), [&](const auto& known) {
-      return known.is_object() &&
-             text_at(known.get_object(), {"path"}) == text_at(device, {"path"});
+      return known.is_object() && text_at(known.get_object(), schema::kAuditDevice.path) ==
+                                      text_at(device, schema::kAuditDevice.path);
     });
     if (!there) {
       devices.push_back(std::move(device));
     }
   }
-  if (others.size() < requests->size()) {
-    *requests = std::move(others);
-    spec["audit"] = std::move(devices);
+  if (others.size() < requests.size()) {
+    put_at(spec, schema::kSpec.selfInit.requests) = std::move(others);
+    put_at(spec, schema::kSpec.audit) = std::move(devices);
   }
 }
 

@@ -16,8 +16,9 @@ namespace {
 
 using kube::text_at;
 
-std::string_view block_of(ImageUse use) {
-  return use == ImageUse::Server ? "imageVerification" : "operatorImageVerification";
+const schema::ImagePolicy& block_of(ImageUse use) {
+  return use == ImageUse::Server ? schema::kSpec.imageVerification
+                                 : schema::kSpec.operatorImageVerification;
 }
 
 const VerifiedImage* find_record(const std::vector<VerifiedImage>& images, std::string_view image) {
@@ -45,7 +46,7 @@ void use_programs(const Cluster& cluster,
     use_image(images, Program, backup_image(cluster, operator_image), "spec.backup.image");
   }
   const auto hook =
-      text_at(cluster.spec, {"upgrade", "blueGreen", "verification", "prePromotionHook", "image"});
+      text_at(cluster.spec, schema::kSpec.upgrade.blueGreen.verification.prePromotionHook.image);
   use_image(images,
             Program,
             std::string(hook),
@@ -66,16 +67,16 @@ std::string first_waiting(const Cluster& cluster, const std::vector<UsedImage>& 
 std::string ImagePolicy::key_id() const { return sha256_hex(public_key).substr(0, 16); }
 
 ImagePolicy image_policy(const Cluster& cluster, ImageUse use) {
-  const auto& block = kube::object_at(cluster.spec, {block_of(use)});
+  const auto& block = object_at(cluster.spec, block_of(use));
   ImagePolicy policy;
-  policy.enabled = kube::flag_at(block, {"enabled"});
-  policy.blocks = text_at(block, {"failurePolicy"}) != "Warn";
-  policy.public_key = trimmed(text_at(block, {"publicKey"}));
-  policy.ca_secret = text_at(block, {"caSecretRef", "name"});
-  for (const auto& entry : kube::array_at(block, {"imagePullSecrets"})) {
+  policy.enabled = flag_at(block, schema::kImagePolicy.enabled);
+  policy.blocks = text_at(block, schema::kImagePolicy.failurePolicy) != "Warn";
+  policy.public_key = trimmed(text_at(block, schema::kImagePolicy.publicKey));
+  policy.ca_secret = text_at(block, schema::kImagePolicy.caSecretRef.name);
+  for (const auto& entry : array_at(block, schema::kImagePolicy.imagePullSecrets)) {
     const auto* secret = entry.if_object();
-    if (secret != nullptr && !text_at(*secret, {"name"}).empty()) {
-      policy.pull_secrets.emplace_back(text_at(*secret, {"name"}));
+    if (secret != nullptr && !text_at(*secret, schema::kLocalSecretRef.name).empty()) {
+      policy.pull_secrets.emplace_back(text_at(*secret, schema::kLocalSecretRef.name));
     }
   }
   return policy;

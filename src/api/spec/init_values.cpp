@@ -13,13 +13,13 @@ std::map<std::string, std::set<std::string>> init_value_secrets(const Cluster& c
   if (cluster.initialized() || is_returning(cluster) || !cluster.self_init()) {
     return secrets;
   }
-  for (const auto& element : kube::array_at(cluster.spec, {"selfInit", "requests"})) {
+  for (const auto& element : array_at(cluster.spec, schema::kSpec.selfInit.requests)) {
     const Object none;
     const Object& request = element.is_object() ? element.get_object() : none;
-    for (const auto& value : kube::object_at(request, {"dataFrom"})) {
+    for (const auto& value : object_at(request, schema::kInitRequest.dataFrom)) {
       if (const auto* from = value.value().if_object()) {
-        secrets[std::string(kube::text_at(*from, {"secretKeyRef", "name"}))].emplace(
-            kube::text_at(*from, {"secretKeyRef", "key"}));
+        secrets[std::string(text_at(*from, schema::kInitValue.secretKeyRef.name))].emplace(
+            text_at(*from, schema::kInitValue.secretKeyRef.key));
       }
     }
   }

@@ -12,12 +12,12 @@ namespace {
 DeclaredPlugin read_plugin(const Object& entry, std::size_t index, bool servers_download) {
   DeclaredPlugin plugin;
   plugin.index = index;
-  plugin.type = kube::text_at(entry, {"type"});
-  plugin.name = kube::text_at(entry, {"name"});
-  plugin.version = kube::text_at(entry, {"version"});
-  const auto image = kube::text_at(entry, {"image"});
+  plugin.type = text_at(entry, schema::kPlugin.type);
+  plugin.name = text_at(entry, schema::kPlugin.name);
+  plugin.version = text_at(entry, schema::kPlugin.version);
+  const auto image = text_at(entry, schema::kPlugin.image);
   if (image.empty()) {
-    plugin.file = kube::text_at(entry, {"command"});
+    plugin.file = text_at(entry, schema::kPlugin.command);
     return plugin;
   }
   plugin.source = servers_download ? PluginSource::Download : PluginSource::Node;
@@ -65,12 +65,12 @@ const DeclaredPlugin* PluginSet::find(std::string_view type,
 }
 
 PluginSet plugin_set(const Cluster& cluster, std::string_view version) {
-  const auto& loader = kube::object_at(cluster.spec, {"configuration", "plugin"});
-  const bool servers_download = kube::flag_at(loader, {"autoDownload"}, true);
+  const auto& loader = object_at(cluster.spec, schema::kSpec.configuration.plugin);
+  const bool servers_download = flag_at(loader, schema::kPluginLoader.autoDownload, true);
   PluginSet plugins;
-  plugins.registers =
-      kube::flag_at(loader, {"autoRegister"}, !is_before(version, kRegistersByDefaultSince));
-  const auto& entries = kube::array_at(cluster.spec, {"plugins"});
+  plugins.registers = flag_at(
+      loader, schema::kPluginLoader.autoRegister, !is_before(version, kRegistersByDefaultSince));
+  const auto& entries = array_at(cluster.spec, schema::kSpec.plugins);
   for (std::size_t index = 0; index < entries.size(); ++index) {
     if (const auto* entry = entries[index].if_object()) {
       DeclaredPlugin plugin = read_plugin(*entry, index, servers_download);
@@ -83,12 +83,11 @@ PluginSet plugin_set(const Cluster& cluster, std::string_view version) {
 }
 
 const Object& plugin_entry(const Cluster& cluster, const DeclaredPlugin& plugin) {
-  return kube::array_at(cluster.spec, {"plugins"}).at(plugin.index).as_object();
+  return array_at(cluster.spec, schema::kSpec.plugins).at(plugin.index).as_object();
 }
 
 bool may_start_without_program(const Cluster& cluster, const PluginSet& plugins) {
-  const auto behavior =
-      kube::text_at(cluster.spec, {"configuration", "plugin", "downloadBehavior"});
+  const auto behavior = text_at(cluster.spec, schema::kSpec.configuration.plugin.downloadBehavior);
   return plugins.registers && behavior == "continue" &&
          std::ranges::any_of(plugins.entries, [](const DeclaredPlugin& plugin) {
            return plugin.is_for_catalog() && plugin.source == PluginSource::Download;
@@ -100,8 +99,8 @@ void let_node_pull_plugins(Cluster& copy) {
   const bool downloads = std::ranges::any_of(plugins.entries, [](const DeclaredPlugin& plugin) {
     return plugin.is_for_catalog() && plugin.source == PluginSource::Download;
   });
-  if (downloads && kube::at(copy.spec, {"configuration", "plugin", "autoDownload"}).is_null()) {
-    kube::make_at(copy.spec, {"configuration", "plugin"})["autoDownload"] = false;
+  if (downloads && at(copy.spec, schema::kSpec.configuration.plugin.autoDownload).is_null()) {
+    put_at(copy.spec, schema::kSpec.configuration.plugin.autoDownload) = false;
   }
 }
 
@@ -111,7 +110,7 @@ std::string plugin_mode(const Cluster& cluster, std::string_view version) {
   if (plugins.has_catalog_plugin()) {
     mode = plugins.registers ? "registered" : "unregistered";
   }
-  if (plugins.entries.size() < kube::array_at(cluster.spec, {"plugins"}).size()) {
+  if (plugins.entries.size() < array_at(cluster.spec, schema::kSpec.plugins).size()) {
     mode += mode.empty() ? "without-kms" : ",without-kms";
   }
   return mode;

@@ -17,17 +17,17 @@ constexpr std::int64_t kMostReadReplicas = 100;
 constexpr std::size_t kLongestReadName = 47;
 
 const Object& read_spec(const Cluster& cluster) {
-  return kube::object_at(cluster.spec, {"readReplicas"});
+  return object_at(cluster.spec, schema::kSpec.readReplicas);
 }
 
 }  // namespace
 
 int read_replicas(const Cluster& cluster) {
-  return static_cast<int>(kube::number_at(read_spec(cluster), {"replicas"}));
+  return static_cast<int>(number_at(read_spec(cluster), schema::kReadReplicas.replicas));
 }
 
 bool read_service_wanted(const Cluster& cluster) {
-  return kube::flag_at(read_spec(cluster), {"service", "enabled"});
+  return flag_at(read_spec(cluster), schema::kReadReplicas.service.enabled);
 }
 
 std::string read_set_name(const Cluster& cluster) { return cluster.key.name + "-read"; }
@@ -47,17 +47,19 @@ bool is_read_replica(const Cluster& cluster, std::string_view name) {
 Cluster as_read_replicas(const Cluster& cluster) {
   Cluster made = cluster;
   const Object& wanted = read_spec(cluster);
-  for (const auto& member : kube::object_at(wanted, {"storage"})) {
-    if (!is_missing(wanted.at("storage").as_object(), member.key())) {
-      kube::make_at(made.spec, {"storage"})[member.key()] = member.value();
+  for (const auto& member : object_at(wanted, schema::kReadReplicas.storage)) {
+    if (!member.value().is_null() && member.value() != "") {
+      make_at(made.spec, schema::kSpec.storage)[member.key()] = member.value();
     }
   }
-  if (const auto& own = kube::object_at(wanted, {"template", "resources"}); !own.empty()) {
-    made.spec["resources"] = own;
+  if (const auto& own = object_at(wanted, schema::kReadReplicas.template_.resources);
+      !own.empty()) {
+    put_at(made.spec, schema::kSpec.resources) = own;
   }
-  for (const auto* part : {"labels", "annotations"}) {
-    for (const auto& member : kube::object_at(wanted, {"template", "metadata", part})) {
-      kube::make_at(made.spec, {"podMetadata", part})[member.key()] = member.value();
+  const Object& metadata = object_at(wanted, schema::kReadReplicas.template_.metadata);
+  for (const auto* part : {&schema::kPodMetadata.labels, &schema::kPodMetadata.annotations}) {
+    for (const auto& member : object_at(metadata, *part)) {
+      make_at(make_at(made.spec, schema::kSpec.podMetadata), *part)[member.key()] = member.value();
     }
   }
   return made;
@@ -65,7 +67,7 @@ Cluster as_read_replicas(const Cluster& cluster) {
 
 void check_read_replicas(const Cluster& cluster, Problems& problems) {
   const Object& wanted = read_spec(cluster);
-  const std::int64_t replicas = kube::number_at(wanted, {"replicas"});
+  const std::int64_t replicas = number_at(wanted, schema::kReadReplicas.replicas);
   if (replicas < 0 || replicas > kMostReadReplicas) {
     invalid(problems,
             "spec.readReplicas.replicas",
@@ -77,7 +79,7 @@ void check_read_replicas(const Cluster& cluster, Problems& problems) {
             "must be 0 for a cluster whose name has more than 47 characters, because the names of "
             "these pods would be too long");
   }
-  if (const auto size = kube::text_at(wanted, {"storage", "size"}); !size.empty()) {
+  if (const auto size = text_at(wanted, schema::kReadReplicas.storage.size); !size.empty()) {
     const auto bytes = parse_quantity(size);
     if (!bytes.ok() || !(*bytes > 0)) {
       invalid(problems,
@@ -85,10 +87,10 @@ void check_read_replicas(const Cluster& cluster, Problems& problems) {
               "must be a quantity above zero, such as 10Gi");
     }
   }
-  check_resources(kube::object_at(wanted, {"template", "resources"}),
+  check_resources(object_at(wanted, schema::kReadReplicas.template_.resources),
                   "spec.readReplicas.template.resources",
                   problems);
-  check_pod_metadata(kube::object_at(wanted, {"template", "metadata"}),
+  check_pod_metadata(object_at(wanted, schema::kReadReplicas.template_.metadata),
                      "spec.readReplicas.template.metadata",
                      problems);
 }

@@ -13,45 +13,46 @@
 namespace baokeeper::api {
 namespace {
 
-using kube::flag_at;
 using kube::object_at;
-using kube::text_at;
 
 constexpr std::string_view kUsualRole = "openbao-operator-restore";
 
 }  // namespace
 
 ClusterKey Restore::cluster() const {
-  return {key.namespace_, std::string(text_at(spec, {"cluster"}))};
+  return {key.namespace_, std::string(text_at(spec, schema::kRestoreSpec.cluster))};
 }
 
 RestoreSource Restore::source() const {
-  const Object& from = object_at(spec, {"source"});
-  return {.target = store_target(object_at(from, {"target"})),
-          .key = text(from, "key"),
-          .expected_digest = text(from, "expectedDigest"),
-          .expected_size = count(from, "expectedSize"),
-          .largest_size = count(from, "maxSnapshotSizeBytes"),
-          .expected_cluster_id = text(from, "expectedClusterID"),
-          .expected_version = plain_version(text(from, "expectedVersion"))};
+  const Object& from = object_at(spec, schema::kRestoreSpec.source);
+  return {.target = store_target(object_at(from, schema::kRestoreSource.target)),
+          .key = text(from, schema::kRestoreSource.key),
+          .expected_digest = text(from, schema::kRestoreSource.expectedDigest),
+          .expected_size = count(from, schema::kRestoreSource.expectedSize),
+          .largest_size = count(from, schema::kRestoreSource.maxSnapshotSizeBytes),
+          .expected_cluster_id = text(from, schema::kRestoreSource.expectedClusterID),
+          .expected_version = plain_version(text(from, schema::kRestoreSource.expectedVersion))};
 }
 
-bool Restore::force() const { return flag_at(spec, {"force"}); }
+bool Restore::force() const { return flag_at(spec, schema::kRestoreSpec.force); }
 
-bool Restore::override_lock() const { return flag_at(spec, {"overrideOperationLock"}); }
+bool Restore::override_lock() const {
+  return flag_at(spec, schema::kRestoreSpec.overrideOperationLock);
+}
 
-bool Restore::fresh() const { return kube::at(spec, {"clusterTemplate"}).is_object(); }
+bool Restore::fresh() const { return at(spec, schema::kRestoreSpec.clusterTemplate).is_object(); }
 
 bool Restore::disposable() const {
-  return fresh() && text_at(spec, {"targetLifecycle"}) == "Disposable";
+  return fresh() && text_at(spec, schema::kRestoreSpec.targetLifecycle) == "Disposable";
 }
 
 std::chrono::seconds Restore::cleanup_after() const {
-  return std::chrono::seconds{std::max<std::int64_t>(0, count(spec, "cleanupAfterSeconds"))};
+  return std::chrono::seconds{
+      std::max<std::int64_t>(0, count(spec, schema::kRestoreSpec.cleanupAfterSeconds))};
 }
 
 std::string Restore::given_account() const {
-  return std::string(kube::text_at(spec, {"serviceAccountName"}));
+  return std::string(text_at(spec, schema::kRestoreSpec.serviceAccountName));
 }
 
 bool Restore::skips_seal_check() const { return force() && !fresh(); }
@@ -112,11 +113,11 @@ std::string restore_role(const Restore& restore, const Cluster& cluster) {
   if (restore.fresh()) {
     return {};  // what the operator got when it made the cluster: restore_token_secret()
   }
-  const auto wanted = trimmed(text_at(restore.spec, {"jwtAuthRole"}));
+  const auto wanted = trimmed(text_at(restore.spec, schema::kRestoreSpec.jwtAuthRole));
   if (!wanted.empty() || !cluster.oidc()) {
     return wanted;
   }
-  const auto made = trimmed(text_at(cluster.spec, {"restore", "jwtAuthRole"}));
+  const auto made = trimmed(text_at(cluster.spec, schema::kSpec.restore.jwtAuthRole));
   return made.empty() ? std::string(kUsualRole) : made;
 }
 
@@ -125,14 +126,15 @@ std::string restore_token_secret(const Restore& restore, const Cluster& cluster)
     return root_token_name(cluster);
   }
   return restore_role(restore, cluster).empty()
-             ? trimmed(text_at(restore.spec, {"tokenSecretRef", "name"}))
+             ? trimmed(text_at(restore.spec, schema::kRestoreSpec.tokenSecretRef.name))
              : "";
 }
 
 std::string restore_image(const Restore& restore,
                           const Cluster& cluster,
                           std::string_view operator_image) {
-  return program_image_or(text_at(restore.spec, {"image"}), backup_image(cluster, operator_image));
+  return program_image_or(text_at(restore.spec, schema::kRestoreSpec.image),
+                          backup_image(cluster, operator_image));
 }
 
 }  // namespace baokeeper::api

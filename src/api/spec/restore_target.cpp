@@ -12,9 +12,6 @@
 namespace baokeeper::api {
 namespace {
 
-using kube::object_at;
-using kube::text_at;
-
 constexpr std::string_view kTemplate = "spec.clusterTemplate.";
 
 /// A problem of the cluster, told in the words of the restore that describes it.
@@ -36,18 +33,19 @@ FieldProblem as_of_restore(FieldProblem problem) {
 }
 
 void check_beside_template(const Restore& restore, std::vector<FieldProblem>& problems) {
-  const auto& source = object_at(restore.spec, {"source"});
-  if (is_missing(restore.spec, "targetLifecycle")) {
+  const auto& source = object_at(restore.spec, schema::kRestoreSpec.source);
+  if (is_missing(restore.spec, schema::kRestoreSpec.targetLifecycle)) {
     invalid(
         problems, "spec.targetLifecycle", "is needed with clusterTemplate: Retain or Disposable");
   }
   if (!restore.force()) {
     invalid(problems, "spec.force", "must be true with clusterTemplate");
   }
-  for (const auto* login : {"jwtAuthRole", "tokenSecretRef"}) {
-    if (!kube::at(restore.spec, {login}).is_null()) {
+  for (const auto* login :
+       schema::Fields{&schema::kRestoreSpec.jwtAuthRole, &schema::kRestoreSpec.tokenSecretRef}) {
+    if (!at(restore.spec, *login).is_null()) {
       invalid(problems,
-              std::string("spec.") + login,
+              "spec." + path_of(*login),
               "has no use with clusterTemplate, because the new cluster makes its own login; "
               "remove it");
     }
@@ -58,14 +56,14 @@ void check_beside_template(const Restore& restore, std::vector<FieldProblem>& pr
             "has no use with clusterTemplate, because no other operation can hold the new cluster; "
             "remove it");
   }
-  if (is_missing(source, "expectedClusterID")) {
+  if (is_missing(source, schema::kRestoreSource.expectedClusterID)) {
     invalid(problems,
             "spec.source.expectedClusterID",
             "is needed with clusterTemplate, to check that the right data was restored");
   }
-  if (is_missing(source, "expectedVersion") ||
-      text_at(source, {"expectedVersion"}) !=
-          text_at(restore.spec, {"clusterTemplate", "version"})) {
+  if (is_missing(source, schema::kRestoreSource.expectedVersion) ||
+      text_at(source, schema::kRestoreSource.expectedVersion) !=
+          text_at(restore.spec, schema::kRestoreSpec.clusterTemplate.version)) {
     invalid(problems,
             "spec.source.expectedVersion",
             "must be set and equal to spec.clusterTemplate.version");
@@ -81,31 +79,33 @@ std::string plain_version(std::string_view version) {
 }
 
 bool needs_isolation(const Restore& restore) {
-  return restore.disposable() && !kube::flag_at(restore.spec, {"isolation", "acceptRisk"});
+  return restore.disposable() && !flag_at(restore.spec, schema::kRestoreSpec.isolation.acceptRisk);
 }
 
 Cluster restore_target(const Restore& restore) {
   Cluster cluster;
   cluster.key = restore.cluster();
   cluster.annotations[std::string(kRestoreTargetAnnotation)] = restore.uid;
-  const auto endpoint = text_at(restore.spec, {"source", "target", "endpoint"});
+  const auto endpoint = text_at(restore.spec, schema::kRestoreSpec.source.target.endpoint);
   if (const int port = store_port(endpoint); port != store_port({})) {
     cluster.annotations[std::string(kStorePortAnnotation)] = std::to_string(port);
   }
-  for (const auto& network : kube::array_at(restore.spec, {"isolation", "kmsCIDRs"})) {
+  for (const auto& network : array_at(restore.spec, schema::kRestoreSpec.isolation.kmsCIDRs)) {
     auto& networks = cluster.annotations[std::string(kKmsNetworksAnnotation)];
     networks += (networks.empty() ? "" : ",") + std::string(text_of(network));
   }
   // From the start, so that also a deletion in its first moment leaves nothing.
   cluster.finalizers.emplace_back(kClusterFinalizer);
-  cluster.spec = object_at(restore.spec, {"clusterTemplate"});
+  cluster.spec = object_at(restore.spec, schema::kRestoreSpec.clusterTemplate);
   write_size_as_text(cluster.spec);
   if (needs_isolation(restore)) {
-    opt_out_of_meshes(kube::make_at(cluster.spec, {"podMetadata"}));  // no proxy could work there
+    opt_out_of_meshes(
+        make_at(cluster.spec, schema::kSpec.podMetadata));  // no proxy could work there
   }
-  cluster.spec["profile"] = "Development";
-  cluster.spec["replicas"] = 1;
-  cluster.spec["deletionPolicy"] = restore.disposable() ? "DeleteAll" : "Retain";
+  put_at(cluster.spec, schema::kSpec.profile) = "Development";
+  put_at(cluster.spec, schema::kSpec.replicas) = 1;
+  put_at(cluster.spec, schema::kSpec.deletionPolicy) =
+      restore.disposable() ? "DeleteAll" : "Retain";
   if (restore.disposable()) {
     let_node_pull_plugins(cluster);
   }

@@ -63,47 +63,48 @@ Object to_json(const LastRestoreTest& last) {
 }
 
 void forget_identity(Object& target) {
-  for (const auto* member : {"credentialsSecretRef", "roleArn", "workloadIdentity"}) {
-    target.erase(member);
-  }
-  if (kube::at(target, {"s3"}).is_object()) {
-    kube::make_at(target, {"s3"}).erase("roleArn");
-  }
+  erase_at(target, schema::kStoreTarget.credentialsSecretRef);
+  erase_at(target, schema::kStoreTarget.roleArn);
+  erase_at(target, schema::kStoreTarget.workloadIdentity);
+  erase_at(target, schema::kStoreTarget.s3.roleArn);
 }
 
 }  // namespace
 
 std::optional<RestoreTestSpec> restore_test_spec(const Cluster& cluster) {
-  if (!kube::at(cluster.spec, {"backup", "restoreTest"}).is_object()) {
+  if (!at(cluster.spec, schema::kSpec.backup.restoreTest).is_object()) {
     return std::nullopt;
   }
-  const Object& from = object_at(cluster.spec, {"backup", "restoreTest"});
+  const Object& from = object_at(cluster.spec, schema::kSpec.backup.restoreTest);
   RestoreTestSpec spec;
-  spec.schedule = trimmed(text_at(from, {"schedule"}));
-  spec.every_backups = count(from, "everySuccessfulBackups");
-  spec.namespace_ = trimmed(text_at(from, {"namespace"}));
-  spec.largest_size = count(from, "maxSnapshotSizeBytes");
-  spec.cleanup_after = std::chrono::seconds(count(from, "cleanupAfterSeconds"));
-  spec.target = object_at(cluster.spec, {"backup", "target"});
-  spec.account = trimmed(text_at(from, {"serviceAccountName"}));
+  spec.schedule = trimmed(text_at(from, schema::kRestoreTest.schedule));
+  spec.every_backups = count(from, schema::kRestoreTest.everySuccessfulBackups);
+  spec.namespace_ = trimmed(text_at(from, schema::kRestoreTest.namespace_));
+  spec.largest_size = count(from, schema::kRestoreTest.maxSnapshotSizeBytes);
+  spec.cleanup_after = std::chrono::seconds(count(from, schema::kRestoreTest.cleanupAfterSeconds));
+  spec.target = object_at(cluster.spec, schema::kSpec.backup.target);
+  spec.account = trimmed(text_at(from, schema::kRestoreTest.serviceAccountName));
   if (!spec.account.empty()) {
     forget_identity(spec.target);  // a test with an account of its own never gets the writer's
   }
-  for (const auto* own : {"roleArn", "workloadIdentity"}) {
+  for (const auto own :
+       {name_of(schema::kRestoreTest.roleArn), name_of(schema::kRestoreTest.workloadIdentity)}) {
     if (const auto* value = from.if_contains(own); value != nullptr && !spec.account.empty()) {
       spec.target[own] = *value;
     }
   }
-  spec.credentials_secret = trimmed(text_at(from, {"credentialsSecretRef", "name"}));
+  spec.credentials_secret = trimmed(text_at(from, schema::kRestoreTest.credentialsSecretRef.name));
   if (!spec.credentials_secret.empty()) {
-    spec.target["credentialsSecretRef"] = Object{{"name", spec.credentials_secret}};
+    put_at(spec.target, schema::kStoreTarget.credentialsSecretRef) =
+        Object{{"name", spec.credentials_secret}};
   } else {
-    spec.credentials_secret = trimmed(text_at(spec.target, {"credentialsSecretRef", "name"}));
+    spec.credentials_secret =
+        trimmed(text_at(spec.target, schema::kStoreTarget.credentialsSecretRef.name));
   }
-  spec.cluster_template = object_at(from, {"clusterTemplate"});
-  spec.version = trimmed(text_at(spec.cluster_template, {"version"}));
-  spec.image = trimmed(text_at(spec.cluster_template, {"image"}));
-  const auto seal = text_at(spec.cluster_template, {"unseal", "type"});
+  spec.cluster_template = object_at(from, schema::kRestoreTest.clusterTemplate);
+  spec.version = trimmed(text_at(spec.cluster_template, schema::kClusterTemplate.version));
+  spec.image = trimmed(text_at(spec.cluster_template, schema::kClusterTemplate.image));
+  const auto seal = text_at(spec.cluster_template, schema::kClusterTemplate.unseal.type);
   spec.static_seal = seal.empty() || seal == "static";
   return spec;
 }

@@ -29,43 +29,47 @@ StoreTarget store_target(const Object& target) {
     return found.empty() ? value : found;
   };
   StoreTarget read;
-  read.provider = find_value(kProviders, text(target, "provider")).value_or(defaults.provider);
-  read.endpoint = text(target, "endpoint");
-  read.bucket = text(target, "bucket");
-  read.path_prefix = text(target, "pathPrefix");
-  const auto& s3 = kube::object_at(target, {"s3"});
-  read.region = otherwise(text(s3, "region"), otherwise(text(target, "region"), defaults.region));
-  read.use_path_style =
-      kube::flag_at(s3, {"usePathStyle"}, kube::flag_at(target, {"usePathStyle"}));
-  read.insecure_skip_verify = kube::flag_at(target, {"insecureSkipVerify"});
-  read.credentials_secret = kube::text_at(target, {"credentialsSecretRef", "name"});
-  read.role_arn = otherwise(text(s3, "roleArn"), text(target, "roleArn"));
-  read.gcs_project = kube::text_at(target, {"gcs", "project"});
-  read.azure_account = kube::text_at(target, {"azure", "storageAccount"});
-  read.gcs_identity_provider = kube::text_at(target, {"gcs", "workloadIdentityProvider"});
-  read.gcs_service_account = kube::text_at(target, {"gcs", "serviceAccount"});
-  read.azure_client = kube::text_at(target, {"azure", "clientID"});
-  read.azure_tenant = kube::text_at(target, {"azure", "tenantID"});
-  read.storage_class = text(target, "storageClass");
-  read.encryption_key = text(target, "encryptionKey");
-  read.https_proxy = text(target, "httpsProxy");
-  if (const auto lock = parse_duration(kube::text_at(target, {"objectLock", "retainFor"}))) {
+  read.provider = find_value(kProviders, text(target, schema::kStoreTarget.provider))
+                      .value_or(defaults.provider);
+  read.endpoint = text(target, schema::kStoreTarget.endpoint);
+  read.bucket = text(target, schema::kStoreTarget.bucket);
+  read.path_prefix = text(target, schema::kStoreTarget.pathPrefix);
+  const auto& s3 = object_at(target, schema::kStoreTarget.s3);
+  read.region = otherwise(text(s3, schema::kStoreTargetS3.region),
+                          otherwise(text(target, schema::kStoreTarget.region), defaults.region));
+  read.use_path_style = flag_at(
+      s3, schema::kStoreTargetS3.usePathStyle, flag_at(target, schema::kStoreTarget.usePathStyle));
+  read.insecure_skip_verify = flag_at(target, schema::kStoreTarget.insecureSkipVerify);
+  read.credentials_secret = text_at(target, schema::kStoreTarget.credentialsSecretRef.name);
+  read.role_arn = otherwise(text(s3, schema::kStoreTargetS3.roleArn),
+                            text(target, schema::kStoreTarget.roleArn));
+  read.gcs_project = text_at(target, schema::kStoreTarget.gcs.project);
+  read.azure_account = text_at(target, schema::kStoreTarget.azure.storageAccount);
+  read.gcs_identity_provider = text_at(target, schema::kStoreTarget.gcs.workloadIdentityProvider);
+  read.gcs_service_account = text_at(target, schema::kStoreTarget.gcs.serviceAccount);
+  read.azure_client = text_at(target, schema::kStoreTarget.azure.clientID);
+  read.azure_tenant = text_at(target, schema::kStoreTarget.azure.tenantID);
+  read.storage_class = text(target, schema::kStoreTarget.storageClass);
+  read.encryption_key = text(target, schema::kStoreTarget.encryptionKey);
+  read.https_proxy = text(target, schema::kStoreTarget.httpsProxy);
+  if (const auto lock =
+          parse_duration(text_at(target, schema::kStoreTarget.objectLock.retainFor))) {
     read.lock_mode =
-        otherwise(std::string(kube::text_at(target, {"objectLock", "mode"})), "Governance");
+        otherwise(std::string(text_at(target, schema::kStoreTarget.objectLock.mode)), "Governance");
     read.lock_for = std::chrono::duration_cast<std::chrono::seconds>(*lock);
   }
   if (read.provider == StoreProvider::Azure) {
     read.bucket =
-        otherwise(std::string(kube::text_at(target, {"azure", "container"})), read.bucket);
+        otherwise(std::string(text_at(target, schema::kStoreTarget.azure.container)), read.bucket);
   }
-  const auto part_size = count(target, "partSize");
-  const auto concurrency = count(target, "concurrency");
+  const auto part_size = count(target, schema::kStoreTarget.partSize);
+  const auto concurrency = count(target, schema::kStoreTarget.concurrency);
   read.part_size = part_size == 0 ? defaults.part_size : std::max(part_size, kLeastPartSize);
   read.concurrency = concurrency == 0 ? defaults.concurrency
                                       : static_cast<int>(std::min(concurrency, kMostConcurrency));
   read.service_account_annotations =
-      kube::object_at(target, {"workloadIdentity", "serviceAccountAnnotations"});
-  read.pod_labels = kube::object_at(target, {"workloadIdentity", "podLabels"});
+      object_at(target, schema::kStoreTarget.workloadIdentity.serviceAccountAnnotations);
+  read.pod_labels = object_at(target, schema::kStoreTarget.workloadIdentity.podLabels);
   return read;
 }
 

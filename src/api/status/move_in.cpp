@@ -33,19 +33,19 @@ BlueGreenPhase phase_in(const Cluster& cluster) {
 }  // namespace
 
 std::optional<MoveFrom> move_from(const Cluster& cluster) {
-  const Object& from = kube::object_at(cluster.spec, {"moveFrom"});
+  const Object& from = object_at(cluster.spec, schema::kSpec.moveFrom);
   if (from.empty()) {
     return std::nullopt;
   }
   MoveFrom wish;
-  for (const auto& address : kube::array_at(from, {"addresses"})) {
+  for (const auto& address : array_at(from, schema::kMoveFrom.addresses)) {
     if (const auto* written = address.if_string()) {
       wish.addresses.push_back(trimmed(*written));
     }
   }
-  wish.ca_secret = kube::text_at(from, {"caSecretRef", "name"});
-  wish.token_secret = kube::text_at(from, {"tokenSecretRef", "name"});
-  wish.keys_secret = kube::text_at(from, {"unsealKeysSecretRef", "name"});
+  wish.ca_secret = text_at(from, schema::kMoveFrom.caSecretRef.name);
+  wish.token_secret = text_at(from, schema::kMoveFrom.tokenSecretRef.name);
+  wish.keys_secret = text_at(from, schema::kMoveFrom.unsealKeysSecretRef.name);
   return wish;
 }
 

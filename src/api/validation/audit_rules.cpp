@@ -20,13 +20,21 @@ using kube::text_at;
 /// The options block of each type and the member without which the device cannot work.
 struct AuditType {
   const char* type;
-  const char* block;
-  const char* needed;  // may be nullptr
+  const schema::Block& block;
+  const schema::Text& needed;
   const char* option;  // the server's name of `needed`, for the raw options
 };
-constexpr AuditType kAuditTypes[] = {{"file", "fileOptions", "filePath", "file_path"},
-                                     {"http", "httpOptions", "uri", "uri"},
-                                     {"socket", "socketOptions", "address", "address"}};
+constexpr AuditType kAuditTypes[] = {
+    {"file",
+     schema::kAuditDevice.fileOptions,
+     schema::kAuditDevice.fileOptions.filePath,
+     "file_path"},
+    {"http", schema::kAuditDevice.httpOptions, schema::kAuditDevice.httpOptions.uri, "uri"},
+    {"socket",
+     schema::kAuditDevice.socketOptions,
+     schema::kAuditDevice.socketOptions.address,
+     "address"},
+};
 
 bool is_stream(std::string_view file_path) {
   return file_path == "stdout" || file_path == "/dev/stdout" || file_path == "stderr" ||
@@ -87,7 +95,7 @@ void check_raw_audit_options(const Cluster& cluster,
                              const std::string& path,
                              Problems& problems) {
   if (!text_at(options, {"prefix"}).empty() &&
-      !kube::flag_at(cluster.spec, {"configuration", "allowAuditLogPrefixing"})) {
+      !flag_at(cluster.spec, schema::kSpec.configuration.allowAuditLogPrefixing)) {
     invalid(problems,
             path + ".prefix",
             "needs spec.configuration.allowAuditLogPrefixing: true, or no server can lead");
@@ -109,17 +117,19 @@ void check_audit_headers(const Object& http, const std::string& path, Problems& 
            (values != nullptr &&
             std::ranges::all_of(*values, [](const auto& value) { return value.is_string(); }));
   };
-  if (!std::ranges::all_of(object_at(http, {"headers"}), is_list_of_texts)) {
+  if (!std::ranges::all_of(object_at(http, schema::kAuditHttp.headers), is_list_of_texts)) {
     invalid(problems,
             path + ".headers",
             "must give each header a list of texts, such as X-Source: [\"openbao\"]");
   }
   std::set<std::string> names;
-  for (const auto& element : kube::array_at(http, {"headersFrom"})) {
+  for (const auto& element : array_at(http, schema::kAuditHttp.headersFrom)) {
     const Object entry = element.is_object() ? element.get_object() : Object();
-    const auto& from = object_at(entry, {"secretKeyRef"});
-    if (is_missing(entry, "name") || is_missing(from, "name") || is_missing(from, "key") ||
-        !names.emplace(text_at(entry, {"name"})).second) {
+    const auto& from = object_at(entry, schema::kAuditHeader.secretKeyRef);
+    if (is_missing(entry, schema::kAuditHeader.name) ||
+        is_missing(from, schema::kAuditHeaderSecretKeyRef.name) ||
+        is_missing(from, schema::kAuditHeaderSecretKeyRef.key) ||
+        !names.emplace(text_at(entry, schema::kAuditHeader.name)).second) {
       invalid(problems,
               path + ".headersFrom",
               "must name each header once, with the name and the key of a Secret");
@@ -133,12 +143,15 @@ void check_audit_settings(const Cluster& cluster,
                           const Object& device,
                           const std::string& path,
                           Problems& problems) {
-  const auto& file = object_at(device, {"fileOptions"});
-  const auto& http = object_at(device, {"httpOptions"});
-  if (file.empty() && http.empty() && object_at(device, {"socketOptions"}).empty()) {
-    check_raw_audit_options(cluster, object_at(device, {"options"}), path + ".options", problems);
+  const auto& file = object_at(device, schema::kAuditDevice.fileOptions);
+  const auto& http = object_at(device, schema::kAuditDevice.httpOptions);
+  if (file.empty() && http.empty() &&
+      object_at(device, schema::kAuditDevice.socketOptions).empty()) {
+    check_raw_audit_options(
+        cluster, object_at(device, schema::kAuditDevice.options), path + ".options", problems);
   }
-  if (!is_stream(text_at(file, {"filePath"})) && locks_owner_out(text_at(file, {"mode"}))) {
+  if (!is_stream(text_at(file, schema::kAuditFile.filePath)) &&
+      locks_owner_out(text_at(file, schema::kAuditFile.mode))) {
     invalid(problems,
             path + ".fileOptions.mode",
             "must let the owner write, such as \"0600\", or the server cannot open the file again");
@@ -146,7 +159,7 @@ void check_audit_settings(const Cluster& cluster,
   check_audit_headers(http, path + ".httpOptions", problems);
   const std::string text = kube::canonical_text(device);
   const bool has_others =
-      cluster.replicas() > 1 || kube::number_at(cluster.spec, {"readReplicas", "replicas"}) > 0;
+      cluster.replicas() > 1 || number_at(cluster.spec, schema::kSpec.readReplicas.replicas) > 0;
   if ((has_others && text.find("${HOSTNAME}") != std::string::npos) ||
       text.find("${POD_IP}") != std::string::npos) {
     invalid(problems,
@@ -163,27 +176,27 @@ void check_audit_device(const Cluster& cluster,
                         const std::string& path,
                         Problems& problems) {
   const auto shared = audit_storage(cluster);
-  const auto type = text_at(device, {"type"});
+  const auto type = text_at(device, schema::kAuditDevice.type);
   if (type.empty()) {
     invalid(problems, path + ".type", "must be one of: file, http, socket");
     return;
   }
   for (const auto& row : kAuditTypes) {
     if (type != row.type) {
-      if (!object_at(device, {row.block}).empty()) {
+      if (!object_at(device, row.block).empty()) {
         invalid(problems,
-                path + "." + row.block,
+                path + "." + path_of(row.block),
                 "belongs to type " + std::string(row.type) + "; remove it or change type");
       }
       continue;
     }
-    auto needed = text_at(device, {row.block, row.needed});
+    auto needed = text_at(device, row.needed);
     if (needed.empty()) {
-      needed = text_at(device, {"options", row.option});
+      needed = text_at(object_at(device, schema::kAuditDevice.options), {row.option});
     }
     if (needed.empty()) {
       invalid(problems,
-              path + "." + row.block + "." + row.needed,
+              path + "." + path_of(row.needed),
               "is needed by a device of type " + std::string(type));
     } else if (type == "file" && !is_stream(needed) && !(shared && shared->holds(needed))) {
       if (const auto problem = check_writable_path(kube::json::value(needed)); !problem.empty()) {
@@ -196,13 +209,13 @@ void check_audit_device(const Cluster& cluster,
 void check_audit(const Cluster& cluster, Problems& problems) {
   std::set<std::string> paths;
   std::size_t index = 0;
-  for (const auto& element : kube::array_at(cluster.spec, {"audit"})) {
+  for (const auto& element : array_at(cluster.spec, schema::kSpec.audit)) {
     const std::string path = "spec.audit[" + std::to_string(index++) + "]";
     const auto* device = element.if_object();
     if (device == nullptr) {
       continue;
     }
-    auto mount = text_at(*device, {"path"});
+    auto mount = text_at(*device, schema::kAuditDevice.path);
     mount = mount.substr(0, mount.find_last_not_of('/') + 1);  // the server adds a slash itself
     if (mount.empty()) {
       invalid(problems, path + ".path", "must say under which path the device is mounted");
@@ -213,7 +226,7 @@ void check_audit(const Cluster& cluster, Problems& problems) {
     check_audit_settings(cluster, *device, path, problems);
   }
   index = 0;
-  for (const auto& file : kube::array_at(cluster.spec, {"formerAuditFiles"})) {
+  for (const auto& file : array_at(cluster.spec, schema::kSpec.formerAuditFiles)) {
     if (file.is_string() && !can_provide(file.get_string())) {
       invalid(problems,
               "spec.formerAuditFiles[" + std::to_string(index) + "]",

@@ -14,8 +14,7 @@
 namespace baokeeper::api {
 namespace {
 
-using kube::object_at;
-using kube::text_at;
+using schema::kSpec;
 
 std::string check_schedule(const kube::json::value& value) {
   return check_cron(value, "two backups");
@@ -27,46 +26,31 @@ std::string check_age(const kube::json::value& value) {
              : "must be a duration such as 168h; days are written as hours";
 }
 
-std::vector<FieldRow> make_rows() {
-  std::vector<FieldRow> rows{
-      {.path = "backup", .shape = Shape::Object},
-      {.path = "backup.schedule", .check = check_schedule},
-      {.path = "backup.startingDeadlineSeconds",
-       .shape = Shape::Integer,
-       .check = check_not_negative},
-      {.path = "backup.retention", .shape = Shape::Object},
-      {.path = "backup.retention.maxCount", .shape = Shape::Integer, .check = check_not_negative},
-      {.path = "backup.retention.maxAge", .check = check_age},
-      {.path = "backup.jwtAuthRole", .check = check_lines},
-      {.path = "backup.tokenSecretRef", .shape = Shape::Object},
-      {.path = "backup.tokenSecretRef.name", .check = check_dns_subdomain},
-      {.path = "backup.tokenSecretRef.namespace"},
-      {.path = "backup.image", .check = check_program_image},
-      {.path = "restore", .shape = Shape::Object},
-      {.path = "restore.jwtAuthRole", .check = check_lines},
-  };
-  add_restore_test_rows(rows);
-  static auto* const texts = new std::deque<std::string>();
-  add_target_rows(rows, *texts, "backup.target");
-  return rows;
-}
-
-bool has_backup(const Cluster& cluster) { return kube::at(cluster.spec, {"backup"}).is_object(); }
+bool has_backup(const Cluster& cluster) { return at(cluster.spec, kSpec.backup).is_object(); }
 
 }  // namespace
 
-const std::vector<FieldRow>& backup_rows() {
-  // Leaked on purpose: tables point into it, and nothing may outlive it at exit.
-  static const auto* const rows = new std::vector<FieldRow>(make_rows());
-  return *rows;
+void add_backup_rules(FieldTable& table) {
+  table.add({
+      {kSpec.backup.schedule, check_schedule},
+      {kSpec.backup.startingDeadlineSeconds, check_not_negative},
+      {kSpec.backup.retention.maxCount, check_not_negative},
+      {kSpec.backup.retention.maxAge, check_age},
+      {kSpec.backup.jwtAuthRole, check_lines},
+      {kSpec.backup.tokenSecretRef.name, check_dns_subdomain},
+      {kSpec.backup.image, check_program_image},
+      {kSpec.restore.jwtAuthRole, check_lines},
+  });
+  add_restore_test_rules(table);
+  add_target_rules(table, kSpec.backup.target);
 }
 
 void check_backup(const Cluster& cluster, Problems& problems) {
   if (!has_backup(cluster)) {
-    const bool rolling = kube::flag_at(cluster.spec, {"upgrade", "preUpgradeSnapshot"});
+    const bool rolling = flag_at(cluster.spec, kSpec.upgrade.preUpgradeSnapshot);
     const bool blue_green =
-        spec_fields().find("upgrade.blueGreen")->support == Support::Works &&
-        kube::flag_at(cluster.spec, {"upgrade", "blueGreen", "preUpgradeSnapshot"});
+
+        flag_at(cluster.spec, kSpec.upgrade.blueGreen.preUpgradeSnapshot);
     if (rolling || blue_green) {
       invalid(
           problems,
@@ -76,14 +60,15 @@ void check_backup(const Cluster& cluster, Problems& problems) {
     }
     return;
   }
-  const kube::Object& backup = object_at(cluster.spec, {"backup"});
+  const kube::Object& backup = object_at(cluster.spec, kSpec.backup);
   const bool hardened = cluster.profile() == Profile::Hardened;
-  if (is_missing(backup, "schedule")) {
+  if (is_missing(backup, schema::kBackup.schedule)) {
     invalid(problems,
             "spec.backup.schedule",
             "is needed: five cron fields, such as 0 3 * * * for every day at three");
   }
-  check_store_target(object_at(backup, {"target"}), "spec.backup.target", hardened, problems);
+  check_store_target(
+      object_at(backup, schema::kBackup.target), "spec.backup.target", hardened, problems);
   if (backup_role(cluster).empty() && backup_token_secret(cluster).empty()) {
     invalid(problems,
             "spec.backup",
@@ -91,7 +76,7 @@ void check_backup(const Cluster& cluster, Problems& problems) {
             "to a Secret with a token");
   }
   check_restore_test(cluster, problems);
-  if (hardened && kube::array_at(cluster.spec, {"network", "egressRules"}).empty()) {
+  if (hardened && array_at(cluster.spec, kSpec.network.egressRules).empty()) {
     problems.push_back({"spec.network.egressRules",
                         std::string(kEgressRulesRequired),
                         "spec.network.egressRules must let the Jobs reach the object store, "
@@ -103,35 +88,35 @@ void notice_backup(const Cluster& cluster, Problems& notices) {
   if (!has_backup(cluster)) {
     return;
   }
-  const kube::Object& backup = object_at(cluster.spec, {"backup"});
-  const auto schedule = schedule::parse_schedule(text_at(backup, {"schedule"}));
+  const kube::Object& backup = object_at(cluster.spec, kSpec.backup);
+  const auto schedule = schedule::parse_schedule(text_at(backup, schema::kBackup.schedule));
   if (schedule.ok() && schedule->shortest_interval() < kAdvisedBackupInterval) {
     notices.push_back({"spec.backup.schedule",
                        "BackupsFrequent",
                        "spec.backup.schedule takes snapshots more often than every hour. Each one "
                        "is a copy of all data; be sure that servers and store have room for it."});
   }
-  notice_store_target(object_at(backup, {"target"}), "spec.backup.target", notices);
-  if (!backup_role(cluster).empty() && !text_at(backup, {"tokenSecretRef", "name"}).empty()) {
+  notice_store_target(object_at(backup, schema::kBackup.target), "spec.backup.target", notices);
+  if (!backup_role(cluster).empty() &&
+      !text_at(backup, schema::kBackup.tokenSecretRef.name).empty()) {
     notices.push_back({"spec.backup.tokenSecretRef",
                        "TokenSecretUnused",
                        "spec.backup.tokenSecretRef is not used, because backups log in with the "
                        "JWT role " +
                            backup_role(cluster) + ". Remove the field."});
   }
-  notice_replaced_image("spec.backup.image", text_at(backup, {"image"}), notices);
+  notice_replaced_image("spec.backup.image", text_at(backup, schema::kBackup.image), notices);
 }
 
 std::vector<FieldProblem> validate_backup(const Cluster& cluster) {
   Problems problems;
-  const FieldTable table(backup_rows());
   kube::Object looked_at;
-  for (const auto* name : {"backup", "restore"}) {
+  for (const auto name : {name_of(kSpec.backup), name_of(kSpec.restore)}) {
     if (const auto* block = cluster.spec.if_contains(name)) {
       looked_at[name] = *block;
     }
   }
-  walk_fields(table, looked_at, "spec", problems);
+  walk_fields(spec_fields(), looked_at, "spec", problems);
   check_backup(cluster, problems);
   return problems;
 }

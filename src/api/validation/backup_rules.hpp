@@ -13,8 +13,8 @@ namespace baokeeper::api {
 /// The reason under which a Hardened cluster without spec.network.egressRules is refused.
 inline constexpr std::string_view kEgressRulesRequired = "NetworkEgressRulesRequired";
 
-/// Rows for "backup" and all that is below it, and for "restore". They live as long as the program.
-const std::vector<FieldRow>& backup_rows();
+/// The rules for single fields of spec.backup and spec.restore.
+void add_backup_rules(FieldTable& table);
 
 /// Rules between the fields of spec.backup. Nothing where there is none.
 void check_backup(const Cluster& cluster, Problems& problems);

@@ -14,10 +14,6 @@
 namespace baokeeper::api {
 namespace {
 
-using kube::array_at;
-using kube::at;
-using kube::number_at;
-using kube::object_at;
 using kube::text_at;
 
 /// The lifetime of a server certificate: a longer rotation period would reissue it on every pass.
@@ -38,7 +34,7 @@ void check_key_exchange(const Object& listener, Problems& problems) {
       "X25519", "CurveP256", "CurveP384", "CurveP521"};
   static constexpr std::array<std::string_view, 4> kPostQuantum{
       "X25519MLKEM768", "SecP256r1MLKEM768", "SecP384r1MLKEM1024", "MLKEM1024"};
-  const auto& groups = array_at(listener, {"tlsKeyExchangePreferences"});
+  const auto& groups = array_at(listener, schema::kListener.tlsKeyExchangePreferences);
   if (groups.empty()) {
     return;
   }
@@ -68,8 +64,9 @@ void check_key_exchange(const Object& listener, Problems& problems) {
 
 /// Without them the server does not start.
 void check_proxies(const Object& listener, Problems& problems) {
-  const bool chosen = text_at(listener, {"proxyProtocolBehavior"}) == "allow_authorized";
-  const bool named = !array_at(listener, {"proxyProtocolAuthorizedAddrs"}).empty();
+  const bool chosen =
+      text_at(listener, schema::kListener.proxyProtocolBehavior) == "allow_authorized";
+  const bool named = !array_at(listener, schema::kListener.proxyProtocolAuthorizedAddrs).empty();
   if (chosen && !named) {
     invalid(problems,
             "spec.configuration.listener.proxyProtocolAuthorizedAddrs",
@@ -78,14 +75,14 @@ void check_proxies(const Object& listener, Problems& problems) {
 }
 
 void check_durations_order(const Cluster& cluster, Problems& problems) {
-  const auto& configuration = object_at(cluster.spec, {"configuration"});
-  const auto usual = [&configuration](std::string_view name) {
-    return server_duration(text_at(configuration, {name})).value_or(kServersLeaseTtl);
+  const auto& configuration = object_at(cluster.spec, schema::kSpec.configuration);
+  const auto usual = [&configuration](const schema::Text& field) {
+    return server_duration(text_at(configuration, field)).value_or(kServersLeaseTtl);
   };
-  if (usual("defaultLeaseTTL") <= usual("maxLeaseTTL")) {
+  if (usual(schema::kConfiguration.defaultLeaseTTL) <= usual(schema::kConfiguration.maxLeaseTTL)) {
     return;
   }
-  if (text_at(configuration, {"defaultLeaseTTL"}).empty()) {
+  if (text_at(configuration, schema::kConfiguration.defaultLeaseTTL).empty()) {
     invalid(problems,
             "spec.configuration.maxLeaseTTL",
             "is shorter than 768h, the server's own defaultLeaseTTL, so the server would not "
@@ -98,24 +95,25 @@ void check_durations_order(const Cluster& cluster, Problems& problems) {
 }
 
 void check_autopilot(const Cluster& cluster, Problems& problems) {
-  const auto& autopilot = object_at(cluster.spec, {"configuration", "raft", "autopilot"});
+  const auto& autopilot = object_at(cluster.spec, schema::kSpec.configuration.raft.autopilot);
   const std::string path = "spec.configuration.raft.autopilot";
-  const auto threshold = server_duration(text_at(autopilot, {"deadServerLastContactThreshold"}));
+  const auto threshold =
+      server_duration(text_at(autopilot, schema::kAutopilot.deadServerLastContactThreshold));
   if (threshold && *threshold < kShortestDeadServerThreshold) {
     invalid(problems,
             path + ".deadServerLastContactThreshold",
             "must be at least 1m; the server refuses less");
   }
-  if (!at(autopilot, {"minQuorum"}).is_null() &&
-      number_at(autopilot, {"minQuorum"}) < kLeastQuorum) {
+  if (!at(autopilot, schema::kAutopilot.minQuorum).is_null() &&
+      number_at(autopilot, schema::kAutopilot.minQuorum) < kLeastQuorum) {
     invalid(problems, path + ".minQuorum", "must be at least 3");
   }
 }
 
 void check_entry_size(const Cluster& cluster, Problems& problems) {
-  const auto& raft = object_at(cluster.spec, {"configuration", "raft"});
-  const std::int64_t size = number_at(raft, {"maxEntrySize"});
-  if (at(raft, {"maxEntrySize"}).is_number() &&
+  const auto& raft = object_at(cluster.spec, schema::kSpec.configuration.raft);
+  const std::int64_t size = number_at(raft, schema::kRaft.maxEntrySize);
+  if (at(raft, schema::kRaft.maxEntrySize).is_number() &&
       (size < kLeastEntrySize || size > kLargestEntrySize)) {
     invalid(problems,
             "spec.configuration.raft.maxEntrySize",
@@ -127,8 +125,8 @@ void check_entry_size(const Cluster& cluster, Problems& problems) {
 
 void check_listener(const Cluster& cluster, Problems& problems) {
   const bool tls = cluster.tls_enabled();
-  const auto& listener = object_at(cluster.spec, {"configuration", "listener"});
-  if (const auto* disable = at(listener, {"tlsDisable"}).if_bool();
+  const auto& listener = object_at(cluster.spec, schema::kSpec.configuration.listener);
+  if (const auto* disable = at(listener, schema::kListener.tlsDisable).if_bool();
       disable != nullptr && *disable == tls) {
     invalid(problems,
             "spec.configuration.listener.tlsDisable",
@@ -136,15 +134,15 @@ void check_listener(const Cluster& cluster, Problems& problems) {
                 : "is false while spec.tls.enabled is false; remove it, or set tls.enabled to "
                   "true");
   }
-  if (text_at(listener, {"tlsMinVersion"}) == "tls13" &&
-      text_at(listener, {"tlsMaxVersion"}) == "tls12") {
+  if (text_at(listener, schema::kListener.tlsMinVersion) == "tls13" &&
+      text_at(listener, schema::kListener.tlsMaxVersion) == "tls12") {
     invalid(problems,
             "spec.configuration.listener.tlsMaxVersion",
             "is older than tlsMinVersion; set it to tls13 or remove it");
   }
   check_key_exchange(listener, problems);
   check_proxies(listener, problems);
-  if (const auto period = parse_duration(text_at(cluster.spec, {"tls", "rotationPeriod"}));
+  if (const auto period = parse_duration(text_at(cluster.spec, schema::kSpec.tls.rotationPeriod));
       period.ok() && *period >= kCertificateLifetime) {
     invalid(problems,
             "spec.tls.rotationPeriod",

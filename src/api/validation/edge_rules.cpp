@@ -6,37 +6,26 @@
 namespace baokeeper::api {
 namespace {
 
-bool is_on(const Cluster& cluster, std::string_view block) {
-  return kube::flag_at(cluster.spec, {block, "enabled"}, false);
-}
-
 void check_needed(const Cluster& cluster,
-                  std::initializer_list<std::string_view> steps,
+                  const schema::Block& block,
+                  const schema::Text& field,
                   Problems& problems) {
-  const kube::Object* object = &cluster.spec;
-  std::string path = "spec";
-  for (const auto* step = steps.begin(); step != steps.end(); ++step) {
-    path += "." + std::string(*step);
-    if (step + 1 == steps.end()) {
-      if (is_missing(*object, *step)) {
-        invalid(problems, path, "must be set while " + std::string(*steps.begin()) + " is enabled");
-      }
-    } else {
-      object = &kube::object_at(*object, {*step});
-    }
+  if (is_missing(cluster.spec, field)) {
+    invalid(
+        problems, "spec." + path_of(field), "must be set while " + path_of(block) + " is enabled");
   }
 }
 
 }  // namespace
 
 void check_edge(const Cluster& cluster, Problems& problems) {
-  if (is_on(cluster, "ingress")) {
-    check_needed(cluster, {"ingress", "host"}, problems);
+  if (flag_at(cluster.spec, schema::kSpec.ingress.enabled)) {
+    check_needed(cluster, schema::kSpec.ingress, schema::kSpec.ingress.host, problems);
   }
-  if (is_on(cluster, "gateway")) {
-    check_needed(cluster, {"gateway", "hostname"}, problems);
-    check_needed(cluster, {"gateway", "gatewayRef", "name"}, problems);
-    if (kube::flag_at(cluster.spec, {"gateway", "tlsPassthrough"}, false) &&
+  if (flag_at(cluster.spec, schema::kSpec.gateway.enabled)) {
+    check_needed(cluster, schema::kSpec.gateway, schema::kSpec.gateway.hostname, problems);
+    check_needed(cluster, schema::kSpec.gateway, schema::kSpec.gateway.gatewayRef.name, problems);
+    if (flag_at(cluster.spec, schema::kSpec.gateway.tlsPassthrough, false) &&
         !cluster.tls_enabled()) {
       invalid(problems, "spec.gateway.tlsPassthrough", "needs spec.tls.enabled: true");
     }
@@ -44,9 +33,9 @@ void check_edge(const Cluster& cluster, Problems& problems) {
 }
 
 void notice_edge(const Cluster& cluster, Problems& notices) {
-  const auto& network = kube::object_at(cluster.spec, {"network"});
-  const bool open = kube::array_at(network, {"trustedIngressPeers"}).empty();
-  if (is_on(cluster, "ingress") && open) {
+  const auto& network = object_at(cluster.spec, schema::kSpec.network);
+  const bool open = array_at(network, schema::kNetwork.trustedIngressPeers).empty();
+  if (flag_at(cluster.spec, schema::kSpec.ingress.enabled) && open) {
     notices.push_back(
         {"spec.network.trustedIngressPeers",
          "ServersOpenToAll",

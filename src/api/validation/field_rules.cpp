@@ -65,7 +65,7 @@ void check_hardened(const Cluster& cluster, Problems& problems) {
             "spec.selfInit.enabled",
             "must be true for profile Hardened, so that no root token is ever kept");
   }
-  if (kube::flag_at(cluster.spec, {"configuration", "listener", "tlsDisable"}, false)) {
+  if (flag_at(cluster.spec, schema::kSpec.configuration.listener.tlsDisable, false)) {
     invalid(
         problems, "spec.configuration.listener.tlsDisable", "must be false for profile Hardened");
   }
@@ -104,7 +104,7 @@ void check_replicas(const Cluster& cluster, Problems& problems) {
 /// An image that says which version it is must be the one that spec.version names. Digests and
 /// other tags say nothing and pass.
 void check_image(const Cluster& cluster, Problems& problems) {
-  for (const auto& skipped : kube::array_at(cluster.spec, {"upgrade", "skipChecks"})) {
+  for (const auto& skipped : array_at(cluster.spec, schema::kSpec.upgrade.skipChecks)) {
     if (skipped.is_string() && skipped.get_string() == "ImageMatchesVersion") {
       return;
     }
@@ -136,7 +136,7 @@ void check_identity(const Cluster& cluster, Problems& problems) {
             "is longer than 52 characters, so the names of pods would be too long; create the "
             "cluster under a shorter name");
   } else if (name.size() > kLongestBlueGreenName &&
-             kube::text_at(cluster.spec, {"upgrade", "strategy"}) == "BlueGreen") {
+             text_at(cluster.spec, schema::kSpec.upgrade.strategy) == "BlueGreen") {
     invalid(problems,
             "spec.upgrade.strategy",
             "can be BlueGreen only for a cluster whose name has at most 35 characters, because the "
@@ -149,28 +149,29 @@ void check_identity(const Cluster& cluster, Problems& problems) {
 
 void check_size(const Cluster& cluster, Problems& problems) {
   check_replicas(cluster, problems);
-  const auto size = parse_quantity(kube::text_at(cluster.spec, {"storage", "size"}));
+  const auto size = parse_quantity(text_at(cluster.spec, schema::kSpec.storage.size));
   if (!size.ok() || !(*size > 0)) {
     problems.push_back({"spec.storage.size",
                         "StorageInvalidSize",
                         "spec.storage.size must be a quantity above zero, such as 10Gi"});
   }
-  check_resources(kube::object_at(cluster.spec, {"resources"}), "spec.resources", problems);
-  check_resources(kube::object_at(cluster.spec, {"jobResources"}), "spec.jobResources", problems);
+  check_resources(object_at(cluster.spec, schema::kSpec.resources), "spec.resources", problems);
+  check_resources(
+      object_at(cluster.spec, schema::kSpec.jobResources), "spec.jobResources", problems);
 }
 
 void check_resources(const Object& resources, const std::string& path, Problems& problems) {
-  for (const auto* part : {"requests", "limits"}) {
-    for (const auto& quantity : kube::object_at(resources, {part})) {
+  for (const auto* part : {&schema::kResources.requests, &schema::kResources.limits}) {
+    for (const auto& quantity : object_at(resources, *part)) {
       const auto* text = quantity.value().if_string();
       if (!quantity.value().is_number() && (text == nullptr || !parse_quantity(*text).ok())) {
         invalid(problems,
-                fmt::format("{}.{}.{}", path, part, std::string_view(quantity.key())),
+                fmt::format("{}.{}.{}", path, name_of(*part), std::string_view(quantity.key())),
                 "must be a quantity such as 500m or 1Gi");
       }
     }
   }
-  if (!kube::array_at(resources, {"claims"}).empty()) {
+  if (!array_at(resources, schema::kResources.claims).empty()) {
     not_supported(problems,
                   path + ".claims",
                   "the pods have no resourceClaims that this could name, so Kubernetes would "
@@ -179,14 +180,14 @@ void check_resources(const Object& resources, const std::string& path, Problems&
 }
 
 void check_pod_metadata(const Object& metadata, const std::string& path, Problems& problems) {
-  for (const auto& label : kube::object_at(metadata, {"labels"})) {
+  for (const auto& label : object_at(metadata, schema::kPodMetadata.labels)) {
     if (is_reserved_pod_label(label.key())) {
       invalid(problems,
               path + ".labels[" + std::string(label.key()) + "]",
               "belongs to the operator or the server; choose another key");
     }
   }
-  for (const auto& annotation : kube::object_at(metadata, {"annotations"})) {
+  for (const auto& annotation : object_at(metadata, schema::kPodMetadata.annotations)) {
     if (std::string_view(annotation.key()).starts_with("openbao.org/")) {
       invalid(problems,
               path + ".annotations[" + std::string(annotation.key()) + "]",
@@ -196,16 +197,17 @@ void check_pod_metadata(const Object& metadata, const std::string& path, Problem
 }
 
 void check_pods(const Cluster& cluster, Problems& problems) {
-  check_pod_metadata(kube::object_at(cluster.spec, {"podMetadata"}), "spec.podMetadata", problems);
   check_pod_metadata(
-      kube::object_at(cluster.spec, {"jobPodMetadata"}), "spec.jobPodMetadata", problems);
-  if (!kube::flag_at(cluster.spec, {"initContainer", "enabled"}, true)) {
+      object_at(cluster.spec, schema::kSpec.podMetadata), "spec.podMetadata", problems);
+  check_pod_metadata(
+      object_at(cluster.spec, schema::kSpec.jobPodMetadata), "spec.jobPodMetadata", problems);
+  if (!flag_at(cluster.spec, schema::kSpec.initContainer.enabled, true)) {
     not_supported(problems,
                   "spec.initContainer.enabled",
                   "servers have no configuration without it; set it to true or remove the block");
   }
-  const auto older = kube::text_at(cluster.spec, {"maintenance", "restartAt"});
-  const auto newer = kube::text_at(cluster.spec, {"runtime", "restartAt"});
+  const auto older = text_at(cluster.spec, schema::kSpec.maintenance.restartAt);
+  const auto newer = text_at(cluster.spec, schema::kSpec.runtime.restartAt);
   if (!older.empty() && !newer.empty() && older != newer) {
     invalid(problems,
             "spec.maintenance.restartAt",

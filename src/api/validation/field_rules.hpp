@@ -17,7 +17,7 @@ void not_supported(Problems& problems, std::string path, std::string message);
 void notice_replaced_image(std::string path, std::string_view image, Problems& notices);
 
 /// True for a text that is absent or empty. One of another type is named by its shape.
-bool is_missing(const Object& object, std::string_view member);
+bool is_missing(const Object& object, const schema::Field& field);
 
 /// Secrets that `object` names in another namespace than `ns`.
 void notice_references(const Object& object,

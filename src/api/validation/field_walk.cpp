@@ -110,11 +110,13 @@ class Walk {
     const FieldRow* row = table_.find(pattern);
     if (row == nullptr) {
       not_supported(problems_, shown, std::string(kUnknownField));
+      problems_.back().unknown_field = true;
       return;
     }
-    const bool may_be_anything =
-        row->support == Support::Refused || row->support == Support::RefusedPresent;
-    if (is_refused(*row, found, shown) || may_be_anything) {
+    if (row->refused) {
+      if (has_effect(found)) {
+        not_supported(problems_, shown, std::string(row->message));
+      }
       return;
     }
     if (const auto problem = shape_problem(row->shape, found); !problem.empty()) {
@@ -122,15 +124,6 @@ class Walk {
       return;
     }
     contents(*row, found, pattern, shown);
-  }
-
-  bool is_refused(const FieldRow& row, const value& found, const std::string& shown) {
-    if (row.support == Support::RefusedPresent ||
-        (row.support == Support::Refused && has_effect(found))) {
-      not_supported(problems_, shown, std::string(row.message));
-      return true;
-    }
-    return false;
   }
 
   void contents(const FieldRow& row,

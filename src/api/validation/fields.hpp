@@ -1,76 +1,71 @@
-// The table of spec fields: which shape each has, whether it works in this release, and what to say
-// when it does not. Adding a field is a row in fields.cpp, its schema in config/crd, whatever makes
-// it work, and a golden file that shows what it renders. Paths are relative to spec; "[]" stands
-// for each element of a list.
+// What the operator checks in each field of a spec. Paths, types and enum values come from
+// config/schema, so a field needs a rule here only for a further check, a refusal, or content that
+// is passed on unchecked. Rules between fields are in field_rules.hpp.
 #pragma once
 
-#include "baokeeper/kube/object.hpp"
+#include "baokeeper/api/schema/paths.hpp"
+#include "baokeeper/api/schema/types.hpp"
 
+#include <initializer_list>
+#include <span>
 #include <string>
 #include <string_view>
 #include <unordered_map>
-#include <vector>
 
 namespace baokeeper::api {
 
-enum class Shape {
-  Text,
-  Flag,
-  Integer,
-  Texts,    // list of strings
-  TextMap,  // string to string
-  Tree,     // any JSON: the Kubernetes core schema, or a payload that goes to the server as it is
-  Trees,    // list of objects of the Kubernetes core schema
-  Object,   // members have rows of their own
-  Objects,  // list of such objects
-  Any,      // `check` judges it
-};
-
-enum class Support {
-  Works,
-  Refused,  // refused where it would have an effect: not for false, 0, "", or empty containers
-  RefusedPresent,  // refused whatever its value
-};
+using schema::Shape;
 
 /// "" when the value can work, else the end of a sentence that begins with the field's name: "must
 /// be a duration such as 10m". Values of the right shape only.
 using Check = std::string (*)(const kube::json::value&);
 
-struct FieldRow {
-  std::string_view path;
-  Shape shape = Shape::Text;
-  Support support = Support::Works;
-  // For Refused…: what to do instead. For a field with `one_of`: why other values that the schema
-  // knows are refused.
-  std::string_view message = {};
-  std::string_view one_of = {};  // allowed texts, separated by '|'; empty text is always allowed
+struct FieldRule {
+  const schema::Field& field;  // its path starts at spec
   Check check = nullptr;
-  // Its other members count whatever its member `enabled` says. Elsewhere `enabled: false` switches
-  // them off, and nobody judges them.
+  // Only the outer type is checked, not the members or the enum. Kubernetes, OpenBao or a rule
+  // between fields checks the content.
+  bool opaque = false;
+  // Replaces the schema's enum. Values are separated by '|', and an empty string is always allowed.
+  std::string_view one_of = {};
+  // Refused where it would have an effect: not for false, 0, "", or empty containers.
+  bool refused = false;
+  // What to do instead of a refused field, or of a value that `one_of` lacks.
+  std::string_view message = {};
+  // The block's members are checked even with `enabled: false`, which switches other blocks off.
   bool always_counts = false;
 };
 
-/// Rows by their path. Immutable; rows point into it, so it is neither copied nor moved.
+/// A field's type from the schema, with its rule applied.
+struct FieldRow {
+  Shape shape = Shape::Text;
+  bool refused = false;
+  bool always_counts = false;
+  std::string_view one_of;
+  std::string_view message;
+  Check check = nullptr;
+};
+
+/// Rows by their path. It refers to the strings of its types and rules, which must be static.
 class FieldTable {
  public:
-  explicit FieldTable(std::vector<FieldRow> rows);
-  FieldTable(const FieldTable&) = delete;
-  FieldTable& operator=(const FieldTable&) = delete;
+  explicit FieldTable(std::span<const schema::FieldType> types);
 
+  /// Throws std::logic_error for a field whose path does not start at this table's spec.
+  void add(std::initializer_list<FieldRule> rules);
   /// The row of a path pattern such as "plugins[].args", or nullptr.
   const FieldRow* find(std::string_view pattern) const;
 
  private:
-  std::vector<FieldRow> rows_;
-  std::unordered_map<std::string_view, const FieldRow*> by_path_;
+  std::unordered_map<std::string_view, FieldRow> rows_;
 };
 
 /// The fields of OpenBaoCluster.spec.
 const FieldTable& spec_fields();
 
 // Parts of it (outside_fields.cpp).
-std::vector<FieldRow> observability_rows();
-std::vector<FieldRow> network_rows();
-std::vector<FieldRow> move_rows();
+void add_observability_rules(FieldTable& table);
+void add_network_rules(FieldTable& table);
+void add_move_rules(FieldTable& table);
 
 }  // namespace baokeeper::api

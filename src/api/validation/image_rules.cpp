@@ -10,10 +10,10 @@ namespace {
 constexpr std::string_view kKeyBegins = "-----BEGIN PUBLIC KEY-----";
 
 void check_policy(const Object& policy, const std::string& path, Problems& problems) {
-  if (!kube::flag_at(policy, {"enabled"})) {
+  if (!flag_at(policy, schema::kImagePolicy.enabled)) {
     return;
   }
-  const auto key = kube::text_at(policy, {"publicKey"});
+  const auto key = text_at(policy, schema::kImagePolicy.publicKey);
   if (key.empty()) {
     not_supported(
         problems,
@@ -29,16 +29,19 @@ void check_policy(const Object& policy, const std::string& path, Problems& probl
             "is no public key in PEM form: copy the whole content of cosign.pub, which begins with "
             "-----BEGIN PUBLIC KEY-----");
   }
-  for (const auto* keyless : {"issuer", "subject", "issuerRegExp", "subjectRegExp"}) {
-    if (!is_missing(policy, keyless)) {
+  for (const auto* keyless : {&schema::kImagePolicy.issuer,
+                              &schema::kImagePolicy.subject,
+                              &schema::kImagePolicy.issuerRegExp,
+                              &schema::kImagePolicy.subjectRegExp}) {
+    if (!is_missing(policy, *keyless)) {
       not_supported(
           problems,
-          path + "." + keyless,
+          path + "." + path_of(*keyless),
           "is for signatures without a key, which are not checked in this release; remove "
           "it, because publicKey says whose signature counts");
     }
   }
-  if (!kube::flag_at(policy, {"ignoreTlog"})) {
+  if (!flag_at(policy, schema::kImagePolicy.ignoreTlog)) {
     not_supported(problems,
                   path + ".ignoreTlog",
                   "Sigstore's log is not asked in this release; set it to true to have signatures "
@@ -49,8 +52,9 @@ void check_policy(const Object& policy, const std::string& path, Problems& probl
 }  // namespace
 
 void check_image_verification(const Cluster& cluster, Problems& problems) {
-  for (const std::string block : {"imageVerification", "operatorImageVerification"}) {
-    check_policy(kube::object_at(cluster.spec, {block}), "spec." + block, problems);
+  for (const auto* block :
+       {&schema::kSpec.imageVerification, &schema::kSpec.operatorImageVerification}) {
+    check_policy(object_at(cluster.spec, *block), "spec." + path_of(*block), problems);
   }
 }
 

@@ -46,11 +46,6 @@ bool was_accepted(const Cluster& cluster) {
          stalled->observed_generation == cluster.generation;
 }
 
-/// A field of a newer release after the operator was rolled back: nobody would do what it says.
-bool is_unknown(const FieldProblem& problem) {
-  return problem.message.find(kUnknownField) != std::string::npos;
-}
-
 }  // namespace
 
 std::vector<std::string> kept_fields(const Object& status) {
@@ -79,7 +74,9 @@ std::vector<std::string> fields_to_keep(const Cluster& cluster,
   std::vector<std::string> marks;
   for (const FieldProblem& problem : broken) {
     std::string mark = mark_of(cluster, problem);
-    const bool is_new_rule = !is_unknown(problem) && std::ranges::count(of_spec_alone, problem) > 0;
+    // An unknown field comes from a newer release, and this one would not do what it says.
+    const bool is_new_rule =
+        !problem.unknown_field && std::ranges::count(of_spec_alone, problem) > 0;
     if ((is_new_rule || std::ranges::count(before, mark) > 0) &&
         std::ranges::count(marks, mark) == 0) {
       marks.push_back(std::move(mark));

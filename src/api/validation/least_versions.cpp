@@ -3,6 +3,7 @@
 #include "field_rules.hpp"
 #include "value_checks.hpp"
 
+#include "baokeeper/api/schema/types.hpp"
 #include "baokeeper/base/version.hpp"
 
 #include <fmt/format.h>
@@ -12,6 +13,8 @@
 namespace baokeeper::api {
 namespace {
 
+using schema::kSpec;
+
 constexpr std::string_view kIgnoresIt = "ignores it";
 constexpr bool kHarms = true;
 
@@ -20,36 +23,39 @@ bool uses_metrics_listener(const Cluster& cluster) {
 }
 
 bool asks_for_read_replicas(const Cluster& cluster) {
-  return kube::number_at(cluster.spec, {"readReplicas", "replicas"}) > 0;
+  return number_at(cluster.spec, kSpec.readReplicas.replicas) > 0;
 }
 
-// path, value, since, what an earlier server does, harms, in use
+// field, value, since, what an earlier server does, harms, in use
 constexpr LeastVersion kLeastVersions[] = {
-    {"audit[].type", "http", "2.5.0", "cannot lead with it", kHarms},
-    {"selfInit.requests[].auditDevice.type", "http", "2.5.0", "fails to initialize"},
-    {"observability.metrics.metricsOnlyListener",
+    {each(kSpec.audit).type, "http", "2.5.0", "cannot lead with it", kHarms},
+    {each(kSpec.selfInit.requests).auditDevice.type, "http", "2.5.0", "fails to initialize"},
+    {kSpec.observability.metrics.metricsOnlyListener,
      "",
      "2.5.0",
      "serves the whole API on that port",
      kHarms,
      uses_metrics_listener},
-    {"readReplicas.replicas",
+    {kSpec.readReplicas.replicas,
      "",
      "2.5.0",
      "passes every read on to the leader",
      false,
      asks_for_read_replicas},
-    {"plugins", "", kDeclaredPluginsSince, kIgnoresIt},
-    {"configuration.plugin.autoDownload", "", kDeclaredPluginsSince, kIgnoresIt},
-    {"configuration.plugin.autoRegister", "", kDeclaredPluginsSince, kIgnoresIt},
-    {"configuration.plugin.downloadBehavior", "", kDeclaredPluginsSince, kIgnoresIt},
+    {kSpec.plugins, "", kDeclaredPluginsSince, kIgnoresIt},
+    {kSpec.configuration.plugin.autoDownload, "", kDeclaredPluginsSince, kIgnoresIt},
+    {kSpec.configuration.plugin.autoRegister, "", kDeclaredPluginsSince, kIgnoresIt},
+    {kSpec.configuration.plugin.downloadBehavior, "", kDeclaredPluginsSince, kIgnoresIt},
     // No harm during an upgrade, because plugin_set() keeps such an entry from earlier servers.
-    {"plugins[].type", "kms", kKmsPluginsSince, "has no such plugins, and its seals built in"},
-    {"unseal.type", "kms", kKmsPluginsSince, "does not start", kHarms},
-    {"unseal.azureKeyVault.authMethod", "", "2.6.0", kIgnoresIt},
-    {"selfInit.requests[].when", "", "2.6.0", "runs the request in any case"},
-    {"selfInit.requests[].headers", "", "2.6.0", "sends the request without them"},
-    {"configuration.listener.tlsKeyExchangePreferences", "", "2.7.0", kIgnoresIt},
+    {each(kSpec.plugins).type,
+     "kms",
+     kKmsPluginsSince,
+     "has no such plugins, and its seals built in"},
+    {kSpec.unseal.type, "kms", kKmsPluginsSince, "does not start", kHarms},
+    {kSpec.unseal.azureKeyVault.authMethod, "", "2.6.0", kIgnoresIt},
+    {each(kSpec.selfInit.requests).when, "", "2.6.0", "runs the request in any case"},
+    {each(kSpec.selfInit.requests).headers, "", "2.6.0", "sends the request without them"},
+    {kSpec.configuration.listener.tlsKeyExchangePreferences, "", "2.7.0", kIgnoresIt},
 };
 
 bool has_content(const kube::json::value& value) {
@@ -128,7 +134,7 @@ void check_least_versions(const Cluster& cluster, Problems& problems) {
     if (spec.is_null()) {
       spec = cluster.spec;
     }
-    for (FoundField& field : fields_at(spec, row.path)) {
+    for (FoundField& field : fields_at(spec, path_of(row.field))) {
       if (!needs_version(cluster, row, field)) {
         continue;
       }

@@ -8,13 +8,13 @@ constexpr std::string_view kMetrics = "spec.observability.metrics";
 
 bool needs_no_token(const Cluster& cluster) {
   return cluster.metrics_only_port() &&
-         kube::flag_at(
+         flag_at(
              cluster.spec,
-             {"observability", "metrics", "metricsOnlyListener", "unauthenticatedMetricsAccess"});
+             schema::kSpec.observability.metrics.metricsOnlyListener.unauthenticatedMetricsAccess);
 }
 
 const Object& monitor(const Cluster& cluster) {
-  return kube::object_at(cluster.spec, {"observability", "metrics", "serviceMonitor"});
+  return object_at(cluster.spec, schema::kSpec.observability.metrics.serviceMonitor);
 }
 
 }  // namespace
@@ -29,7 +29,7 @@ void check_metrics(const Cluster& cluster, Problems& problems) {
             "must be true with scrapeProfile AllNodes, because a standby cannot check a token");
   }
   if (cluster.service_monitor_wanted() && cluster.profile() == Profile::Hardened &&
-      kube::flag_at(monitor(cluster), {"tlsConfig", "insecureSkipVerify"})) {
+      flag_at(monitor(cluster), schema::kServiceMonitor.tlsConfig.insecureSkipVerify)) {
     invalid(problems,
             std::string(kMetrics) + ".serviceMonitor.tlsConfig.insecureSkipVerify",
             "must not be true for profile Hardened; remove it, or name your CA in caSecret");
@@ -41,7 +41,8 @@ void notice_metrics(const Cluster& cluster, Problems& notices) {
     return;
   }
   if (!needs_no_token(cluster) &&
-      kube::text_at(monitor(cluster), {"authorization", "credentialsSecret", "name"}).empty()) {
+      text_at(monitor(cluster), schema::kServiceMonitor.authorization.credentialsSecret.name)
+          .empty()) {
     notices.push_back(
         {std::string(kMetrics) + ".serviceMonitor",
          "MetricsNeedToken",
@@ -50,7 +51,7 @@ void notice_metrics(const Cluster& cluster, Problems& notices) {
          "Secret in authorization.credentialsSecret, or set enabled and "
          "unauthenticatedMetricsAccess under metricsOnlyListener."});
   }
-  if (kube::array_at(cluster.spec, {"network", "trustedIngressPeers"}).empty()) {
+  if (array_at(cluster.spec, schema::kSpec.network.trustedIngressPeers).empty()) {
     notices.push_back({"spec.network.trustedIngressPeers",
                        "MetricsNotReachable",
                        "The network policy lets no Prometheus of another namespace reach the "

@@ -39,15 +39,16 @@ void check_long_entry(const Cluster& cluster, const DeclaredPlugin& plugin, Prob
           : fmt::format("as long as servers of {} run: they get the plugin before the new version",
                         running);
   const Object& entry = plugin_entry(cluster, plugin);
-  for (const auto* needed : {"version", "binaryName", "sha256sum"}) {
-    if (is_missing(entry, needed)) {
-      invalid(problems, fmt::format("{}.{}", plugin.path(), needed), "is needed " + when);
+  for (const auto* needed :
+       {&schema::kPlugin.version, &schema::kPlugin.binaryName, &schema::kPlugin.sha256sum}) {
+    if (is_missing(entry, *needed)) {
+      invalid(problems, fmt::format("{}.{}", plugin.path(), name_of(*needed)), "is needed " + when);
     }
   }
-  const auto image = kube::text_at(entry, {"image"});
+  const auto image = text_at(entry, schema::kPlugin.image);
   const auto repository = split_plugin_image(image).repository;
   if (plugin.source == PluginSource::Download && repository != image &&
-      !is_missing(entry, "version")) {
+      !is_missing(entry, schema::kPlugin.version)) {
     invalid(problems,
             plugin.path() + ".image",
             fmt::format("must be {} without tag and digest, because OpenBao {} appends the version "
@@ -67,8 +68,8 @@ void check_short_entry(const Cluster& cluster, const DeclaredPlugin& plugin, Pro
             plugin.path() + ".version",
             "is needed where the image has no tag, or the server does not start");
   }
-  if (is_missing(entry, "sha256sum") &&
-      split_plugin_image(kube::text_at(entry, {"image"})).digest.empty()) {
+  if (is_missing(entry, schema::kPlugin.sha256sum) &&
+      split_plugin_image(text_at(entry, schema::kPlugin.image)).digest.empty()) {
     invalid(problems,
             plugin.path() + ".sha256sum",
             "is needed where the image has no digest (@sha256:...), or the server does not start");

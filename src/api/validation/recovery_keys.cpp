@@ -19,8 +19,8 @@ void check_recipient(const Object& recipient,
                      const std::string& path,
                      std::set<std::string>& known,
                      Problems& problems) {
-  const auto text = kube::text_at(recipient, {"pgpPublicKey"});
-  const std::string name(kube::text_at(recipient, {"name"}));
+  const auto text = text_at(recipient, schema::kRecipient.pgpPublicKey);
+  const std::string name(text_at(recipient, schema::kRecipient.name));
   if (text.find("-----BEGIN") != std::string_view::npos) {
     invalid(problems,
             path + ".pgpPublicKey",
@@ -44,7 +44,7 @@ void check_recipient(const Object& recipient,
             "has no part that encrypts, so nobody could read this share; add an encryption subkey "
             "and export it again");
   }
-  const auto said = lower(kube::text_at(recipient, {"fingerprint"}));
+  const auto said = lower(text_at(recipient, schema::kRecipient.fingerprint));
   if (!said.empty() && said != key->fingerprint) {
     invalid(problems,
             path + ".fingerprint",
@@ -59,7 +59,7 @@ void check_recipient(const Object& recipient,
 }  // namespace
 
 void check_recovery_keys(const Cluster& cluster, Problems& problems) {
-  const auto& wanted = kube::object_at(cluster.spec, {"recoveryKeys", "initial"});
+  const auto& wanted = object_at(cluster.spec, schema::kSpec.recoveryKeys.initial);
   if (wanted.empty() || cluster.self_init_applied()) {
     return;  // read once, when the cluster is made
   }
@@ -71,9 +71,9 @@ void check_recovery_keys(const Cluster& cluster, Problems& problems) {
             "and keeps its recovery key beside the root token");
     return;
   }
-  const auto shares = kube::number_at(wanted, {"shares"});
-  const auto threshold = kube::number_at(wanted, {"threshold"});
-  const auto& recipients = kube::array_at(wanted, {"recipients"});
+  const auto shares = number_at(wanted, schema::kRecoveryKeysInitial.shares);
+  const auto threshold = number_at(wanted, schema::kRecoveryKeysInitial.threshold);
+  const auto& recipients = array_at(wanted, schema::kRecoveryKeysInitial.recipients);
   if (threshold < 1 || threshold > shares || (threshold == 1 && shares > 1)) {
     invalid(problems, path + ".threshold", "must be from 2 to shares, or 1 for a single share");
   }

@@ -12,7 +12,7 @@
 namespace baokeeper::api {
 namespace {
 
-using kube::object_at;
+using schema::kRestoreSpec;
 
 constexpr std::size_t kLongestClusterId = 128;
 constexpr std::size_t kLongestVersion = 64;
@@ -42,44 +42,33 @@ std::string check_cleanup(const kube::json::value& value) {
   return seconds >= 0 && seconds <= kLongestCleanup ? "" : "must be from 0 to 86400 seconds";
 }
 
-std::vector<FieldRow> make_restore_rows() {
-  std::vector<FieldRow> rows{
-      {.path = "cluster", .check = check_dns_subdomain},
-      {.path = "source", .shape = Shape::Object},
-      {.path = "source.key", .check = check_object_key},
-      {.path = "source.expectedDigest", .check = check_snapshot_digest},
-      {.path = "source.expectedSize", .shape = Shape::Integer, .check = check_snapshot_size},
-      {.path = "source.maxSnapshotSizeBytes",
-       .shape = Shape::Integer,
-       .check = check_snapshot_size},
-      {.path = "source.expectedClusterID", .check = check_cluster_id},
-      {.path = "source.expectedVersion", .check = check_server_version},
-      {.path = "force", .shape = Shape::Flag},
-      {.path = "overrideOperationLock", .shape = Shape::Flag},
-      {.path = "serviceAccountName", .check = check_dns_subdomain},
-      {.path = "jwtAuthRole", .check = check_lines},
-      {.path = "tokenSecretRef", .shape = Shape::Object},
-      {.path = "tokenSecretRef.name", .check = check_dns_subdomain},
-      {.path = "tokenSecretRef.namespace"},
-      {.path = "scratchVolume", .shape = Shape::Object},
-      {.path = "scratchVolume.storageClassName", .check = check_dns_subdomain},
-      {.path = "isolation", .shape = Shape::Object},
-      {.path = "isolation.acceptRisk", .shape = Shape::Flag},
-      {.path = "isolation.kmsCIDRs", .shape = Shape::Texts, .check = check_narrow_networks},
-      {.path = "image", .check = check_program_image},
+FieldTable make_restore_fields() {
+  FieldTable table(schema::restore_spec_types());
+  table.add({
+      {kRestoreSpec.cluster, check_dns_subdomain},
+      {kRestoreSpec.source.key, check_object_key},
+      {kRestoreSpec.source.expectedDigest, check_snapshot_digest},
+      {kRestoreSpec.source.expectedSize, check_snapshot_size},
+      {kRestoreSpec.source.maxSnapshotSizeBytes, check_snapshot_size},
+      {kRestoreSpec.source.expectedClusterID, check_cluster_id},
+      {kRestoreSpec.source.expectedVersion, check_server_version},
+      {kRestoreSpec.serviceAccountName, check_dns_subdomain},
+      {kRestoreSpec.jwtAuthRole, check_lines},
+      {kRestoreSpec.tokenSecretRef.name, check_dns_subdomain},
+      {kRestoreSpec.scratchVolume.storageClassName, check_dns_subdomain},
+      {kRestoreSpec.isolation.kmsCIDRs, check_narrow_networks},
+      {kRestoreSpec.image, check_program_image},
       // Its members are those of a cluster; see restore_target.hpp.
-      {.path = "clusterTemplate", .shape = Shape::Tree},
-      {.path = "targetLifecycle", .one_of = "Retain|Disposable"},
-      {.path = "cleanupAfterSeconds", .shape = Shape::Integer, .check = check_cleanup},
-  };
-  static auto* const texts = new std::deque<std::string>();
-  add_target_rows(rows, *texts, "source.target");
-  return rows;
+      {.field = kRestoreSpec.clusterTemplate, .opaque = true},
+      {kRestoreSpec.cleanupAfterSeconds, check_cleanup},
+  });
+  add_target_rules(table, kRestoreSpec.source.target);
+  return table;
 }
 
 const FieldTable& restore_fields() {
   // Leaked on purpose: nothing may outlive it at exit.
-  static const FieldTable* const table = new FieldTable(make_restore_rows());
+  static const FieldTable* const table = new FieldTable(make_restore_fields());
   return *table;
 }
 
@@ -93,7 +82,7 @@ bool is_upgrading(const Cluster& cluster) {
 }
 
 void check_target(const Restore& restore, Problems& problems) {
-  const auto lifecycle = kube::text_at(restore.spec, {"targetLifecycle"});
+  const auto lifecycle = text_at(restore.spec, kRestoreSpec.targetLifecycle);
   if (restore.fresh()) {
     auto of_target = validate_target(restore);
     problems.insert(problems.end(), of_target.begin(), of_target.end());
@@ -102,7 +91,7 @@ void check_target(const Restore& restore, Problems& problems) {
             "spec.targetLifecycle",
             "needs clusterTemplate; remove it for a restore into an existing cluster");
   }
-  if (!object_at(restore.spec, {"isolation"}).empty() && !restore.disposable()) {
+  if (!object_at(restore.spec, kRestoreSpec.isolation).empty() && !restore.disposable()) {
     invalid(problems, "spec.isolation", "needs clusterTemplate and targetLifecycle: Disposable");
   }
   if (restore.cleanup_after() > std::chrono::seconds{0} && !restore.disposable()) {
@@ -122,13 +111,13 @@ void obstacle(Problems& problems, std::string path, std::string reason, std::str
 std::vector<FieldProblem> validate(const Restore& restore) {
   Problems problems;
   walk_fields(restore_fields(), restore.spec, "spec", problems);
-  if (is_missing(restore.spec, "cluster")) {
+  if (is_missing(restore.spec, kRestoreSpec.cluster)) {
     invalid(problems, "spec.cluster", "is needed: the name of a cluster in the same namespace");
   }
-  if (is_missing(object_at(restore.spec, {"source"}), "key")) {
+  if (is_missing(restore.spec, kRestoreSpec.source.key)) {
     invalid(problems, "spec.source.key", "is needed: the whole key of the snapshot");
   }
-  check_store_target(object_at(restore.spec, {"source", "target"}),
+  check_store_target(object_at(restore.spec, kRestoreSpec.source.target),
                      "spec.source.target",
                      false,  // the cluster's profile is looked at in restore_obstacles()
                      problems);
@@ -143,7 +132,7 @@ std::vector<FieldProblem> validate(const Restore& restore) {
 
 std::vector<FieldProblem> notices(const Restore& restore) {
   Problems found;
-  notice_replaced_image("spec.image", kube::text_at(restore.spec, {"image"}), found);
+  notice_replaced_image("spec.image", text_at(restore.spec, kRestoreSpec.image), found);
   notice_references(restore.spec, "spec", restore.key.namespace_, found);
   return found;
 }
@@ -160,8 +149,8 @@ std::vector<FieldProblem> restore_obstacles(const Restore& restore, const Cluste
   }
   if (cluster->profile() == Profile::Hardened) {
     check_store_target(
-        object_at(restore.spec, {"source", "target"}), "spec.source.target", true, problems);
-    if (kube::array_at(cluster->spec, {"network", "egressRules"}).empty()) {
+        object_at(restore.spec, kRestoreSpec.source.target), "spec.source.target", true, problems);
+    if (array_at(cluster->spec, schema::kSpec.network.egressRules).empty()) {
       obstacle(
           problems,
           "spec.cluster",

@@ -9,9 +9,6 @@
 namespace baokeeper::api {
 namespace {
 
-using kube::object_at;
-using kube::text_at;
-
 constexpr std::int64_t kMostBackups = 10'000;
 constexpr std::int64_t kLongestInspection = 86'400;
 constexpr const char* kPath = "spec.backup.restoreTest";
@@ -41,12 +38,13 @@ void check_template(const kube::Object& wanted, Problems& problems) {
   const std::string here = std::string(kPath) + ".clusterTemplate";
   Restore draft;
   draft.key = {"a", "a"};
-  draft.spec = {
-      {"cluster", "a"},
-      {"force", true},
-      {"targetLifecycle", "Disposable"},
-      {"source", {{"expectedClusterID", "a"}, {"expectedVersion", text_at(wanted, {"version"})}}},
-      {"clusterTemplate", wanted}};
+  put_at(draft.spec, schema::kRestoreSpec.cluster) = "a";
+  put_at(draft.spec, schema::kRestoreSpec.force) = true;
+  put_at(draft.spec, schema::kRestoreSpec.targetLifecycle) = "Disposable";
+  put_at(draft.spec, schema::kRestoreSpec.source.expectedClusterID) = "a";
+  put_at(draft.spec, schema::kRestoreSpec.source.expectedVersion) =
+      text_at(wanted, schema::kClusterTemplate.version);
+  put_at(draft.spec, schema::kRestoreSpec.clusterTemplate) = wanted;
   for (auto& problem : validate_target(draft)) {
     if (!problem.path.starts_with(kThere)) {
       continue;  // what is beside the template is ours
@@ -62,38 +60,21 @@ void check_template(const kube::Object& wanted, Problems& problems) {
 
 }  // namespace
 
-void add_restore_test_rows(std::vector<FieldRow>& rows) {
-  rows.insert(
-      rows.end(),
-      {{.path = "backup.restoreTest", .shape = Shape::Object},
-       {.path = "backup.restoreTest.schedule", .check = check_test_schedule},
-       {.path = "backup.restoreTest.everySuccessfulBackups",
-        .shape = Shape::Integer,
-        .check = check_backup_count},
-       {.path = "backup.restoreTest.namespace", .check = check_dns_label},
-       {.path = "backup.restoreTest.credentialsSecretRef", .shape = Shape::Object},
-       {.path = "backup.restoreTest.credentialsSecretRef.name", .check = check_dns_subdomain},
-       {.path = "backup.restoreTest.credentialsSecretRef.namespace"},
-       {.path = "backup.restoreTest.serviceAccountName", .check = check_dns_subdomain},
-       {.path = "backup.restoreTest.roleArn", .check = check_lines},
-       {.path = "backup.restoreTest.workloadIdentity", .shape = Shape::Object},
-       {.path = "backup.restoreTest.workloadIdentity.serviceAccountAnnotations",
-        .shape = Shape::TextMap},
-       {.path = "backup.restoreTest.workloadIdentity.podLabels", .shape = Shape::TextMap},
-       {.path = "backup.restoreTest.cleanupAfterSeconds",
-        .shape = Shape::Integer,
-        .check = check_inspection},
-       {.path = "backup.restoreTest.maxSnapshotSizeBytes",
-        .shape = Shape::Integer,
-        .check = check_snapshot_size},
-       {.path = "backup.restoreTest.scratchVolume", .shape = Shape::Object},
-       {.path = "backup.restoreTest.scratchVolume.storageClassName", .check = check_dns_subdomain},
-       {.path = "backup.restoreTest.isolation", .shape = Shape::Object},
-       {.path = "backup.restoreTest.isolation.acceptRisk", .shape = Shape::Flag},
-       {.path = "backup.restoreTest.isolation.kmsCIDRs",
-        .shape = Shape::Texts,
-        .check = check_narrow_networks},
-       {.path = "backup.restoreTest.clusterTemplate", .shape = Shape::Tree}});
+void add_restore_test_rules(FieldTable& table) {
+  const auto& test = schema::kSpec.backup.restoreTest;
+  table.add({
+      {test.schedule, check_test_schedule},
+      {test.everySuccessfulBackups, check_backup_count},
+      {test.namespace_, check_dns_label},
+      {test.credentialsSecretRef.name, check_dns_subdomain},
+      {test.serviceAccountName, check_dns_subdomain},
+      {test.roleArn, check_lines},
+      {test.cleanupAfterSeconds, check_inspection},
+      {test.maxSnapshotSizeBytes, check_snapshot_size},
+      {test.scratchVolume.storageClassName, check_dns_subdomain},
+      {test.isolation.kmsCIDRs, check_narrow_networks},
+      {.field = test.clusterTemplate, .opaque = true},
+  });
 }
 
 void check_restore_test(const Cluster& cluster, Problems& problems) {
@@ -101,8 +82,8 @@ void check_restore_test(const Cluster& cluster, Problems& problems) {
   if (!spec) {
     return;
   }
-  const kube::Object& from = object_at(cluster.spec, {"backup", "restoreTest"});
-  const bool scheduled = !is_missing(from, "schedule");
+  const kube::Object& from = object_at(cluster.spec, schema::kSpec.backup.restoreTest);
+  const bool scheduled = !is_missing(from, schema::kRestoreTest.schedule);
   const bool counted = spec->every_backups > 0;
   if (scheduled == counted) {
     invalid(problems,
@@ -111,39 +92,41 @@ void check_restore_test(const Cluster& cluster, Problems& problems) {
                       : "or everySuccessfulBackups is needed: five cron fields such as 0 4 * * 0, "
                         "or a number of backups");
   }
-  if (is_missing(from, "namespace")) {
+  if (is_missing(from, schema::kRestoreTest.namespace_)) {
     invalid(problems,
             std::string(kPath) + ".namespace",
             "is needed: the namespace in which snapshots are restored for a test");
   }
   const std::string path = std::string(kPath) + ".clusterTemplate";
-  for (const auto* identity : {"roleArn", "workloadIdentity"}) {
-    if (spec->account.empty() && !is_missing(from, identity)) {
+  for (const auto* identity :
+       schema::Fields{&schema::kRestoreTest.roleArn, &schema::kRestoreTest.workloadIdentity}) {
+    if (spec->account.empty() && !is_missing(from, *identity)) {
       invalid(problems,
-              std::string(kPath) + "." + identity,
+              std::string(kPath) + "." + path_of(*identity),
               "needs serviceAccountName: a cloud trusts an account by its name, and the one that "
               "the operator makes has another name in every test");
     }
   }
   kube::Object wanted = spec->cluster_template;
   if (spec->version.empty()) {
-    wanted["version"] = cluster.version();  // of the next snapshot
+    put_at(wanted, schema::kClusterTemplate.version) = cluster.version();  // of the next snapshot
     if (!spec->image.empty()) {
       invalid(
           problems, path + ".version", "is needed with image: say which version that image has");
     }
   }
-  if (!kube::at(from, {"clusterTemplate"}).is_object()) {
+  if (!at(from, schema::kRestoreTest.clusterTemplate).is_object()) {
     invalid(problems, path, "is needed: storage, tls and unseal of the copy");
     return;
   }
   check_template(wanted, problems);
-  if (!kube::at(wanted, {"unseal"}).is_object()) {
+  if (!at(wanted, schema::kClusterTemplate.unseal).is_object()) {
     invalid(
         problems, path + ".unseal", "is needed: the seal of the snapshots, such as type static");
   }
-  const auto mode = text_at(wanted, {"tls", "mode"});
-  if (!kube::flag_at(wanted, {"tls", "enabled"}) || (!mode.empty() && mode != "OperatorManaged")) {
+  const auto mode = text_at(wanted, schema::kClusterTemplate.tls.mode);
+  if (!flag_at(wanted, schema::kClusterTemplate.tls.enabled) ||
+      (!mode.empty() && mode != "OperatorManaged")) {
     invalid(problems,
             path + ".tls",
             "must have enabled: true and mode OperatorManaged, because each test makes a new "

@@ -8,8 +8,8 @@
 
 namespace baokeeper::api {
 
-/// Rows for "backup.restoreTest" and all that is below it.
-void add_restore_test_rows(std::vector<FieldRow>& rows);
+/// The rules for its single fields.
+void add_restore_test_rules(FieldTable& table);
 
 /// Rules between its fields. Nothing where there is none.
 void check_restore_test(const Cluster& cluster, Problems& problems);

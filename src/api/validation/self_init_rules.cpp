@@ -12,7 +12,6 @@ namespace baokeeper::api {
 namespace {
 
 using kube::at;
-using kube::flag_at;
 using kube::object_at;
 using kube::text_at;
 
@@ -24,13 +23,14 @@ constexpr std::string_view kBootstrap = "operator-bootstrap";
 /// Paths that need a member of their own instead of free data, and what that member must say.
 struct Structured {
   const char* prefix;
-  const char* member;
-  const char* needed;
+  const schema::Block& member;
+  const schema::Text& needed;
 };
-constexpr Structured kStructured[] = {{"sys/audit/", "auditDevice", "type"},
-                                      {"sys/auth/", "authMethod", "type"},
-                                      {"sys/mounts/", "secretEngine", "type"},
-                                      {"sys/policies/", "policy", "policy"}};
+constexpr Structured kStructured[] = {
+    {"sys/audit/", schema::kInitRequest.auditDevice, schema::kInitRequest.auditDevice.type},
+    {"sys/auth/", schema::kInitRequest.authMethod, schema::kInitRequest.authMethod.type},
+    {"sys/mounts/", schema::kInitRequest.secretEngine, schema::kInitRequest.secretEngine.type},
+    {"sys/policies/", schema::kInitRequest.policy, schema::kInitRequest.policy.policy}};
 
 bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
 
@@ -43,7 +43,7 @@ bool is_block_name(std::string_view name) {
 
 bool has_request(const kube::json::array& requests, std::string_view path) {
   return std::any_of(requests.begin(), requests.end(), [&](const auto& element) {
-    return element.is_object() && text_at(element.get_object(), {"path"}) == path;
+    return element.is_object() && text_at(element.get_object(), schema::kInitRequest.path) == path;
   });
 }
 
@@ -51,15 +51,15 @@ void check_structured(const Object& request,
                       const std::string& path,
                       const Cluster& cluster,
                       Problems& problems) {
-  const auto operation = text_at(request, {"operation"});
+  const auto operation = text_at(request, schema::kInitRequest.operation);
   const bool writes = operation == "create" || operation == "update" || operation == "patch";
-  const auto target = text_at(request, {"path"});
+  const auto target = text_at(request, schema::kInitRequest.path);
   for (const auto& row : kStructured) {
-    const auto& member = at(request, {row.member});
+    const auto& member = at(request, row.member);
     if (!target.starts_with(row.prefix)) {
       if (!member.is_null()) {
         invalid(problems,
-                path + "." + row.member,
+                path + "." + path_of(row.member),
                 "belongs to paths under " + std::string(row.prefix) + "; remove it or change path");
       }
       continue;
@@ -67,28 +67,29 @@ void check_structured(const Object& request,
     if (!writes) {
       continue;
     }
-    if (text_at(request, {row.member, row.needed}).empty()) {
+    if (text_at(request, row.needed).empty()) {
       invalid(problems,
-              path + "." + row.member,
-              "is needed for paths under " + std::string(row.prefix) + ", with " + row.needed);
+              path + "." + path_of(row.member),
+              "is needed for paths under " + std::string(row.prefix) + ", with " +
+                  std::string(name_of(row.needed)));
     }
-    for (const std::string data : {"data", "dataFrom"}) {
-      if (!object_at(request, {data}).empty()) {
+    for (const auto* data : {&schema::kInitRequest.data, &schema::kInitRequest.dataFrom}) {
+      if (!object_at(request, *data).empty()) {
         invalid(problems,
-                path + "." + data,
+                path + "." + path_of(*data),
                 "is not used for paths under " + std::string(row.prefix) + "; say it in " +
-                    row.member + " and remove " + data);
+                    path_of(row.member) + " and remove " + path_of(*data));
       }
     }
   }
   if (target.starts_with("sys/audit/") && writes) {
-    if (!flag_at(cluster.spec, {"configuration", "unsafeAllowAPIAuditCreation"})) {
+    if (!flag_at(cluster.spec, schema::kSpec.configuration.unsafeAllowAPIAuditCreation)) {
       invalid(problems,
               path + ".path",
               "makes an audit device by the API, which the server refuses; declare the device "
               "under spec.audit, or set configuration.unsafeAllowAPIAuditCreation");
     }
-    if (const auto* device = at(request, {"auditDevice"}).if_object()) {
+    if (const auto* device = at(request, schema::kInitRequest.auditDevice).if_object()) {
       check_audit_device(cluster, *device, path + ".auditDevice", problems);
     }
   }
@@ -99,25 +100,27 @@ void check_extras(const Object& request,
                   const std::string& path,
                   const Cluster& cluster,
                   Problems& problems) {
-  for (const auto* member : {"headers", "when", "dataFrom"}) {
-    if (!at(request, {member}).is_null() && is_newer("2.6.0", cluster.version())) {
-      invalid(problems, path + "." + member, "needs OpenBao 2.6.0 or newer; remove it");
+  for (const auto* member : schema::Fields{&schema::kInitRequest.headers,
+                                           &schema::kInitRequest.when,
+                                           &schema::kInitRequest.dataFrom}) {
+    if (!at(request, *member).is_null() && is_newer("2.6.0", cluster.version())) {
+      invalid(problems, path + "." + path_of(*member), "needs OpenBao 2.6.0 or newer; remove it");
     }
   }
-  for (const auto& header : object_at(request, {"headers"})) {
+  for (const auto& header : object_at(request, schema::kInitRequest.headers)) {
     const auto* values = header.value().if_array();
     if (values == nullptr ||
         !std::all_of(values->begin(), values->end(), [](const auto& v) { return v.is_string(); })) {
       invalid(problems, path + ".headers." + std::string(header.key()), "must be a list of texts");
     }
   }
-  const Object& data = object_at(request, {"data"});
-  for (const auto& value : object_at(request, {"dataFrom"})) {
+  const Object& data = object_at(request, schema::kInitRequest.data);
+  for (const auto& value : object_at(request, schema::kInitRequest.dataFrom)) {
     const std::string where = path + ".dataFrom." + std::string(value.key());
     const Object none;
     const Object& from = value.value().is_object() ? value.value().get_object() : none;
-    if (text_at(from, {"secretKeyRef", "name"}).empty() ||
-        text_at(from, {"secretKeyRef", "key"}).empty()) {
+    if (text_at(from, schema::kInitValue.secretKeyRef.name).empty() ||
+        text_at(from, schema::kInitValue.secretKeyRef.key).empty()) {
       invalid(problems, where, "must name a Secret and its key under secretKeyRef");
     } else if (data.contains(value.key())) {
       invalid(problems, where, "stands under data, too; remove one of the two");
@@ -129,7 +132,7 @@ void check_request(const Object& request,
                    const std::string& path,
                    const Cluster& cluster,
                    Problems& problems) {
-  const auto name = text_at(request, {"name"});
+  const auto name = text_at(request, schema::kInitRequest.name);
   if (!is_block_name(name)) {
     invalid(problems,
             path + ".name",
@@ -137,10 +140,10 @@ void check_request(const Object& request,
   } else if (name == kBootstrap && cluster.oidc()) {
     invalid(problems, path + ".name", "is the operator's own; choose another");
   }
-  if (text_at(request, {"operation"}).empty()) {
+  if (text_at(request, schema::kInitRequest.operation).empty()) {
     invalid(problems, path + ".operation", "must say what to do, such as update");
   }
-  const auto target = text_at(request, {"path"});
+  const auto target = text_at(request, schema::kInitRequest.path);
   if (target.empty() || target.size() > kLongestRequestPath) {
     invalid(problems, path + ".path", "must have 1 to 256 characters");
   }
@@ -187,14 +190,14 @@ bool is_issuer(std::string_view issuer) {
 }  // namespace
 
 bool creates_login(const Cluster& cluster) {
-  const auto& requests = kube::array_at(cluster.spec, {"selfInit", "requests"});
+  const auto& requests = array_at(cluster.spec, schema::kSpec.selfInit.requests);
   return std::any_of(requests.begin(), requests.end(), [](const auto& element) {
     const auto* request = element.if_object();
     if (request == nullptr) {
       return false;
     }
-    const auto operation = text_at(*request, {"operation"});
-    const std::string path = "/" + std::string(text_at(*request, {"path"}));
+    const auto operation = text_at(*request, schema::kInitRequest.operation);
+    const std::string path = "/" + std::string(text_at(*request, schema::kInitRequest.path));
     return (operation == "create" || operation == "update" || operation == "patch") &&
            path.find("/auth/") != std::string::npos && path.find("/sys/auth/") == std::string::npos;
   });
@@ -207,15 +210,15 @@ void check_self_init(const Cluster& cluster, Problems& problems) {
   if (!cluster.self_init()) {
     return;  // what is switched off is not judged
   }
-  const auto& wanted = object_at(cluster.spec, {"selfInit"});
-  if (const auto issuer = text_at(wanted, {"oidc", "issuer"});
+  const auto& wanted = object_at(cluster.spec, schema::kSpec.selfInit);
+  if (const auto issuer = text_at(wanted, schema::kSelfInit.oidc.issuer);
       !issuer.empty() && !is_issuer(issuer)) {
     invalid(problems,
             "spec.selfInit.oidc.issuer",
             "must be the https URL of the issuer, without user, query, fragment or /.well-known/, "
             "and not on this machine");
   }
-  const auto& requests = kube::array_at(wanted, {"requests"});
+  const auto& requests = array_at(wanted, schema::kSelfInit.requests);
   if (requests.size() > kMostRequests) {
     invalid(problems, "spec.selfInit.requests", "must hold at most 64 requests");
   }
@@ -228,8 +231,8 @@ void check_self_init(const Cluster& cluster, Problems& problems) {
       continue;
     }
     check_request(*request, path, cluster, problems);
-    check_mounted(cluster, requests, text_at(*request, {"path"}), path, problems);
-    if (!names.insert(std::string(text_at(*request, {"name"}))).second) {
+    check_mounted(cluster, requests, text_at(*request, schema::kInitRequest.path), path, problems);
+    if (!names.insert(std::string(text_at(*request, schema::kInitRequest.name))).second) {
       invalid(problems, path + ".name", "is there twice; give each request a name of its own");
     }
   }

@@ -50,8 +50,8 @@ void notice_replaced_image(std::string path, std::string_view image, Problems& n
   }
 }
 
-bool is_missing(const Object& object, std::string_view member) {
-  const auto& found = kube::at(object, {member});
+bool is_missing(const Object& object, const schema::Field& field) {
+  const auto& found = at(object, field);
   return found.is_null() || (found.is_string() && found.get_string().empty());
 }
 
@@ -65,7 +65,7 @@ void notice_references(const Object& object,
     if (inner == nullptr) {
       continue;
     }
-    const auto named = kube::text_at(*inner, {"namespace"});
+    const auto named = text_at(*inner, schema::kSecretRef.namespace_);
     if (member.key().ends_with("SecretRef") && !named.empty() && named != ns) {
       notices.push_back({where + ".namespace",
                          "SettingWithoutEffect",
@@ -73,7 +73,7 @@ void notice_references(const Object& object,
                                      "their own namespace, so Secret {1} of {2} is used. Remove "
                                      "the field.",
                                      where,
-                                     kube::text_at(*inner, {"name"}),
+                                     text_at(*inner, schema::kSecretRef.name),
                                      ns)});
     }
     notice_references(*inner, where, ns, notices);
@@ -113,17 +113,16 @@ std::vector<FieldProblem> broken_rules(const Cluster& cluster) {
 std::vector<FieldProblem> notices(const Cluster& cluster) {
   constexpr std::int64_t kEnoughVoters = 7;
   std::vector<FieldProblem> found;
-  for (const std::string block : {"initContainer", "upgrade"}) {
-    notice_replaced_image(
-        "spec." + block + ".image", kube::text_at(cluster.spec, {block, "image"}), found);
+  for (const auto* image : {&schema::kSpec.initContainer.image, &schema::kSpec.upgrade.image}) {
+    notice_replaced_image("spec." + path_of(*image), text_at(cluster.spec, *image), found);
   }
-  if (!kube::text_at(cluster.spec, {"upgrade", "tokenSecretRef", "name"}).empty()) {
+  if (!text_at(cluster.spec, schema::kSpec.upgrade.tokenSecretRef.name).empty()) {
     found.push_back({"spec.upgrade.tokenSecretRef",
                      "TokenSecretUnused",
                      "spec.upgrade.tokenSecretRef is not used: upgrades need no token. Remove the "
                      "field, and revoke the token."});
   }
-  if (!kube::object_at(cluster.spec, {"selfInit", "oidc", "policyApproverRef"}).empty()) {
+  if (!object_at(cluster.spec, schema::kSpec.selfInit.oidc.policyApproverRef).empty()) {
     found.push_back({"spec.selfInit.oidc.policyApproverRef",
                      "SettingWithoutEffect",
                      "spec.selfInit.oidc.policyApproverRef has no effect: the operator never "

@@ -47,10 +47,6 @@ std::string check_identity_provider(const kube::json::value& value) {
                "projects/123456/locations/global/workloadIdentityPools/pool/providers/k8s";
 }
 
-bool is_set(const Object& target, std::initializer_list<std::string_view> path) {
-  return !kube::text_at(target, path).empty();
-}
-
 /// A block or field of one provider beside another provider.
 void check_belongs(bool there,
                    bool right_provider,
@@ -66,50 +62,30 @@ void check_belongs(bool there,
 
 }  // namespace
 
-void add_target_rows(std::vector<FieldRow>& rows,
-                     std::deque<std::string>& texts,
-                     const std::string& path) {
-  const auto add = [&](const char* name, FieldRow row) {
-    texts.push_back(path + name);
-    row.path = texts.back();
-    rows.push_back(row);
-  };
-  add("", {.shape = Shape::Object});
-  add(".provider", {.one_of = "s3|gcs|azure"});
-  add(".bucket", {.check = check_bucket});
-  add(".endpoint", {.check = check_store_url});
-  add(".pathPrefix", {.check = check_key_prefix});
-  add(".credentialsSecretRef", {.shape = Shape::Object});
-  add(".credentialsSecretRef.name", {.check = check_dns_subdomain});
-  add(".credentialsSecretRef.namespace", {});
-  add(".workloadIdentity", {.shape = Shape::Object});
-  add(".workloadIdentity.serviceAccountAnnotations", {.shape = Shape::TextMap});
-  add(".workloadIdentity.podLabels", {.shape = Shape::TextMap});
-  add(".region", {.check = check_lines});
-  add(".roleArn", {.check = check_lines});
-  add(".usePathStyle", {.shape = Shape::Flag});
-  add(".s3", {.shape = Shape::Object});
-  add(".s3.region", {.check = check_lines});
-  add(".s3.roleArn", {.check = check_lines});
-  add(".s3.usePathStyle", {.shape = Shape::Flag});
-  add(".gcs", {.shape = Shape::Object});
-  add(".gcs.project", {.check = check_lines});
-  add(".azure", {.shape = Shape::Object});
-  add(".azure.storageAccount", {.check = check_lines});
-  add(".azure.container", {.check = check_bucket});
-  add(".gcs.workloadIdentityProvider", {.check = check_identity_provider});
-  add(".gcs.serviceAccount", {.check = check_lines});
-  add(".azure.clientID", {.check = check_lines});
-  add(".azure.tenantID", {.check = check_lines});
-  add(".storageClass", {.check = check_storage_class});
-  add(".encryptionKey", {.check = check_lines});
-  add(".objectLock", {.shape = Shape::Object});
-  add(".objectLock.mode", {.one_of = "Governance|Compliance"});
-  add(".objectLock.retainFor", {.check = check_duration});
-  add(".httpsProxy", {.check = check_proxy_url});
-  add(".partSize", {.shape = Shape::Integer, .check = check_part_size});
-  add(".concurrency", {.shape = Shape::Integer, .check = check_concurrency});
-  add(".insecureSkipVerify", {.shape = Shape::Flag});
+void add_target_rules(FieldTable& table, const schema::StoreTarget& target) {
+  table.add({
+      {target.bucket, check_bucket},
+      {target.endpoint, check_store_url},
+      {target.pathPrefix, check_key_prefix},
+      {target.credentialsSecretRef.name, check_dns_subdomain},
+      {target.region, check_lines},
+      {target.roleArn, check_lines},
+      {target.s3.region, check_lines},
+      {target.s3.roleArn, check_lines},
+      {target.gcs.project, check_lines},
+      {target.azure.storageAccount, check_lines},
+      {target.azure.container, check_bucket},
+      {target.gcs.workloadIdentityProvider, check_identity_provider},
+      {target.gcs.serviceAccount, check_lines},
+      {target.azure.clientID, check_lines},
+      {target.azure.tenantID, check_lines},
+      {target.storageClass, check_storage_class},
+      {target.encryptionKey, check_lines},
+      {target.objectLock.retainFor, check_duration},
+      {target.httpsProxy, check_proxy_url},
+      {target.partSize, check_part_size},
+      {target.concurrency, check_concurrency},
+  });
 }
 
 void check_store_target(const Object& target,
@@ -118,25 +94,35 @@ void check_store_target(const Object& target,
                         Problems& problems) {
   const StoreTarget read = store_target(target);
   const bool s3 = read.provider == StoreProvider::S3;
-  if (read.bucket.empty() && is_missing(target, "bucket")) {
+  if (read.bucket.empty() && is_missing(target, schema::kStoreTarget.bucket)) {
     invalid(problems, shown + ".bucket", "is needed: the name of a bucket that exists");
   }
-  check_belongs(kube::at(target, {"gcs"}).is_object(),
+  check_belongs(at(target, schema::kStoreTarget.gcs).is_object(),
                 read.provider == StoreProvider::Gcs,
                 shown + ".gcs",
                 "gcs",
                 problems);
-  check_belongs(kube::at(target, {"azure"}).is_object(),
+  check_belongs(at(target, schema::kStoreTarget.azure).is_object(),
                 read.provider == StoreProvider::Azure,
                 shown + ".azure",
                 "azure",
                 problems);
-  check_belongs(kube::at(target, {"s3"}).is_object(), s3, shown + ".s3", "s3", problems);
-  check_belongs(is_set(target, {"roleArn"}), s3, shown + ".roleArn", "s3", problems);
-  check_belongs(
-      kube::flag_at(target, {"usePathStyle"}), s3, shown + ".usePathStyle", "s3", problems);
-  check_belongs(
-      kube::at(target, {"objectLock"}).is_object(), s3, shown + ".objectLock", "s3", problems);
+  check_belongs(at(target, schema::kStoreTarget.s3).is_object(), s3, shown + ".s3", "s3", problems);
+  check_belongs(!text_at(target, schema::kStoreTarget.roleArn).empty(),
+                s3,
+                shown + ".roleArn",
+                "s3",
+                problems);
+  check_belongs(flag_at(target, schema::kStoreTarget.usePathStyle),
+                s3,
+                shown + ".usePathStyle",
+                "s3",
+                problems);
+  check_belongs(at(target, schema::kStoreTarget.objectLock).is_object(),
+                s3,
+                shown + ".objectLock",
+                "s3",
+                problems);
   if (read.azure_client.empty() != read.azure_tenant.empty()) {
     invalid(problems,
             shown + (read.azure_client.empty() ? ".azure.clientID" : ".azure.tenantID"),

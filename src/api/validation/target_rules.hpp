@@ -7,17 +7,13 @@
 
 #include "baokeeper/api/store_target.hpp"
 
-#include <deque>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace baokeeper::api {
 
-/// Appends the rows of a target at `path`. `texts` owns the paths that are put together.
-void add_target_rows(std::vector<FieldRow>& rows,
-                     std::deque<std::string>& texts,
-                     const std::string& path);
+/// The rules for the single fields of `target`.
+void add_target_rules(FieldTable& table, const schema::StoreTarget& target);
 
 /// Rules between the fields of a target. `shown`: its path in messages. `hardened`: the cluster's
 /// profile is Hardened.

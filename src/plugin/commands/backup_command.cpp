@@ -4,6 +4,8 @@
 #include "follow.hpp"
 
 #include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/schema/paths.hpp"
+#include "baokeeper/api/supported.hpp"
 #include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/sentences.hpp"
 
@@ -20,12 +22,18 @@ using kube::text_at;
 /// is put right, and `status.backup` does not tell of it.
 std::string_view refusal(const Object& cluster) {
   const Object& degraded = condition_of(cluster, "Degraded");
-  const auto message = text_at(degraded, {"message"});
   const bool of_now = kube::number_at(degraded, {"observedGeneration"}) ==
                       kube::number_at(cluster, {"metadata", "generation"});
-  return of_now && text_at(degraded, {"status"}) == "True" && message.starts_with("spec.backup")
-             ? message
-             : std::string_view{};
+  if (!of_now || !holds(cluster, "Degraded")) {
+    return {};
+  }
+  // The condition does not name the field, so the plugin runs the operator's validation itself.
+  const auto parsed = api::parse_cluster(cluster);
+  const auto problems = parsed ? api::validate(*parsed) : std::vector<api::FieldProblem>();
+  const bool refused = !problems.empty() &&
+                       problems.front().path.starts_with("spec." + path_of(schema::kSpec.backup)) &&
+                       problems.front().reason == text_at(degraded, {"reason"});
+  return refused ? text_at(degraded, {"message"}) : std::string_view{};
 }
 
 /// Before, status told of the last backup and the last failure; what differs afterwards is new.
@@ -42,7 +50,7 @@ Progress judge_backup(const Object& cluster,
     return {End::NotYet,
             "Job " + std::string(text_at(backup, {"active", "job"})) + " takes the snapshot"};
   }
-  if (kube::flag_at(cluster, {"spec", "paused"})) {
+  if (flag_at(cluster, schema::kOpenBaoCluster.spec.paused)) {
     return {End::Badly,
             "The cluster is paused, so no backup begins.",
             "let the operator go on: " +
@@ -88,7 +96,7 @@ int run_backup(World& world, const Request& request) {
   if (!cluster) {
     return kNotDone;
   }
-  if (!at(*cluster, {"spec", "backup"}).is_object()) {
+  if (!at(*cluster, schema::kOpenBaoCluster.spec.backup).is_object()) {
     return fail(world,
                 name + " has no spec.backup, so there is no place for a backup. Set it first; " +
                     manual_page("docs/operations/backup.md") +

@@ -1,5 +1,6 @@
 #include "follow.hpp"
 
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/version.hpp"
 
@@ -45,7 +46,7 @@ Progress judge_settled(const kube::Object& cluster, Time now, const std::string&
   if (wrong && !view.warnings.empty() && lasts(view.warnings.front(), now)) {
     return badly(view.warnings.front().message);
   }
-  const auto wanted = text_at(cluster, {"spec", "version"});
+  const auto wanted = text_at(cluster, schema::kOpenBaoCluster.spec.version);
   if (view.state != State::Ready) {
     return {End::NotYet, std::string(to_string(view.state)) + ": " + counts};
   }

@@ -5,6 +5,7 @@
 #include "../world.hpp"
 #include "follow.hpp"
 
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/sentences.hpp"
@@ -62,7 +63,7 @@ Result<RestorePlan> plan_restore(const Object& cluster, const Request& request, 
   const auto invalid = [](std::string message) {
     return make_error(ErrorKind::Invalid, std::move(message));
   };
-  if (!kube::at(cluster, {"spec", "backup", "target"}).is_object()) {
+  if (!at(cluster, schema::kOpenBaoCluster.spec.backup.target).is_object()) {
     return invalid(name +
                    " has no spec.backup.target, so the plugin does not know where snapshots are. "
                    "Write an OpenBaoRestore "
@@ -84,19 +85,20 @@ Result<RestorePlan> plan_restore(const Object& cluster, const Request& request, 
   Object& metadata = kube::make_at(plan.object, {"metadata"});
   metadata["name"] = name + "-" + digits_of(now);
   metadata["namespace"] = text_at(cluster, {"metadata", "namespace"});
-  Object& spec = kube::make_at(plan.object, {"spec"});
-  spec["cluster"] = name;
-  Object& source = kube::make_at(spec, {"source"});
-  source["target"] = kube::at(cluster, {"spec", "backup", "target"});
-  source["key"] = key;
+  Object& spec = make_at(plan.object, schema::kOpenBaoRestore.spec);
+  put_at(spec, schema::kRestoreSpec.cluster) = name;
+  Object& source = make_at(spec, schema::kRestoreSpec.source);
+  put_at(source, schema::kRestoreSource.target) =
+      at(cluster, schema::kOpenBaoCluster.spec.backup.target);
+  put_at(source, schema::kRestoreSource.key) = key;
   if (const auto digest = text_at(backup, {"latestSnapshot", "digest"});
       key == newest && !digest.empty()) {
-    source["expectedDigest"] = digest;
+    put_at(source, schema::kRestoreSource.expectedDigest) = digest;
   }
   if (request.has("role")) {
-    spec["jwtAuthRole"] = request.flag("role");
+    put_at(spec, schema::kRestoreSpec.jwtAuthRole) = request.flag("role");
   } else if (request.has("token-secret")) {
-    kube::make_at(spec, {"tokenSecretRef"})["name"] = request.flag("token-secret");
+    put_at(spec, schema::kRestoreSpec.tokenSecretRef.name) = request.flag("token-secret");
   }
   plan.warning = "All data of " + name + " in " +
                  std::string(text_at(cluster, {"metadata", "namespace"})) +
@@ -106,7 +108,7 @@ Result<RestorePlan> plan_restore(const Object& cluster, const Request& request, 
       !running.empty()) {
     plan.warning += "\nIt begins when what runs now has ended: " + std::string(running) + ".";
   }
-  if (kube::flag_at(cluster, {"spec", "paused"})) {
+  if (flag_at(cluster, schema::kOpenBaoCluster.spec.paused)) {
     plan.warning += "\nThe cluster is paused: the restore waits until you resume it.";
   }
   return plan;

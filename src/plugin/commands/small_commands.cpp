@@ -4,6 +4,7 @@
 #include "follow.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/duration.hpp"
 
 #include <ostream>
@@ -20,12 +21,12 @@ int set_paused(World& world, const Request& request, bool paused) {
   if (!cluster) {
     return kNotDone;
   }
-  if (kube::flag_at(*cluster, {"spec", "paused"}) == paused) {
+  if (flag_at(*cluster, schema::kOpenBaoCluster.spec.paused) == paused) {
     world.out << name << (paused ? " is paused already.\n" : " is not paused.\n");
     return kDone;
   }
   Object spec;
-  spec["paused"] = paused;
+  put_at(spec, schema::kSpec.paused) = paused;
   const std::string flags = repeated_flags(request);
   return change_spec(world,
                      request,
@@ -96,10 +97,10 @@ int run_restart(World& world, const Request& request) {
     return kNotDone;
   }
   Object spec;
-  kube::make_at(spec, {"runtime"})["restartAt"] = format_rfc3339(world.now());
-  if (!text_at(*cluster, {"spec", "maintenance", "restartAt"}).empty()) {
+  put_at(spec, schema::kSpec.runtime.restartAt) = format_rfc3339(world.now());
+  if (!text_at(*cluster, schema::kOpenBaoCluster.spec.maintenance.restartAt).empty()) {
     // The older spelling is refused beside another value of the newer one.
-    kube::make_at(spec, {"maintenance"})["restartAt"] = nullptr;
+    put_at(spec, schema::kSpec.maintenance.restartAt) = nullptr;
   }
   const std::string flags = repeated_flags(request);
   const std::string more =
@@ -131,7 +132,7 @@ int run_exec(World& world, const Request& request) {
                 "No server leads. Why: " +
                     command_for("status", request.names.front(), repeated_flags(request)));
   }
-  const bool tls = kube::flag_at(*cluster, {"spec", "tls", "enabled"}, true);
+  const bool tls = flag_at(*cluster, schema::kOpenBaoCluster.spec.tls.enabled, true);
   const std::string token = world.variable("BAO_TOKEN");
   std::vector<std::string> words{"exec", leader, "--container=openbao", "--stdin"};
   if (world.terminal && token.empty()) {

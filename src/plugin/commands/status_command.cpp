@@ -4,6 +4,7 @@
 #include "../run.hpp"
 #include "follow.hpp"
 
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/manual.hpp"
 
 #include <ostream>
@@ -31,7 +32,7 @@ std::map<std::string, Object> ask_servers(World& world,
                                           const Object& cluster,
                                           const kube::json::array& pods,
                                           std::vector<std::string>& notes) {
-  const bool tls = kube::flag_at(cluster, {"spec", "tls", "enabled"}, true);
+  const bool tls = flag_at(cluster, schema::kOpenBaoCluster.spec.tls.enabled, true);
   std::vector<Call> calls;
   std::vector<std::string> names;
   for (const auto& item : pods) {

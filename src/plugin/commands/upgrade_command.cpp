@@ -5,6 +5,7 @@
 #include "follow.hpp"
 #include "upgrade_check.hpp"
 
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/image_reference.hpp"
 #include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/version.hpp"
@@ -36,10 +37,10 @@ Result<Object> version_change(const Request& request,
                               const Object& cluster,
                               const std::string& version) {
   Object spec;
-  spec["version"] = version;
-  const std::string image(text_at(cluster, {"spec", "image"}));
+  put_at(spec, schema::kSpec.version) = version;
+  const std::string image(text_at(cluster, schema::kOpenBaoCluster.spec.image));
   if (request.has("image")) {
-    spec["image"] = request.flag("image");
+    put_at(spec, schema::kSpec.image) = request.flag("image");
   } else if (!image.empty()) {
     const auto tag = image_tag(image);
     if (!parse_version(tag) || image.find('@') != std::string::npos) {
@@ -49,7 +50,8 @@ Result<Object> version_change(const Request& request,
                             " too: --image IMAGE");
     }
     const std::string before = image.substr(0, image.size() - tag.size());
-    spec["image"] = before + (tag.front() == 'v' && version.front() != 'v' ? "v" : "") + version;
+    put_at(spec, schema::kSpec.image) =
+        before + (tag.front() == 'v' && version.front() != 'v' ? "v" : "") + version;
   }
   return spec;
 }
@@ -106,7 +108,8 @@ int to_version(World& world,
     return kNotDone;
   }
   const bool same =
-      same_version(text_at(*cluster, {"spec", "version"}), version) && !request.has("image");
+      same_version(text_at(*cluster, schema::kOpenBaoCluster.spec.version), version) &&
+      !request.has("image");
   if (same) {
     const View view = view_of(*cluster, flags);
     world.out << paragraph("", name + " is asked for " + version + " already.", 0)
@@ -128,7 +131,7 @@ int to_version(World& world,
   if (!change) {
     return fail(world, change.error().message, kMistyped);
   }
-  const bool back = is_newer(text_at(*cluster, {"spec", "version"}), version);
+  const bool back = is_newer(text_at(*cluster, schema::kOpenBaoCluster.spec.version), version);
   const std::string done =
       name + (back ? " goes back to " : " goes to ") + version +
       ". The operator checks first, and changes nothing where a check fails." +
@@ -203,12 +206,16 @@ int say(World& world, const Request& request, const std::string& word, const std
   if (word == "rollback" && !moves && (phase.empty() || phase == "Idle")) {
     // A rolling upgrade goes back when spec asks for what was there before.
     const Object& upgrade = kube::object_at(*cluster, {"status", "upgrade"});
-    spec["version"] = text_at(upgrade, {"fromVersion"});
-    if (!text_at(*cluster, {"spec", "image"}).empty()) {
-      spec["image"] = text_at(upgrade, {"fromImage"});
+    put_at(spec, schema::kSpec.version) = text_at(upgrade, {"fromVersion"});
+    if (!text_at(*cluster, schema::kOpenBaoCluster.spec.image).empty()) {
+      put_at(spec, schema::kSpec.image) = text_at(upgrade, {"fromImage"});
     }
   } else {
-    kube::make_at(spec, {"upgrade", "requests"})[word] = world.token();
+    const auto& requests = schema::kSpec.upgrade.requests;
+    const auto& field = word == "retry"     ? requests.retry
+                        : word == "promote" ? requests.promote
+                                            : requests.rollback;
+    put_at(spec, field) = world.token();
   }
   const bool last = text_at(*cluster, {"status", "moveIn", "waitingReason"}) == "AwaitingRelease";
   const std::string done = word == "retry" ? "The operator tries again."
@@ -261,7 +268,7 @@ int acknowledge(World& world, const Request& request, const std::string& name) {
             command_for("upgrade ack", name, repeated_flags(request)));
   }
   Object spec;
-  spec["breakGlassAck"] = nonce;
+  put_at(spec, schema::kSpec.breakGlassAck) = nonce;
   return follow_where_asked(
       world,
       request,

@@ -1,6 +1,7 @@
 #include "../view.hpp"
 #include "findings.hpp"
 
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/sentences.hpp"
@@ -58,7 +59,7 @@ void look_at_storage(const Object& cluster,
                      const std::string& subject,
                      const kube::json::array& classes,
                      Findings& found) {
-  const std::string wanted(text_at(cluster, {"spec", "storage", "storageClassName"}));
+  const std::string wanted(text_at(cluster, schema::kOpenBaoCluster.spec.storage.storageClassName));
   std::string names;
   for (const auto& item : classes) {
     names += (names.empty() ? "" : ", ") + name_of(item);
@@ -83,8 +84,8 @@ void look_at_storage(const Object& cluster,
 
 void look_at_backups(const Object& cluster, const std::string& subject, Findings& found) {
   const Object& backup = kube::object_at(cluster, {"status", "backup"});
-  if (!at(cluster, {"spec", "backup"}).is_object()) {
-    if (text_at(cluster, {"spec", "profile"}) != "Hardened") {
+  if (!at(cluster, schema::kOpenBaoCluster.spec.backup).is_object()) {
+    if (text_at(cluster, schema::kOpenBaoCluster.spec.profile) != "Hardened") {
       return;  // of development nobody expects backups
     }
     found.push_back({Grade::Look,

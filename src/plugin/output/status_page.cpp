@@ -1,5 +1,6 @@
 #include "status_page.hpp"
 
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/sentences.hpp"
 
@@ -31,7 +32,7 @@ std::string coloured(State state, const Style& style) {
 std::string heading(const Seen& seen, const View& view, const Style& style) {
   std::string line = style.strong(view.name) + " in " + view.where + ": " +
                      coloured(view.state, style) + ", " + ready_servers(view);
-  const auto wanted = text_at(seen.cluster, {"spec", "version"});
+  const auto wanted = text_at(seen.cluster, schema::kOpenBaoCluster.spec.version);
   if (view.version.empty()) {
     return line + ", version " + std::string(wanted) + " not started yet\n";
   }
@@ -107,7 +108,7 @@ std::string backup_text(const Object& cluster, Time now) {
   if (const auto size = number_at(backup, {"lastBackupSize"}); size > 0 && !last.empty()) {
     words += " (" + bytes(size) + ")";
   }
-  if (!at(cluster, {"spec", "backup"}).is_object()) {
+  if (!at(cluster, schema::kOpenBaoCluster.spec.backup).is_object()) {
     return last.empty() ? "none: spec.backup is not set"
                         : words + "; spec.backup is not set any more";
   }

@@ -8,6 +8,7 @@
 #include "gzip.hpp"
 #include "redact.hpp"
 
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/yaml.hpp"
 
@@ -167,7 +168,7 @@ std::optional<Gathered> gather(World& world, const Request& request) {
   note(all, answers[4], "find the operator");
   all.objects = objects_in(answers[0]);
   for (auto& restore : objects_in(answers[1])) {
-    if (text_at(restore.get_object(), {"spec", "cluster"}) == name) {
+    if (text_at(restore.get_object(), schema::kOpenBaoRestore.spec.cluster) == name) {
       all.objects.push_back(std::move(restore));
     }
   }

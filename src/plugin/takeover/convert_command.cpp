@@ -3,6 +3,7 @@
 #include "../kubectl/api_group.hpp"
 #include "../run.hpp"
 
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/yaml.hpp"
 
 #include <ostream>
@@ -32,7 +33,7 @@ Object converted(const Object& cluster) {
   annotations.erase(kLastApplied);
   annotations[kSourceUid] = kube::uid_of(cluster);
   metadata["annotations"] = std::move(annotations);
-  made["spec"] = kube::at(cluster, {"spec"});
+  made["spec"] = at(cluster, schema::kOpenBaoCluster.spec);
   return made;
 }
 

@@ -2,12 +2,11 @@
 #include "takeover.hpp"
 
 #include "baokeeper/api/policies.hpp"
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/api/supported.hpp"
 
 namespace baokeeper::plugin {
 namespace {
-
-using kube::text_at;
 
 std::string under_way(const Object& cluster) {
   for (const auto& operation : operations_of(cluster, {})) {
@@ -58,7 +57,7 @@ Fate fate_of(const Object& object) {
                  "): let the other operator end it before you install Baokeeper";
     return fate;
   }
-  if (kube::flag_at(object, {"spec", "paused"})) {
+  if (flag_at(object, schema::kOpenBaoCluster.spec.paused)) {
     fate.outcome = Fate::Outcome::Waits;
     fate.words = "is paused: it serves on, and Baokeeper looks after it once you resume it";
     return fate;

@@ -117,7 +117,7 @@ bool clients_use_acme(const Inputs& inputs) {
 Object acme_claim(const api::Cluster& cluster) {
   return shared_claim(cluster,
                       api::acme_claim_name(cluster),
-                      kube::object_at(cluster.spec, {"tls", "acme", "sharedCache"}));
+                      object_at(cluster.spec, schema::kSpec.tls.acme.sharedCache));
 }
 
 }  // namespace baokeeper::resources

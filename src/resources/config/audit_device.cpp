@@ -14,18 +14,17 @@ using kube::Object;
 
 struct Option {
   const char* type;
-  const char* block;
-  const char* member;
+  const schema::Field& field;
   const char* name;
 };
 constexpr Option kOptions[] = {
-    {"file", "fileOptions", "filePath", "file_path"},
-    {"file", "fileOptions", "mode", "mode"},
-    {"http", "httpOptions", "uri", "uri"},
-    {"http", "httpOptions", "headers", "headers"},
-    {"socket", "socketOptions", "address", "address"},
-    {"socket", "socketOptions", "socketType", "socket_type"},
-    {"socket", "socketOptions", "writeTimeout", "write_timeout"},
+    {"file", schema::kAuditDevice.fileOptions.filePath, "file_path"},
+    {"file", schema::kAuditDevice.fileOptions.mode, "mode"},
+    {"http", schema::kAuditDevice.httpOptions.uri, "uri"},
+    {"http", schema::kAuditDevice.httpOptions.headers, "headers"},
+    {"socket", schema::kAuditDevice.socketOptions.address, "address"},
+    {"socket", schema::kAuditDevice.socketOptions.socketType, "socket_type"},
+    {"socket", schema::kAuditDevice.socketOptions.writeTimeout, "write_timeout"},
 };
 
 /// The server refuses anything but a string, also for `headers`, which it then parses as JSON.
@@ -47,7 +46,7 @@ void add_secret_headers(Object& options, const Object& device) {
   if (from_secrets.empty()) {
     return;
   }
-  Object headers = kube::object_at(device, {"httpOptions", "headers"});
+  Object headers = object_at(device, schema::kAuditDevice.httpOptions.headers);
   for (const SecretHeader& header : from_secrets) {
     headers[header.name].emplace_array().emplace_back(
         fmt::format("file://{}/{}", header.directory, kHeaderFile));
@@ -60,14 +59,14 @@ void add_secret_headers(Object& options, const Object& device) {
 std::vector<SecretHeader> secret_headers(const Object& device) {
   constexpr std::size_t kDigits = 8;
   std::vector<SecretHeader> headers;
-  for (const auto& element : kube::array_at(device, {"httpOptions", "headersFrom"})) {
+  for (const auto& element : array_at(device, schema::kAuditDevice.httpOptions.headersFrom)) {
     if (const auto* entry = element.if_object()) {
-      const auto name = kube::text_at(*entry, {"name"});
+      const auto name = text_at(*entry, schema::kAuditHeader.name);
       const std::string hash =
-          sha256_hex(fmt::format("{} {}", kube::text_at(device, {"path"}), name));
+          sha256_hex(fmt::format("{} {}", text_at(device, schema::kAuditDevice.path), name));
       headers.push_back({std::string(name),
-                         std::string(kube::text_at(*entry, {"secretKeyRef", "name"})),
-                         std::string(kube::text_at(*entry, {"secretKeyRef", "key"})),
+                         std::string(text_at(*entry, schema::kAuditHeader.secretKeyRef.name)),
+                         std::string(text_at(*entry, schema::kAuditHeader.secretKeyRef.key)),
                          std::string(api::kAuditHeaders) + hash.substr(0, kDigits)});
     }
   }
@@ -76,14 +75,14 @@ std::vector<SecretHeader> secret_headers(const Object& device) {
 
 Object audit_options(const Object& device) {
   Object options;
-  const auto type = kube::text_at(device, {"type"});
+  const auto type = text_at(device, schema::kAuditDevice.type);
   for (const auto& row : kOptions) {
     if (type == row.type) {
-      add(options, row.name, kube::at(device, {row.block, row.member}));
+      add(options, row.name, at(device, row.field));
     }
   }
   if (options.empty()) {
-    for (const auto& member : kube::object_at(device, {"options"})) {
+    for (const auto& member : object_at(device, schema::kAuditDevice.options)) {
       add(options, member.key(), member.value());
     }
   }

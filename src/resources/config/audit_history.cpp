@@ -34,12 +34,12 @@ DeclaredAudit completed(DeclaredAudit device) {
 /// With the paths as spec has them.
 std::vector<DeclaredAudit> devices_in_spec(const api::Cluster& cluster) {
   std::vector<DeclaredAudit> devices;
-  for (const auto& element : kube::array_at(cluster.spec, {"audit"})) {
+  for (const auto& element : array_at(cluster.spec, schema::kSpec.audit)) {
     if (const auto* written = element.if_object()) {
       DeclaredAudit device;
-      device.path = kube::text_at(*written, {"path"});
-      device.type = kube::text_at(*written, {"type"});
-      device.description = kube::text_at(*written, {"description"});
+      device.path = text_at(*written, schema::kAuditDevice.path);
+      device.type = text_at(*written, schema::kAuditDevice.type);
+      device.description = text_at(*written, schema::kAuditDevice.description);
       device.options = audit_options(*written);
       devices.push_back(completed(std::move(device)));
     }
@@ -59,7 +59,7 @@ bool is_nested(const AuditHistory& history, const std::string& name) {
 bool may_hold_other_devices(const api::Cluster& cluster) {
   const auto release = cluster.release();
   return (cluster.initialized() || api::is_returning(cluster)) &&
-         (kube::flag_at(cluster.spec, {"configuration", "unsafeAllowAPIAuditCreation"}) ||
+         (flag_at(cluster.spec, schema::kSpec.configuration.unsafeAllowAPIAuditCreation) ||
           !kube::object_at(cluster.status, {"moveIn"}).empty() ||
           (release && is_newer("2.6.0", release->version)));
 }
@@ -175,7 +175,7 @@ AuditHistory with_spec(AuditHistory history, const api::Cluster& cluster) {
     history.paths.emplace(device.name, in_doubt ? std::string(kPathInDoubt) : device.fingerprint);
     history.files.insert(device.files.begin(), device.files.end());
   }
-  add_texts(history.files, kube::array_at(cluster.spec, {"formerAuditFiles"}));
+  add_texts(history.files, array_at(cluster.spec, schema::kSpec.formerAuditFiles));
   if (const auto shared = api::audit_storage(cluster)) {
     history.files.insert(shared->directory + "/");  // devices made over the API may write there
   }

@@ -6,32 +6,34 @@ namespace baokeeper::resources {
 namespace {
 
 constexpr Setting kProxyProtocol[] = {
-    {{"proxyProtocolBehavior"}, "proxy_protocol_behavior", Setting::Text},
-    {{"proxyProtocolAuthorizedAddrs"}, "proxy_protocol_authorized_addrs", Setting::Texts},
+    {schema::kListener.proxyProtocolBehavior, "proxy_protocol_behavior"},
+    {schema::kListener.proxyProtocolAuthorizedAddrs, "proxy_protocol_authorized_addrs"},
 };
 
 constexpr Setting kListenerTls[] = {
-    {{"tlsMinVersion"}, "tls_min_version", Setting::Text},
-    {{"tlsMaxVersion"}, "tls_max_version", Setting::Text},
-    {{"tlsKeyExchangePreferences"}, "tls_key_exchange_preferences", Setting::Texts},
+    {schema::kListener.tlsMinVersion, "tls_min_version"},
+    {schema::kListener.tlsMaxVersion, "tls_max_version"},
+    {schema::kListener.tlsKeyExchangePreferences, "tls_key_exchange_preferences"},
 };
 
 }  // namespace
 
 void write_proxy_protocol(HclWriter& hcl, const api::Cluster& cluster) {
-  kube::Object listener = kube::object_at(cluster.spec, {"configuration", "listener"});
+  kube::Object listener = object_at(cluster.spec, schema::kSpec.configuration.listener);
   // Up to 2.7 the two mean the same. With go-proxyproto 0.15, use_always demands the header, which
   // the probes, the operator and joining servers do not send; allow_authorized never does.
-  if (kube::text_at(listener, {"proxyProtocolBehavior"}) == "use_always") {
-    listener["proxyProtocolBehavior"] = "allow_authorized";
-    listener["proxyProtocolAuthorizedAddrs"] = kube::json::array{"0.0.0.0/0", "::/0"};
+  if (text_at(listener, schema::kListener.proxyProtocolBehavior) == "use_always") {
+    put_at(listener, schema::kListener.proxyProtocolBehavior) = "allow_authorized";
+    put_at(listener, schema::kListener.proxyProtocolAuthorizedAddrs) =
+        kube::json::array{"0.0.0.0/0", "::/0"};
   }
   write_settings(hcl, listener, kProxyProtocol);
 }
 
 void write_tls_settings(HclWriter& hcl, const api::Cluster& cluster) {
   if (cluster.tls_enabled()) {
-    write_settings(hcl, kube::object_at(cluster.spec, {"configuration", "listener"}), kListenerTls);
+    write_settings(
+        hcl, object_at(cluster.spec, schema::kSpec.configuration.listener), kListenerTls);
   }
 }
 

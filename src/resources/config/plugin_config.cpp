@@ -11,11 +11,11 @@ namespace baokeeper::resources {
 namespace {
 
 constexpr Setting kPlugin[] = {
-    {{"version"}, "version", Setting::Text},
-    {{"binaryName"}, "binary_name", Setting::Text},
-    {{"sha256sum"}, "sha256sum", Setting::Text},
-    {{"args"}, "args", Setting::Texts},
-    {{"env"}, "env", Setting::Texts},
+    {schema::kPlugin.version, "version"},
+    {schema::kPlugin.binaryName, "binary_name"},
+    {schema::kPlugin.sha256sum, "sha256sum"},
+    {schema::kPlugin.args, "args"},
+    {schema::kPlugin.env, "env"},
 };
 
 /// Without it a server cannot unseal, or cannot lead.
@@ -36,7 +36,7 @@ void write_plugin_defaults(HclWriter& hcl, const api::Cluster& cluster, std::str
   if (api::is_before(version, api::kDeclaredPluginsSince)) {
     return;
   }
-  const auto& loader = kube::object_at(cluster.spec, {"configuration", "plugin"});
+  const auto& loader = object_at(cluster.spec, schema::kSpec.configuration.plugin);
   const api::PluginSet plugins = api::plugin_set(cluster, version);
   bool downloads = false;
   bool downloads_essential = false;
@@ -46,15 +46,15 @@ void write_plugin_defaults(HclWriter& hcl, const api::Cluster& cluster, std::str
       downloads_essential = downloads_essential || is_essential(cluster, plugins, plugin);
     }
   }
-  if (downloads && kube::at(loader, {"autoDownload"}).is_null()) {
+  if (downloads && at(loader, schema::kPluginLoader.autoDownload).is_null()) {
     hcl.attribute("plugin_auto_download", true);
     // Such servers have started without any download so far, and may reach no registry.
-    if (!downloads_essential && kube::text_at(loader, {"downloadBehavior"}).empty()) {
+    if (!downloads_essential && text_at(loader, schema::kPluginLoader.downloadBehavior).empty()) {
       hcl.attribute("plugin_download_behavior", "continue");
     }
   }
   // OpenBao's default depends on its version, and a file outlives the version that it was made for.
-  if (plugins.has_catalog_plugin() && kube::at(loader, {"autoRegister"}).is_null()) {
+  if (plugins.has_catalog_plugin() && at(loader, schema::kPluginLoader.autoRegister).is_null()) {
     hcl.attribute("plugin_auto_register", plugins.registers);
   }
 }
@@ -65,7 +65,7 @@ void write_plugins(HclWriter& hcl, const api::Cluster& cluster, std::string_view
     const kube::Object& entry = api::plugin_entry(cluster, plugin);
     hcl.begin("plugin", {plugin.type, plugin.name});
     if (plugin.source == api::PluginSource::Download) {
-      hcl.attribute("image", kube::text_at(entry, {"image"}));
+      hcl.attribute("image", text_at(entry, schema::kPlugin.image));
     } else {
       hcl.attribute("command", plugin.file);
     }

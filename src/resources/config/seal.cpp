@@ -19,7 +19,6 @@ using api::SealCredential;
 using api::SealKind;
 using api::SealPeer;
 using api::SealSetting;
-using kube::text_at;
 using kube::json::array;
 
 constexpr int kSealFileMode = 0440;
@@ -32,7 +31,7 @@ struct Seal {
   bool former = false;
 
   const SealKind& kind() const { return api::seal_kind(cluster); }
-  const Object& block() const { return kube::object_at(cluster.spec, {"unseal", kind().block}); }
+  const Object& block() const { return api::seal_block(cluster); }
   std::string volume() const { return std::string(kVolume) + (former ? "-before" : ""); }
   std::string directory() const {
     return std::string(api::kSealCredentials) + (former ? "-before" : "");
@@ -120,8 +119,7 @@ void write_credentials(HclWriter& hcl, const Seal& seal) {
     const auto& settings = seal.kind().settings;
     const bool said =
         std::any_of(settings.begin(), settings.end(), [&](const SealSetting& setting) {
-          return setting.key == credential.target &&
-                 !text_at(seal.block(), {setting.member}).empty();
+          return setting.key == credential.target && !setting.text_in(seal.block()).empty();
         });
     if (in_file && has_credential(seal, credential.key) && !said) {
       const std::string_view scheme = credential.use == SealCredential::File ? "file://" : "";
@@ -141,10 +139,10 @@ void write_stanza(HclWriter& hcl, const Seal& seal, std::string_view key_id) {
   for (const SealSetting& setting : seal.kind().settings) {
     if (!setting.key.empty() && setting.key != SealSetting::kElsewhere &&
         setting.kind != SealSetting::Secret) {
-      write_value(hcl, seal, setting.key, kube::at(seal.block(), {setting.member}));
+      write_value(hcl, seal, setting.key, at(seal.block(), setting.field));
     }
   }
-  write_plugin_settings(hcl, seal, kube::object_at(seal.block(), {"config"}));
+  write_plugin_settings(hcl, seal, object_at(seal.block(), schema::kPluginSeal.config));
   write_credentials(hcl, seal);
   hcl.end();
 }
@@ -161,20 +159,21 @@ Object secret_variable(std::string_view name, const std::string& secret, std::st
 /// What the library of a hardware security module needs around it.
 void add_runtime(array& variables, const Seal& seal) {
   const std::string secret = api::seal_secret_name(seal.cluster);
-  const auto& runtime = kube::object_at(seal.block(), {"runtime"});
-  if (const auto path = text_at(runtime, {"libraryPath"}); !path.empty()) {
+  const auto& runtime = object_at(seal.block(), schema::kPkcs11Seal.runtime);
+  if (const auto path = text_at(runtime, schema::kPkcs11Runtime.libraryPath); !path.empty()) {
     variables.push_back(variable("LD_LIBRARY_PATH", path));
   }
-  for (const auto& entry : kube::array_at(runtime, {"env"})) {
+  for (const auto& entry : array_at(runtime, schema::kPkcs11Runtime.env)) {
     if (const auto* one = entry.if_object()) {
-      variables.push_back(
-          secret_variable(text_at(*one, {"name"}), secret, text_at(*one, {"secretKey"})));
+      variables.push_back(secret_variable(text_at(*one, schema::kPkcs11Variable.name),
+                                          secret,
+                                          text_at(*one, schema::kPkcs11Variable.secretKey)));
     }
   }
-  for (const auto& entry : kube::array_at(runtime, {"fileEnv"})) {
+  for (const auto& entry : array_at(runtime, schema::kPkcs11Runtime.fileEnv)) {
     if (const auto* one = entry.if_object()) {
-      variables.push_back(
-          variable(text_at(*one, {"name"}), seal.file(text_at(*one, {"secretKey"}))));
+      variables.push_back(variable(text_at(*one, schema::kPkcs11Variable.name),
+                                   seal.file(text_at(*one, schema::kPkcs11Variable.secretKey))));
     }
   }
 }
@@ -224,7 +223,8 @@ void add_variables(array& variables, const Seal& seal) {
 void add_egress(array& rules, const api::Cluster& cluster) {
   const SealKind& kind = api::seal_kind(cluster);
   if (kind.peers != nullptr) {
-    for (const SealPeer& peer : kind.peers(cluster, kube::object_at(cluster.spec, {"unseal"}))) {
+    for (const SealPeer& peer :
+         kind.peers(cluster, object_at(cluster.spec, schema::kSpec.unseal))) {
       rules.push_back(egress_to(cluster, peer.host, peer.port));
     }
   }

@@ -16,8 +16,6 @@ namespace {
 
 using kube::array_at;
 using kube::at;
-using kube::flag_at;
-using kube::object_at;
 using kube::text_at;
 using Payload = kube::Object;  // members are written in the order in which they were added
 
@@ -37,9 +35,10 @@ void write_request(HclWriter& hcl,
   if (allow_failure) {
     hcl.attribute("allow_failure", true);
   }
-  for (const auto* extra : {"headers", "when"}) {
-    if (const auto& value = at(written, {extra}); !value.is_null()) {
-      hcl.attribute(extra, value);
+  for (const auto* extra :
+       schema::Fields{&schema::kInitRequest.headers, &schema::kInitRequest.when}) {
+    if (const auto& value = at(written, *extra); !value.is_null()) {
+      hcl.attribute(name_of(*extra), value);
     }
   }
   if (!payload.empty()) {
@@ -81,7 +80,8 @@ class Bootstrap {
     update("config-jwt-auth",
            "auth/" + std::string(api::kLoginMount) + "/config",
            login_configuration());
-    identity("operator",
+    identity(kSubjects.operator_,
+             "operator",
              "openbao-operator",
              "openbao-operator",
              api::operator_policy(),
@@ -89,9 +89,9 @@ class Bootstrap {
              inputs_.operator_service_account,
              operator_audience());
     // All of them, whatever spec asks for today: it is written once.
-    executor("backup", api::backup_policy());
-    executor("upgrade", api::upgrade_policy());
-    executor("restore", api::restore_policy());
+    executor(kSubjects.backup, schema::kSpec.backup.jwtAuthRole, api::backup_policy());
+    executor(kSubjects.upgrade, schema::kSpec.upgrade.jwtAuthRole, api::upgrade_policy());
+    executor(kSubjects.restore, schema::kSpec.restore.jwtAuthRole, api::restore_policy());
     if (reads_keys_itself()) {
       second_way_in();
     }
@@ -99,6 +99,8 @@ class Bootstrap {
   }
 
  private:
+  static constexpr const auto& kSubjects = schema::kSpec.selfInit.oidc.additionalSubjects;
+
   const kube::Object& spec() const { return inputs_.cluster.spec; }
 
   void update(std::string name, std::string path, Payload payload, bool may_fail = false) {
@@ -127,7 +129,7 @@ class Bootstrap {
            true);
     update("create-operator-discovery-role",
            "auth/" + mount + "/role/openbao-operator",
-           role("operator",
+           role(kSubjects.operator_,
                 "openbao-operator",
                 inputs_.operator_namespace,
                 inputs_.operator_service_account,
@@ -135,7 +137,7 @@ class Bootstrap {
   }
 
   Payload login_configuration() const {
-    const auto wanted = text_at(spec(), {"selfInit", "oidc", "issuer"});
+    const auto wanted = text_at(spec(), schema::kSpec.selfInit.oidc.issuer);
     kube::json::array keys;
     for (const auto& pem : inputs_.oidc.jwks_pems) {
       keys.emplace_back(pem);
@@ -145,7 +147,7 @@ class Bootstrap {
   }
 
   std::string audience() const {
-    const auto wanted = text_at(spec(), {"selfInit", "oidc", "audience"});
+    const auto wanted = text_at(spec(), schema::kSpec.selfInit.oidc.audience);
     return wanted.empty() ? inputs_.oidc.default_audience : std::string(wanted);
   }
 
@@ -154,10 +156,12 @@ class Bootstrap {
   }
 
   /// A Job's policy, and its role under the name that spec gives it.
-  void executor(const std::string& action, const std::string& policy) {
+  void executor(const schema::List& who, const schema::Text& role_name, const std::string& policy) {
+    const std::string action(name_of(who));
     const std::string name = "openbao-operator-" + action;
-    const auto role = text_at(spec(), {action, "jwtAuthRole"});
-    identity(action + "-jwt",
+    const auto role = text_at(spec(), role_name);
+    identity(who,
+             action + "-jwt",
              role.empty() ? name : std::string(role),
              name,
              policy,
@@ -166,14 +170,14 @@ class Bootstrap {
              audience());
   }
 
-  /// `who`: operator, backup, upgrade or restore.
-  Payload role(std::string_view who,
+  /// `who`: the field of kSubjects for operator, backup, upgrade or restore.
+  Payload role(const schema::List& who,
                const std::string& policy_name,
                const std::string& ns,
                const std::string& service_account,
                const std::string& audience) const {
     const std::string subject = "system:serviceaccount:" + ns + ":" + service_account;
-    kube::json::array subjects = array_at(spec(), {"selfInit", "oidc", "additionalSubjects", who});
+    kube::json::array subjects = array_at(spec(), who);
     const bool alone = subjects.empty();
     subjects.insert(subjects.begin(), kube::json::value(subject));
     return {{"role_type", "jwt"},
@@ -188,15 +192,17 @@ class Bootstrap {
             {"ttl", "1h"}};
   }
 
-  void identity(const std::string& requests,
+  void identity(const schema::List& who,
+                const std::string& requests,
                 const std::string& role_name,
                 const std::string& policy_name,
                 const std::string& policy,
                 const std::string& ns,
                 const std::string& service_account,
                 const std::string& audience) {
-    const std::string who = requests.substr(0, requests.find('-'));
-    update("create-" + who + "-policy", "sys/policies/acl/" + policy_name, {{"policy", policy}});
+    update("create-" + std::string(name_of(who)) + "-policy",
+           "sys/policies/acl/" + policy_name,
+           {{"policy", policy}});
     update("create-" + requests + "-role",
            "auth/" + std::string(api::kLoginMount) + "/role/" + role_name,
            role(who, policy_name, ns, service_account, audience));
@@ -208,9 +214,10 @@ class Bootstrap {
 
 /// What a request sends: its structured member where it has one, else its data.
 Payload payload_of(const kube::Object& request) {
-  if (const auto* device = at(request, {"auditDevice"}).if_object()) {
-    kube::Object body{{"type", text_at(*device, {"type"})}};
-    if (const auto text = text_at(*device, {"description"}); !text.empty()) {
+  if (const auto* device = at(request, schema::kInitRequest.auditDevice).if_object()) {
+    kube::Object body{{"type", text_at(*device, schema::kInitRequestAuditDevice.type)}};
+    if (const auto text = text_at(*device, schema::kInitRequestAuditDevice.description);
+        !text.empty()) {
       body["description"] = text;
     }
     if (auto options = audit_options(*device); !options.empty()) {
@@ -218,16 +225,19 @@ Payload payload_of(const kube::Object& request) {
     }
     return sorted(body);
   }
-  for (const auto* member : {"authMethod", "secretEngine", "policy"}) {
-    if (const auto* body = at(request, {member}).if_object()) {
+  for (const auto* member : schema::Fields{&schema::kInitRequest.authMethod,
+                                           &schema::kInitRequest.secretEngine,
+                                           &schema::kInitRequest.policy}) {
+    if (const auto* body = at(request, *member).if_object()) {
       return sorted(*body);
     }
   }
-  kube::Object data = object_at(request, {"data"});
-  for (const auto& value : object_at(request, {"dataFrom"})) {
+  kube::Object data = object_at(request, schema::kInitRequest.data);
+  for (const auto& value : object_at(request, schema::kInitRequest.dataFrom)) {
     if (const auto* from = value.value().if_object()) {
-      const std::string file = api::init_value_directory(text_at(*from, {"secretKeyRef", "name"})) +
-                               "/" + std::string(text_at(*from, {"secretKeyRef", "key"}));
+      const std::string file =
+          api::init_value_directory(text_at(*from, schema::kInitValue.secretKeyRef.name)) + "/" +
+          std::string(text_at(*from, schema::kInitValue.secretKeyRef.key));
       data[value.key()] = {{"eval_source", "file"}, {"eval_type", "string"}, {"path", file}};
     }
   }
@@ -237,27 +247,27 @@ Payload payload_of(const kube::Object& request) {
 /// The defaults that a new cluster starts with; spec.configuration.raft.autopilot wins, because
 /// without a login of its own the operator could never correct them later.
 Payload autopilot_payload(const api::Cluster& cluster) {
-  const auto& wanted = object_at(cluster.spec, {"configuration", "raft", "autopilot"});
+  const auto& wanted = object_at(cluster.spec, schema::kSpec.configuration.raft.autopilot);
   const auto settings = api::autopilot(cluster);
   kube::Object body{{"cleanup_dead_servers", true},
                     {"dead_server_last_contact_threshold", "24h"},
                     {"min_quorum", "3"},
                     {"server_stabilization_time", "10s"}};
   const auto all = api::to_json(settings);
-  constexpr std::pair<std::string_view, std::string_view> kMembers[] = {
-      {"cleanupDeadServers", "cleanup_dead_servers"},
-      {"deadServerLastContactThreshold", "dead_server_last_contact_threshold"},
-      {"lastContactThreshold", "last_contact_threshold"},
-      {"maxTrailingLogs", "max_trailing_logs"},
-      {"minQuorum", "min_quorum"},
-      {"serverStabilizationTime", "server_stabilization_time"},
+  constexpr std::pair<const schema::Field*, std::string_view> kMembers[] = {
+      {&schema::kAutopilot.cleanupDeadServers, "cleanup_dead_servers"},
+      {&schema::kAutopilot.deadServerLastContactThreshold, "dead_server_last_contact_threshold"},
+      {&schema::kAutopilot.lastContactThreshold, "last_contact_threshold"},
+      {&schema::kAutopilot.maxTrailingLogs, "max_trailing_logs"},
+      {&schema::kAutopilot.minQuorum, "min_quorum"},
+      {&schema::kAutopilot.serverStabilizationTime, "server_stabilization_time"},
   };
   for (const auto& [member, name] : kMembers) {
-    if (!at(wanted, {member}).is_null()) {
+    if (!at(wanted, *member).is_null()) {
       body[name] = all.at(name);
     }
   }
-  if (const auto* cleanup = at(wanted, {"cleanupDeadServers"}).if_bool()) {
+  if (const auto* cleanup = at(wanted, schema::kAutopilot.cleanupDeadServers).if_bool()) {
     body["cleanup_dead_servers"] = *cleanup;
   }
   return sorted(body);
@@ -266,14 +276,14 @@ Payload autopilot_payload(const api::Cluster& cluster) {
 /// Shares of the recovery key for people. Nobody sees the answer: the server keeps it, and each
 /// person fetches the own share (sys/rotate/recovery/backup).
 void write_recovery_keys(HclWriter& hcl, const api::Cluster& cluster) {
-  const auto& wanted = object_at(cluster.spec, {"recoveryKeys", "initial"});
+  const auto& wanted = object_at(cluster.spec, schema::kSpec.recoveryKeys.initial);
   if (wanted.empty()) {
     return;
   }
   kube::json::array keys;
-  for (const auto& element : kube::array_at(wanted, {"recipients"})) {
+  for (const auto& element : array_at(wanted, schema::kRecoveryKeysInitial.recipients)) {
     if (const auto* recipient = element.if_object()) {
-      keys.emplace_back(text_at(*recipient, {"pgpPublicKey"}));
+      keys.emplace_back(text_at(*recipient, schema::kRecipient.pgpPublicKey));
     }
   }
   hcl.begin("initialize", {"recovery-keys"});
@@ -284,8 +294,8 @@ void write_recovery_keys(HclWriter& hcl, const api::Cluster& cluster) {
                 false,
                 {{"backup", true},
                  {"pgp_keys", std::move(keys)},
-                 {"secret_shares", at(wanted, {"shares"})},
-                 {"secret_threshold", at(wanted, {"threshold"})}});
+                 {"secret_shares", at(wanted, schema::kRecoveryKeysInitial.shares)},
+                 {"secret_threshold", at(wanted, schema::kRecoveryKeysInitial.threshold)}});
   hcl.end();
 }
 
@@ -309,9 +319,9 @@ std::string self_init(const Inputs& inputs) {
     hcl.end();
   }
   bool configures_autopilot = false;
-  for (const auto& element : kube::array_at(cluster.spec, {"selfInit", "requests"})) {
+  for (const auto& element : array_at(cluster.spec, schema::kSpec.selfInit.requests)) {
     const auto* request = element.if_object();
-    const std::string name(request == nullptr ? "" : text_at(*request, {"name"}));
+    const std::string name(request == nullptr ? "" : text_at(*request, schema::kInitRequest.name));
     if (name.empty()) {
       continue;
     }
@@ -319,9 +329,9 @@ std::string self_init(const Inputs& inputs) {
     hcl.begin("initialize", {name});
     write_request(hcl,
                   name + "-request",
-                  text_at(*request, {"operation"}),
-                  text_at(*request, {"path"}),
-                  flag_at(*request, {"allowFailure"}),
+                  text_at(*request, schema::kInitRequest.operation),
+                  text_at(*request, schema::kInitRequest.path),
+                  flag_at(*request, schema::kInitRequest.allowFailure),
                   payload_of(*request),
                   *request);
     hcl.end();

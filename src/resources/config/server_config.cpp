@@ -20,13 +20,6 @@
 namespace baokeeper::resources {
 namespace {
 
-using kube::array_at;
-using kube::at;
-using kube::flag_at;
-using kube::number_at;
-using kube::object_at;
-using kube::text_at;
-
 constexpr std::string_view kTlsDirectory = "/etc/bao/tls";
 constexpr std::int64_t kEntriesPerTransaction = 8;  // as between the server's defaults
 
@@ -35,68 +28,67 @@ std::string tls_file(std::string_view name) {
 }
 
 constexpr Setting kConfiguration[] = {
-    {{"logLevel"}, "log_level", Setting::Text},
-    {{"logging", "format"}, "log_format", Setting::Text},
-    {{"logging", "file"}, "log_file", Setting::Text},
-    {{"logging", "rotateDuration"}, "log_rotate_duration", Setting::Text},
-    {{"logging", "rotateBytes"}, "log_rotate_bytes", Setting::Integer},
-    {{"logging", "rotateMaxFiles"}, "log_rotate_max_files", Setting::Integer},
-    {{"logging", "pidFile"}, "pid_file", Setting::Text},
-    {{"plugin", "fileUID"}, "plugin_file_uid", Setting::Integer},
-    {{"plugin", "filePermissions"}, "plugin_file_permissions", Setting::Text},
-    {{"plugin", "autoDownload"}, "plugin_auto_download", Setting::Flag},
-    {{"plugin", "autoRegister"}, "plugin_auto_register", Setting::Flag},
-    {{"plugin", "downloadBehavior"}, "plugin_download_behavior", Setting::Text},
-    {{"defaultLeaseTTL"}, "default_lease_ttl", Setting::Text},
-    {{"maxLeaseTTL"}, "max_lease_ttl", Setting::Text},
-    {{"cacheSize"}, "cache_size", Setting::Integer},
-    {{"disableCache"}, "disable_cache", Setting::Flag},
-    {{"detectDeadlocks"}, "detect_deadlocks", Setting::Text},
-    {{"rawStorageEndpoint"}, "raw_storage_endpoint", Setting::Flag},
-    {{"introspectionEndpoint"}, "introspection_endpoint", Setting::Flag},
-    {{"impreciseLeaseRoleTracking"}, "imprecise_lease_role_tracking", Setting::Flag},
-    {{"unsafeAllowAPIAuditCreation"}, "unsafe_allow_api_audit_creation", Setting::Flag},
-    {{"allowAuditLogPrefixing"}, "allow_audit_log_prefixing", Setting::Flag},
-    {{"enableResponseHeaderHostname"}, "enable_response_header_hostname", Setting::Flag},
-    {{"enableResponseHeaderRaftNodeID"}, "enable_response_header_raft_node_id", Setting::Flag},
+    {schema::kConfiguration.logLevel, "log_level"},
+    {schema::kConfiguration.logging.format, "log_format"},
+    {schema::kConfiguration.logging.file, "log_file"},
+    {schema::kConfiguration.logging.rotateDuration, "log_rotate_duration"},
+    {schema::kConfiguration.logging.rotateBytes, "log_rotate_bytes"},
+    {schema::kConfiguration.logging.rotateMaxFiles, "log_rotate_max_files"},
+    {schema::kConfiguration.logging.pidFile, "pid_file"},
+    {schema::kConfiguration.plugin.fileUID, "plugin_file_uid"},
+    {schema::kConfiguration.plugin.filePermissions, "plugin_file_permissions"},
+    {schema::kConfiguration.plugin.autoDownload, "plugin_auto_download"},
+    {schema::kConfiguration.plugin.autoRegister, "plugin_auto_register"},
+    {schema::kConfiguration.plugin.downloadBehavior, "plugin_download_behavior"},
+    {schema::kConfiguration.defaultLeaseTTL, "default_lease_ttl"},
+    {schema::kConfiguration.maxLeaseTTL, "max_lease_ttl"},
+    {schema::kConfiguration.cacheSize, "cache_size"},
+    {schema::kConfiguration.disableCache, "disable_cache"},
+    {schema::kConfiguration.detectDeadlocks, "detect_deadlocks", Setting::Text},
+    {schema::kConfiguration.rawStorageEndpoint, "raw_storage_endpoint"},
+    {schema::kConfiguration.introspectionEndpoint, "introspection_endpoint"},
+    {schema::kConfiguration.impreciseLeaseRoleTracking, "imprecise_lease_role_tracking"},
+    {schema::kConfiguration.unsafeAllowAPIAuditCreation, "unsafe_allow_api_audit_creation"},
+    {schema::kConfiguration.allowAuditLogPrefixing, "allow_audit_log_prefixing"},
+    {schema::kConfiguration.enableResponseHeaderHostname, "enable_response_header_hostname"},
+    {schema::kConfiguration.enableResponseHeaderRaftNodeID, "enable_response_header_raft_node_id"},
 };
 
 constexpr Setting kTelemetry[] = {
-    {{"usageGaugePeriod"}, "usage_gauge_period", Setting::Text},
-    {{"maximumGaugeCardinality"}, "maximum_gauge_cardinality", Setting::Integer},
-    {{"disableHostname"}, "disable_hostname", Setting::FlagIfTrue},
-    {{"enableHostnameLabel"}, "enable_hostname_label", Setting::FlagIfTrue},
-    {{"metricsPrefix"}, "metrics_prefix", Setting::Text},
-    {{"leaseMetricsEpsilon"}, "lease_metrics_epsilon", Setting::Text},
-    {{"prometheusRetentionTime"}, "prometheus_retention_time", Setting::Text},
-    {{"statsiteAddress"}, "statsite_address", Setting::Text},
-    {{"statsdAddress"}, "statsd_address", Setting::Text},
-    {{"dogStatsdAddress"}, "dogstatsd_addr", Setting::Text},
-    {{"dogStatsdTags"}, "dogstatsd_tags", Setting::Texts},
-    {{"circonusAPIKey"}, "circonus_api_token", Setting::Text},
-    {{"circonusAPIApp"}, "circonus_api_app", Setting::Text},
-    {{"circonusAPIURL"}, "circonus_api_url", Setting::Text},
-    {{"circonusSubmissionInterval"}, "circonus_submission_interval", Setting::Text},
-    {{"circonusCheckID"}, "circonus_check_id", Setting::Text},
-    {{"circonusCheckForceMetricActivation"},
-     "circonus_check_force_metric_activation",
-     Setting::Text},
-    {{"circonusCheckInstanceID"}, "circonus_check_instance_id", Setting::Text},
-    {{"circonusCheckSearchTag"}, "circonus_check_search_tag", Setting::Text},
-    {{"circonusCheckDisplayName"}, "circonus_check_display_name", Setting::Text},
-    {{"circonusCheckTags"}, "circonus_check_tags", Setting::Text},
-    {{"circonusBrokerID"}, "circonus_broker_id", Setting::Text},
-    {{"circonusBrokerSelectTag"}, "circonus_broker_select_tag", Setting::Text},
-    {{"stackdriverProjectID"}, "stackdriver_project_id", Setting::Text},
-    {{"stackdriverLocation"}, "stackdriver_location", Setting::Text},
-    {{"stackdriverNamespace"}, "stackdriver_namespace", Setting::Text},
-    {{"stackdriverDebugLogs"}, "stackdriver_debug_logs", Setting::FlagIfTrue},
+    {schema::kTelemetry.usageGaugePeriod, "usage_gauge_period"},
+    {schema::kTelemetry.maximumGaugeCardinality, "maximum_gauge_cardinality"},
+    {schema::kTelemetry.disableHostname, "disable_hostname", Setting::FlagIfTrue},
+    {schema::kTelemetry.enableHostnameLabel, "enable_hostname_label", Setting::FlagIfTrue},
+    {schema::kTelemetry.metricsPrefix, "metrics_prefix"},
+    {schema::kTelemetry.leaseMetricsEpsilon, "lease_metrics_epsilon"},
+    {schema::kTelemetry.prometheusRetentionTime, "prometheus_retention_time"},
+    {schema::kTelemetry.statsiteAddress, "statsite_address"},
+    {schema::kTelemetry.statsdAddress, "statsd_address"},
+    {schema::kTelemetry.dogStatsdAddress, "dogstatsd_addr"},
+    {schema::kTelemetry.dogStatsdTags, "dogstatsd_tags"},
+    {schema::kTelemetry.circonusAPIKey, "circonus_api_token"},
+    {schema::kTelemetry.circonusAPIApp, "circonus_api_app"},
+    {schema::kTelemetry.circonusAPIURL, "circonus_api_url"},
+    {schema::kTelemetry.circonusSubmissionInterval, "circonus_submission_interval"},
+    {schema::kTelemetry.circonusCheckID, "circonus_check_id"},
+    {schema::kTelemetry.circonusCheckForceMetricActivation,
+     "circonus_check_force_metric_activation"},
+    {schema::kTelemetry.circonusCheckInstanceID, "circonus_check_instance_id"},
+    {schema::kTelemetry.circonusCheckSearchTag, "circonus_check_search_tag"},
+    {schema::kTelemetry.circonusCheckDisplayName, "circonus_check_display_name"},
+    {schema::kTelemetry.circonusCheckTags, "circonus_check_tags"},
+    {schema::kTelemetry.circonusBrokerID, "circonus_broker_id"},
+    {schema::kTelemetry.circonusBrokerSelectTag, "circonus_broker_select_tag"},
+    {schema::kTelemetry.stackdriverProjectID, "stackdriver_project_id"},
+    {schema::kTelemetry.stackdriverLocation, "stackdriver_location"},
+    {schema::kTelemetry.stackdriverNamespace, "stackdriver_namespace"},
+    {schema::kTelemetry.stackdriverDebugLogs, "stackdriver_debug_logs", Setting::FlagIfTrue},
 };
 
 void write_identity(HclWriter& hcl, const api::Cluster& cluster) {
   const std::string host =
       "${HOSTNAME}." + api::headless_service_name(cluster) + "." + cluster.key.namespace_ + ".svc:";
-  hcl.attribute("ui", flag_at(cluster.spec, {"configuration", "ui"}, true));
+  hcl.attribute("ui", flag_at(cluster.spec, schema::kSpec.configuration.ui, true));
   hcl.attribute("cluster_name", cluster.key.name);
   hcl.attribute(
       "api_addr",
@@ -117,7 +109,7 @@ void write_tls_files(HclWriter& hcl, const api::Cluster& cluster) {
 }
 
 void write_tls_disable(HclWriter& hcl, const api::Cluster& cluster) {
-  const auto& wanted = at(cluster.spec, {"configuration", "listener", "tlsDisable"});
+  const auto& wanted = at(cluster.spec, schema::kSpec.configuration.listener.tlsDisable);
   if (!cluster.tls_enabled() || wanted.is_bool()) {
     hcl.attribute("tls_disable", std::int64_t{cluster.tls_enabled() ? 0 : 1});
   }
@@ -143,7 +135,8 @@ void write_metrics_listener(HclWriter& hcl, const api::Cluster& cluster) {
   if (!port) {
     return;
   }
-  const auto& wanted = object_at(cluster.spec, {"observability", "metrics", "metricsOnlyListener"});
+  const auto& wanted =
+      object_at(cluster.spec, schema::kSpec.observability.metrics.metricsOnlyListener);
   hcl.begin("listener", {"tcp"});
   hcl.attribute("address", "[::]:" + std::to_string(*port));
   write_tls_disable(hcl, cluster);
@@ -152,7 +145,7 @@ void write_metrics_listener(HclWriter& hcl, const api::Cluster& cluster) {
   hcl.begin("telemetry");
   hcl.attribute("metrics_only", true);
   hcl.attribute("unauthenticated_metrics_access",
-                flag_at(wanted, {"unauthenticatedMetricsAccess"}));
+                flag_at(wanted, schema::kMetricsListener.unauthenticatedMetricsAccess));
   hcl.end();
   hcl.end();
 }
@@ -170,13 +163,13 @@ void write_storage(HclWriter& hcl, const api::Cluster& cluster, const api::Relea
   hcl.begin("storage", {"raft"});
   hcl.attribute("path", "/bao/data");
   hcl.attribute("node_id", "${HOSTNAME}");
-  const auto& raft = object_at(cluster.spec, {"configuration", "raft"});
-  if (at(raft, {"performanceMultiplier"}).is_number()) {
-    hcl.attribute("performance_multiplier", number_at(raft, {"performanceMultiplier"}));
+  const auto& raft = object_at(cluster.spec, schema::kSpec.configuration.raft);
+  if (at(raft, schema::kRaft.performanceMultiplier).is_number()) {
+    hcl.attribute("performance_multiplier", number_at(raft, schema::kRaft.performanceMultiplier));
   } else if (release.fast_raft_timings) {
     hcl.attribute("performance_multiplier", std::int64_t{1});
   }
-  if (const std::int64_t largest = number_at(raft, {"maxEntrySize"}); largest > 0) {
+  if (const std::int64_t largest = number_at(raft, schema::kRaft.maxEntrySize); largest > 0) {
     hcl.attribute("max_entry_size", largest);
     // Many writes are transactions, whose limit does not follow by itself.
     hcl.attribute("max_transaction_size", largest * kEntriesPerTransaction);
@@ -215,14 +208,14 @@ void write_audit(HclWriter& hcl, const api::Cluster& cluster) {
 }
 
 void write_telemetry(HclWriter& hcl, const api::Cluster& cluster) {
-  if (!at(cluster.spec, {"telemetry"}).is_object() && !cluster.metrics_enabled()) {
+  if (!at(cluster.spec, schema::kSpec.telemetry).is_object() && !cluster.metrics_enabled()) {
     return;
   }
-  kube::Object wanted = object_at(cluster.spec, {"telemetry"});
+  kube::Object wanted = object_at(cluster.spec, schema::kSpec.telemetry);
   if (cluster.metrics_enabled()) {
-    wanted["disableHostname"] = true;
-    if (text_at(wanted, {"prometheusRetentionTime"}).empty()) {
-      wanted["prometheusRetentionTime"] = "30s";
+    put_at(wanted, schema::kTelemetry.disableHostname) = true;
+    if (text_at(wanted, schema::kTelemetry.prometheusRetentionTime).empty()) {
+      put_at(wanted, schema::kTelemetry.prometheusRetentionTime) = "30s";
     }
   }
   hcl.begin("telemetry");
@@ -231,9 +224,10 @@ void write_telemetry(HclWriter& hcl, const api::Cluster& cluster) {
 }
 
 void write_configuration(HclWriter& hcl, const api::Cluster& cluster) {
-  kube::Object wanted = object_at(cluster.spec, {"configuration"});
-  if (flag_at(wanted, {"detectDeadlocks"})) {
-    wanted["detectDeadlocks"] = "statelock,quotas,expiration";  // every lock that it can watch
+  kube::Object wanted = object_at(cluster.spec, schema::kSpec.configuration);
+  if (flag_at(wanted, schema::kConfiguration.detectDeadlocks)) {
+    put_at(wanted, schema::kConfiguration.detectDeadlocks) =
+        "statelock,quotas,expiration";  // every lock that it can watch
   }
   write_settings(hcl, wanted, kConfiguration);
 }

@@ -3,9 +3,7 @@
 namespace baokeeper::resources {
 
 void write_setting(HclWriter& hcl, const kube::Object& wanted, const Setting& setting) {
-  const auto& value = setting.path[1].empty()
-                          ? kube::at(wanted, {setting.path[0]})
-                          : kube::at(wanted, {setting.path[0], setting.path[1]});
+  const auto& value = at(wanted, setting.field);
   switch (setting.kind) {
     case Setting::Text:
       if (value.is_string() && !value.get_string().empty()) {

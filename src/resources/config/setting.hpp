@@ -2,10 +2,9 @@
 // row in a table of these.
 #pragma once
 
-#include "baokeeper/kube/object.hpp"
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/resources/hcl.hpp"
 
-#include <array>
 #include <span>
 #include <string_view>
 
@@ -19,7 +18,17 @@ struct Setting {
     FlagIfTrue,  // left out unless true
     Texts,       // left out when empty
   };
-  std::array<std::string_view, 2> path;  // the second is empty for a direct member
+
+  /// The kind follows from the field's type, unless it is given.
+  constexpr Setting(const schema::Text& from, std::string_view to) : Setting(from, to, Text) {}
+  constexpr Setting(const schema::Integer& from, std::string_view to)
+      : Setting(from, to, Integer) {}
+  constexpr Setting(const schema::Flag& from, std::string_view to) : Setting(from, to, Flag) {}
+  constexpr Setting(const schema::List& from, std::string_view to) : Setting(from, to, Texts) {}
+  constexpr Setting(const schema::Field& from, std::string_view to, Kind as)
+      : field(from), key(to), kind(as) {}
+
+  const schema::Field& field;
   std::string_view key;
   Kind kind;
 };

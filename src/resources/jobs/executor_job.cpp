@@ -108,7 +108,7 @@ Desired executor_job(const Inputs& inputs, const Attempt& attempt, ExecutorJob j
               {"securityContext", restricted_pod(inputs, kExecutorUser)},
               {"containers", array{std::move(container)}},
               {"volumes", volumes(inputs)}};
-  const auto& pull_secrets = kube::array_at(cluster.spec, {"imagePullSecrets"});
+  const auto& pull_secrets = array_at(cluster.spec, schema::kSpec.imagePullSecrets);
   if (!pull_secrets.empty()) {
     spec["imagePullSecrets"] = pull_secrets;
   }

@@ -55,7 +55,7 @@ Object restricted_pod(const Inputs& inputs, int user) {
     context["runAsGroup"] = kGroup;
     context["fsGroup"] = kGroup;
   }
-  if (kube::flag_at(inputs.cluster.spec, {"workloadHardening", "appArmorEnabled"})) {
+  if (flag_at(inputs.cluster.spec, schema::kSpec.workloadHardening.appArmorEnabled)) {
     context["appArmorProfile"] = {{"type", "RuntimeDefault"}};
   }
   return context;
@@ -76,10 +76,10 @@ Object short_lived_metadata(const api::Cluster& cluster,
                             std::string_view container,
                             Object labels,
                             Object annotations) {
-  for (const auto& label : kube::object_at(cluster.spec, {"jobPodMetadata", "labels"})) {
+  for (const auto& label : object_at(cluster.spec, schema::kSpec.jobPodMetadata.labels)) {
     labels.emplace(label.key(), label.value());
   }
-  for (const auto& entry : kube::object_at(cluster.spec, {"jobPodMetadata", "annotations"})) {
+  for (const auto& entry : object_at(cluster.spec, schema::kSpec.jobPodMetadata.annotations)) {
     annotations.emplace(entry.key(), entry.value());
   }
   annotations.emplace("kubectl.kubernetes.io/default-container", container);
@@ -92,7 +92,7 @@ Object short_lived_metadata(const api::Cluster& cluster,
 }
 
 Object job_resources(const api::Cluster& cluster, Object usual) {
-  const Object given = canonical_resources(kube::object_at(cluster.spec, {"jobResources"}));
+  const Object given = canonical_resources(object_at(cluster.spec, schema::kSpec.jobResources));
   const auto amount = [](const Object& resources, const char* part, std::string_view name) {
     const auto parsed = parse_milli_quantity(kube::text_at(resources, {part, name}));
     return parsed.ok() ? std::optional(*parsed) : std::nullopt;

@@ -72,7 +72,7 @@ std::uint64_t known_size(const api::Restore& restore, const api::Cluster& cluste
 }
 
 bool has_scratch_volume(const api::Restore& restore) {
-  return kube::at(restore.spec, {"scratchVolume"}).is_object();
+  return at(restore.spec, schema::kRestoreSpec.scratchVolume).is_object();
 }
 
 /// GKE Autopilot lowers the limit of ephemeral storage to the request, so the request must cover
@@ -103,7 +103,8 @@ Object scratch_volume(const api::Restore& restore, const api::Cluster& cluster) 
   const std::uint64_t size = scratch_mebibytes(known > 0 ? known : largest) / kGibibyte + 1;
   Object claim{{"accessModes", array{"ReadWriteOnce"}}};
   kube::make_at(claim, {"resources", "requests"})["storage"] = fmt::format("{}Gi", size);
-  const auto storage_class = kube::text_at(restore.spec, {"scratchVolume", "storageClassName"});
+  const auto storage_class =
+      text_at(restore.spec, schema::kRestoreSpec.scratchVolume.storageClassName);
   if (!storage_class.empty()) {
     claim["storageClassName"] = storage_class;
   }

@@ -38,14 +38,14 @@ std::string verified_image(const api::Cluster& cluster, const api::ActiveRestore
 
 /// The snapshot brings the cluster's audit devices, and the copy cannot lead unless it opens one.
 void add_former_audit_files(Object& copy, const api::Cluster& cluster) {
-  kube::json::array files = kube::array_at(copy, {"formerAuditFiles"});
+  kube::json::array files = array_at(copy, schema::kClusterTemplate.formerAuditFiles);
   for (const std::string& file : audit_files(cluster)) {
     if (std::find(files.begin(), files.end(), kube::json::value(file)) == files.end()) {
       files.emplace_back(file);
     }
   }
   if (!files.empty()) {
-    copy["formerAuditFiles"] = std::move(files);
+    put_at(copy, schema::kClusterTemplate.formerAuditFiles) = std::move(files);
   }
 }
 
@@ -62,41 +62,43 @@ std::string restore_test_name(std::string_view cluster, std::string_view test) {
 Desired restore_test(const api::Cluster& cluster,
                      const api::RestoreTestSpec& spec,
                      const api::ActiveRestoreTest& test) {
-  Object source{{"target", spec.target},
-                {"key", test.key},
-                {"expectedDigest", test.digest},
-                {"expectedSize", test.size},
-                {"expectedClusterID", test.cluster_id},
-                {"expectedVersion", test.version}};
+  Object source;
+  put_at(source, schema::kRestoreSource.target) = spec.target;
+  put_at(source, schema::kRestoreSource.key) = test.key;
+  put_at(source, schema::kRestoreSource.expectedDigest) = test.digest;
+  put_at(source, schema::kRestoreSource.expectedSize) = test.size;
+  put_at(source, schema::kRestoreSource.expectedClusterID) = test.cluster_id;
+  put_at(source, schema::kRestoreSource.expectedVersion) = test.version;
   if (spec.largest_size > 0) {
-    source["maxSnapshotSizeBytes"] = spec.largest_size;
+    put_at(source, schema::kRestoreSource.maxSnapshotSizeBytes) = spec.largest_size;
   }
   Object copy = spec.cluster_template;
-  copy["version"] = test.version;
+  put_at(copy, schema::kClusterTemplate.version) = test.version;
   add_former_audit_files(copy, cluster);
   const std::string verified = verified_image(cluster, test);
-  if (!verified.empty() && kube::text_at(copy, {"image"}).empty()) {
-    copy["image"] = verified;
+  if (!verified.empty() && text_at(copy, schema::kClusterTemplate.image).empty()) {
+    put_at(copy, schema::kClusterTemplate.image) = verified;
   }
-  Object wanted{{"cluster", test.name},
-                {"force", true},
-                {"targetLifecycle", "Disposable"},
-                {"source", std::move(source)},
-                {"clusterTemplate", std::move(copy)}};
+  Object wanted;
+  put_at(wanted, schema::kRestoreSpec.cluster) = test.name;
+  put_at(wanted, schema::kRestoreSpec.force) = true;
+  put_at(wanted, schema::kRestoreSpec.targetLifecycle) = "Disposable";
+  put_at(wanted, schema::kRestoreSpec.source) = std::move(source);
+  put_at(wanted, schema::kRestoreSpec.clusterTemplate) = std::move(copy);
   if (!spec.account.empty()) {
-    wanted["serviceAccountName"] = spec.account;
+    put_at(wanted, schema::kRestoreSpec.serviceAccountName) = spec.account;
   }
   if (spec.cleanup_after.count() > 0) {
-    wanted["cleanupAfterSeconds"] = spec.cleanup_after.count();
+    put_at(wanted, schema::kRestoreSpec.cleanupAfterSeconds) = spec.cleanup_after.count();
   }
-  for (const auto* member : {"isolation", "scratchVolume"}) {
-    if (const auto& value = kube::at(cluster.spec, {"backup", "restoreTest", member});
-        value.is_object()) {
-      wanted[member] = value;
+  for (const auto* member : schema::Fields{&schema::kSpec.backup.restoreTest.isolation,
+                                           &schema::kSpec.backup.restoreTest.scratchVolume}) {
+    if (const auto& value = at(cluster.spec, *member); value.is_object()) {
+      wanted[name_of(*member)] = value;
     }
   }
   if (const auto image = api::backup_image(cluster, ""); !image.empty()) {
-    wanted["image"] = image;
+    put_at(wanted, schema::kRestoreSpec.image) = image;
   }
   Object object{{"apiVersion", kube::kOpenBaoRestores.api_version()},
                 {"kind", kube::kOpenBaoRestores.kind},

@@ -186,7 +186,7 @@ api::StoreTarget backup_target(const api::Cluster& cluster, api::StoreTarget tar
   constexpr std::int64_t kMebibyte = 1 << 20;
   const std::int64_t most = target.provider == api::StoreProvider::S3 ? 10'000 : 50'000;
   const auto last = api::backup_status(cluster).last_backup_size;
-  const auto volume = parse_quantity(kube::text_at(cluster.spec, {"storage", "size"}));
+  const auto volume = parse_quantity(text_at(cluster.spec, schema::kSpec.storage.size));
   const double awaited = last > 0 ? 2.0 * static_cast<double>(last) : volume.ok() ? *volume : 0.0;
   const auto bytes = static_cast<std::int64_t>(
       std::min(std::max(awaited, 0.0), static_cast<double>(kLargestSnapshot)));
@@ -238,7 +238,7 @@ Object store_job(const Inputs& inputs, const api::StoreTarget& target, StoreJob 
              {"securityContext", restricted_pod(inputs, kStoreUser)},
              {"containers", array{std::move(container)}},
              {"volumes", std::move(volumes)}};
-  const auto& pull_secrets = kube::array_at(cluster.spec, {"imagePullSecrets"});
+  const auto& pull_secrets = array_at(cluster.spec, schema::kSpec.imagePullSecrets);
   if (!pull_secrets.empty()) {
     pod["imagePullSecrets"] = pull_secrets;
   }

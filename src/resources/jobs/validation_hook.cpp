@@ -91,7 +91,7 @@ Desired validation_hook_job(const Inputs& inputs,
              {"restartPolicy", "Never"},
              {"securityContext", security_of(inputs)},
              {"containers", array{container_of(cluster, hook)}}};
-  const auto& pull_secrets = kube::array_at(cluster.spec, {"imagePullSecrets"});
+  const auto& pull_secrets = array_at(cluster.spec, schema::kSpec.imagePullSecrets);
   if (!pull_secrets.empty()) {
     pod["imagePullSecrets"] = pull_secrets;
   }

@@ -22,13 +22,14 @@ std::string cilium_policy_name(const api::Cluster& cluster) {
 
 std::vector<Desired> cilium_policies(const api::Cluster& cluster) {
   using kube::json::array;
-  const Object& wanted = kube::object_at(cluster.spec, {"network", "apiServerEgress"});
-  if (kube::text_at(wanted, {"mode"}) != "Cilium") {
+  const Object& wanted = object_at(cluster.spec, schema::kSpec.network.apiServerEgress);
+  if (text_at(wanted, schema::kNetworkApiServerEgress.mode) != "Cilium") {
     return {};
   }
-  const Object port{
-      {"port", std::to_string(kube::number_at(wanted, {"port"}, kUsualApiServerPort))},
-      {"protocol", "TCP"}};
+  const Object port{{"port",
+                     std::to_string(number_at(
+                         wanted, schema::kNetworkApiServerEgress.port, kUsualApiServerPort))},
+                    {"protocol", "TCP"}};
   const Object rule{{"toEntities", array{"kube-apiserver"}},
                     {"toPorts", array{Object{{"ports", array{port}}}}}};
   Object policy = new_object(kCiliumPolicies[0], cluster, cilium_policy_name(cluster));

@@ -9,9 +9,6 @@
 namespace baokeeper::resources {
 namespace {
 
-using kube::flag_at;
-using kube::object_at;
-using kube::text_at;
 using kube::json::array;
 
 constexpr std::string_view kGatewayGroup = "gateway.networking.k8s.io";
@@ -27,27 +24,29 @@ constexpr OptionalKind kTls{"-tlsroute", kTlsRoutes};
 constexpr OptionalKind kBackend{"-backend-tls-policy", kBackendPolicies};
 constexpr std::array kKinds{kHttp, kTls, kBackend};
 
-const Object& wanted(const api::Cluster& cluster) { return object_at(cluster.spec, {"gateway"}); }
+const Object& wanted(const api::Cluster& cluster) {
+  return object_at(cluster.spec, schema::kSpec.gateway);
+}
 
 /// What both kinds of route say: on which gateway, for which host, to which Service.
 Object route(const OptionalKind& kind, const api::Cluster& cluster) {
   const Object& gateway = wanted(cluster);
   Object object =
       new_object(kind.versions.front(), cluster, cluster.key.name + std::string(kind.ending));
-  const Object& annotations = object_at(gateway, {"annotations"});
+  const Object& annotations = object_at(gateway, schema::kGateway.annotations);
   if (!annotations.empty()) {
     kube::make_at(object, {"metadata"})["annotations"] = annotations;
   }
-  const auto other = text_at(gateway, {"gatewayRef", "namespace"});
+  const auto other = text_at(gateway, schema::kGateway.gatewayRef.namespace_);
   Object parent{{"group", kGatewayGroup},
                 {"kind", "Gateway"},
-                {"name", text_at(gateway, {"gatewayRef", "name"})},
+                {"name", text_at(gateway, schema::kGateway.gatewayRef.name)},
                 {"namespace", other.empty() ? std::string_view(cluster.key.namespace_) : other}};
-  if (const auto listener = text_at(gateway, {"listenerName"}); !listener.empty()) {
+  if (const auto listener = text_at(gateway, schema::kGateway.listenerName); !listener.empty()) {
     parent["sectionName"] = listener;
   }
   object["spec"] = {{"parentRefs", array{std::move(parent)}},
-                    {"hostnames", array{text_at(gateway, {"hostname"})}}};
+                    {"hostnames", array{text_at(gateway, schema::kGateway.hostname)}}};
   return object;
 }
 
@@ -57,7 +56,7 @@ array backend(const api::Cluster& cluster) {
 
 Object http_route(const api::Cluster& cluster) {
   Object object = route(kHttp, cluster);
-  const auto path = text_at(wanted(cluster), {"path"});
+  const auto path = text_at(wanted(cluster), schema::kGateway.path);
   const Object prefix{{"type", "PathPrefix"}, {"value", path.empty() ? "/" : path}};
   kube::make_at(object, {"spec"})["rules"] = array{
       Object{{"matches", array{Object{{"path", prefix}}}}, {"backendRefs", backend(cluster)}}};
@@ -75,7 +74,7 @@ Object backend_policy(const api::Cluster& cluster) {
   Object object = new_object(
       kBackendPolicies.front(), cluster, cluster.key.name + std::string(kBackend.ending));
   const std::string service = api::public_service_name(cluster);
-  const auto host = text_at(wanted(cluster), {"backendTLS", "hostname"});
+  const auto host = text_at(wanted(cluster), schema::kGateway.backendTLS.hostname);
   object["spec"] = {
       {"targetRefs", array{Object{{"group", ""}, {"kind", "Service"}, {"name", service}}}},
       {"validation",
@@ -93,15 +92,15 @@ std::span<const OptionalKind> route_kinds() { return kKinds; }
 std::vector<Desired> routes(const api::Cluster& cluster) {
   const Object& gateway = wanted(cluster);
   std::vector<Desired> found;
-  if (!flag_at(gateway, {"enabled"})) {
+  if (!flag_at(gateway, schema::kGateway.enabled)) {
     return found;
   }
-  if (flag_at(gateway, {"tlsPassthrough"})) {
+  if (flag_at(gateway, schema::kGateway.tlsPassthrough)) {
     found.push_back(sealed(kTlsRoutes.front(), tls_route(cluster)));
     return found;
   }
   found.push_back(sealed(kHttpRoutes.front(), http_route(cluster)));
-  if (cluster.tls_enabled() && flag_at(gateway, {"backendTLS", "enabled"}, true)) {
+  if (cluster.tls_enabled() && flag_at(gateway, schema::kGateway.backendTLS.enabled, true)) {
     found.push_back(sealed(kBackendPolicies.front(), backend_policy(cluster)));
   }
   return found;

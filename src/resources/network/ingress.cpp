@@ -6,21 +6,21 @@
 namespace baokeeper::resources {
 
 Object ingress(const api::Cluster& cluster) {
-  const Object& wanted = kube::object_at(cluster.spec, {"ingress"});
-  const auto text = [&](std::string_view member, const std::string& otherwise) {
-    const auto found = kube::text_at(wanted, {member});
+  const Object& wanted = object_at(cluster.spec, schema::kSpec.ingress);
+  const auto text = [&](const schema::Text& field, const std::string& otherwise) {
+    const auto found = text_at(wanted, field);
     return found.empty() ? otherwise : std::string(found);
   };
   Object object = new_object(kube::kIngresses, cluster, api::ingress_name(cluster));
-  const Object& annotations = kube::object_at(wanted, {"annotations"});
+  const Object& annotations = object_at(wanted, schema::kIngress.annotations);
   if (!annotations.empty()) {
     kube::make_at(object, {"metadata"})["annotations"] = annotations;
   }
-  const std::string host = text("host", "");
+  const std::string host = text(schema::kIngress.host, "");
   const Object service{{"name", api::public_service_name(cluster)},
                        {"port", {{"number", api::kApiPort}}}};
-  const Object path{{"path", text("path", "/")},
-                    {"pathType", text("pathType", "Prefix")},
+  const Object path{{"path", text(schema::kIngress.path, "/")},
+                    {"pathType", text(schema::kIngress.pathType, "Prefix")},
                     {"backend", {{"service", service}}}};
   Object spec{
       {"rules",
@@ -28,8 +28,9 @@ Object ingress(const api::Cluster& cluster) {
       {"tls",
        kube::json::array{
            Object{{"hosts", kube::json::array{host}},
-                  {"secretName", text("tlsSecretName", api::tls_server_secret_name(cluster))}}}}};
-  if (const std::string name = text("className", ""); !name.empty()) {
+                  {"secretName",
+                   text(schema::kIngress.tlsSecretName, api::tls_server_secret_name(cluster))}}}}};
+  if (const std::string name = text(schema::kIngress.className, ""); !name.empty()) {
     spec["ingressClassName"] = name;
   }
   object["spec"] = std::move(spec);

@@ -88,7 +88,8 @@ Desired canary_pod(const Inputs& inputs, const api::Restore& restore) {
               {"securityContext", restricted_pod(inputs, kCanaryUser)},
               {"containers",
                array{own_program_container(inputs, api::kCanaryContainer, {"pod", "canary"})}}};
-  if (const auto& secrets = kube::array_at(cluster.spec, {"imagePullSecrets"}); !secrets.empty()) {
+  if (const auto& secrets = array_at(cluster.spec, schema::kSpec.imagePullSecrets);
+      !secrets.empty()) {
     spec["imagePullSecrets"] = secrets;
   }
   pod["spec"] = std::move(spec);

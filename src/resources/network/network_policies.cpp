@@ -21,9 +21,6 @@
 namespace baokeeper::resources {
 namespace {
 
-using kube::array_at;
-using kube::object_at;
-using kube::text_at;
 using kube::json::array;
 
 constexpr int kDnsPort = 53;
@@ -75,13 +72,13 @@ void append(array& rules, const array& more) {
 
 /// DNS and the Kubernetes API: what every pod needs.
 array common_egress(const Inputs& inputs) {
-  const auto& network = object_at(inputs.cluster.spec, {"network"});
-  std::string_view dns = text_at(network, {"dnsNamespace"});
+  const auto& network = object_at(inputs.cluster.spec, schema::kSpec.network);
+  std::string_view dns = text_at(network, schema::kNetwork.dnsNamespace);
   if (dns.empty() || dns == kUsualDns) {  // the schema's default, on OpenShift, too
     dns = inputs.platform == Platform::OpenShift ? kOpenShiftDns : kUsualDns;
   }
   array resolvers{Object{{"namespaceSelector", in_namespace(dns)}}};
-  for (const auto& address : array_at(network, {"dnsEndpointIPs"})) {
+  for (const auto& address : array_at(network, schema::kNetwork.dnsEndpointIPs)) {
     if (address.is_string()) {
       resolvers.push_back(block(address_range(address.get_string())));
     }
@@ -92,7 +89,7 @@ array common_egress(const Inputs& inputs) {
     ports.push_back(tcp(kOpenShiftDnsPort));
   }
   array rules{Object{{"to", std::move(resolvers)}, {"ports", std::move(ports)}}};
-  const auto wanted = text_at(network, {"apiServerCIDR"});
+  const auto wanted = text_at(network, schema::kNetwork.apiServerCIDR);
   const auto range = address_range(wanted.empty() ? inputs.api_server.cidr : wanted);
   if (!range.empty()) {
     rules.push_back(Object{{"to", array{block(range)}}, {"ports", array{tcp(kServicePort)}}});
@@ -102,7 +99,7 @@ array common_egress(const Inputs& inputs) {
   for (const auto& endpoint : inputs.api_server.endpoints) {
     endpoints.emplace(address_range(endpoint.address), endpoint.port);
   }
-  for (const auto& address : array_at(network, {"apiServerEndpointIPs"})) {
+  for (const auto& address : array_at(network, schema::kNetwork.apiServerEndpointIPs)) {
     if (address.is_string()) {
       endpoints.emplace(address_range(address.get_string()), kApiServerPort);
     }
@@ -118,9 +115,9 @@ array common_egress(const Inputs& inputs) {
 /// Where the cluster's Jobs store and find snapshots.
 array store_ports(const api::Cluster& cluster) {
   std::set<int> ports{kServicePort};
-  const auto& backup = kube::object_at(cluster.spec, {"backup"});
-  ports.insert(api::store_port(text_at(backup, {"target", "endpoint"})));
-  ports.insert(api::store_port(text_at(backup, {"target", "httpsProxy"})));
+  const auto& backup = object_at(cluster.spec, schema::kSpec.backup);
+  ports.insert(api::store_port(text_at(backup, schema::kBackup.target.endpoint)));
+  ports.insert(api::store_port(text_at(backup, schema::kBackup.target.httpsProxy)));
   // Of a cluster that a restore made: the store is the restore's.
   const std::string port_of_restore(cluster.annotation(api::kStorePortAnnotation));
   ports.insert(api::store_port(":" + port_of_restore));
@@ -133,14 +130,14 @@ array store_ports(const api::Cluster& cluster) {
 
 array server_ingress(const Inputs& inputs) {
   const auto& cluster = inputs.cluster;
-  const auto& network = object_at(cluster.spec, {"network"});
+  const auto& network = object_at(cluster.spec, schema::kSpec.network);
   const array peer_ports{tcp(api::kApiPort), tcp(api::kClusterPort)};
   array client_ports{tcp(api::kApiPort)};
   if (api::acme(cluster)) {
     client_ports.push_back(tcp(api::kAcmePort));
   }
   array rules{Object{{"from", array{cluster_pods(cluster)}}, {"ports", peer_ports}}};
-  const auto& trusted = array_at(network, {"trustedIngressPeers"});
+  const auto& trusted = array_at(network, schema::kNetwork.trustedIngressPeers);
   if (!trusted.empty()) {
     array ports = client_ports;
     if (const auto metrics = cluster.metrics_only_port()) {
@@ -152,21 +149,21 @@ array server_ingress(const Inputs& inputs) {
   rules.push_back(
       Object{{"from", array{Object{{"podSelector", job_pods(cluster, {"backup", "restore"})}}}},
              {"ports", client_ports}});
-  if (kube::flag_at(cluster.spec, {"ingress", "enabled"}, false) && trusted.empty()) {
+  if (flag_at(cluster.spec, schema::kSpec.ingress.enabled, false) && trusted.empty()) {
     rules.push_back(Object{{"ports", client_ports}});  // nobody says where its controller runs
   }
   if (api::acme(cluster) && trusted.empty()) {
     rules.push_back(
         Object{{"ports", array{tcp(api::kAcmePort)}}});  // directories ask from anywhere
   }
-  if (kube::flag_at(cluster.spec, {"gateway", "enabled"}, false)) {
-    const auto other = text_at(cluster.spec, {"gateway", "gatewayRef", "namespace"});
+  if (flag_at(cluster.spec, schema::kSpec.gateway.enabled, false)) {
+    const auto other = text_at(cluster.spec, schema::kSpec.gateway.gatewayRef.namespace_);
     const auto ns = other.empty() ? std::string_view(cluster.key.namespace_) : other;
     rules.push_back(Object{{"from", array{Object{{"namespaceSelector", in_namespace(ns)}}}},
                            {"ports", client_ports}});
   }
   append(rules, old_servers_ingress(cluster));
-  append(rules, array_at(network, {"ingressRules"}));
+  append(rules, array_at(network, schema::kNetwork.ingressRules));
   return rules;
 }
 
@@ -181,7 +178,7 @@ Object network_policy(const Inputs& inputs) {
   append(egress, outside_egress(cluster));
   append(egress, proxy_egress(cluster));
   append(egress, old_servers_egress(cluster));
-  append(egress, array_at(cluster.spec, {"network", "egressRules"}));
+  append(egress, array_at(cluster.spec, schema::kSpec.network.egressRules));
   object["spec"] = {
       {"podSelector",
        {{"matchLabels", api::base_labels(cluster.key.name)},
@@ -201,7 +198,7 @@ Object jobs_network_policy(const Inputs& inputs) {
   array egress = common_egress(inputs);
   egress.push_back(
       Object{{"to", array{cluster_pods(cluster)}}, {"ports", array{tcp(api::kApiPort)}}});
-  const auto& wanted = array_at(cluster.spec, {"network", "egressRules"});
+  const auto& wanted = array_at(cluster.spec, schema::kSpec.network.egressRules);
   if (wanted.empty() && cluster.profile() == api::Profile::Development) {
     // Object stores are somewhere on the Internet; a development cluster need not say where.
     egress.push_back(

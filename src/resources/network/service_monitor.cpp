@@ -11,9 +11,6 @@
 namespace baokeeper::resources {
 namespace {
 
-using kube::flag_at;
-using kube::object_at;
-using kube::text_at;
 using kube::json::array;
 
 constexpr std::array kMonitors{
@@ -26,19 +23,21 @@ std::string_view otherwise(std::string_view text, std::string_view usual) {
 }
 
 Object key_of_object(const Object& named, std::string_view usual) {
-  return {{"name", text_at(named, {"name"})}, {"key", otherwise(text_at(named, {"key"}), usual)}};
+  return {{"name", text_at(named, schema::kKeyRef.name)},
+          {"key", otherwise(text_at(named, schema::kKeyRef.key), usual)}};
 }
 
 /// Whom Prometheus trusts: the CA of the cluster, unless spec names another one.
 Object tls_config(const api::Cluster& cluster, const Object& wanted) {
-  Object made{
-      {"serverName", otherwise(text_at(wanted, {"serverName"}), api::tls_server_name(cluster))}};
-  if (flag_at(wanted, {"insecureSkipVerify"})) {
+  Object made{{"serverName",
+               otherwise(text_at(wanted, schema::kServiceMonitorTlsConfig.serverName),
+                         api::tls_server_name(cluster))}};
+  if (flag_at(wanted, schema::kServiceMonitorTlsConfig.insecureSkipVerify)) {
     made["insecureSkipVerify"] = true;
     return made;
   }
-  const Object& map = object_at(wanted, {"caConfigMap"});
-  const Object& secret = object_at(wanted, {"caSecret"});
+  const Object& map = object_at(wanted, schema::kServiceMonitorTlsConfig.caConfigMap);
+  const Object& secret = object_at(wanted, schema::kServiceMonitorTlsConfig.caSecret);
   const Object own{{"name", api::tls_ca_name(cluster)}};
   made["ca"] = map.empty()
                    ? Object{{"secret", key_of_object(secret.empty() ? own : secret, "ca.crt")}}
@@ -54,8 +53,8 @@ std::string_view timeout_within(std::string_view timeout, std::string_view inter
 }
 
 Object endpoint(const api::Cluster& cluster, const Object& wanted) {
-  const auto interval = otherwise(text_at(wanted, {"interval"}), "30s");
-  const auto timeout = otherwise(text_at(wanted, {"scrapeTimeout"}), "10s");
+  const auto interval = otherwise(text_at(wanted, schema::kServiceMonitor.interval), "30s");
+  const auto timeout = otherwise(text_at(wanted, schema::kServiceMonitor.scrapeTimeout), "10s");
   Object made{{"port", kPort},
               {"path", "/v1/sys/metrics"},
               {"params", {{"format", array{"prometheus"}}}},
@@ -63,11 +62,11 @@ Object endpoint(const api::Cluster& cluster, const Object& wanted) {
               {"interval", interval},
               {"scrapeTimeout", timeout_within(timeout, interval)}};
   if (cluster.tls_enabled()) {
-    made["tlsConfig"] = tls_config(cluster, object_at(wanted, {"tlsConfig"}));
+    made["tlsConfig"] = tls_config(cluster, object_at(wanted, schema::kServiceMonitor.tlsConfig));
   }
-  const Object& token = object_at(wanted, {"authorization", "credentialsSecret"});
+  const Object& token = object_at(wanted, schema::kServiceMonitor.authorization.credentialsSecret);
   if (!token.empty()) {
-    const auto type = text_at(wanted, {"authorization", "type"});
+    const auto type = text_at(wanted, schema::kServiceMonitor.authorization.type);
     made["authorization"] = {{"type", otherwise(type, "Bearer")},
                              {"credentials", key_of_object(token, "token")}};
   }
@@ -82,20 +81,23 @@ std::vector<Desired> monitors(const api::Cluster& cluster) {
   if (!cluster.service_monitor_wanted()) {
     return {};
   }
-  const Object& wanted = object_at(cluster.spec, {"observability", "metrics", "serviceMonitor"});
+  const Object& wanted =
+      object_at(cluster.spec, schema::kSpec.observability.metrics.serviceMonitor);
   Object object = new_object(kMonitors.front(), cluster, cluster.key.name);
   Object& metadata = kube::make_at(object, {"metadata"});
-  for (const auto& label : object_at(wanted, {"labels"})) {
+  for (const auto& label : object_at(wanted, schema::kServiceMonitor.labels)) {
     Object& labels = kube::make_at(metadata, {"labels"});
     if (!labels.contains(label.key())) {
       labels[label.key()] = label.value();
     }
   }
-  if (const Object& annotations = object_at(wanted, {"annotations"}); !annotations.empty()) {
+  if (const Object& annotations = object_at(wanted, schema::kServiceMonitor.annotations);
+      !annotations.empty()) {
     metadata["annotations"] = annotations;
   }
   object["spec"] = {
-      {"jobLabel", otherwise(text_at(wanted, {"jobLabel"}), "app.kubernetes.io/name")},
+      {"jobLabel",
+       otherwise(text_at(wanted, schema::kServiceMonitor.jobLabel), "app.kubernetes.io/name")},
       {"selector",
        {{"matchLabels",
          {{api::kClusterLabel, cluster.key.name}, {api::kMetricsServiceLabel, "true"}}}}},

@@ -56,15 +56,16 @@ Object service_as_asked(const api::Cluster& cluster,
                         Object pods,
                         kube::json::array ports) {
   Object object = new_object(kube::kServices, cluster, name);
-  const auto& annotations = kube::object_at(wanted, {"annotations"});
+  const auto& annotations = object_at(wanted, schema::kService.annotations);
   if (!annotations.empty()) {
     kube::make_at(object, {"metadata"})["annotations"] = annotations;
   }
-  const auto type = kube::text_at(wanted, {"type"});
+  const auto type = text_at(wanted, schema::kService.type);
   object["spec"] = {{"type", type.empty() ? "ClusterIP" : type},
                     {"selector", std::move(pods)},
                     {"ports", std::move(ports)}};
-  for (const auto* field : {"ipFamilyPolicy", "ipFamilies"}) {
+  for (const auto field :
+       {name_of(schema::kService.ipFamilyPolicy), name_of(schema::kService.ipFamilies)}) {
     if (const auto* value = wanted.if_contains(field)) {
       object["spec"].get_object()[field] = *value;
     }
@@ -88,7 +89,7 @@ Object headless_service(const Inputs& inputs) {
 Object public_service(const Inputs& inputs) {
   return service_as_asked(inputs.cluster,
                           api::public_service_name(inputs.cluster),
-                          kube::object_at(inputs.cluster.spec, {"service"}),
+                          object_at(inputs.cluster.spec, schema::kSpec.service),
                           client_selector(inputs),
                           client_port(inputs, "api", api::kApiPort));
 }
@@ -99,7 +100,7 @@ Object service_of_read_replicas(const Inputs& inputs, bool by_voters) {
   const bool lacks_acme = api::acme(cluster) && api::acme(cluster)->cache_claim.empty();
   return service_as_asked(cluster,
                           api::read_set_name(cluster),
-                          kube::object_at(cluster.spec, {"readReplicas", "service"}),
+                          object_at(cluster.spec, schema::kSpec.readReplicas.service),
                           by_voters ? client_selector(inputs) : api::read_labels(cluster.key.name),
                           lacks_acme ? api_port() : client_port(inputs, "api", api::kApiPort));
 }

@@ -20,7 +20,7 @@ constexpr int kHeaderMode = 0440;
 
 std::vector<SecretHeader> all_secret_headers(const api::Cluster& cluster) {
   std::vector<SecretHeader> all;
-  for (const auto& device : kube::array_at(cluster.spec, {"audit"})) {
+  for (const auto& device : array_at(cluster.spec, schema::kSpec.audit)) {
     if (device.is_object()) {
       const auto headers = secret_headers(device.get_object());
       all.insert(all.end(), headers.begin(), headers.end());
@@ -40,8 +40,9 @@ void append_to(kube::Object& container, std::string_view list, kube::Object entr
 std::set<std::string> files_to_prepare(const api::Cluster& cluster) {
   std::set<std::string> files = audit_files(cluster);
   const std::vector<std::string> mounted = log_directories(cluster);
-  for (const auto* field : {"file", "pidFile"}) {
-    const auto file = kube::text_at(cluster.spec, {"configuration", "logging", field});
+  for (const auto* field :
+       {&schema::kSpec.configuration.logging.file, &schema::kSpec.configuration.logging.pidFile}) {
+    const auto file = text_at(cluster.spec, *field);
     const std::string directory(file.substr(0, file.rfind('/')));
     if (!directory.empty() && directory != "/tmp" && directory != "/bao/data" &&
         std::ranges::find(mounted, directory) == mounted.end()) {

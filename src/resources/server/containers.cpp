@@ -91,7 +91,7 @@ Object liveness_probe(const api::Cluster& cluster) {
   constexpr std::int64_t kUsualSteps = 60;
   constexpr std::int64_t kStepSeconds = 5;
   const auto steps =
-      kube::number_at(cluster.spec, {"probes", "startup", "failureThreshold"}, kUsualSteps);
+      number_at(cluster.spec, schema::kSpec.probes.startup.failureThreshold, kUsualSteps);
   Object made = probe(cluster, kLiveness);
   made["initialDelaySeconds"] =
       steps * kStepSeconds - std::int64_t{kLiveness.period_seconds} * (kLiveness.failures - 1);
@@ -146,7 +146,7 @@ kube::json::array server_mounts(const api::Cluster& cluster) {
 /// The init container asks for the same as the server: it runs before it, so a pod costs no more,
 /// and keeps its quality of service.
 void add_resources(Object& container, const Inputs& inputs) {
-  const auto& resources = kube::object_at(inputs.cluster.spec, {"resources"});
+  const auto& resources = object_at(inputs.cluster.spec, schema::kSpec.resources);
   if (!resources.empty()) {
     container["resources"] = canonical_resources(resources);
   } else {

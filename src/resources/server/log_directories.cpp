@@ -45,8 +45,9 @@ void add_audit_file(std::set<std::string>& found, const Shared& shared, std::str
 std::vector<std::string> log_directories(const api::Cluster& cluster) {
   std::set<std::string> found;
   const Shared shared = api::audit_storage(cluster);
-  for (const auto* file : {"file", "pidFile"}) {
-    add(found, shared, kube::text_at(cluster.spec, {"configuration", "logging", file}));
+  for (const auto* file :
+       {&schema::kSpec.configuration.logging.file, &schema::kSpec.configuration.logging.pidFile}) {
+    add(found, shared, text_at(cluster.spec, *file));
   }
   for (const std::string& file : audit_files(cluster)) {
     add_audit_file(found, shared, file);
@@ -54,9 +55,9 @@ std::vector<std::string> log_directories(const api::Cluster& cluster) {
   for (const std::string& mounted : audit_header_directories(cluster)) {
     found.erase(mounted);
   }
-  for (const auto& request : kube::array_at(cluster.spec, {"selfInit", "requests"})) {
+  for (const auto& request : array_at(cluster.spec, schema::kSpec.selfInit.requests)) {
     if (request.is_object()) {
-      add_device(found, shared, kube::at(request.get_object(), {"auditDevice"}));
+      add_device(found, shared, at(request.get_object(), schema::kInitRequest.auditDevice));
     }
   }
   return {found.begin(), found.end()};

@@ -15,10 +15,10 @@ namespace {
 
 PulledPlugin pulled_plugin(const api::Cluster& cluster, const api::DeclaredPlugin& plugin) {
   const Object& entry = api::plugin_entry(cluster, plugin);
-  const auto image = kube::text_at(entry, {"image"});
+  const auto image = text_at(entry, schema::kPlugin.image);
   const auto repository = api::split_plugin_image(image).repository;
   // OpenBao's own images call their program as the repository.
-  const auto program = kube::text_at(entry, {"binaryName"});
+  const auto program = text_at(entry, schema::kPlugin.binaryName);
   PulledPlugin pulled;
   pulled.image = repository == image && !plugin.version.empty()
                      ? fmt::format("{}:{}", image, plugin.version)
@@ -44,15 +44,15 @@ Object registry_egress(const api::Cluster& cluster, std::string_view image) {
 }  // namespace
 
 bool uses_plugin_directory(const api::Cluster& cluster) {
-  return !kube::array_at(cluster.spec, {"plugins"}).empty() ||
-         !kube::object_at(cluster.spec, {"configuration", "plugin"}).empty();
+  return !array_at(cluster.spec, schema::kSpec.plugins).empty() ||
+         !object_at(cluster.spec, schema::kSpec.configuration.plugin).empty();
 }
 
 bool needs_plugin_volume(const api::Cluster& cluster) {
-  const auto& plugins = kube::array_at(cluster.spec, {"plugins"});
+  const auto& plugins = array_at(cluster.spec, schema::kSpec.plugins);
   const bool from_image =
       std::any_of(plugins.begin(), plugins.end(), [](const kube::json::value& plugin) {
-        return plugin.is_object() && kube::text_at(plugin.get_object(), {"image"}).empty();
+        return plugin.is_object() && text_at(plugin.get_object(), schema::kPlugin.image).empty();
       });
   return uses_plugin_directory(cluster) && !from_image;
 }
@@ -97,15 +97,15 @@ kube::json::array plugin_variables(const Inputs& inputs) {
 
 void add_plugin_egress(kube::json::array& rules, const api::Cluster& cluster) {
   const api::PluginSet plugins = api::plugin_set(cluster, cluster.version());
-  const auto& network = kube::object_at(cluster.spec, {"network"});
-  const bool all_names_by_proxy = !kube::text_at(network, {"httpsProxy"}).empty() &&
-                                  kube::array_at(network, {"noProxy"}).empty();
+  const auto& network = object_at(cluster.spec, schema::kSpec.network);
+  const bool all_names_by_proxy = !text_at(network, schema::kNetwork.httpsProxy).empty() &&
+                                  array_at(network, schema::kNetwork.noProxy).empty();
   for (const api::DeclaredPlugin& plugin : plugins.entries) {
     if (plugin.source != api::PluginSource::Download) {
       continue;
     }
-    const Object rule =
-        registry_egress(cluster, kube::text_at(api::plugin_entry(cluster, plugin), {"image"}));
+    const Object rule = registry_egress(
+        cluster, text_at(api::plugin_entry(cluster, plugin), schema::kPlugin.image));
     const bool is_anywhere = rule.at("to") == egress_to(cluster, "", 0).at("to");
     if ((!all_names_by_proxy || !is_anywhere) &&
         std::ranges::count(rules, kube::json::value(rule)) == 0) {

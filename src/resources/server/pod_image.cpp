@@ -79,7 +79,7 @@ Desired pull_pod(const Inputs& inputs,
               {"initContainers", array{std::move(helper)}},
               {"containers", array{std::move(container)}},
               {"volumes", array{Object{{"name", "utils"}, {"emptyDir", Object{}}}}}};
-  const auto& pull_secrets = kube::array_at(cluster.spec, {"imagePullSecrets"});
+  const auto& pull_secrets = array_at(cluster.spec, schema::kSpec.imagePullSecrets);
   if (!pull_secrets.empty()) {
     spec["imagePullSecrets"] = pull_secrets;
   }

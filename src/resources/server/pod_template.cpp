@@ -17,9 +17,9 @@ constexpr int kGraceSeconds = 60;
 
 Object pod_metadata(const Inputs& inputs, const std::string& config_hash) {
   const auto& cluster = inputs.cluster;
-  const auto& wanted = kube::object_at(cluster.spec, {"podMetadata"});
+  const auto& wanted = object_at(cluster.spec, schema::kSpec.podMetadata);
   Object labels = api::seal_pod_labels(cluster);
-  for (const auto& label : kube::object_at(wanted, {"labels"})) {
+  for (const auto& label : object_at(wanted, schema::kPodMetadata.labels)) {
     labels[label.key()] = label.value();
   }
   for (const auto& label : api::server_labels(cluster.key.name, inputs.revision)) {
@@ -28,7 +28,7 @@ Object pod_metadata(const Inputs& inputs, const std::string& config_hash) {
   for (const auto& label : pod_selector(inputs)) {
     labels[label.key()] = label.value();
   }
-  Object annotations = kube::object_at(wanted, {"annotations"});
+  Object annotations = object_at(wanted, schema::kPodMetadata.annotations);
   annotations[api::kConfigHashAnnotation] = config_hash;
   annotations[api::kRequestReadAnnotation] = std::to_string(api::kRequestRead.count());
   if (const auto mode = api::plugin_mode(cluster, inputs.release.version); !mode.empty()) {
@@ -58,10 +58,10 @@ Object security_context(const Inputs& inputs) {
     context["sysctls"] =
         kube::json::array{Object{{"name", "net.ipv4.ip_unprivileged_port_start"}, {"value", "0"}}};
   }
-  if (kube::flag_at(spec, {"workloadHardening", "appArmorEnabled"})) {
+  if (flag_at(spec, schema::kSpec.workloadHardening.appArmorEnabled)) {
     context["appArmorProfile"] = {{"type", "RuntimeDefault"}};
   }
-  for (const auto& member : kube::object_at(spec, {"securityContext"})) {
+  for (const auto& member : object_at(spec, schema::kSpec.securityContext)) {
     if (!member.value().is_null()) {
       context[member.key()] = member.value();
     }
@@ -105,7 +105,7 @@ Object pod_template(const Inputs& inputs, const std::string& config_hash) {
              {"initContainers", init_containers(inputs)},
              {"containers", kube::json::array{server_container(inputs)}},
              {"volumes", pod_volumes(inputs, config_hash)}};
-  const auto& pull_secrets = kube::array_at(cluster.spec, {"imagePullSecrets"});
+  const auto& pull_secrets = array_at(cluster.spec, schema::kSpec.imagePullSecrets);
   if (!pull_secrets.empty()) {
     pod["imagePullSecrets"] = pull_secrets;
   }

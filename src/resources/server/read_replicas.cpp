@@ -28,7 +28,7 @@ Inputs of_read_replicas(const Inputs& inputs, const api::Cluster& replicas) {
 }
 
 const Object& scheduling_of(const api::Cluster& cluster) {
-  return kube::object_at(cluster.spec, {"readReplicas", "template", "scheduling"});
+  return object_at(cluster.spec, schema::kSpec.readReplicas.template_.scheduling);
 }
 
 Object read_budget(const api::Cluster& cluster) {

@@ -8,7 +8,7 @@ namespace baokeeper::resources {
 namespace {
 
 std::string_view proxy_of(const api::Cluster& cluster) {
-  return kube::text_at(cluster.spec, {"network", "httpsProxy"});
+  return text_at(cluster.spec, schema::kSpec.network.httpsProxy);
 }
 
 }  // namespace
@@ -21,7 +21,7 @@ kube::json::array proxy_variables(const Inputs& inputs) {
   // Servers reach each other and the API server by address, in whichever range a cluster has. Go
   // compares these ranges only with hosts that are addresses, and looks no name up for it.
   std::string direct = "localhost,0.0.0.0/0,::/0,.svc,.svc." + inputs.cluster_domain;
-  for (const auto& host : kube::array_at(inputs.cluster.spec, {"network", "noProxy"})) {
+  for (const auto& host : array_at(inputs.cluster.spec, schema::kSpec.network.noProxy)) {
     direct += host.is_string() ? "," + std::string(host.get_string()) : std::string();
   }
   return {Object{{"name", "HTTPS_PROXY"}, {"value", proxy}},

@@ -12,11 +12,12 @@ namespace {
 using kube::json::array;
 
 array claim_templates(const api::Cluster& cluster) {
-  const auto& storage = kube::object_at(cluster.spec, {"storage"});
-  Object claim{{"accessModes", array{"ReadWriteOnce"}},
-               {"resources",
-                {{"requests", {{"storage", canonical_quantity(kube::at(storage, {"size"}))}}}}}};
-  if (const auto name = kube::text_at(storage, {"storageClassName"}); !name.empty()) {
+  const auto& storage = object_at(cluster.spec, schema::kSpec.storage);
+  Object claim{
+      {"accessModes", array{"ReadWriteOnce"}},
+      {"resources",
+       {{"requests", {{"storage", canonical_quantity(at(storage, schema::kStorage.size))}}}}}};
+  if (const auto name = text_at(storage, schema::kStorage.storageClassName); !name.empty()) {
     claim["storageClassName"] = name;
   }
   // The annotation is what proves later that a volume is this cluster's and not that of another of

@@ -170,7 +170,7 @@ TEST(LeastVersions, EachFieldIsRefusedBeforeItsVersionAndNotFromThenOn) {
   ASSERT_EQ(uses().size(), least_versions().size());
   std::size_t index = 0;
   for (const LeastVersion& row : least_versions()) {
-    SCOPED_TRACE(row.path);
+    SCOPED_TRACE(path_of(row.field));
     const std::string& spec = uses().at(index++);
     const auto with = [&spec](std::string_view version) {
       std::string text;
@@ -217,7 +217,7 @@ TEST(LeastVersions, AreInTheManual) {
   std::string table = "\n| Field | From OpenBao | An earlier server |\n|---|---|---|\n";
   for (const LeastVersion& row : least_versions()) {
     table += fmt::format("| `{}{}{}` | {} | {} |\n",
-                         row.path,
+                         path_of(row.field),
                          row.value.empty() ? "" : ": ",
                          row.value,
                          row.since,

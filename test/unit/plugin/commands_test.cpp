@@ -166,6 +166,16 @@ TEST_F(PluginCommands, BackupWaitsForItsOwn) {
   EXPECT_NE(stage.out.str().find("BucketMissing"), std::string::npos);
 }
 
+TEST_F(PluginCommands, BackupWaitsThroughAnotherProblemWhoseMessageNamesSpecBackup) {
+  stage.kubectl.answer("annotate openbaoclusters.openbao.org vault", Answer{});
+  there_is(
+      with(with(backed_up(), {"metadata", "generation"}, "2"),
+           {"status", "conditions"},
+           R"([{"type":"Degraded","status":"True","reason":"Unschedulable","observedGeneration":2,)"
+           R"("message":"spec.backup is only the first word."}])"));
+  EXPECT_EQ(stage.run({"backup", "vault", "--wait", "--timeout=5s"}), kTimedOut);
+}
+
 TEST_F(PluginCommands, BackupEndsWhereSpecBackupIsRefused) {
   const auto refused = [](const char* generation) {
     return with(

@@ -1,0 +1,293 @@
+# The top-level fields of OpenBaoCluster.spec and the rules between them.
+
+Spec:
+  description: What you want.
+  type: object
+  required: [profile, replicas, storage, tls, version]
+  x-kubernetes-validations:
+  - rule: >-
+      !(has(self.maintenance) && has(self.maintenance.restartAt) && has(self.runtime) &&
+      has(self.runtime.restartAt)) || self.maintenance.restartAt == self.runtime.restartAt ||
+      self.maintenance.restartAt == '' || self.runtime.restartAt == ''
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: maintenance.restartAt is the older form of runtime.restartAt; set only one of them
+    fieldPath: .maintenance.restartAt
+  - rule: >-
+      !has(self.recoveryKeys) || !has(self.recoveryKeys.initial) || (has(self.selfInit) &&
+      self.selfInit.enabled)
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: 'initial needs selfInit.enabled: true'
+    fieldPath: .recoveryKeys
+  - rule: >-
+      !has(self.controllerJWTMode) || self.controllerJWTMode != 'Target' || (has(self.selfInit) &&
+      self.selfInit.enabled && has(self.selfInit.oidc) && self.selfInit.oidc.enabled)
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: 'Target needs selfInit.enabled: true and selfInit.oidc.enabled: true'
+    fieldPath: .controllerJWTMode
+  - rule: >-
+      !has(oldSelf.controllerJWTMode) || oldSelf.controllerJWTMode != 'Target' ||
+      (has(self.controllerJWTMode) && self.controllerJWTMode == 'Target')
+      || self == oldSelf
+    message: cannot go back from Target; keep Target
+    fieldPath: .controllerJWTMode
+  - rule: >-
+      !has(self.configuration) || !has(self.configuration.listener) ||
+      !has(self.configuration.listener.tlsKeyExchangePreferences) ||
+      self.version.matches('^v?(2\\.([7-9]|[1-9][0-9]+)|([3-9]|[1-9][0-9]+)\\.[0-9]+)\\.') ||
+      (oldSelf.hasValue() && self.version == oldSelf.value().version &&
+      has(oldSelf.value().configuration) && has(oldSelf.value().configuration.listener) &&
+      has(oldSelf.value().configuration.listener.tlsKeyExchangePreferences))
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    message: listener.tlsKeyExchangePreferences needs version 2.7.0 or newer; upgrade first, then set it
+    fieldPath: .configuration
+    optionalOldSelf: true
+  - rule: >-
+      !has(self.configuration) || !has(self.configuration.plugin) ||
+      !(has(self.configuration.plugin.autoDownload) || has(self.configuration.plugin.autoRegister) ||
+      has(self.configuration.plugin.downloadBehavior)) ||
+      self.version.matches('^v?(2\\.([5-9]|[1-9][0-9]+)|([3-9]|[1-9][0-9]+)\\.[0-9]+)\\.') ||
+      (oldSelf.hasValue() && self.version == oldSelf.value().version &&
+      has(oldSelf.value().configuration) && has(oldSelf.value().configuration.plugin) &&
+      (has(oldSelf.value().configuration.plugin.autoDownload) ||
+      has(oldSelf.value().configuration.plugin.autoRegister) ||
+      has(oldSelf.value().configuration.plugin.downloadBehavior)))
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    message: plugin.autoDownload, autoRegister and downloadBehavior need version 2.5.0 or newer
+    fieldPath: .configuration
+    optionalOldSelf: true
+  - rule: >-
+      !has(self.plugins) ||
+      self.version.matches('^v?(2\\.([7-9]|[1-9][0-9]+)|([3-9]|[1-9][0-9]+)\\.[0-9]+)\\.') ||
+      self.plugins.all(p, has(p.version) && has(p.binaryName) && has(p.sha256sum)) ||
+      (oldSelf.hasValue() && self.version == oldSelf.value().version && has(oldSelf.value().plugins) &&
+      !oldSelf.value().plugins.all(p, has(p.version) && has(p.binaryName) && has(p.sha256sum)))
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    message: before version 2.7.0 every plugin needs version, binaryName and sha256sum
+    fieldPath: .plugins
+    optionalOldSelf: true
+  properties:
+    version:
+      $ref: Version
+      $inPodHash: false
+    profile:
+      $inPodHash: false
+      description: >-
+        Security posture: Hardened for production (certificates of your own, self-initialisation, at least 3 servers;
+        condition ProductionReady also wants the seal key in a KMS), Development for everything else.
+      type: string
+      enum: [Hardened, Development]
+    replicas:
+      $inPodHash: false
+      description: >-
+        Number of voting servers, at least 1; the default is 3. Use an odd number: 3 servers survive the
+        loss of 1, 5 of 2.
+      type: integer
+      format: int32
+      default: 3
+      minimum: 1
+    storage:
+      $ref: Storage
+      $inPodHash: false
+    tls:
+      $ref: Tls
+      $inPodHash: true
+    image:
+      $inPodHash: false
+      description: >-
+        OpenBao image; absent means the repository that the operator was given, openbao/openbao by default,
+        with version as the tag. A version in the tag must agree with version.
+      type: string
+      maxLength: 1024
+    imagePullSecrets:
+      $inPodHash: true
+      description: Secrets for pulling images.
+      type: array
+      maxItems: 16
+      items:
+        $ref: LocalSecretRef
+    resources:
+      $ref: Resources
+      $inPodHash: true
+    podMetadata:
+      $ref: PodMetadata
+      $inPodHash: true
+    serviceAccount:
+      $ref: ServiceAccount
+      $inPodHash: true
+    securityContext:
+      $ref: SecurityContext
+      $inPodHash: true
+    workloadHardening:
+      $inPodHash: true
+      description: Hardening that not every node supports.
+      type: object
+      properties:
+        appArmorEnabled:
+          description: >-
+            true gives pods and Jobs the AppArmor profile RuntimeDefault; absent leaves AppArmor to the
+            node.
+          type: boolean
+    jobPodMetadata:
+      $ref: PodMetadata
+      $inPodHash: false
+      description: >-
+        Further labels and annotations of the short-lived pods: backups, restores, upgrades and hooks.
+        They replace the defaults that keep out mesh sidecars and node autoscalers.
+      properties:
+        labels:
+          description: Labels added to these pods; labels that the operator selects them by win.
+        annotations:
+          description: Annotations added to these pods; those under openbao.org are refused.
+    jobResources:
+      $ref: JobResources
+      $inPodHash: false
+    initContainer:
+      $ref: InitContainer
+      $inPodHash: true
+    configuration:
+      $ref: Configuration
+      $inPodHash: true
+    unseal:
+      $ref: Unseal
+      $inPodHash: true
+    selfInit:
+      $ref: SelfInit
+      $inPodHash: false
+    recoveryKeys:
+      $ref: RecoveryKeys
+      $inPodHash: false
+    reconcilePolicies:
+      $inPodHash: false
+      description: >-
+        Has no effect: where the operator's own policies in OpenBao lack rights, it replaces them if OpenBao lets
+        it, and a condition says what to do if not.
+      type: boolean
+    controllerJWTMode:
+      $inPodHash: true
+      description: >-
+        Token the operator signs in with: Shared (as if absent) is one for the installation, Target is one
+        for this cluster alone and needs selfInit.oidc. Target cannot be taken back.
+      type: string
+      enum: [Shared, Target]
+    upgrade:
+      $ref: Upgrade
+      $inPodHash: false
+    backup:
+      $ref: Backup
+      $inPodHash: false
+    restore:
+      $inPodHash: false
+      description: Sign-in of restores.
+      type: object
+      properties:
+        jwtAuthRole:
+          description: >-
+            JWT role that self-initialisation makes for restores; absent means openbao-operator-restore.
+          type: string
+          maxLength: 256
+    moveFrom:
+      $ref: MoveFrom
+      $inPodHash: false
+    maintenance:
+      $inPodHash: false
+      description: Maintenance mode.
+      type: object
+      properties:
+        enabled:
+          description: >-
+            true marks pods and StatefulSet so that administrators may change or delete them, and allows
+            restarts for grown volumes.
+          type: boolean
+        restartAt:
+          description: Older form of runtime.restartAt, for example 2026-01-15T10:00:00Z.
+          type: string
+          maxLength: 256
+    runtime:
+      $inPodHash: false
+      description: Requests about the running servers.
+      type: object
+      properties:
+        restartAt:
+          description: >-
+            A new value restarts the servers one by one, for example the time 2026-01-15T10:00:00Z.
+          type: string
+          maxLength: 256
+    probes:
+      $ref: Probes
+      $inPodHash: true
+    paused:
+      $inPodHash: false
+      description: true stops all work on this cluster apart from its deletion; what runs goes on running.
+      type: boolean
+    breakGlassAck:
+      $inPodHash: false
+      description: Copy of status.breakGlass.nonce that lets the operator go on after it stopped for safety.
+      type: string
+      maxLength: 256
+    deletionPolicy:
+      $inPodHash: false
+      description: >-
+        What survives when this object is deleted: Retain (as if absent) keeps volumes and the unseal key,
+        DeletePVCs and DeleteAll delete them. Snapshots in the object store always stay.
+      type: string
+      enum: [Retain, DeletePVCs, DeleteAll]
+    service:
+      $ref: Service
+      $inPodHash: false
+    ingress:
+      $ref: Ingress
+      $inPodHash: false
+    gateway:
+      $ref: Gateway
+      $inPodHash: false
+    network:
+      $ref: Network
+      $inPodHash: false
+    observability:
+      $ref: Observability
+      $inPodHash: true
+    telemetry:
+      $ref: Telemetry
+      $inPodHash: true
+    audit:
+      $ref: AuditDevices
+      $inPodHash: true
+    formerAuditFiles:
+      $inPodHash: true
+      description: >-
+        Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods get an empty directory
+        for each, because a server that can open none of the devices in its data cannot lead.
+      type: array
+      items:
+        description: One file, for example /vault/audit/audit.log.
+        type: string
+    auditFileStorage:
+      $ref: AuditFileStorage
+      $inPodHash: true
+    plugins:
+      $inPodHash: true
+      description: Plugins that the servers declare, at most 64.
+      type: array
+      maxItems: 64
+      x-kubernetes-validations:
+      - rule: >-
+          self.all(p, (has(p.image) && p.image != '') || (has(p.command) && p.command != ''))
+          || (oldSelf.hasValue() && self == oldSelf.value())
+        optionalOldSelf: true
+        message: each plugin needs image or command to say where its binary is
+      items:
+        $ref: Plugin
+    imageVerification:
+      $ref: ImagePolicy
+      $inPodHash: true
+      description: Signature check of the OpenBao image; absent means none.
+    operatorImageVerification:
+      $ref: ImagePolicy
+      $inPodHash: true
+      description: Signature check of the images of init container, Jobs and hooks; absent means none.
+    readReplicas:
+      $ref: ReadReplicas
+      $inPodHash: false

@@ -1,0 +1,141 @@
+# The new cluster that a restore or a restore test creates.
+
+ClusterTemplate:
+  type: object
+  required: [storage, tls, unseal]
+  x-kubernetes-validations:
+  - rule: >-
+      self.tls.enabled && self.tls.mode != 'ACME'
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: a restore target needs TLS of mode OperatorManaged or External
+    fieldPath: .tls
+  properties:
+    version:
+      $ref: Version
+      description: >-
+        OpenBao version of the new cluster, for example 2.7.2; it must be the version that took the snapshot. A restore test may leave it out.
+    image:
+      description: OpenBao image; absent means the one of version.
+      type: string
+      maxLength: 1024
+    storage:
+      $ref: Storage
+      description: Data volume of the new cluster.
+      properties:
+        size:
+          description: >-
+            Size of the volume of each server, for example 10Gi; it may grow later, where the class
+            allows it, but never shrink.
+        storageClassName:
+          description: >-
+            StorageClass of the volumes, for example fast-ssd; absent means the default class of the
+            Kubernetes cluster. Fixed at creation.
+    tls:
+      $ref: Tls
+      description: 'TLS of the new cluster: OperatorManaged or External.'
+    unseal:
+      $ref: Unseal
+      description: Seal of the new cluster; it must be able to decrypt the snapshot.
+      properties:
+        type:
+          description: >-
+            How the servers unseal themselves; static (the default) uses a key in a Secret and is
+            refused for Hardened clusters.
+    serviceAccount:
+      $ref: ServiceAccount
+    probes:
+      $ref: Probes
+    service:
+      description: Service <cluster>-public of the new cluster.
+      type: object
+      properties:
+        ipFamilyPolicy:
+          description: >-
+            Whether the Service has addresses of one IP family or of both; absent means the cluster's default.
+          type: string
+          enum: [SingleStack, PreferDualStack, RequireDualStack]
+        ipFamilies:
+          description: 'IP families of the Service, the first one first, for example [IPv6, IPv4].'
+          type: array
+          maxItems: 2
+          items:
+            description: One IP family.
+            type: string
+            enum: [IPv4, IPv6]
+    podMetadata:
+      $ref: PodMetadata
+    configuration:
+      description: Settings of the server that a seal plugin needs.
+      type: object
+      properties:
+        plugin:
+          $ref: PluginLoader
+    audit:
+      $ref: AuditDevices
+    formerAuditFiles:
+      description: >-
+        Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods get an empty directory
+        for each, because a server that can open none of the devices in its data cannot lead.
+      type: array
+      items:
+        description: One file, for example /vault/audit/audit.log.
+        type: string
+    plugins:
+      description: Plugins that the seal needs.
+      type: array
+      maxItems: 16
+      x-kubernetes-validations:
+      - rule: >-
+          self.all(p, (has(p.image) && p.image != '') || (has(p.command) && p.command != ''))
+          || (oldSelf.hasValue() && self == oldSelf.value())
+        optionalOldSelf: true
+        message: each plugin needs image or command to say where its binary is
+      items:
+        $ref: Plugin
+    resources:
+      $ref: Resources
+      description: Requests and limits of the OpenBao container.
+    jobResources:
+      $ref: JobResources
+    initContainer:
+      $ref: InitContainer
+      description: Init container of the pods.
+    imagePullSecrets:
+      description: Secrets for pulling images.
+      type: array
+      maxItems: 2
+      items:
+        $ref: LocalSecretRef
+
+Isolation:
+  description: >-
+    A restored copy revokes leases and rotates passwords of the original if it can reach their
+    systems. So a Disposable cluster gets no snapshot until its pod has shown that it is isolated.
+  type: object
+  properties:
+    acceptRisk:
+      description: >-
+        true restores without that proof. The copy may then drop database users and change
+        passwords that the original still uses.
+      type: boolean
+    kmsCIDRs:
+      description: >-
+        Networks that the copy may reach where its seal would open a port to every address, for
+        example 10.0.8.0/28 for a private KMS endpoint. Such a seal needs them.
+      type: array
+      maxItems: 64
+      items:
+        description: An address, or a network of /8 or smaller.
+        type: string
+        maxLength: 43
+
+ScratchVolume:
+  description: >-
+    The Job keeps the snapshot on a PVC of the size that it needs, which is deleted with its
+    pod; absent uses the node's ephemeral storage.
+  type: object
+  properties:
+    storageClassName:
+      description: StorageClass of that PVC, for example standard; absent means the default class.
+      type: string

@@ -1,0 +1,246 @@
+# Settings that go into the server's configuration file.
+
+Configuration:
+  description: >-
+    Settings of the OpenBao server; what is absent keeps the default of OpenBao or of the operator.
+  type: object
+  properties:
+    ui:
+      description: true serves the web interface, which is the default.
+      type: boolean
+      default: true
+    logLevel:
+      description: Least severe messages that are logged; the default is info.
+      type: string
+      default: info
+      enum: [trace, debug, info, warn, err]
+    logging:
+      $ref: Logging
+    listener:
+      $ref: Listener
+    raft:
+      $ref: Raft
+    plugin:
+      $ref: PluginLoader
+    defaultLeaseTTL:
+      $ref: ServerDuration
+      description: >-
+        Lifetime of tokens and leases that ask for none, for example 768h (the default of OpenBao).
+    maxLeaseTTL:
+      $ref: ServerDuration
+      description: Longest lifetime of tokens and leases, for example 768h (the default of OpenBao).
+    cacheSize:
+      description: Entries of the read cache, for example 131072; absent leaves the default of OpenBao.
+      type: integer
+      format: int64
+      minimum: 0
+    disableCache:
+      description: true turns the read cache off; absent leaves the default of OpenBao.
+      type: boolean
+    detectDeadlocks:
+      description: true looks for deadlocks in the server; for debugging, refused for Hardened clusters.
+      type: boolean
+    rawStorageEndpoint:
+      description: >-
+        true serves sys/raw, which reads and writes storage directly; refused for Hardened clusters.
+      type: boolean
+    introspectionEndpoint:
+      description: true serves sys/internal/inspect; for debugging, refused for Hardened clusters.
+      type: boolean
+    impreciseLeaseRoleTracking:
+      description: true counts leases by role less exactly and faster.
+      type: boolean
+    unsafeAllowAPIAuditCreation:
+      description: true lets API calls create audit devices; refused for Hardened clusters.
+      type: boolean
+    allowAuditLogPrefixing:
+      description: true lets audit devices put a prefix before each line.
+      type: boolean
+    enableResponseHeaderHostname:
+      description: true puts the host name of the server into every answer.
+      type: boolean
+    enableResponseHeaderRaftNodeID:
+      description: true puts the Raft node id of the server into every answer.
+      type: boolean
+    acmeCARoot:
+      description: >-
+        File with the CA of the ACME directory; pki-ca.crt in the same directory is the CA that the
+        servers trust among themselves. Only with tls.mode ACME.
+      type: string
+
+Listener:
+  description: The TCP listener on port 8200; its addresses belong to the operator.
+  type: object
+  x-kubernetes-validations:
+  - rule: >-
+      !(has(self.tlsMinVersion) && has(self.tlsMaxVersion) && self.tlsMinVersion == 'tls13' &&
+      self.tlsMaxVersion == 'tls12')
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: must not be older than tlsMinVersion
+    fieldPath: .tlsMaxVersion
+  - rule: >-
+      !has(self.tlsDisable) || !self.tlsDisable || !(has(self.tlsMinVersion) ||
+      has(self.tlsMaxVersion) || has(self.tlsKeyExchangePreferences))
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: >-
+      true leaves no TLS to configure; remove tlsMinVersion, tlsMaxVersion and
+      tlsKeyExchangePreferences
+    fieldPath: .tlsDisable
+  - rule: >-
+      !has(self.tlsKeyExchangePreferences) || self.tlsKeyExchangePreferences.exists(g, g in
+      ['X25519', 'CurveP256', 'CurveP384', 'CurveP521']) || (has(self.tlsMinVersion) &&
+      self.tlsMinVersion == 'tls13')
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: >-
+      a list of post-quantum groups only needs tlsMinVersion tls13, because TLS 1.2 has none of them
+    fieldPath: .tlsKeyExchangePreferences
+  properties:
+    proxyProtocolBehavior:
+      description: >-
+        Whose PROXY protocol headers are believed; absent means that the protocol is not spoken.
+      type: string
+      enum: [use_always, allow_any, allow_authorized, deny_unauthorized]
+    proxyProtocolAuthorizedAddrs:
+      description: >-
+        Addresses or networks of the proxies whose headers are believed, for example [10.0.0.0/8];
+        needed for allow_authorized.
+      type: array
+      minItems: 1
+      maxItems: 64
+      items:
+        description: IP address or CIDR.
+        type: string
+        minLength: 1
+        maxLength: 64
+    tlsDisable:
+      description: true serves plain HTTP; refused for Hardened clusters.
+      type: boolean
+    tlsMinVersion:
+      description: Oldest TLS version that is accepted; absent means tls12.
+      type: string
+      enum: [tls12, tls13]
+    tlsMaxVersion:
+      description: Newest TLS version that is accepted; absent means tls13.
+      type: string
+      enum: [tls12, tls13]
+    tlsKeyExchangePreferences:
+      description: >-
+        Key exchange groups that are accepted, from OpenBao 2.7.0 on, for example [X25519MLKEM768,
+        X25519]; absent leaves the choice to the server.
+      type: array
+      minItems: 1
+      maxItems: 7
+      x-kubernetes-list-type: set
+      items:
+        description: One group.
+        type: string
+        enum:
+        - X25519MLKEM768
+        - SecP256r1MLKEM768
+        - SecP384r1MLKEM1024
+        - X25519
+        - CurveP256
+        - CurveP384
+        - CurveP521
+
+Logging:
+  description: Form and place of the server log.
+  type: object
+  properties:
+    format:
+      description: >-
+        standard for lines of text, json for one JSON object per line; absent leaves the default of
+        OpenBao.
+      type: string
+      enum: [standard, json]
+    file:
+      description: >-
+        File below /var/log, /tmp or /bao/data, gone with the pod in the first two; absent means standard
+        error, which kubectl logs shows.
+      type: string
+    pidFile:
+      description: File that receives the process id, for example /tmp/openbao.pid; absent means none.
+      type: string
+    rotateBytes:
+      description: >-
+        Bytes after which the log file is rotated, for example 104857600; absent means no limit.
+      type: integer
+      format: int64
+      minimum: 0
+    rotateDuration:
+      $ref: ServerDuration
+      description: Time after which the log file is rotated, for example 24h; absent means never.
+    rotateMaxFiles:
+      description: Rotated log files that are kept; absent means all.
+      type: integer
+      format: int32
+      minimum: 0
+
+Raft:
+  description: Raft storage.
+  type: object
+  properties:
+    performanceMultiplier:
+      description: >-
+        Factor of the Raft timings; 1 notices a dead leader soonest and suits good networks; absent
+        means 1 for clusters that this operator created and the default of OpenBao for adopted ones.
+      type: integer
+      format: int32
+      minimum: 0
+    maxEntrySize:
+      description: >-
+        Largest value that one write may store, in bytes, for example 4194304; a transaction may have
+        eight times as much; absent means 1048576.
+      type: integer
+      format: int64
+      minimum: 1048576
+      maximum: 67108864
+    autopilot:
+      $ref: Autopilot
+
+Autopilot:
+  description: Autopilot, which watches the servers and removes dead ones.
+  type: object
+  properties:
+    cleanupDeadServers:
+      description: >-
+        true removes dead servers from Raft (the default); without the block autopilot it is off
+        for clusters of fewer than 3 servers.
+      type: boolean
+      default: true
+    deadServerLastContactThreshold:
+      description: >-
+        Silence after which a server counts as dead; the default is 5m, OpenBao refuses less
+        than 1m.
+      type: string
+      default: 5m
+      pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
+      maxLength: 64
+      x-kubernetes-validations:
+      - rule: >-
+          self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$')
+          || (oldSelf.hasValue() && self == oldSelf.value())
+        optionalOldSelf: true
+        message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
+    lastContactThreshold:
+      $ref: ServerDuration
+      description: Silence after which a server counts as unhealthy; absent means 10s.
+    maxTrailingLogs:
+      description: >-
+        Log entries a server may lag before it counts as unhealthy; absent means 1000.
+      type: integer
+      format: int32
+      minimum: 0
+    minQuorum:
+      description: >-
+        Servers that must stay when dead ones are removed, at least 3; absent means all
+        replicas, on Hardened clusters at least 3.
+      type: integer
+      format: int32
+      minimum: 3
+    serverStabilizationTime:
+      $ref: ServerDuration
+      description: Time a new server must be healthy before it votes; absent means 10s.

@@ -1,0 +1,180 @@
+# The pods of servers and Jobs: version, storage, metadata, resources, identity and probes.
+
+Version:
+  description: >-
+    OpenBao version to run, for example 2.7.2; a change starts an upgrade, which has no way back once a server of
+    the new version has led. A leading v is allowed, a tag
+    such as latest is not.
+  type: string
+  pattern: >-
+    ^v?(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*)(\.(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*))*)?(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?$
+  minLength: 1
+  maxLength: 64
+  x-kubernetes-validations:
+  - rule: >-
+      self.matches('^v?[0-9]+\\.[0-9]+\\.[0-9]+([-+].+)?$')
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: >-
+      must be a full version of three numbers, for example 2.7.2 or v2.7.2-rc1; tags such as latest or
+      2.7 say nothing about what runs and are refused
+
+Storage:
+  description: Data volumes of the servers.
+  type: object
+  required: [size]
+  properties:
+    size:
+      description: >-
+        Size of the volume of each server, for example 10Gi. It may grow later, where the class allows
+        it. A volume never shrinks, but a size that no volume has reached yet may be taken back.
+      anyOf:
+      - type: integer
+      - type: string
+      x-kubernetes-int-or-string: true
+      pattern: ^[0-9]+(\.[0-9]+)?(m|k|M|G|T|P|E|Ki|Mi|Gi|Ti|Pi|Ei|[eE][+-]?[0-9]+)?$
+      minLength: 1
+      maxLength: 32
+      x-kubernetes-validations:
+      - rule: >-
+          isQuantity(string(self)) && quantity(string(self)).isGreaterThan(quantity('0'))
+          || (oldSelf.hasValue() && self == oldSelf.value())
+        optionalOldSelf: true
+        message: must be a Kubernetes quantity greater than zero, for example 10Gi
+    storageClassName:
+      description: >-
+        StorageClass of the volumes, for example fast-ssd; absent means the default class of the
+        Kubernetes cluster. It can be changed until the cluster is initialized.
+      type: string
+      maxLength: 253
+
+PodMetadata:
+  description: Further labels and annotations of the pods.
+  type: object
+  properties:
+    labels:
+      description: Labels added to the pods; labels of the operator win.
+      type: object
+      additionalProperties:
+        description: Value of this key.
+        type: string
+    annotations:
+      description: Annotations added to the pods; annotations of the operator win.
+      type: object
+      additionalProperties:
+        description: Value of this key.
+        type: string
+
+Resources:
+  description: Requests and limits of the OpenBao container; absent means requests of 100m and 256Mi.
+  type: object
+  properties:
+    requests:
+      description: >-
+        Amount that the scheduler reserves for each resource, for example cpu: 250m and memory: 256Mi;
+        absent means the limits.
+      type: object
+      additionalProperties:
+        $ref: Quantity
+        description: Reserved amount of this resource.
+    limits:
+      description: >-
+        Most that the container may use of each resource, for example cpu: "1" and memory: 512Mi; absent
+        means no limit.
+      type: object
+      additionalProperties:
+        $ref: Quantity
+        description: Most that may be used of this resource.
+    claims:
+      description: Dynamic resource claims of the pod that this container uses; rarely needed.
+      type: array
+      x-kubernetes-list-type: map
+      x-kubernetes-list-map-keys: [name]
+      items:
+        description: One claim.
+        type: object
+        required: [name]
+        properties:
+          name:
+            description: Name of an entry of resourceClaims of the pod.
+            type: string
+          request:
+            description: Request inside the claim that this container uses; absent means all of it.
+            type: string
+
+JobResources:
+  description: >-
+    Requests and limits of the short-lived pods: backups, restores, upgrades and hooks. Each
+    amount replaces the operator's own. Set it where a LimitRange refuses those.
+  type: object
+  properties:
+    requests:
+      description: 'Amount that the scheduler reserves, for example cpu: 100m.'
+      type: object
+      additionalProperties:
+        $ref: Quantity
+        description: Reserved amount of this resource.
+    limits:
+      description: 'Most that such a pod may use, for example cpu: 400m.'
+      type: object
+      additionalProperties:
+        $ref: Quantity
+        description: Most that may be used of this resource.
+
+ServiceAccount:
+  description: Identity of the pods.
+  type: object
+  properties:
+    name:
+      description: Name of the ServiceAccount; absent means <cluster>-serviceaccount.
+      type: string
+      maxLength: 253
+    annotations:
+      description: >-
+        Annotations of the ServiceAccount, for example eks.amazonaws.com/role-arn for workload identity.
+      type: object
+      additionalProperties:
+        description: Value of this key.
+        type: string
+
+InitContainer:
+  description: >-
+    Init container that puts the configuration into the pod; leave it out unless you need your own
+    image.
+  type: object
+  x-kubernetes-validations:
+  - rule: >-
+      !has(self.enabled) || self.enabled
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: 'cannot be false: pods without the init container have no configuration; remove the field'
+    fieldPath: .enabled
+  properties:
+    enabled:
+      description: >-
+        Must stay true: the init container puts the configuration and the probe into the pod.
+      type: boolean
+      default: true
+    image:
+      description: >-
+        Image of the init container, for example registry.example.com/baokeeper:0.1.0; absent means the
+        image of the operator.
+      type: string
+      maxLength: 1024
+
+Probes:
+  description: How patient Kubernetes is with the servers.
+  type: object
+  properties:
+    startup:
+      description: While a server starts.
+      type: object
+      properties:
+        failureThreshold:
+          description: >-
+            Times 5 seconds for a server to start before it is killed, for example 240 for a large store; absent means
+            60, which is 5 minutes.
+          type: integer
+          format: int32
+          minimum: 60
+          maximum: 720

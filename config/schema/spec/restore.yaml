@@ -1,0 +1,176 @@
+# OpenBaoRestore.spec.
+
+RestoreSpec:
+  description: What you want; it cannot be changed after creation.
+  type: object
+  required: [cluster, source]
+  x-kubernetes-validations:
+  - rule: self == oldSelf
+    message: a restore runs once and cannot be changed; delete it and create another one
+  - rule: >-
+      !has(self.overrideOperationLock) || !self.overrideOperationLock || (has(self.force) && self.force)
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: 'needs force: true'
+    fieldPath: .overrideOperationLock
+  - rule: >-
+      !has(self.clusterTemplate) || has(self.targetLifecycle)
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: 'is needed with clusterTemplate: Retain or Disposable'
+    fieldPath: .targetLifecycle
+  - rule: >-
+      !has(self.clusterTemplate) || (has(self.force) && self.force)
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: must be true with clusterTemplate
+    fieldPath: .force
+  - rule: >-
+      !has(self.clusterTemplate) || !(has(self.tokenSecretRef) || has(self.jwtAuthRole))
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: >-
+      excludes jwtAuthRole and tokenSecretRef, because the new cluster makes its own sign-in; remove them
+    fieldPath: .clusterTemplate
+  - rule: >-
+      !has(self.clusterTemplate) || !has(self.overrideOperationLock) || !self.overrideOperationLock
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: has no use with clusterTemplate; remove it
+    fieldPath: .overrideOperationLock
+  - rule: >-
+      !has(self.clusterTemplate) || (has(self.source.expectedClusterID) && self.source.expectedClusterID !=
+      '')
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: expectedClusterID is needed with clusterTemplate
+    fieldPath: .source
+  - rule: >-
+      !has(self.clusterTemplate) || (has(self.source.expectedVersion) && has(self.clusterTemplate.version) &&
+      self.source.expectedVersion == self.clusterTemplate.version)
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: expectedVersion must be set and equal to clusterTemplate.version
+    fieldPath: .source
+  - rule: >-
+      has(self.clusterTemplate) || !has(self.targetLifecycle)
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: needs clusterTemplate; remove it for a restore into an existing cluster
+    fieldPath: .targetLifecycle
+  - rule: >-
+      !has(self.cleanupAfterSeconds) || (has(self.targetLifecycle) && self.targetLifecycle == 'Disposable')
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: 'needs clusterTemplate and targetLifecycle: Disposable'
+    fieldPath: .cleanupAfterSeconds
+  properties:
+    cluster:
+      description: >-
+        Name of the OpenBaoCluster in this namespace that receives the data; with clusterTemplate, the name
+        of the new cluster.
+      type: string
+      minLength: 1
+      maxLength: 253
+    source:
+      $ref: RestoreSource
+    force:
+      description: >-
+        true restores although the cluster is unhealthy or the seal key of the snapshot is another one; the
+        default is false.
+      type: boolean
+      default: false
+    overrideOperationLock:
+      description: >-
+        true takes the lock from an upgrade or backup that holds it; needs force; the default is false.
+      type: boolean
+      default: false
+    serviceAccountName:
+      description: >-
+        Existing ServiceAccount that the Job runs as, for example snapshot-reader; the operator does not change it.
+        Absent means CLUSTER-restore-serviceaccount, which the operator makes.
+      type: string
+      maxLength: 253
+    jwtAuthRole:
+      description: >-
+        JWT role that the restore signs in with; absent means openbao-operator-restore with selfInit.oidc,
+        else tokenSecretRef.
+      type: string
+      maxLength: 256
+    tokenSecretRef:
+      $ref: SecretRef
+      description: >-
+        Secret in the same namespace whose key token holds an OpenBao token with update on
+        sys/storage/raft/snapshot (with force, on snapshot-force); used when no JWT role is in force.
+    image:
+      description: >-
+        Image of the restore Job; absent means the image of backup Jobs, then that of the operator.
+      type: string
+      minLength: 1
+      maxLength: 1024
+    clusterTemplate:
+      $ref: ClusterTemplate
+      description: Restores into a new cluster with one server instead of an existing one.
+    targetLifecycle:
+      description: >-
+        What becomes of the new cluster: Retain keeps it, Disposable deletes it after the restore was
+        confirmed; needed with clusterTemplate.
+      type: string
+      enum: [Retain, Disposable]
+    isolation:
+      $ref: Isolation
+    scratchVolume:
+      $ref: ScratchVolume
+    cleanupAfterSeconds:
+      description: >-
+        Seconds a Disposable cluster is kept for inspection, at most 86400; absent deletes it at once.
+      type: integer
+      format: int32
+      minimum: 0
+      maximum: 86400
+
+RestoreSource:
+  description: The snapshot.
+  type: object
+  required: [key, target]
+  properties:
+    target:
+      $ref: StoreTarget
+      description: Object store that holds the snapshot.
+    key:
+      description: >-
+        Full key of the snapshot in the bucket, for example
+        prod/team/bao/2026-01-15T03-00-00Z-1a2b3c4d.snap.
+      type: string
+      minLength: 1
+      maxLength: 1024
+    expectedClusterID:
+      description: Cluster id that the restored data must have; needed with clusterTemplate.
+      type: string
+      maxLength: 128
+    expectedVersion:
+      description: Version that took the snapshot; needed with clusterTemplate.
+      type: string
+      maxLength: 64
+    expectedDigest:
+      description: >-
+        SHA-256 that the snapshot must have, 64 lower-case hexadecimal digits, for example
+        sha256:0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef.
+      type: string
+      pattern: ^sha256:[a-f0-9]{64}$
+      maxLength: 71
+    expectedSize:
+      description: Bytes that the snapshot must have, at most 5497558138880 (5 TiB).
+      type: integer
+      format: int64
+      minimum: 1
+      maximum: 5497558138880
+    maxSnapshotSizeBytes:
+      description: >-
+        Largest snapshot in bytes that is fetched; the Job reserves so much scratch space, and time in
+        proportion. Absent means 8589934592 (8 GiB), or more where expectedSize or the last backup of the
+        cluster is larger.
+      type: integer
+      format: int64
+      minimum: 1
+      maximum: 5497558138880

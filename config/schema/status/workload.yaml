@@ -1,0 +1,273 @@
+# What the workload controller keeps between reconciles.
+
+WorkloadStatus:
+  description: Notes of the part that renders, repairs and initialises.
+  type: object
+  nullable: true
+  properties:
+    lastError:
+      $ref: Failure
+      description: Last error; absent after a pass without one.
+    initialization:
+      description: >-
+        Initialisation by the operator, noted before the call so that an unknown outcome is never
+        repeated.
+      type: object
+      nullable: true
+      properties:
+        startedAt:
+          description: When the call was decided.
+          type: string
+          format: date-time
+        volume:
+          description: UID of the volume claim of the server that was asked.
+          type: string
+        sealRefusal:
+          description: What the server said whose seal took no keys.
+          type: string
+        refusedAttempt:
+          description: What it was asked with; the same is not tried again.
+          type: string
+    dataLoss:
+      description: Every server found an empty volume.
+      type: object
+      nullable: true
+      properties:
+        nonce:
+          description: Word by which a person accepts this loss, in annotation openbao.org/acknowledge-data-loss.
+          type: string
+        accepted:
+          description: The word that was given; a new cluster begins in the place of the old.
+          type: string
+    selfInit:
+      description: Attempts at self-initialisation, and what it was made from.
+      type: object
+      nullable: true
+      properties:
+        failedHash:
+          description: Hash of the requests that failed; the same requests are not tried again.
+          type: string
+        attempts:
+          description: Number of failed attempts.
+          type: integer
+          format: int32
+          minimum: 0
+        at:
+          description: When the last attempt failed.
+          type: string
+          format: date-time
+        message:
+          description: Which request failed, without its data.
+          type: string
+        applied:
+          description: spec.selfInit as it was when the cluster was made; later changes of it have no effect.
+          type: object
+          nullable: true
+          properties:
+            hash:
+              description: Hash of the whole; off when it was not enabled.
+              type: string
+            enabled:
+              description: Whether the cluster initialised itself.
+              type: boolean
+            oidc:
+              description: Whether the operator got a login of its own.
+              type: boolean
+            audience:
+              description: Audience of that login; empty is the default of the operator.
+              type: string
+    audit:
+      description: Which audit devices the data and its snapshots may hold.
+      type: object
+      properties:
+        paths:
+          description: >-
+            For each path of spec.audit, a hash of the settings that it was first declared with. A device with other
+            settings is stored under its path, a dash and their hash.
+          type: object
+          additionalProperties:
+            description: The hash, or unknown.
+            type: string
+        files:
+          description: Files that these devices open; pods have a directory for each.
+          type: array
+          items:
+            description: One file, or a directory with a slash at its end.
+            type: string
+        unknownOrigin:
+          description: true when the data came from elsewhere, so that every new device gets a path with a hash.
+          type: boolean
+    keptFields:
+      description: >-
+        Hashes of fields that an earlier release of the operator accepted and this one would refuse. They go on
+        working until an edit changes them.
+      type: array
+      items:
+        description: Hash of one field with its value.
+        type: string
+    autopilotHash:
+      description: Hash of the autopilot settings that the servers were given last.
+      type: string
+    loginKeysHash:
+      description: Hash of the API server's signing keys that the operator's login was given last.
+      type: string
+    replicas:
+      description: spec.replicas as it was accepted last; a cluster cannot shrink below it.
+      format: int32
+      type: integer
+    seal:
+      description: Seal that the data is sealed with, for example awskms; empty is the static one.
+      type: string
+    images:
+      description: Images whose signatures were checked.
+      type: array
+      x-kubernetes-list-type: atomic
+      items:
+        description: One image.
+        type: object
+        properties:
+          image:
+            description: The image as spec names it.
+            type: string
+          digest:
+            description: What was signed, for example sha256:4bc1...
+            type: string
+          key:
+            description: Beginning of the SHA-256 hash of the public key.
+            type: string
+          pinned:
+            description: true starts pods with this digest, whatever the tag means by then.
+            type: boolean
+    formerUIDs:
+      description: UIDs of the earlier OpenBaoClusters that had this data, oldest first.
+      type: array
+      items:
+        description: One UID.
+        type: string
+    returning:
+      description: The cluster had no status and found data under its name. No server has led since.
+      type: object
+      properties:
+        version:
+          description: Version that the data needs at least; empty when it is not known.
+          type: string
+        earlierVersion:
+          description: Version of before an unfinished upgrade, which may still be able to lead.
+          type: string
+        asked:
+          description: spec.version and spec.image when the cluster found the data.
+          type: string
+        unseal:
+          description: spec.unseal that the data has, without credentials.
+          type: object
+          x-kubernetes-preserve-unknown-fields: true
+        foundServers:
+          description: true when servers may have been running already.
+          type: boolean
+        leaderless:
+          description: true when no server has led for minutes; a corrected spec then applies directly.
+          type: boolean
+    sealKeyLocation:
+      description: Which key of the KMS the data is sealed with, and at which address. When spec.unseal names another, the data moves there.
+      type: string
+    startupSecrets:
+      description: Secrets that a server reads only when it starts.
+      type: array
+      items:
+        description: One such Secret.
+        type: object
+        properties:
+          name:
+            description: Name of the Secret.
+            type: string
+          digest:
+            description: Salted hash of its data, to notice a change.
+            type: string
+          changedAt:
+            description: When its data last changed. Servers that started earlier use the old data.
+            type: string
+            format: date-time
+    auditDevices:
+      description: >-
+        Hash of the devices of spec.audit that every server was started with; "restarting" while they change. A
+        rolling upgrade waits for it.
+      type: string
+    sealPlugin:
+      description: Plugin for the seal that every server was started with.
+      type: string
+    sealKeyID:
+      description: What the servers call that key; empty is operator-generated-v1.
+      type: string
+    previousKeyID:
+      description: What the servers call the key before that one, which they still know.
+      type: string
+    keyRotation:
+      description: The static seal gets another key.
+      nullable: true
+      type: object
+      properties:
+        fingerprint:
+          description: Fingerprint of the new key.
+          type: string
+        keyID:
+          description: What the servers call the new key.
+          type: string
+        stage:
+          description: NewKeyKnown, NewKeyUsed and NewKeyAlone while servers restart with it, then OldSecretLeaves.
+          type: string
+    sealChange:
+      description: The data moves from one seal to another.
+      nullable: true
+      type: object
+      properties:
+        after:
+          description: spec.unseal of the seal that the data gets.
+          type: object
+          x-kubernetes-preserve-unknown-fields: true
+        before:
+          description: spec.unseal of the seal that it had.
+          type: object
+          x-kubernetes-preserve-unknown-fields: true
+        credentialKeys:
+          description: Keys of the Secret that the earlier seal names.
+          type: array
+          items:
+            description: Name of a key.
+            type: string
+        stage:
+          description: BothSeals while servers restart with both, then NewSeal.
+          type: string
+        takenBack:
+          description: The move was dropped, and the servers get their earlier seal again.
+          type: boolean
+    sealKeyFingerprint:
+      description: Fingerprint of the seal key that the data is sealed with; another key is not taken for it.
+      type: string
+    policyRevision:
+      description: Revision of the policies of the operator that OpenBao was last seen to hold.
+      type: string
+    policyReconciliation:
+      description: Repair of the policies of the operator in OpenBao.
+      type: object
+      nullable: true
+      properties:
+        revisions:
+          description: Digest of each policy as last seen; empty when it was missing or different.
+          type: object
+          additionalProperties:
+            description: Digest.
+            type: string
+        attemptedRevision:
+          description: Revision that was last attempted.
+          type: string
+        lastVerified:
+          description: When all policies were last seen to be right.
+          type: string
+          format: date-time
+        retryAfter:
+          description: Time before which no new attempt is made.
+          type: string
+          format: date-time
+        lastError:
+          $ref: Failure
+          description: Last error.

@@ -1,0 +1,1 @@
+"""The generator behind dev/schema. config/schema/README.md describes its input."""
