@@ -16,10 +16,10 @@ std::string unanswered(const std::string& asked, const std::string& handled) {
 }  // namespace
 
 api::HandledRequests requests_of(const api::Cluster& cluster) {
-  const auto& requests = kube::object_at(cluster.spec, {"upgrade", "requests"});
-  return {std::string(kube::text_at(requests, {"retry"})),
-          std::string(kube::text_at(requests, {"promote"})),
-          std::string(kube::text_at(requests, {"rollback"})),
+  const auto& requests = object_at(cluster.spec, schema::kSpec.upgrade.requests);
+  return {std::string(text_at(requests, schema::kUpgradeRequests.retry)),
+          std::string(text_at(requests, schema::kUpgradeRequests.promote)),
+          std::string(text_at(requests, schema::kUpgradeRequests.rollback)),
           std::string(cluster.annotation(api::kForceRollbackAnnotation))};
 }
 

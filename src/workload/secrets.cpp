@@ -146,7 +146,7 @@ async::Task<bool> drop_secret(Pass& pass, kube::Object secret, std::string reaso
 
 void note_foreign(Pass& pass, const std::string& kind, const std::string& name) {
   const bool named_after_account =
-      !kube::text_at(pass.cluster.spec, {"serviceAccount", "name"}).empty() &&
+      !text_at(pass.cluster.spec, schema::kSpec.serviceAccount.name).empty() &&
       (name == api::role_name(pass.cluster) || name == api::role_binding_name(pass.cluster));
   pass.problem(
       "ForeignObject",

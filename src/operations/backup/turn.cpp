@@ -78,8 +78,6 @@ Observation observe(const kube::Store& store,
   return seen;
 }
 
-using kube::text_at;
-
 /// One that cannot be read has not.
 bool has_ended(kube::Object restore) {
   const auto parsed = api::parse_restore(std::move(restore));
@@ -96,7 +94,8 @@ async::Task<RestoreView> ask_restores(kube::Api& api, ClusterKey key) {
       co_return view;
     }
     for (const auto& restore : found->items) {
-      if (text_at(restore, {"spec", "cluster"}) == key.name && !has_ended(restore)) {
+      if (text_at(restore, schema::kOpenBaoRestore.spec.cluster) == key.name &&
+          !has_ended(restore)) {
         view.state = RestoreView::State::Active;
         view.name = kube::key_of(restore).name;
         co_return view;

@@ -13,21 +13,13 @@
 namespace baokeeper::operations::blue_green {
 namespace {
 
-using kube::flag_at;
-using kube::object_at;
 using kube::text_at;
 
 constexpr std::chrono::hours kDefaultHold{24};
 
-/// A flag that is on where it is absent.
-bool on_unless_false(const kube::Object& object, std::string_view member) {
-  const auto found = object.find(member);
-  return found == object.end() || !found->value().is_bool() || found->value().get_bool();
-}
-
 std::optional<std::chrono::seconds> duration_at(const kube::Object& object,
-                                                std::string_view member) {
-  const auto parsed = parse_duration(text_at(object, {member}));
+                                                const schema::Text& field) {
+  const auto parsed = parse_duration(text_at(object, field));
   return parsed.ok() ? std::optional(std::chrono::ceil<std::chrono::seconds>(*parsed))
                      : std::nullopt;
 }
@@ -43,7 +35,7 @@ std::optional<HookWish> hook_wish(const api::Cluster& cluster) {
 
 std::optional<std::chrono::seconds> hold_of(const api::Cluster& cluster,
                                             const kube::Object& settings) {
-  if (const auto wanted = duration_at(settings, "retiredDataHold")) {
+  if (const auto wanted = duration_at(settings, schema::kBlueGreen.retiredDataHold)) {
     return wanted;
   }
   return cluster.deletion_policy() == api::DeletionPolicy::Retain
@@ -55,10 +47,10 @@ std::optional<std::chrono::seconds> hold_of(const api::Cluster& cluster,
 
 Wish wish_of(const api::Cluster& cluster, std::string_view repository) {
   const api::Release release = api::wanted_release(cluster, repository);
-  const auto& upgrade = object_at(cluster.spec, {"upgrade"});
-  const auto& settings = object_at(upgrade, {"blueGreen"});
-  const auto& back = object_at(settings, {"autoRollback"});
-  const auto& verification = object_at(settings, {"verification"});
+  const auto& upgrade = object_at(cluster.spec, schema::kSpec.upgrade);
+  const auto& settings = object_at(upgrade, schema::kUpgrade.blueGreen);
+  const auto& back = object_at(settings, schema::kBlueGreen.autoRollback);
+  const auto& verification = object_at(settings, schema::kBlueGreen.verification);
   Wish wish;
   wish.version = release.version;
   wish.image = release.image;
@@ -66,28 +58,31 @@ Wish wish_of(const api::Cluster& cluster, std::string_view repository) {
   wish.replicas = static_cast<int>(cluster.replicas());
   // Servers that all start again would look like a failed upgrade.
   wish.paused = cluster.paused() || api::is_returning(cluster);
-  wish.blue_green = text_at(upgrade, {"strategy"}) == "BlueGreen";
-  wish.snapshot_first =
-      flag_at(upgrade, {"preUpgradeSnapshot"}) || flag_at(settings, {"preUpgradeSnapshot"});
-  for (const auto& name : kube::array_at(upgrade, {"skipChecks"})) {
+  wish.blue_green = text_at(upgrade, schema::kUpgrade.strategy) == "BlueGreen";
+  wish.snapshot_first = flag_at(upgrade, schema::kUpgrade.preUpgradeSnapshot) ||
+                        flag_at(settings, schema::kBlueGreen.preUpgradeSnapshot);
+  for (const auto& name : array_at(upgrade, schema::kUpgrade.skipChecks)) {
     if (const auto* text = name.if_string()) {
       wish.skip_checks.emplace_back(text->data(), text->size());
     }
   }
   wish.seal_changes = api::gets_other_seal(cluster.status);
   wish.plugin_first = api::lacks_seal_plugin(cluster);
-  wish.auto_promote = on_unless_false(settings, "autoPromote");
-  const auto failures = kube::number_at(settings, {"maxJobFailures"});
+  wish.auto_promote = flag_at(settings, schema::kBlueGreen.autoPromote, true);
+  const auto failures = number_at(settings, schema::kBlueGreen.maxJobFailures);
   wish.max_job_failures = failures > 0 ? static_cast<int>(std::min<std::int64_t>(failures, 1000))
                                        : wish.max_job_failures;
-  const bool back_enabled = on_unless_false(back, "enabled");
-  wish.back_on_job_failure = back_enabled && on_unless_false(back, "onJobFailure");
-  wish.back_on_hook_failure = back_enabled && on_unless_false(back, "onValidationFailure");
-  wish.min_sync = duration_at(verification, "minSyncDuration").value_or(std::chrono::seconds(0));
+  const bool back_enabled = flag_at(back, schema::kBlueGreenAutoRollback.enabled, true);
+  wish.back_on_job_failure =
+      back_enabled && flag_at(back, schema::kBlueGreenAutoRollback.onJobFailure, true);
+  wish.back_on_hook_failure =
+      back_enabled && flag_at(back, schema::kBlueGreenAutoRollback.onValidationFailure, true);
+  wish.min_sync = duration_at(verification, schema::kBlueGreenVerification.minSyncDuration)
+                      .value_or(std::chrono::seconds(0));
   wish.hook = hook_wish(cluster);
   wish.hold = hold_of(cluster, settings);
   wish.requests = requests_of(cluster);
-  wish.ack = std::string(text_at(cluster.spec, {"breakGlassAck"}));
+  wish.ack = std::string(text_at(cluster.spec, schema::kSpec.breakGlassAck));
   wish.executor_role = api::executor_role(cluster);
   return wish;
 }

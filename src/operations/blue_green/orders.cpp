@@ -24,9 +24,9 @@ std::vector<std::string> pods_of(const api::Cluster& cluster, const api::Colour&
   return names;
 }
 
-std::vector<std::string> texts_at(const kube::Object& object, std::string_view member) {
+std::vector<std::string> texts_at(const kube::Object& object, const schema::List& field) {
   std::vector<std::string> texts;
-  for (const auto& entry : kube::array_at(object, {member})) {
+  for (const auto& entry : array_at(object, field)) {
     if (const auto* text = entry.if_string()) {
       texts.emplace_back(text->data(), text->size());
     }
@@ -63,15 +63,15 @@ std::string executor_name(const api::Cluster& cluster, const api::BlueGreenStatu
 
 std::optional<resources::ValidationHook> hook_of(const api::Cluster& cluster) {
   const auto& hook =
-      kube::object_at(cluster.spec, {"upgrade", "blueGreen", "verification", "prePromotionHook"});
-  if (kube::text_at(hook, {"image"}).empty()) {
+      object_at(cluster.spec, schema::kSpec.upgrade.blueGreen.verification.prePromotionHook);
+  if (text_at(hook, schema::kHook.image).empty()) {
     return std::nullopt;
   }
   resources::ValidationHook found;
-  found.image = kube::text_at(hook, {"image"});
-  found.command = texts_at(hook, "command");
-  found.args = texts_at(hook, "args");
-  if (const auto timeout = kube::number_at(hook, {"timeoutSeconds"}); timeout > 0) {
+  found.image = text_at(hook, schema::kHook.image);
+  found.command = texts_at(hook, schema::kHook.command);
+  found.args = texts_at(hook, schema::kHook.args);
+  if (const auto timeout = number_at(hook, schema::kHook.timeoutSeconds); timeout > 0) {
     found.timeout_seconds =
         static_cast<int>(std::min<std::int64_t>(timeout, std::numeric_limits<std::int32_t>::max()));
   }

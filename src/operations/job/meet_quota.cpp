@@ -32,7 +32,8 @@ async::Task<resources::Desired> meet_quota(kube::Api& api,
                                            resources::Desired job) {
   kube::Object& pods = kube::make_at(job.body, {"spec", "template"});
   kube::Object& container = kube::make_at(pods, {"spec"})["containers"].as_array()[0].as_object();
-  if (has_cpu_limit(container) || !has_cpu_limit(cluster->spec)) {
+  if (has_cpu_limit(container) ||
+      !object_at(cluster->spec, schema::kSpec.resources.limits).contains("cpu")) {
     co_return job;
   }
   kube::Object pod = pods;

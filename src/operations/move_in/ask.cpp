@@ -65,12 +65,12 @@ async::Task<Sensitive<std::string>> read_value(const Services& services,
 }
 
 std::vector<std::string> names_in(const api::Cluster& cluster,
-                                  std::string_view list,
-                                  std::string_view member) {
+                                  const schema::List& list,
+                                  const schema::Text& member) {
   std::vector<std::string> names;
-  for (const auto& entry : kube::array_at(cluster.spec, {list})) {
+  for (const auto& entry : array_at(cluster.spec, list)) {
     if (const auto* object = entry.if_object()) {
-      std::string name(text_at(*object, {member}));
+      std::string name(text_at(*object, member));
       while (name.ends_with('/')) {
         name.pop_back();
       }
@@ -86,10 +86,10 @@ Wish wish_of(const api::Cluster& cluster) {
   wish.replicas = static_cast<int>(cluster.replicas());
   wish.seal = api::seal_name(cluster);
   wish.brings_seal_key = api::brings_seal_key(cluster);
-  wish.audit_paths = names_in(cluster, "audit", "path");
+  wish.audit_paths = names_in(cluster, schema::kSpec.audit, schema::kAuditDevice.path);
   wish.log_directories = resources::writable_log_directories(cluster);
   wish.plugins = api::plugin_set(cluster, cluster.version());
-  for (const auto& name : kube::array_at(cluster.spec, {"upgrade", "skipChecks"})) {
+  for (const auto& name : array_at(cluster.spec, schema::kSpec.upgrade.skipChecks)) {
     if (const auto* text = name.if_string()) {
       wish.skip_checks.emplace_back(text->data(), text->size());
     }

@@ -246,7 +246,7 @@ async::Task<Outcome> perform(const Services& services,
       }
       kube::Object body = with_hold(*cluster, std::move(hold));
       if (step.act == Act::PauseAndUnhold) {
-        kube::make_at(body, {"spec"})["paused"] = true;
+        put_at(body, schema::kOpenBaoCluster.spec.paused) = true;
       }
       outcome = co_await patch(
           services, kube::Ref{kube::kOpenBaoClusters, cluster->key}, std::move(body));

@@ -101,8 +101,8 @@ async::Task<std::optional<Obstacle>> ask_obstacle(kube::Api& api,
   if (obstacle) {
     co_return obstacle;
   }
-  const bool own = !kube::text_at(kube::object_at(cluster->spec, {"backup", "restoreTest"}),
-                                  {"credentialsSecretRef", "name"})
+  const bool own = !text_at(object_at(cluster->spec, schema::kSpec.backup.restoreTest),
+                            schema::kRestoreTest.credentialsSecretRef.name)
                         .empty();
   MountedSecret credentials{spec->credentials_secret,
                             own ? "spec.backup.restoreTest.credentialsSecretRef"

@@ -27,7 +27,7 @@ Registration registration_change(const api::Cluster& cluster, std::string_view f
 
 Wish wish_of(const api::Cluster& cluster, std::string_view repository) {
   const api::Release release = api::wanted_release(cluster, repository);
-  const auto& upgrade = kube::object_at(cluster.spec, {"upgrade"});
+  const auto& upgrade = object_at(cluster.spec, schema::kSpec.upgrade);
   Wish wish;
   wish.version = release.version;
   wish.image = release.image;
@@ -36,18 +36,18 @@ Wish wish_of(const api::Cluster& cluster, std::string_view repository) {
   wish.plugin_first = api::lacks_seal_plugin(cluster);
   wish.audit_first = resources::audit_restart_pending(cluster);
   wish.seal_changes = api::gets_other_seal(cluster.status);
-  wish.rolling = kube::text_at(upgrade, {"strategy"}) != "BlueGreen";
-  wish.snapshot_first = kube::flag_at(upgrade, {"preUpgradeSnapshot"});
-  wish.pod_update = kube::text_at(upgrade, {"podUpdate"}) == "Replace"
+  wish.rolling = text_at(upgrade, schema::kUpgrade.strategy) != "BlueGreen";
+  wish.snapshot_first = flag_at(upgrade, schema::kUpgrade.preUpgradeSnapshot);
+  wish.pod_update = text_at(upgrade, schema::kUpgrade.podUpdate) == "Replace"
                         ? PodUpdate::Replace
                         : PodUpdate::InPlaceIfPossible;
-  for (const auto& name : kube::array_at(upgrade, {"skipChecks"})) {
+  for (const auto& name : array_at(upgrade, schema::kUpgrade.skipChecks)) {
     if (const auto* text = name.if_string()) {
       wish.skip_checks.emplace_back(text->data(), text->size());
     }
   }
   wish.step_down_jobs = !api::executor_role(cluster).empty();
-  wish.retry_token = std::string(kube::text_at(upgrade, {"requests", "retry"}));
+  wish.retry_token = std::string(text_at(upgrade, schema::kUpgrade.requests.retry));
   return wish;
 }
 

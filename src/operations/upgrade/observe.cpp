@@ -99,7 +99,7 @@ std::map<std::string, WorkView> pulls_of(const kube::Store& store,
 bool is_held_by_person(const api::Cluster& cluster) {
   return kube::flag_at(cluster.status, {"breakGlass", "active"}) &&
          text_at(cluster.status, {"breakGlass", "nonce"}) !=
-             text_at(cluster.spec, {"breakGlassAck"});
+             text_at(cluster.spec, schema::kSpec.breakGlassAck);
 }
 
 /// The image of the server's container alone: init containers do not run again in a pod that stays,

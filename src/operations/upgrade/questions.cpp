@@ -72,7 +72,7 @@ async::Task<kube::Object> template_of(const Sources& sources,
 /// A snapshot may have to be begun.
 bool may_need_secrets(const api::Cluster& cluster, const Record& record) {
   if (!record.upgrade || record.upgrade->failure || !api::backup_spec(cluster) ||
-      !kube::flag_at(cluster.spec, {"upgrade", "preUpgradeSnapshot"})) {
+      !flag_at(cluster.spec, schema::kSpec.upgrade.preUpgradeSnapshot)) {
     return false;
   }
   const auto phase = record.upgrade->phase.value_or(api::UpgradePhase::Preflight);

@@ -22,7 +22,7 @@ constexpr std::chrono::milliseconds kBetweenLooks{500};
 /// The cluster as it would be, were spec.version the one that is asked about.
 api::Cluster with_version(const api::Cluster& cluster, const std::string& version) {
   api::Cluster asked = cluster;
-  asked.spec["version"] = version;
+  put_at(asked.spec, schema::kSpec.version) = version;
   return asked;
 }
 

@@ -17,7 +17,7 @@ constexpr std::chrono::seconds kTimeForRouteStatus{30};
 constexpr std::chrono::seconds kAnswerPause{10};
 
 bool check_route_status(Pass& pass, const kube::Object& live) {
-  const auto gateway = kube::text_at(pass.cluster.spec, {"gateway", "gatewayRef", "name"});
+  const auto gateway = text_at(pass.cluster.spec, schema::kSpec.gateway.gatewayRef.name);
   if (std::string refusal = gateway_refusal(live, gateway); !refusal.empty()) {
     pass.problem("GatewayRefused", std::move(refusal), true);
     return false;

@@ -31,10 +31,10 @@ namespace {
 
 /// Without it the servers' own API access is left out of the network policy, and nothing says so.
 void check_api_address(Pass& pass, const resources::Inputs& inputs) {
-  const auto& network = kube::object_at(pass.cluster.spec, {"network"});
+  const auto& network = object_at(pass.cluster.spec, schema::kSpec.network);
   const std::string& unreadable = pass.services.api_endpoints.problem();
-  if (!kube::text_at(network, {"apiServerCIDR"}).empty() ||
-      !kube::array_at(network, {"apiServerEndpointIPs"}).empty()) {
+  if (!text_at(network, schema::kNetwork.apiServerCIDR).empty() ||
+      !array_at(network, schema::kNetwork.apiServerEndpointIPs).empty()) {
     return;
   }
   if (!unreadable.empty() && inputs.api_server.endpoints.empty()) {

@@ -127,7 +127,7 @@ async::Task<bool> knows_cluster_now(Pass& pass, kube::Ref stateful_set) {
 /// on the slow pass, and remembered in between.
 async::Task<bool> is_given_account(Pass& pass, kube::Ref ref) {
   if (ref.resource != kube::kServiceAccounts ||
-      kube::text_at(pass.cluster.spec, {"serviceAccount", "name"}).empty()) {
+      text_at(pass.cluster.spec, schema::kSpec.serviceAccount.name).empty()) {
     co_return false;
   }
   std::string& known = pass.memory.given_account;

@@ -245,10 +245,11 @@ async::Task<bool> take_accepted_spec(Pass& pass, std::vector<api::FieldProblem> 
   }
   api::Cluster accepted = pass.cluster;
   accepted.spec = resources::accepted_spec(*map);
-  for (const auto* said : {"paused", "deletionPolicy", "maintenance"}) {
-    accepted.spec.erase(said);
-    if (const auto* value = pass.cluster.spec.if_contains(said)) {
-      accepted.spec[said] = *value;
+  for (const auto* said : schema::Fields{
+           &schema::kSpec.paused, &schema::kSpec.deletionPolicy, &schema::kSpec.maintenance}) {
+    erase_at(accepted.spec, *said);
+    if (const auto* value = pass.cluster.spec.if_contains(name_of(*said))) {
+      put_at(accepted.spec, *said) = *value;
     }
   }
   if (!is_ours(*map, pass.cluster) || !api::validate(accepted).empty()) {

@@ -53,9 +53,9 @@ ImageQuestion question_of(const Pass& pass,
                           const api::UsedImage& used,
                           const std::vector<api::VerifiedImage>& records) {
   api::ImagePolicy policy = api::image_policy(pass.cluster, used.use);
-  for (const auto& entry : kube::array_at(pass.cluster.spec, {"imagePullSecrets"})) {
+  for (const auto& entry : array_at(pass.cluster.spec, schema::kSpec.imagePullSecrets)) {
     if (const auto* secret = entry.if_object()) {
-      policy.pull_secrets.emplace_back(kube::text_at(*secret, {"name"}));
+      policy.pull_secrets.emplace_back(text_at(*secret, schema::kLocalSecretRef.name));
     }
   }
   std::string image = used.image;

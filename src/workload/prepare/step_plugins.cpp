@@ -34,7 +34,7 @@ bool pods_may_have_plugins(const LiveSet& live) {
 
 bool may_change_plugins(const Pass& pass) {
   const auto release = pass.cluster.release();
-  const auto& skipped = kube::array_at(pass.cluster.spec, {"upgrade", "skipChecks"});
+  const auto& skipped = array_at(pass.cluster.spec, schema::kSpec.upgrade.skipChecks);
   if (!release || !pass.cluster.initialized() ||
       std::ranges::count(skipped, kube::json::value(servers::kPluginsMatch)) > 0) {
     return false;

@@ -136,7 +136,8 @@ async::Task<void> look_at_self_init(Pass& pass) {
     history.at = at.value();
   }
   const std::string hash =
-      sha256_hex(kube::canonical_text(kube::at(pass.cluster.spec, {"selfInit"}))).substr(0, 16);
+      sha256_hex(kube::canonical_text(schema::at(pass.cluster.spec, schema::kSpec.selfInit)))
+          .substr(0, 16);
   const Observation seen = pass.observe();
   const auto pod = seen.pods.find(0);
   MembershipDecision decision;

@@ -14,7 +14,7 @@ status::Backup backup_facts(const api::Cluster& cluster) {
     return {State::Running,
             fmt::format("A {} backup runs: Job {}.", backup.active->type, backup.active->job)};
   }
-  if (cluster.paused() && kube::at(cluster.spec, {"backup"}).is_object()) {
+  if (cluster.paused() && at(cluster.spec, schema::kSpec.backup).is_object()) {
     return {State::Blocked, "No backup starts while spec.paused is true."};
   }
   if (backup.blocked && backup.blocked->reason == api::kBackupFieldRefused) {

@@ -124,7 +124,7 @@ void note_pod_trouble(Pass& pass, const Observation& seen) {
 /// the pod, the kubelet gives no other sign than its words.
 void look_at_app_armor(Pass& pass, const Observation& seen) {
   pass.facts.app_armor_wanted =
-      kube::flag_at(pass.cluster.spec, {"workloadHardening", "appArmorEnabled"});
+      flag_at(pass.cluster.spec, schema::kSpec.workloadHardening.appArmorEnabled);
   for (const auto& [ordinal, pod] : seen.pods) {
     const bool refused = pod.failed && pod.waiting_reason == "AppArmor";
     const bool not_made = pod.waiting_reason == "CreateContainerError" &&
@@ -305,7 +305,7 @@ bool edit_may_mend(Pass& pass) {
 
 status::Ingress ingress_facts(const Pass& pass) {
   const api::Cluster& cluster = pass.cluster;
-  if (!kube::flag_at(cluster.spec, {"ingress", "enabled"})) {
+  if (!flag_at(cluster.spec, schema::kSpec.ingress.enabled)) {
     return status::Ingress::Unwanted;
   }
   const auto* found = pass.services.store.find(
@@ -314,7 +314,7 @@ status::Ingress ingress_facts(const Pass& pass) {
     return status::Ingress::Awaited;
   }
   const bool is_ready =
-      kube::text_at(cluster.spec, {"ingress", "readinessMode"}) == "Created" ||
+      text_at(cluster.spec, schema::kSpec.ingress.readinessMode) == "Created" ||
       !kube::array_at(kube::Store::parse(*found), {"status", "loadBalancer", "ingress"}).empty();
   return is_ready ? status::Ingress::Ready : status::Ingress::Awaited;
 }

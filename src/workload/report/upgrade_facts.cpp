@@ -103,7 +103,7 @@ status::Upgrade upgrade_facts(const api::Cluster& cluster,
     note_lock(*lock, upgrade);
     why = fmt::format("{} has reserved the cluster; condition OperationLockBlocked says more.",
                       lock->holder);
-  } else if (restarting && kube::text_at(cluster.spec, {"upgrade", "strategy"}) == "BlueGreen") {
+  } else if (restarting && text_at(cluster.spec, schema::kSpec.upgrade.strategy) == "BlueGreen") {
     why = "servers are restarting for a changed template; it begins after the last one.";
   } else {
     upgrade.begins = true;

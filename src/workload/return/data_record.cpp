@@ -125,7 +125,7 @@ void record_release(DataRecord& record, const api::Cluster& cluster, api::Releas
 kube::Object recorded_unseal(const api::Cluster& cluster,
                              const status::WorkloadStatus& workload,
                              const std::optional<DataRecord>& before) {
-  kube::Object unseal = kube::object_at(cluster.spec, {"unseal"});
+  kube::Object unseal = object_at(cluster.spec, schema::kSpec.unseal);
   if (workload.seal_change) {
     unseal = workload.seal_change->after;
   } else if (cluster.deleting && before) {

@@ -40,10 +40,10 @@ api::Release release_of_data(const Remains& remains, api::Release wanted) {
 /// Requests in spec were meant for a moment that has passed. One that counted again could promote
 /// servers, or take an upgrade back, without anybody asking.
 api::HandledRequests requests_in_spec(const api::Cluster& cluster) {
-  const auto& requests = kube::object_at(cluster.spec, {"upgrade", "requests"});
-  return {std::string(kube::text_at(requests, {"retry"})),
-          std::string(kube::text_at(requests, {"promote"})),
-          std::string(kube::text_at(requests, {"rollback"})),
+  const auto& requests = object_at(cluster.spec, schema::kSpec.upgrade.requests);
+  return {std::string(text_at(requests, schema::kUpgradeRequests.retry)),
+          std::string(text_at(requests, schema::kUpgradeRequests.promote)),
+          std::string(text_at(requests, schema::kUpgradeRequests.rollback)),
           std::string(cluster.annotation(api::kForceRollbackAnnotation))};
 }
 

@@ -95,7 +95,7 @@ async::Task<bool> read_accepted_remains(Pass& pass, Remains& remains) {
   }
   remains.fast_raft_timings =
       accepted->config.find("autopilot_update_interval") != std::string::npos;
-  const kube::Object unseal = kube::object_at(resources::accepted_spec(*map), {"unseal"});
+  const kube::Object unseal = object_at(resources::accepted_spec(*map), schema::kSpec.unseal);
   remains.unseal = unseal.empty() ? kube::Object{{"type", "static"}} : unseal;
   co_return true;
 }
@@ -113,7 +113,7 @@ std::vector<std::string> expected_claims(const Pass& pass,
   std::vector<api::Colour> colours;
   if (record) {
     api::Cluster recorded = as_recorded(pass.cluster, *record);
-    recorded.spec["replicas"] =
+    put_at(recorded.spec, schema::kSpec.replicas) =
         kube::number_at(record->status, {"workload", "replicas"}, pass.cluster.replicas());
     colours = api::rendered_colours(recorded);
   } else {

@@ -56,7 +56,7 @@ StaleCaches list_servers(const Pass& pass) {
   };
   add(seen, !moves_in);
   add(seen.green, green_votes);
-  if (kube::at(pass.cluster.spec, {"readReplicas"}).is_object()) {
+  if (at(pass.cluster.spec, schema::kSpec.readReplicas).is_object()) {
     add(servers::read_replica_set(pass.services.store, pass.cluster), false);
   }
   return found;

@@ -86,7 +86,7 @@ std::optional<Sensitive<std::string>> parse_seal_key(const Sensitive<std::string
 async::Task<std::optional<Sensitive<std::string>>> key_to_take(Pass& pass) {
   constexpr std::string_view kField = "spec.unseal.credentialsSecretRef";
   const std::string name(
-      kube::text_at(pass.cluster.spec, {"unseal", "credentialsSecretRef", "name"}));
+      text_at(pass.cluster.spec, schema::kSpec.unseal.credentialsSecretRef.name));
   if (name.empty()) {
     auto random = random_seal_key();
     co_return random.empty() ? std::nullopt : std::optional(std::move(random));
@@ -108,7 +108,7 @@ async::Task<std::optional<Sensitive<std::string>>> key_to_take(Pass& pass) {
 
 async::Task<bool> has_named_previous(Pass& pass) {
   const std::string name(
-      kube::text_at(pass.cluster.spec, {"unseal", "static", "previousKeySecretRef", "name"}));
+      text_at(pass.cluster.spec, schema::kSpec.unseal.static_.previousKeySecretRef.name));
   if (name.empty() || (pass.memory.seen_previous == name && !pass.reads_secrets)) {
     co_return true;
   }

@@ -27,7 +27,7 @@ async::Task<std::optional<std::string>> attempt_of(Pass& pass, std::string pod_u
 }
 
 void tell(Pass& pass) {
-  const auto secret = kube::text_at(pass.cluster.spec, {"unseal", "credentialsSecretRef", "name"});
+  const auto secret = text_at(pass.cluster.spec, schema::kSpec.unseal.credentialsSecretRef.name);
   pass.problem("InitializationFailed",
                fmt::format("The seal took no keys when the server was initialized: {} Correct "
                            "spec.unseal{}, and the operator tries again. If the mistake was "

@@ -45,7 +45,7 @@ std::map<std::string, std::string_view> startup_secrets_of(const api::Cluster& c
     secrets[acme->ca_secret] = "They check the ACME directory against the old CA.";
   }
   const auto previous =
-      kube::text_at(cluster.spec, {"unseal", "static", "previousKeySecretRef", "name"});
+      text_at(cluster.spec, schema::kSpec.unseal.static_.previousKeySecretRef.name);
   secrets[std::string(previous)] = "They cannot restore a snapshot that needs the new key in it.";
   secrets[api::seal_secret_name(cluster)] =
       "They use the seal with the old credentials: keep those valid until then, or backups fail.";

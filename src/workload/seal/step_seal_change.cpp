@@ -44,7 +44,7 @@ async::Task<bool> read_unseal_before(Pass& pass) {
     pass.failed(map.error(), "The seal that the servers have could not be read");
     co_return false;
   }
-  pass.memory.unseal_before = kube::object_at(resources::accepted_spec(*map), {"unseal"});
+  pass.memory.unseal_before = object_at(resources::accepted_spec(*map), schema::kSpec.unseal);
   co_return true;
 }
 
@@ -88,7 +88,7 @@ async::Task<void> begin_change(Pass& pass) {
   if (can_open != true) {
     co_return;
   }
-  const kube::Object& after = kube::object_at(wanted.spec, {"unseal"});
+  const kube::Object& after = object_at(wanted.spec, schema::kSpec.unseal);
   pass.workload.seal_change =
       api::SealChange{true, before, api::without_credentials(after), now.keys};
   const bool persisted = co_await persist(pass);
@@ -158,7 +158,7 @@ async::Task<bool> reverse_change(Pass& pass, bool both_seals) {
 /// The move goes on towards what spec names now.
 async::Task<bool> correct_change(Pass& pass) {
   pass.workload.seal_change->after =
-      api::without_credentials(kube::object_at(pass.cluster.spec, {"unseal"}));
+      api::without_credentials(object_at(pass.cluster.spec, schema::kSpec.unseal));
   co_return co_await persist_change(pass);
 }
 
@@ -233,7 +233,7 @@ async::Task<bool> learn_key_location(Pass& pass) {
     co_return true;
   }
   const kube::Object spec = resources::accepted_spec(*map);
-  const api::Cluster running = api::with_seal(pass.cluster, kube::object_at(spec, {"unseal"}));
+  const api::Cluster running = api::with_seal(pass.cluster, object_at(spec, schema::kSpec.unseal));
   if (api::seal_name(running) != seal_of_data(pass.cluster, pass.workload)) {
     co_return true;
   }

@@ -12,11 +12,11 @@ namespace {
 using StorageDecisionKind = StorageDecision::Kind;
 
 std::string wanted_class(const api::Cluster& cluster) {
-  return std::string(kube::text_at(cluster.spec, {"storage", "storageClassName"}));
+  return std::string(text_at(cluster.spec, schema::kSpec.storage.storageClassName));
 }
 
 std::string wanted_size(const api::Cluster& cluster) {
-  return std::string(kube::text_at(cluster.spec, {"storage", "size"}));
+  return std::string(text_at(cluster.spec, schema::kSpec.storage.size));
 }
 
 StorageDecision report(std::string reason, std::string message) {

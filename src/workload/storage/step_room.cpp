@@ -24,12 +24,14 @@ constexpr std::chrono::seconds kBetweenHandOvers{12};
 constexpr async::Duration kLongestPause = std::chrono::minutes{5};
 
 bool logs_on_data_volume(const api::Cluster& cluster) {
-  const auto& devices = kube::array_at(cluster.spec, {"audit"});
+  const auto& devices = array_at(cluster.spec, schema::kSpec.audit);
   return std::any_of(devices.begin(), devices.end(), [](const kube::json::value& device) {
     const auto* object = device.if_object();
     return object != nullptr &&
-           (kube::text_at(*object, {"fileOptions", "filePath"}).starts_with(kDataDirectory) ||
-            kube::text_at(*object, {"options", "file_path"}).starts_with(kDataDirectory));
+           (text_at(*object, schema::kAuditDevice.fileOptions.filePath)
+                .starts_with(kDataDirectory) ||
+            kube::text_at(object_at(*object, schema::kAuditDevice.options), {"file_path"})
+                .starts_with(kDataDirectory));
   });
 }
 
@@ -156,7 +158,7 @@ async::Task<void> step_room(Pass& pass) {
   const bool trouble = !room_troubles(before, {}).empty() || (leader && !leader->ready);
   const bool on_volume = logs_on_data_volume(pass.cluster);
   const bool due = now >= pass.memory.next_room_look && (trouble || on_volume);
-  const bool audited = !kube::array_at(pass.cluster.spec, {"audit"}).empty();
+  const bool audited = !array_at(pass.cluster.spec, schema::kSpec.audit).empty();
   if (leader && (due || (pass.full && audited))) {
     pass.memory.next_room_look = now + (trouble ? kDuringTrouble : kBetweenLooks);
     co_await ask_leader(pass, *leader);

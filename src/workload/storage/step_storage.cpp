@@ -192,7 +192,7 @@ async::Task<void> step_storage(Pass& pass) {
   ServerSet set = std::move(static_cast<ServerSet&>(voters));
   co_await keep_volumes(pass, std::move(set), std::move(asking), "spec.storage");
   if (api::read_replicas(pass.cluster) > 0) {
-    const bool own = !kube::object_at(pass.cluster.spec, {"readReplicas", "storage"}).empty();
+    const bool own = !object_at(pass.cluster.spec, schema::kSpec.readReplicas.storage).empty();
     std::string field = own ? "spec.readReplicas.storage" : "spec.storage";
     co_await keep_volumes(pass,
                           servers::read_replica_set(pass.services.store, pass.cluster),
