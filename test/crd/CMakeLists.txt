@@ -5,8 +5,9 @@ add_test(NAME crd_rules_test COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE
 set_tests_properties(crd_rules_test PROPERTIES LABELS "unit;gate" TIMEOUT 60)
 add_test(NAME crd_generated_test COMMAND ${CMAKE_SOURCE_DIR}/dev/schema --check)
 add_test(NAME crd_generator_test COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/generator_test.py)
+add_test(NAME crd_field_reads_test COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/field_reads_test.py)
 add_test(NAME crd_misspelt_test COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/misspelt_test.py ${CMAKE_CXX_COMPILER})
-set_tests_properties(crd_generated_test crd_generator_test crd_misspelt_test
+set_tests_properties(crd_generated_test crd_generator_test crd_field_reads_test crd_misspelt_test
                      PROPERTIES LABELS "unit;gate" TIMEOUT 120)
 add_test(NAME crd_packed_test COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/packed_test.py $<TARGET_FILE:baokeeper>)
 set_tests_properties(crd_packed_test PROPERTIES LABELS unit TIMEOUT 60)
