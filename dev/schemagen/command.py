@@ -1,10 +1,12 @@
-"""Generates everything that follows from config/schema:
+"""Generates everything that follows from config/schema and config/reasons:
 
   config/crd/, helm/baokeeper-crds/crds/    the CustomResourceDefinitions
   include/baokeeper/api/schema/paths.hpp    path constants for C++
   src/api/schema/paths.cpp, types.cpp       their values, and the field types
   test/crd/paths.txt                        the list of all fields, for tests
   docs/reference/api.md                     the API reference
+  reason_names.inc, reason_rows.inc         the reasons that C++ knows, in module base
+  docs/reference/reasons.md                 the reference of reasons
 
 A file that is up to date is not touched. config/schema/README.md says how to add a field.
 """
@@ -14,7 +16,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from dev.schemagen import api_reference, cpp, crd, source
+from dev.schemagen import api_reference, cpp, crd, reasons, source
 
 ROOT = Path(__file__).resolve().parents[2]
 PATH_LIST = "test/crd/paths.txt"
@@ -25,6 +27,7 @@ def outputs(root: Path) -> dict[str, str]:
     crds = source.load(root / "config/schema")
     structs = cpp.Structs(crds.values())
     return {f"config/crd/{name}": crd.definition(definition) for name, definition in crds.items()} | {
+        **reasons.files(root),
         PATH_LIST: crd.path_list(crds.values()),
         "include/baokeeper/api/schema/paths.hpp": cpp.paths_header(structs),
         "src/api/schema/paths.cpp": cpp.paths_source(structs),

@@ -18,13 +18,13 @@ def row(name: str, entry: dict[str, Any]) -> str:
     return f"/* {name} */ {{{', '.join(members)}}},\n"
 
 
-def files(root: Path) -> dict[Path, str]:
+def files(root: Path) -> dict[str, str]:
     """Both tables begin with the empty reason."""
     table: dict[str, dict[str, Any]] = {}
     for path in sorted((root / "config/reasons").glob("*.yaml")):
         table |= yaml.safe_load(path.read_text(encoding="utf-8"))["reasons"]
     names = sorted(table)
     return {
-        root / "include/baokeeper/base/reason_names.inc": PREAMBLE + "".join(f'"{name}",\n' for name in ["", *names]),
-        root / "src/base/reason_rows.inc": PREAMBLE + "{},\n" + "".join(row(name, table[name]) for name in names),
+        "include/baokeeper/base/reason_names.inc": PREAMBLE + "".join(f'"{name}",\n' for name in ["", *names]),
+        "src/base/reason_rows.inc": PREAMBLE + "{},\n" + "".join(row(name, table[name]) for name in names),
     }
