@@ -99,7 +99,7 @@ reasons:
     means: The upgrade or move is being rolled back.
   RollbackRequested:
     under: [Upgrading=False]
-    means: You rolled the upgrade back, and Blue serves.
+    means: You rolled the upgrade back, and Blue serves. The target is not tried again unless you ask.
     do: Set another target, or a new `requests.retry`.
   RollbackRefused:
     under: [Event]

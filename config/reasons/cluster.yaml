@@ -52,7 +52,7 @@ reasons:
     means: The cluster is being deleted; the message says what that waits for.
   Running:
     under: [Event]
-    means: &Running The cluster entered this phase.
+    means: &Running The cluster entered this `status.phase`.
   Recovering:
     under: [Event]
     means: *Running
@@ -102,7 +102,7 @@ reasons:
   OperationLockBlocked:
     under: [OpenBaoRestore, Event, status.backup, status.upgrade, status.blueGreen]
     means: Another operation holds the lock; the message says which, and since when.
-    do: Wait.
+    do: Nothing. The operation begins when the other has finished.
   HeldByBackup:
     under: [OperationLockBlocked=True]
     means: &HeldByBackup An upgrade waits for that operation.

@@ -22,7 +22,7 @@ reasons:
   RootTokenInvalid:
     under: [Degraded=True]
     means: The server does not know the token in the Secret.
-    do: As for RootTokenLost.
+    do: Put the right token there, or start over as for RootTokenLost.
   RootTokenSecretExists:
     under: [Degraded=True]
     means: The server is empty, and Secret `NAME-root-token` belongs to another cluster.

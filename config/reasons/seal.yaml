@@ -16,7 +16,7 @@ reasons:
   ServerSealed:
     under: [Degraded=True, Event]
     means: >-
-      A server cannot open its data: the key is wrong, the KMS refuses (which it retries), or somebody sealed it. Its log says which.
+      A server cannot open its data: the key is wrong, the KMS refuses (which it retries), or somebody sealed it. `kubectl logs POD -c openbao` says which.
     do: >-
       Put the right key into the immutable Secret `NAME-unseal-key` with `kubectl replace --force`. Then delete all sealed pods of a
       node together: the node caches the wrong key while one remains.
@@ -37,7 +37,7 @@ reasons:
     do: Use `credentialsSecretRef`.
   UnsealKeyMissing:
     under: [Degraded=True, Ready=False, Stalled=True, Event]
-    means: Secrets `NAME-unseal-key` and `NAME-unseal-key-copy` are gone. No server can start again.
+    means: Secrets `NAME-unseal-key` and `NAME-unseal-key-copy` are gone. Running servers continue, but none can start again.
     do: "**Restart nothing.** Restore the key from your backup or [a running pod](../conditions.md#the-seal-key-from-a-running-pod)."
   UnsealKeyChanged:
     under: [Degraded=True, Ready=False, Stalled=True, Event]
