@@ -47,7 +47,8 @@ reasons:
     means: The StatefulSet controller has not seen the newest template.
   VolumesDeleted:
     under: [wait]
-    means: A PVC is being deleted.
+    means: The PVC of every server was deleted, so a restart would lose the data.
+    do: Take a backup before any pod ends.
   TemplateFails:
     under: [wait]
     means: A server fails with the changed template.
