@@ -69,9 +69,14 @@ def paths_in(value, path=""):
             yield from paths_in(child, path + "[]")
 
 
+def by_suite_and_name(file):
+    """The folder of a feature does not count, so the page stays the same when a test moves to another one."""
+    return file.relative_to(ROOT).parts[:3], file.name
+
+
 def specs_of_manifests(folder):
     """(kind, spec, name of the file) of every manifest there."""
-    for file in sorted((ROOT / folder).rglob("*.yaml")):
+    for file in sorted((ROOT / folder).rglob("*.yaml"), key=by_suite_and_name):
         for document in yaml.load_all(file.read_text(), LOADER):
             if isinstance(document, dict) and isinstance(document.get("spec"), dict):
                 yield document.get("kind", "OpenBaoCluster"), document["spec"], file.stem
@@ -80,7 +85,7 @@ def specs_of_manifests(folder):
 def specs_of_stories():
     """The same of the commands in which a person writes a spec."""
     decoder = json.JSONDecoder()
-    for file in sorted((ROOT / "test/scenario").glob("*/**/*.txt")):
+    for file in sorted((ROOT / "test/scenario").glob("*/**/*.txt"), key=by_suite_and_name):
         for line in file.read_text().splitlines():
             found = re.match(r"(?!#)\S+ .*?(\{\"spec\": )", line)
             if found:
