@@ -26,6 +26,9 @@ foreach(module api resources)
   target_link_libraries(${module}_test PRIVATE baokeeper_resources yaml-cpp)
 endforeach()
 
+# The member table of status.workload is tested with the others.
+target_sources(api_test PRIVATE ${CMAKE_SOURCE_DIR}/src/status/workload_status.cpp)
+
 file(GLOB_RECURSE models CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/operations/*_model_test.cpp)
 baokeeper_test(operations_model_test SLOW TIMEOUT 900 LIBS baokeeper_operations SOURCES ${models}
   unit/operations/restore/restore_world.cpp unit/operations/restore/restore_world_job.cpp

@@ -1,8 +1,9 @@
-// How members of a spec or status are read and written: a member of the wrong type reads as absent,
-// an empty one is left out, and times have whole seconds, as Kubernetes writes them.
+// Small helpers for reading a spec and for the member tables of a status.
 #pragma once
 
+#include "baokeeper/api/conditions.hpp"
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/status_tables.hpp"
 #include "baokeeper/base/text.hpp"
 
 #include <optional>
@@ -33,16 +34,11 @@ std::string_view name_of(const Table& table, Value wanted) {
   return {};
 }
 
-std::string text(const Object& object, std::string_view member);
 std::string text(const Object& object, const schema::Text& field);
-std::optional<WallTime> time(const Object& object, std::string_view member);
 /// A number of at least 0; 0 for anything else.
-std::int64_t count(const Object& object, std::string_view member);
 std::int64_t count(const Object& object, const schema::Integer& field);
-int small_count(const Object& object, std::string_view member);
 
-void put(Object& object, std::string_view member, std::string_view value);
-void put(Object& object, std::string_view member, std::optional<WallTime> value);
-void put(Object& object, std::string_view member, std::int64_t value);
+/// The row for a list of conditions, which is read sorted and with one entry of each type.
+void add_conditions(MemberTable& table, const schema::List& key, std::vector<Condition>& list);
 
 }  // namespace baokeeper::api

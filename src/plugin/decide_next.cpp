@@ -1,4 +1,5 @@
 // The last line of a status page: what the person who reads it should do now.
+#include "cluster_status.hpp"
 #include "output/text.hpp"
 #include "view.hpp"
 
@@ -7,10 +8,6 @@
 
 namespace baokeeper::plugin {
 namespace {
-
-using kube::at;
-using kube::number_at;
-using kube::text_at;
 
 /// Of the conditions, the one whose message says what to do about a cluster that does not serve.
 const Warning* gravest(const View& view) {
@@ -24,12 +21,12 @@ const Warning* gravest(const View& view) {
 }
 
 std::string about_backups(const Object& cluster, const View& view, const std::string& flags) {
-  const auto failures = number_at(cluster, {"status", "backup", "consecutiveFailures"});
-  if (failures > 0) {
+  const api::BackupStatus backup = read_status(cluster).backup;
+  if (backup.consecutive_failures > 0) {
     return "put right why the last backup failed, then: " +
            command_for("backup", view.name, flags) + " --wait";
   }
-  if (at(cluster, {"status", "backup", "blocked"}).is_object()) {
+  if (backup.blocked) {
     return "a backup is due and cannot begin; the line \"backup\" says why.";
   }
   if (!at(cluster, schema::kOpenBaoCluster.spec.backup).is_object() &&
@@ -46,7 +43,7 @@ std::string next_step(const Object& cluster, const View& view, const std::string
   switch (view.state) {
     case State::Deleting:
       return "nothing to do: the cluster is being deleted. " +
-             std::string(text_at(condition_of(cluster, "Available"), {"message"}));
+             condition_of(cluster, "Available").message;
     case State::Paused:
       return "when you are done with your own work: " + command_for("resume", view.name, flags);
     case State::Unknown:

@@ -1,4 +1,5 @@
 // What goes on with a cluster, from its status.
+#include "cluster_status.hpp"
 #include "output/text.hpp"
 #include "view.hpp"
 
@@ -11,10 +12,7 @@
 namespace baokeeper::plugin {
 namespace {
 
-using kube::at;
-using kube::flag_at;
 using kube::number_at;
-using kube::object_at;
 using kube::text_at;
 
 std::string text(std::string_view words) { return harmless(words); }
@@ -24,40 +22,39 @@ std::string retry_words(std::string_view name, const std::string& flags) {
   return "put right why it stopped, then: " + command_for("upgrade retry", name, flags);
 }
 
-void set_failure(Operation& operation, const Object& status) {
+void set_failure(Operation& operation, const api::UpgradeFailure& failure) {
   operation.stopped = true;
-  operation.reason = Reason::from_text(text(text_at(status, {"failure", "reason"})));
-  operation.problem = text(text_at(status, {"failure", "message"}));
-  operation.since = text(text_at(status, {"failure", "at"}));
+  operation.reason = Reason::from_text(text(failure.reason));
+  operation.problem = text(failure.message);
+  operation.since = time_text(failure.at);
 }
 
-std::string done_of(const Object& upgrade) {
-  const auto done = kube::array_at(upgrade, {"completedPods"}).size();
-  const auto all = number_at(upgrade, {"replicas"});
+std::string done_of(const api::UpgradeStatus& upgrade) {
+  const auto done = upgrade.completed_pods.size();
+  const auto all = upgrade.replicas;
   return all == 0 ? "" : std::to_string(done) + " of " + counted(all, "server") + " done";
 }
 
-Operation rolling(const Object& cluster, std::string_view name, const std::string& flags) {
-  const Object& upgrade = object_at(cluster, {"status", "upgrade"});
-  const auto from = text(text_at(upgrade, {"fromVersion"}));
-  const auto target = text(text_at(upgrade, {"targetVersion"}));
+Operation rolling(const ClusterStatus& cluster, std::string_view name, const std::string& flags) {
+  const api::UpgradeStatus& upgrade = *cluster.upgrade;
+  const auto from = text(upgrade.from_version);
+  const auto target = text(upgrade.target_version);
   Operation made{.kind = "upgrade", .what = from + " to " + target};
-  const auto phase = text_at(upgrade, {"phase"});
-  made.step = text(phase);
-  if (phase == "Pods") {
-    const auto pod = text_at(upgrade, {"currentPod"});
+  made.step = text(cluster.upgrade_phase);
+  if (upgrade.phase == api::UpgradePhase::Pods) {
+    const std::string& pod = upgrade.current_pod;
     made.step += ", " + done_of(upgrade) + (pod.empty() ? "" : ", now " + text(pod));
   }
-  made.waits_for = text(text_at(upgrade, {"waitingFor"}));
-  made.since = text(text_at(upgrade, {made.waits_for.empty() ? "phaseStartedAt" : "waitingSince"}));
-  const bool closed = text_at(upgrade, {"wayBack"}) == "Closed";
+  made.waits_for = text(upgrade.waiting_for);
+  made.since = time_text(made.waits_for.empty() ? upgrade.phase_started_at : upgrade.waiting_since);
+  const bool closed = upgrade.way_back == api::WayBack::Closed;
   const std::string back = command_for("upgrade rollback", name, flags);
   made.way_back = closed ? "Closed" : "Open";
   made.how_back = closed ? "no way back: a server of " + target +
                                " has led, so only a restore brings " + from + " back"
                          : "way back: " + back;
-  if (at(upgrade, {"failure"}).is_object()) {
-    set_failure(made, upgrade);
+  if (upgrade.failure) {
+    set_failure(made, *upgrade.failure);
     if (made.reason == "RevertRefused") {
       made.next = "there is no way back any more. Go on to " + target + ": " +
                   command_for("upgrade", name, " " + target + flags);
@@ -71,47 +68,49 @@ Operation rolling(const Object& cluster, std::string_view name, const std::strin
   return made;
 }
 
-Operation blue_green(const Object& cluster, std::string_view name, const std::string& flags) {
-  const Object& status = object_at(cluster, {"status", "blueGreen"});
-  Operation made{.kind = "upgrade",
-                 .what = text(text_at(status, {"blueVersion"})) + " to " +
-                         text(text_at(status, {"greenVersion"})) + " (blue-green)"};
-  made.step = text(text_at(status, {"phase"}));
-  made.waits_for = text(text_at(status, {"waitingFor"}));
-  made.since = text(text_at(status, {made.waits_for.empty() ? "startTime" : "waitingSince"}));
+Operation blue_green(const ClusterStatus& cluster,
+                     std::string_view name,
+                     const std::string& flags) {
+  const api::BlueGreenStatus& status = cluster.blue_green;
+  Operation made{
+      .kind = "upgrade",
+      .what = text(status.blue.version) + " to " + text(status.green.version) + " (blue-green)"};
+  made.step = text(cluster.blue_green_phase);
+  made.waits_for = text(status.waiting_for);
+  made.since = time_text(made.waits_for.empty() ? status.phase_started_at : status.waiting_since);
   const bool back = made.step == "RollingBack" || made.step == "RollbackCleanup";
-  const bool open = text_at(status, {"wayBack"}) != "Closed";
+  const bool open = status.way_back != api::WayBack::Closed;
   const std::string rollback = command_for("upgrade rollback", name, flags);
   if (!back) {
     made.way_back = open ? "Open" : "Closed";
     made.how_back = open ? "way back: " + rollback
                          : "no way back: servers of the new version have led, so it can only go on";
   }
-  if (text_at(status, {"waitingReason"}) == "AwaitingPromotion") {
+  if (status.waiting_reason == "AwaitingPromotion") {
     made.stopped = true;
     made.reason = "AwaitingPromotion";
     made.problem = "The new servers are caught up and wait for your word.";
     made.next = "let them take over: " + command_for("upgrade promote", name, flags) +
                 "\nor remove them: " + rollback;
-  } else if (at(status, {"failure"}).is_object()) {
-    set_failure(made, status);
+  } else if (status.failure) {
+    set_failure(made, *status.failure);
     made.next = retry_words(name, flags) + (open && !back ? "\nor go back: " + rollback : "");
   }
   return made;
 }
 
 /// From servers elsewhere, which spec.moveFrom names.
-Operation moving_in(const Object& cluster, std::string_view name, const std::string& flags) {
-  const Object& status = object_at(cluster, {"status", "moveIn"});
+Operation moving_in(const ClusterStatus& cluster, std::string_view name, const std::string& flags) {
+  const api::MoveInStatus& status = cluster.move_in;
   Operation made{.kind = "move", .what = "from servers elsewhere"};
-  made.step = text(text_at(status, {"phase"}));
-  made.waits_for = text(text_at(status, {"waitingFor"}));
-  made.since = text(text_at(status, {made.waits_for.empty() ? "startTime" : "waitingSince"}));
-  const bool open = text_at(status, {"wayBack"}) != "Closed";
+  made.step = text(cluster.move_in_phase);
+  made.waits_for = text(status.waiting_for);
+  made.since = time_text(made.waits_for.empty() ? status.phase_started_at : status.waiting_since);
+  const bool open = status.way_back != api::WayBack::Closed;
   const std::string rollback = command_for("upgrade rollback", name, flags);
   made.way_back = open ? "Open" : "Closed";
   made.how_back = open ? "way back: " + rollback : "no way back: old servers have left";
-  const auto reason = text_at(status, {"waitingReason"});
+  const auto reason = status.waiting_reason;
   const std::string promote = command_for("upgrade promote", name, flags);
   if (reason == "AwaitingPromotion" || reason == "AwaitingRelease") {
     const bool first = reason == "AwaitingPromotion";
@@ -121,8 +120,8 @@ Operation moving_in(const Object& cluster, std::string_view name, const std::str
                          : "The new servers lead. Let clients use them, then let the old ones go.";
     made.next = (first ? "let them take over: " : "let the old servers go: ") + promote +
                 "\nor go back: " + rollback;
-  } else if (at(status, {"failure"}).is_object()) {
-    set_failure(made, status);
+  } else if (status.failure) {
+    set_failure(made, *status.failure);
     made.next = "put right what the reason names; the move then goes on by itself" +
                 (open ? "\nor go back: " + rollback : std::string());
   }
@@ -130,49 +129,49 @@ Operation moving_in(const Object& cluster, std::string_view name, const std::str
 }
 
 /// An upgrade that was taken back is over; the target is still what spec asks for.
-Operation taken_back(const Object& cluster, std::string_view name, const std::string& flags) {
-  const Object& target = object_at(cluster, {"status", "blueGreen", "failedTarget"});
-  return {
-      .kind = "upgrade",
-      .what = "to " + text(text_at(target, {"version"})) + ", which was taken back",
-      .since = text(text_at(target, {"at"})),
-      .stopped = true,
-      .reason = Reason::from_text(text(text_at(target, {"reason"}))),
-      .problem = text(text_at(target, {"message"})),
-      .next = "try again: " + command_for("upgrade retry", name, flags) + "\nor stay: " +
-              command_for("upgrade",
-                          name,
-                          " " + text(text_at(cluster, {"status", "release", "version"})) + flags)};
+Operation taken_back(const ClusterStatus& cluster,
+                     std::string_view name,
+                     const std::string& flags) {
+  const api::FailedTarget& target = *cluster.blue_green.failed_target;
+  return {.kind = "upgrade",
+          .what = "to " + text(target.version) + ", which was taken back",
+          .since = time_text(target.at),
+          .stopped = true,
+          .reason = Reason::from_text(text(target.reason)),
+          .problem = text(target.message),
+          .next = "try again: " + command_for("upgrade retry", name, flags) + "\nor stay: " +
+                  command_for("upgrade", name, " " + text(cluster.release.version) + flags)};
 }
 
-Operation broken_glass(const Object& cluster, std::string_view name, const std::string& flags) {
-  const Object& glass = object_at(cluster, {"status", "breakGlass"});
+Operation broken_glass(const ClusterStatus& cluster,
+                       std::string_view name,
+                       const std::string& flags) {
+  const api::BreakGlass& glass = cluster.break_glass;
   return {.kind = "upgrade",
-          .since = text(text_at(glass, {"enteredAt"})),
+          .since = time_text(glass.entered_at),
           .stopped = true,
-          .reason = Reason::from_text(text(text_at(glass, {"reason"}))),
-          .problem = text(text_at(glass, {"message"})),
+          .reason = Reason::from_text(text(glass.reason)),
+          .problem = text(glass.message),
           .next = "follow the steps that this shows: " + command_for("upgrade ack", name, flags)};
 }
 
-Operation backup(const Object& cluster) {
-  const Object& active = object_at(cluster, {"status", "backup", "active"});
+Operation backup(const api::ActiveBackup& active) {
   return {.kind = "backup",
-          .what = text(text_at(active, {"type"})),
-          .step = "Job " + text(text_at(active, {"job"})),
-          .since = text(text_at(active, {"startedAt"}))};
+          .what = text(active.type),
+          .step = "Job " + text(active.job),
+          .since = time_text(active.started_at)};
 }
 
 /// Operations that status tells of by a condition alone.
-Operation from_condition(const Object& condition, std::string kind) {
+Operation from_condition(const api::Condition& condition, std::string kind) {
   return {.kind = std::move(kind),
-          .waits_for = text(text_at(condition, {"message"})),
-          .since = text(text_at(condition, {"lastTransitionTime"}))};
+          .waits_for = text(condition.message),
+          .since = text(condition.last_transition_time)};
 }
 
 /// Work during which every server may be ready. If it is in trouble, the warning says more.
 bool carries_out_edit(const Object& cluster) {
-  const auto reason = text_at(condition_of(cluster, "Reconciling"), {"reason"});
+  const auto reason = condition_of(cluster, "Reconciling").reason;
   return (reason == "SpecChanged" || reason == "ServersLeaving" || reason == "ChangingSeal") &&
          !holds(cluster, "Degraded");
 }
@@ -181,36 +180,32 @@ bool carries_out_edit(const Object& cluster) {
 
 std::vector<Operation> operations_of(const Object& cluster, const std::string& flags) {
   const auto name = text_at(cluster, {"metadata", "name"});
-  const Object& status = object_at(cluster, {"status"});
+  const ClusterStatus status = read_status(cluster);
   std::vector<Operation> found;
-  const auto colours = text_at(status, {"blueGreen", "phase"});
-  const bool glass = flag_at(status, {"breakGlass", "active"});
-  const auto move = text_at(status, {"moveIn", "phase"});
-  if (!move.empty() && move != "Idle") {
-    found.push_back(moving_in(cluster, name, flags));
-  } else if (glass) {
-    found.push_back(broken_glass(cluster, name, flags));
-  } else if (!colours.empty() && colours != "Idle") {
-    found.push_back(blue_green(cluster, name, flags));
-  } else if (at(status, {"upgrade"}).is_object() &&
-             text_at(status, {"upgrade", "phase"}) != "Done") {
-    found.push_back(rolling(cluster, name, flags));
-  } else if (at(status, {"blueGreen", "failedTarget"}).is_object()) {
-    found.push_back(taken_back(cluster, name, flags));
+  if (is_active(status.move_in)) {
+    found.push_back(moving_in(status, name, flags));
+  } else if (status.break_glass.active) {
+    found.push_back(broken_glass(status, name, flags));
+  } else if (status.in_blue_green()) {
+    found.push_back(blue_green(status, name, flags));
+  } else if (status.upgrade && status.upgrade->phase != api::UpgradePhase::Done) {
+    found.push_back(rolling(status, name, flags));
+  } else if (status.blue_green.failed_target) {
+    found.push_back(taken_back(status, name, flags));
   }
-  const Object& upgrading = condition_of(cluster, "Upgrading");
-  if (found.empty() && text_at(upgrading, {"reason"}) == "UpgradePending") {
+  const api::Condition upgrading = condition_of(cluster, "Upgrading");
+  if (found.empty() && upgrading.reason == "UpgradePending") {
     found.push_back(from_condition(upgrading, "upgrade"));
   }
-  if (at(status, {"backup", "active"}).is_object()) {
-    found.push_back(backup(cluster));
+  if (status.backup.active) {
+    found.push_back(backup(*status.backup.active));
   }
   if (holds(cluster, "Restoring")) {
-    const Object& restoring = condition_of(cluster, "Restoring");
+    const api::Condition restoring = condition_of(cluster, "Restoring");
     auto made = from_condition(restoring, "restore");
-    if (text_at(restoring, {"reason"}) != "InProgress") {
+    if (restoring.reason != "InProgress") {
       made.stopped = true;
-      made.reason = Reason::from_text(text(text_at(restoring, {"reason"})));
+      made.reason = Reason::from_text(text(restoring.reason));
       made.problem = std::exchange(made.waits_for, {});
       made.next = "decide with the command above; " +
                   manual_page("docs/recovery/restore-unknown.md") + " explains the choices.";
@@ -220,9 +215,9 @@ std::vector<Operation> operations_of(const Object& cluster, const std::string& f
   if (holds(cluster, "Restarting")) {
     found.push_back(from_condition(condition_of(cluster, "Restarting"), "restart"));
   }
-  const bool seen =
-      number_at(status, {"observedGeneration"}) >= number_at(cluster, {"metadata", "generation"});
-  const bool is_new = number_at(status, {"observedGeneration"}) <= 0;
+  const auto observed = number_at(cluster, schema::kOpenBaoCluster.status.observedGeneration);
+  const bool seen = observed >= number_at(cluster, {"metadata", "generation"});
+  const bool is_new = observed <= 0;
   if (!seen && found.empty() && !is_new) {
     found.push_back(
         {.kind = "change", .waits_for = "The operator has not taken up the last edit yet."});

@@ -1,5 +1,6 @@
 #include "servers.hpp"
 
+#include "cluster_status.hpp"
 #include "output/text.hpp"
 
 #include "baokeeper/api/labels.hpp"
@@ -13,7 +14,6 @@ using kube::array_at;
 using kube::flag_at;
 using kube::label_of;
 using kube::number_at;
-using kube::object_at;
 using kube::text_at;
 
 const Object& server_container(const Object& pod) {
@@ -42,7 +42,7 @@ std::string obstacle(const Object& pod) {
       return std::string(reason);
     }
   }
-  const auto scheduled = text_at(condition_of(pod, "PodScheduled"), {"reason"});
+  const auto scheduled = condition_of(pod, "PodScheduled").reason;
   return scheduled.empty() ? std::string(text_at(pod, {"status", "reason"}))
                            : std::string(scheduled);
 }
@@ -82,10 +82,9 @@ std::string role_of(const Object& cluster, const Object& pod, const Object* answ
   if (label_of(pod, api::kPoolLabel) == api::kReadPool) {
     return "read replica";
   }
-  const Object& colours = object_at(cluster, {"status", "blueGreen"});
-  const auto phase = text_at(colours, {"phase"});
-  if (!phase.empty() && phase != "Idle" &&
-      label_of(pod, api::kRevisionLabel) != text_at(colours, {"blueRevision"})) {
+  const ClusterStatus status = read_status(cluster);
+  if (status.in_blue_green() &&
+      label_of(pod, api::kRevisionLabel) != status.blue_green.blue_revision) {
     return "new";
   }
   return is_ready(pod) ? "standby" : "-";

@@ -10,8 +10,6 @@
 namespace baokeeper::plugin {
 namespace {
 
-using kube::array_at;
-using kube::number_at;
 using kube::text_at;
 
 /// Conditions that tell of trouble while they are True. Others are good news or tell what goes on.
@@ -23,11 +21,11 @@ constexpr std::string_view kTroubles[] = {"Degraded",
                                           "EtcdEncryptionWarning",
                                           "SecurityRisk"};
 
-Warning warning_of(const Object& condition) {
-  return {std::string(text_at(condition, {"type"})),
-          Reason::from_text(text_at(condition, {"reason"})),
-          harmless(text_at(condition, {"message"})),
-          std::string(text_at(condition, {"lastTransitionTime"}))};
+Warning warning_of(const api::Condition& condition) {
+  return {condition.type,
+          condition.reason,
+          harmless(condition.message),
+          condition.last_transition_time};
 }
 
 std::vector<Warning> warnings_of(const Object& cluster) {
@@ -45,8 +43,8 @@ std::vector<Warning> warnings_of(const Object& cluster) {
       add(warning_of(condition_of(cluster, type)));
     }
   }
-  const Object& tls = condition_of(cluster, "TLSReady");
-  if (text_at(tls, {"status"}) == "False" && text_at(tls, {"reason"}) != "ProfileNotSet") {
+  const api::Condition tls = condition_of(cluster, "TLSReady");
+  if (tls.status == api::ConditionStatus::False && tls.reason != "ProfileNotSet") {
     add(warning_of(tls));
   }
   return found;
@@ -59,11 +57,11 @@ State state_of(const Object& cluster, const View& view) {
   if (flag_at(cluster, schema::kOpenBaoCluster.spec.paused)) {
     return State::Paused;
   }
-  if (array_at(cluster, {"status", "conditions"}).empty()) {
+  if (array_at(cluster, schema::kOpenBaoCluster.status.conditions).empty()) {
     return State::Unknown;
   }
   const bool wrong = holds(cluster, "Degraded") || holds(cluster, "Stalled");
-  const bool begun = kube::flag_at(cluster, {"status", "initialized"});
+  const bool begun = flag_at(cluster, schema::kOpenBaoCluster.status.initialized);
   const bool serves = holds(cluster, "Available") || (begun && holds(cluster, "OpenBaoLeader"));
   if (!view.operations.empty() && view.operations.front().stopped) {
     return serves ? State::NeedsYou : State::Down;
@@ -78,7 +76,7 @@ State state_of(const Object& cluster, const View& view) {
 /// The operator writes the end of the certificate into the message of this condition, and nowhere
 /// else where a person may read it without a right to Secrets.
 std::string certificate_until(const Object& cluster) {
-  const auto message = text_at(condition_of(cluster, "TLSReady"), {"message"});
+  const auto message = condition_of(cluster, "TLSReady").message;
   constexpr std::size_t kLength = std::string_view("2027-01-16T03:00:00Z").size();
   for (std::size_t i = 0; i + kLength <= message.size(); ++i) {
     const auto word = message.substr(i, kLength);
@@ -93,18 +91,17 @@ std::string certificate_until(const Object& cluster) {
 
 std::string_view to_string(State state) { return enum_name(state); }
 
-const Object& condition_of(const Object& object, std::string_view type) {
-  static const Object kNone;
-  for (const auto& condition : array_at(object, {"status", "conditions"})) {
+api::Condition condition_of(const Object& object, std::string_view type) {
+  for (const auto& condition : kube::array_at(object, {"status", "conditions"})) {
     if (condition.is_object() && text_at(condition.get_object(), {"type"}) == type) {
-      return condition.get_object();
+      return api::parse_conditions(kube::json::array(1, condition)).at(0);
     }
   }
-  return kNone;
+  return {};
 }
 
 bool holds(const Object& object, std::string_view type) {
-  return text_at(condition_of(object, type), {"status"}) == "True";
+  return condition_of(object, type).status == api::ConditionStatus::True;
 }
 
 std::string command_for(std::string_view verb, std::string_view name, const std::string& flags) {
@@ -122,10 +119,10 @@ View view_of(const Object& cluster, const std::string& flags) {
   View view;
   view.name = text_at(cluster, {"metadata", "name"});
   view.where = text_at(cluster, {"metadata", "namespace"});
-  view.ready = number_at(cluster, {"status", "readyReplicas"});
+  view.ready = number_at(cluster, schema::kOpenBaoCluster.status.readyReplicas);
   view.replicas = number_at(cluster, schema::kOpenBaoCluster.spec.replicas, 3);
-  view.version = text_at(cluster, {"status", "currentVersion"});
-  view.leader = text_at(cluster, {"status", "activeLeader"});
+  view.version = text_at(cluster, schema::kOpenBaoCluster.status.currentVersion);
+  view.leader = text_at(cluster, schema::kOpenBaoCluster.status.activeLeader);
   view.operations = operations_of(cluster, flags);
   view.warnings = warnings_of(cluster);
   view.certificate_until = certificate_until(cluster);

@@ -2,6 +2,7 @@
 // what to do. Made from the object alone, so that a hundred clusters cost no more than one. Pure.
 #pragma once
 
+#include "baokeeper/api/conditions.hpp"
 #include "baokeeper/base/enum_names.hpp"
 #include "baokeeper/base/reason.hpp"
 #include "baokeeper/kube/object.hpp"
@@ -74,8 +75,8 @@ std::string ready_servers(const View& view);
 /// nothing to do.
 std::string next_step(const Object& cluster, const View& view, const std::string& flags = {});
 
-/// The condition of this type; an empty object where there is none.
-const Object& condition_of(const Object& object, std::string_view type);
+/// The condition of this type; an empty one where there is none.
+api::Condition condition_of(const Object& object, std::string_view type);
 /// Its status is "True".
 bool holds(const Object& object, std::string_view type);
 

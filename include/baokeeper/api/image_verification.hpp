@@ -41,7 +41,6 @@ struct VerifiedImage {
 
 /// status.workload.images.
 std::vector<VerifiedImage> verified_images(const Object& status);
-kube::json::array to_json(const std::vector<VerifiedImage>& images);
 
 /// What a pod is given for `image`: the digest that was verified, where there is one.
 std::string as_verified(const Cluster& cluster, std::string image);

@@ -3,6 +3,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_change.hpp"
+#include "baokeeper/api/status_tables.hpp"
 
 #include <algorithm>
 #include <iterator>
@@ -10,29 +11,29 @@
 namespace baokeeper::api {
 namespace {
 
-constexpr std::string_view kRotationStages[] = {
-    "NewKeyKnown", "NewKeyUsed", "NewKeyAlone", "OldSecretLeaves"};  // in the order of Stage
+constexpr std::pair<std::string_view, KeyRotation::Stage> kRotationStages[] = {
+    {"NewKeyKnown", KeyRotation::Stage::Known},
+    {"NewKeyUsed", KeyRotation::Stage::Used},
+    {"NewKeyAlone", KeyRotation::Stage::Alone},
+    {"OldSecretLeaves", KeyRotation::Stage::Over},
+};
+
 constexpr std::string_view kNameOfOld = "operator-generated-v1";
 
 }  // namespace
 
-std::optional<KeyRotation> key_rotation(const Object& status) {
-  const auto& written = kube::object_at(status, {"workload", "keyRotation"});
-  const auto found = std::find(
-      std::begin(kRotationStages), std::end(kRotationStages), kube::text_at(written, {"stage"}));
-  if (found == std::end(kRotationStages)) {
-    return std::nullopt;
-  }
-  return KeyRotation{static_cast<KeyRotation::Stage>(found - std::begin(kRotationStages)),
-                     std::string(kube::text_at(written, {"keyID"})),
-                     std::string(kube::text_at(written, {"fingerprint"}))};
+void describe(MemberTable& table, KeyRotation& rotation) {
+  const auto& key = schema::kWorkloadStatus.keyRotation;
+  table.require(table.add_named(key.stage, rotation.stage, kRotationStages));
+  table.add(key.keyID, rotation.key_id, Write::Always);
+  table.add(key.fingerprint, rotation.fingerprint, Write::Always);
 }
 
-Object to_json(const KeyRotation& rotation) {
-  return {{"stage", kRotationStages[static_cast<std::size_t>(rotation.stage)]},
-          {"keyID", rotation.key_id},
-          {"fingerprint", rotation.fingerprint}};
+std::optional<KeyRotation> key_rotation(const Object& status) {
+  return MemberTable::read_optional<KeyRotation>(at(status, schema::kStatus.workload.keyRotation));
 }
+
+Object to_json(const KeyRotation& rotation) { return MemberTable::write(rotation); }
 
 bool gets_other_seal(const Object& status) {
   return key_rotation(status).has_value() || seal_change(status).has_value();
@@ -52,7 +53,7 @@ std::optional<PreviousKey> previous_key(const Cluster& cluster) {
     return PreviousKey{std::string(secret),
                        std::string(text_at(seal, schema::kStaticSeal.previousKeyID))};
   }
-  const auto known = kube::text_at(cluster.status, {"workload", "previousKeyID"});
+  const auto known = text_at(cluster.status, schema::kStatus.workload.previousKeyID);
   return known.empty()
              ? std::nullopt
              : std::optional(PreviousKey{unseal_key_previous_name(cluster), std::string(known)});

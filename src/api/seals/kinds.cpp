@@ -80,7 +80,7 @@ bool lacks_seal_plugin(const Cluster& cluster) {
   const auto since = parse_version(seal_kind(cluster).plugin_since);
   const auto version = parse_version(cluster.version());
   return since.ok() && version.ok() && *version >= *since &&
-         kube::text_at(cluster.status, {"workload", "sealPlugin"}) != seal_name(cluster);
+         text_at(cluster.status, schema::kStatus.workload.sealPlugin) != seal_name(cluster);
 }
 
 std::map<std::string, Sensitive<std::string>> written_credentials(const Cluster& cluster) {

@@ -1,46 +1,32 @@
 #include "baokeeper/api/seal_change.hpp"
 
 #include "baokeeper/api/seal.hpp"
+#include "baokeeper/api/status_tables.hpp"
 
 namespace baokeeper::api {
 namespace {
 
-constexpr std::string_view kBoth = "BothSeals";
-constexpr std::string_view kNew = "NewSeal";
+constexpr std::pair<std::string_view, bool> kSealChangeStages[] = {
+    {"BothSeals", true},
+    {"NewSeal", false},
+};
 
 }  // namespace
 
-std::optional<SealChange> seal_change(const Object& status) {
-  const auto& written = kube::object_at(status, {"workload", "sealChange"});
-  const auto stage = kube::text_at(written, {"stage"});
-  if (stage != kBoth && stage != kNew) {
-    return std::nullopt;
-  }
-  SealChange change;
-  change.both = stage == kBoth;
-  change.taken_back = kube::at(written, {"takenBack"}) == true;
-  change.before = kube::object_at(written, {"before"});
-  change.after = kube::object_at(written, {"after"});
-  for (const auto& key : kube::array_at(written, {"credentialKeys"})) {
-    if (key.is_string()) {
-      change.credentials.emplace_back(key.get_string());
-    }
-  }
-  return change;
+void describe(MemberTable& table, SealChange& change) {
+  const auto& key = schema::kWorkloadStatus.sealChange;
+  table.require(table.add_named(key.stage, change.both, kSealChangeStages));
+  table.add(key.before, change.before, Write::Always);
+  table.add(key.after, change.after, Write::Always);
+  table.add(key.credentialKeys, change.credentials);
+  table.add(key.takenBack, change.taken_back);
 }
 
-Object to_json(const SealChange& change) {
-  Object written{{"stage", change.both ? kBoth : kNew}};
-  written["before"] = change.before;
-  written["after"] = change.after;
-  if (!change.credentials.empty()) {
-    written["credentialKeys"] = kube::json::value_from(change.credentials);
-  }
-  if (change.taken_back) {
-    written["takenBack"] = true;
-  }
-  return written;
+std::optional<SealChange> seal_change(const Object& status) {
+  return MemberTable::read_optional<SealChange>(at(status, schema::kStatus.workload.sealChange));
 }
+
+Object to_json(const SealChange& change) { return MemberTable::write(change); }
 
 Cluster with_seal(const Cluster& cluster, const Object& unseal) {
   Cluster other = cluster;

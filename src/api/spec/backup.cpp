@@ -3,38 +3,10 @@
 #include "../member_codec.hpp"
 
 #include "baokeeper/api/program_image.hpp"
+#include "baokeeper/api/status_tables.hpp"
 #include "baokeeper/base/duration.hpp"
 
 namespace baokeeper::api {
-namespace {
-
-using kube::object_at;
-
-std::optional<LatestSnapshot> latest_snapshot(const Object& from) {
-  LatestSnapshot latest{.cluster_id = text(from, "clusterID"),
-                        .version = text(from, "version"),
-                        .size = count(from, "size"),
-                        .digest = text(from, "digest")};
-  return latest.digest.empty() ? std::nullopt : std::optional(std::move(latest));
-}
-
-std::optional<ActiveBackup> active_backup(const Object& from) {
-  ActiveBackup active{.operation_id = text(from, "operationId"),
-                      .type = text(from, "type"),
-                      .key = text(from, "key"),
-                      .job = text(from, "job"),
-                      .started_at = time(from, "startedAt").value_or(WallTime{})};
-  return active.job.empty() ? std::nullopt : std::optional(std::move(active));
-}
-
-std::optional<BlockedBackup> blocked_backup(const Object& from) {
-  BlockedBackup blocked{.reason = Reason::from_text(text(from, "reason")),
-                        .message = text(from, "message"),
-                        .since = time(from, "since").value_or(WallTime{})};
-  return blocked.reason.empty() ? std::nullopt : std::optional(std::move(blocked));
-}
-
-}  // namespace
 
 std::optional<BackupSpec> backup_spec(const Cluster& cluster) {
   if (!at(cluster.spec, schema::kSpec.backup).is_object()) {
@@ -54,71 +26,64 @@ std::optional<BackupSpec> backup_spec(const Cluster& cluster) {
   return spec;
 }
 
+void describe(MemberTable& table, LatestSnapshot& latest) {
+  const auto& key = schema::kBackupStatus.latestSnapshot;
+  table.add(key.clusterID, latest.cluster_id, Write::Always);
+  table.add(key.version, latest.version, Write::Always);
+  table.add(key.size, latest.size, Write::Always);
+  table.add(key.digest, latest.digest, Write::Always);
+  table.require(!latest.digest.empty());
+}
+
+void describe(MemberTable& table, ActiveBackup& active) {
+  const auto& key = schema::kBackupStatus.active;
+  table.add(key.operationId, active.operation_id, Write::Always);
+  table.add(key.type, active.type, Write::Always);
+  table.add(key.key, active.key, Write::Always);
+  table.add(key.job, active.job, Write::Always);
+  table.add(key.startedAt, active.started_at, Write::Always);
+  table.require(!active.job.empty());
+}
+
+void describe(MemberTable& table, BlockedBackup& blocked) {
+  const auto& key = schema::kBackupStatus.blocked;
+  table.add(key.reason, blocked.reason, Write::Always);
+  table.add(key.message, blocked.message, Write::Always);
+  table.add(key.since, blocked.since, Write::Always);
+  table.require(!blocked.reason.empty());
+}
+
+void describe(MemberTable& table, BackupStatus& backup) {
+  const auto& key = schema::kBackupStatus;
+  table.add(key.scheduleHash, backup.schedule_hash);
+  table.add(key.nextScheduledBackup, backup.next_scheduled);
+  table.add(key.lastAttemptTime, backup.last_attempt);
+  table.add(key.lastAttemptScheduledTime, backup.last_attempt_scheduled);
+  table.add(key.lastBackupTime, backup.last_backup);
+  table.add(key.lastBackupName, backup.last_backup_name);
+  table.add(key.lastBackupSize, backup.last_backup_size);
+  table.add(key.lastBackupDuration, backup.last_backup_duration);
+  table.add(key.latestSnapshot, backup.latest_snapshot);
+  table.add(key.successfulBackups, backup.successful_backups);
+  table.add(key.consecutiveFailures, backup.consecutive_failures);
+  table.add(key.lastFailureReason, backup.last_failure_reason);
+  table.add(key.lastFailureMessage, backup.last_failure_message);
+  table.add(key.lastFailureTime, backup.last_failure);
+  table.add(key.lastHandledManualTrigger, backup.last_handled_manual_trigger);
+  table.add(key.active, backup.active);
+  table.add(key.blocked, backup.blocked);
+  table.add_group(key.restoreTest, backup.restore_test, describe);
+}
+
 BackupStatus backup_status(const Cluster& cluster) {
-  const Object& from = object_at(cluster.status, {"backup"});
-  return {.schedule_hash = text(from, "scheduleHash"),
-          .next_scheduled = time(from, "nextScheduledBackup"),
-          .last_attempt = time(from, "lastAttemptTime"),
-          .last_attempt_scheduled = time(from, "lastAttemptScheduledTime"),
-          .last_backup = time(from, "lastBackupTime"),
-          .last_backup_name = text(from, "lastBackupName"),
-          .last_backup_size = count(from, "lastBackupSize"),
-          .last_backup_duration = text(from, "lastBackupDuration"),
-          .latest_snapshot = latest_snapshot(object_at(from, {"latestSnapshot"})),
-          .successful_backups = count(from, "successfulBackups"),
-          .consecutive_failures = small_count(from, "consecutiveFailures"),
-          .last_failure_reason = text(from, "lastFailureReason"),
-          .last_failure_message = text(from, "lastFailureMessage"),
-          .last_failure = time(from, "lastFailureTime"),
-          .last_handled_manual_trigger = text(from, "lastHandledManualTrigger"),
-          .active = active_backup(object_at(from, {"active"})),
-          .blocked = blocked_backup(object_at(from, {"blocked"})),
-          .restore_test = restore_test_status(object_at(from, {"restoreTest"}))};
+  return MemberTable::read<BackupStatus>(object_at(cluster.status, schema::kStatus.backup));
 }
 
 std::string BackupStatus::restore_test_key() const {
   return restore_test.active ? restore_test.active->key : std::string();
 }
 
-Object to_json(const BackupStatus& backup) {
-  Object object;
-  put(object, "scheduleHash", backup.schedule_hash);
-  put(object, "nextScheduledBackup", backup.next_scheduled);
-  put(object, "lastAttemptTime", backup.last_attempt);
-  put(object, "lastAttemptScheduledTime", backup.last_attempt_scheduled);
-  put(object, "lastBackupTime", backup.last_backup);
-  put(object, "lastBackupName", backup.last_backup_name);
-  put(object, "lastBackupSize", backup.last_backup_size);
-  put(object, "lastBackupDuration", backup.last_backup_duration);
-  if (const auto& latest = backup.latest_snapshot) {
-    object["latestSnapshot"] = Object{{"clusterID", latest->cluster_id},
-                                      {"version", latest->version},
-                                      {"size", latest->size},
-                                      {"digest", latest->digest}};
-  }
-  put(object, "successfulBackups", backup.successful_backups);
-  put(object, "consecutiveFailures", static_cast<std::int64_t>(backup.consecutive_failures));
-  put(object, "lastFailureReason", backup.last_failure_reason);
-  put(object, "lastFailureMessage", backup.last_failure_message);
-  put(object, "lastFailureTime", backup.last_failure);
-  put(object, "lastHandledManualTrigger", backup.last_handled_manual_trigger);
-  if (const auto& active = backup.active) {
-    object["active"] = Object{{"operationId", active->operation_id},
-                              {"type", active->type},
-                              {"key", active->key},
-                              {"job", active->job},
-                              {"startedAt", format_rfc3339(active->started_at)}};
-  }
-  if (const auto& blocked = backup.blocked) {
-    object["blocked"] = Object{{"reason", blocked->reason},
-                               {"message", blocked->message},
-                               {"since", format_rfc3339(blocked->since)}};
-  }
-  if (Object test = to_json(backup.restore_test); !test.empty()) {
-    object["restoreTest"] = std::move(test);
-  }
-  return object;
-}
+Object to_json(const BackupStatus& backup) { return MemberTable::write(backup); }
 
 std::string backup_role(const Cluster& cluster) {
   const auto wanted = trimmed(text_at(cluster.spec, schema::kSpec.backup.jwtAuthRole));

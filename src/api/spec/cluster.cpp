@@ -6,6 +6,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/program_image.hpp"
 #include "baokeeper/api/returning.hpp"
+#include "baokeeper/api/status_tables.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
 
@@ -15,13 +16,16 @@ namespace baokeeper::api {
 namespace {
 
 using kube::array_at;
-using kube::at;
 using kube::number_at;
 using kube::object_at;
 
 constexpr std::chrono::hours kDefaultRotationPeriod{720};
 constexpr std::int64_t kDefaultReplicas = 3;
 constexpr std::int64_t kDefaultMetricsPort = 8202;
+constexpr std::pair<std::string_view, bool> kRaftTimings[] = {
+    {"Fast", true},
+    {"Server", false},
+};
 
 std::vector<std::string> texts(const kube::json::array& list) {
   std::vector<std::string> found;
@@ -81,16 +85,18 @@ std::vector<std::string> Cluster::extra_sans() const {
   return texts(array_at(spec, schema::kSpec.tls.extraSANs));
 }
 
+void describe(MemberTable& table, SelfInitRecord& record) {
+  const auto& key = schema::kWorkloadStatus.selfInit.applied;
+  table.add(key.hash, record.hash);
+  table.add(key.enabled, record.enabled, Write::Always);
+  table.add(key.oidc, record.oidc, Write::Always);
+  table.add(key.audience, record.audience);
+  table.require_any_member();
+}
+
 std::optional<SelfInitRecord> Cluster::self_init_applied() const {
-  const auto& kept = object_at(status, schema::kStatus.workload.selfInit.applied);
-  if (kept.empty()) {
-    return std::nullopt;
-  }
-  return SelfInitRecord{
-      std::string(text_at(kept, schema::kWorkloadStatusSelfInitApplied.hash)),
-      flag_at(kept, schema::kWorkloadStatusSelfInitApplied.enabled),
-      flag_at(kept, schema::kWorkloadStatusSelfInitApplied.oidc),
-      std::string(text_at(kept, schema::kWorkloadStatusSelfInitApplied.audience))};
+  return MemberTable::read_optional<SelfInitRecord>(
+      at(status, schema::kStatus.workload.selfInit.applied));
 }
 
 bool Cluster::self_init() const {
@@ -159,15 +165,16 @@ bool Cluster::initialized() const { return flag_at(status, schema::kStatus.initi
 
 bool Cluster::self_initialized() const { return flag_at(status, schema::kStatus.selfInitialized); }
 
+void describe(MemberTable& table, Release& release) {
+  const auto& key = schema::kStatus.release;
+  table.add(key.version, release.version, Write::Always);
+  table.add(key.image, release.image, Write::Always);
+  table.add_named(key.raftTimings, release.fast_raft_timings, kRaftTimings);
+  table.require(!release.version.empty() && !release.image.empty());
+}
+
 std::optional<Release> Cluster::release() const {
-  const auto& accepted = object_at(status, schema::kStatus.release);
-  Release release{std::string(text_at(accepted, schema::kStatusRelease.version)),
-                  std::string(text_at(accepted, schema::kStatusRelease.image)),
-                  text_at(accepted, schema::kStatusRelease.raftTimings) == "Fast"};
-  if (release.version.empty() || release.image.empty()) {
-    return std::nullopt;
-  }
-  return release;
+  return MemberTable::read_optional<Release>(at(status, schema::kStatus.release));
 }
 
 std::string Cluster::current_version() const {
@@ -212,11 +219,7 @@ Result<Cluster> parse_cluster(Object object) {
   return cluster;
 }
 
-Object to_json(const Release& release) {
-  return {{"version", release.version},
-          {"image", release.image},
-          {"raftTimings", release.fast_raft_timings ? "Fast" : "Server"}};
-}
+Object to_json(const Release& release) { return MemberTable::write(release); }
 
 std::string init_image(const Cluster& cluster, std::string_view operator_image) {
   return program_image_or(text_at(cluster.spec, schema::kSpec.initContainer.image), operator_image);

@@ -4,6 +4,7 @@
 
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/api/returning.hpp"
+#include "baokeeper/api/status_tables.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/image_reference.hpp"
 
@@ -13,8 +14,6 @@
 
 namespace baokeeper::api {
 namespace {
-
-using kube::text_at;
 
 const schema::ImagePolicy& block_of(ImageUse use) {
   return use == ImageUse::Server ? schema::kSpec.imageVerification
@@ -82,29 +81,19 @@ ImagePolicy image_policy(const Cluster& cluster, ImageUse use) {
   return policy;
 }
 
-std::vector<VerifiedImage> verified_images(const Object& status) {
-  std::vector<VerifiedImage> images;
-  for (const auto& entry : kube::array_at(status, {"workload", "images"})) {
-    if (const auto* object = entry.if_object()) {
-      images.push_back({std::string(text_at(*object, {"image"})),
-                        std::string(text_at(*object, {"digest"})),
-                        std::string(text_at(*object, {"key"})),
-                        kube::flag_at(*object, {"pinned"})});
-    }
-  }
-  return images;
+void describe(MemberTable& table, VerifiedImage& image) {
+  const auto& key = schema::kWorkloadStatusImagesItem;
+  table.add(key.image, image.image, Write::Always);
+  table.add(key.digest, image.digest, Write::Always);
+  table.add(key.key, image.key, Write::Always);
+  table.add(key.pinned, image.pinned);
 }
 
-kube::json::array to_json(const std::vector<VerifiedImage>& images) {
-  kube::json::array list;
-  for (const VerifiedImage& image : images) {
-    Object entry{{"image", image.image}, {"digest", image.digest}, {"key", image.key}};
-    if (image.pinned) {
-      entry["pinned"] = true;
-    }
-    list.emplace_back(std::move(entry));
-  }
-  return list;
+std::vector<VerifiedImage> verified_images(const Object& status) {
+  std::vector<VerifiedImage> images;
+  MemberTable::reader(object_at(status, schema::kStatus.workload))
+      .add(schema::kWorkloadStatus.images, images);
+  return images;
 }
 
 std::string as_verified(const Cluster& cluster, std::string image) {

@@ -2,65 +2,17 @@
 
 #include "../member_codec.hpp"
 
-#include "baokeeper/base/duration.hpp"
+#include "baokeeper/api/status_tables.hpp"
 
 #include <fmt/format.h>
 
 namespace baokeeper::api {
 namespace {
 
-using kube::object_at;
-using kube::text_at;
-
-std::optional<ActiveRestoreTest> active_test(const Object& from) {
-  ActiveRestoreTest active{.namespace_ = text(from, "namespace"),
-                           .name = text(from, "name"),
-                           .uid = text(from, "uid"),
-                           .key = text(from, "key"),
-                           .digest = text(from, "digest"),
-                           .size = count(from, "size"),
-                           .cluster_id = text(from, "clusterID"),
-                           .version = text(from, "version"),
-                           .started_at = time(from, "startedAt").value_or(WallTime{})};
-  return active.name.empty() ? std::nullopt : std::optional(std::move(active));
-}
-
-std::optional<LastRestoreTest> last_test(const Object& from) {
-  LastRestoreTest last{.name = text(from, "name"),
-                       .namespace_ = text(from, "namespace"),
-                       .key = text(from, "key"),
-                       .digest = text(from, "digest"),
-                       .passed = text_at(from, {"outcome"}) == "Passed",
-                       .reason = Reason::from_text(text(from, "reason")),
-                       .message = text(from, "message"),
-                       .finished_at = time(from, "finishedAt").value_or(WallTime{})};
-  return last.name.empty() ? std::nullopt : std::optional(std::move(last));
-}
-
-Object to_json(const ActiveRestoreTest& active) {
-  Object object{{"namespace", active.namespace_},
-                {"name", active.name},
-                {"key", active.key},
-                {"startedAt", format_rfc3339(active.started_at)}};
-  put(object, "uid", active.uid);
-  put(object, "digest", active.digest);
-  put(object, "size", active.size);
-  put(object, "clusterID", active.cluster_id);
-  put(object, "version", active.version);
-  return object;
-}
-
-Object to_json(const LastRestoreTest& last) {
-  Object object{{"name", last.name},
-                {"outcome", last.passed ? "Passed" : "Failed"},
-                {"finishedAt", format_rfc3339(last.finished_at)}};
-  put(object, "namespace", last.namespace_);
-  put(object, "key", last.key);
-  put(object, "digest", last.digest);
-  put(object, "reason", last.reason);
-  put(object, "message", last.message);
-  return object;
-}
+constexpr std::pair<std::string_view, bool> kTestOutcomes[] = {
+    {"Passed", true},
+    {"Failed", false},
+};
 
 void forget_identity(Object& target) {
   erase_at(target, schema::kStoreTarget.credentialsSecretRef);
@@ -109,35 +61,50 @@ std::optional<RestoreTestSpec> restore_test_spec(const Cluster& cluster) {
   return spec;
 }
 
-RestoreTestStatus restore_test_status(const Object& from) {
-  return {.active = active_test(object_at(from, {"active"})),
-          .last = last_test(object_at(from, {"last"})),
-          .last_success = time(from, "lastSuccessTime"),
-          .last_scheduled = time(from, "lastScheduledAt"),
-          .last_backup_count = count(from, "lastBackupCount"),
-          .schedule_hash = text(from, "scheduleHash"),
-          .next_scheduled = time(from, "nextScheduledTest"),
-          .conditions = parse_conditions(kube::at(from, {"conditions"}))};
+void describe(MemberTable& table, ActiveRestoreTest& active) {
+  const auto& key = schema::kRestoreTestStatus.active;
+  table.add(key.namespace_, active.namespace_, Write::Always);
+  table.add(key.name, active.name, Write::Always);
+  table.add(key.key, active.key, Write::Always);
+  table.add(key.startedAt, active.started_at, Write::Always);
+  table.add(key.uid, active.uid);
+  table.add(key.digest, active.digest);
+  table.add(key.size, active.size);
+  table.add(key.clusterID, active.cluster_id);
+  table.add(key.version, active.version);
+  table.require(!active.name.empty());
 }
 
-Object to_json(const RestoreTestStatus& test) {
-  Object object;
-  if (test.active) {
-    object["active"] = to_json(*test.active);
-  }
-  if (test.last) {
-    object["last"] = to_json(*test.last);
-  }
-  put(object, "lastSuccessTime", test.last_success);
-  put(object, "lastScheduledAt", test.last_scheduled);
-  put(object, "lastBackupCount", test.last_backup_count);
-  put(object, "scheduleHash", test.schedule_hash);
-  put(object, "nextScheduledTest", test.next_scheduled);
-  if (!test.conditions.empty()) {
-    object["conditions"] = to_json(test.conditions);
-  }
-  return object;
+void describe(MemberTable& table, LastRestoreTest& last) {
+  const auto& key = schema::kRestoreTestStatus.last;
+  table.add(key.name, last.name, Write::Always);
+  table.add_named(key.outcome, last.passed, kTestOutcomes);
+  table.add(key.finishedAt, last.finished_at, Write::Always);
+  table.add(key.namespace_, last.namespace_);
+  table.add(key.key, last.key);
+  table.add(key.digest, last.digest);
+  table.add(key.reason, last.reason);
+  table.add(key.message, last.message);
+  table.require(!last.name.empty());
 }
+
+void describe(MemberTable& table, RestoreTestStatus& test) {
+  const auto& key = schema::kRestoreTestStatus;
+  table.add(key.active, test.active);
+  table.add(key.last, test.last);
+  table.add(key.lastSuccessTime, test.last_success);
+  table.add(key.lastScheduledAt, test.last_scheduled);
+  table.add(key.lastBackupCount, test.last_backup_count);
+  table.add(key.scheduleHash, test.schedule_hash);
+  table.add(key.nextScheduledTest, test.next_scheduled);
+  add_conditions(table, key.conditions, test.conditions);
+}
+
+RestoreTestStatus restore_test_status(const Object& from) {
+  return MemberTable::read<RestoreTestStatus>(from);
+}
+
+Object to_json(const RestoreTestStatus& test) { return MemberTable::write(test); }
 
 std::string restore_test_of(const ClusterKey& cluster, std::string_view uid) {
   return fmt::format("{}/{}/{}", cluster.namespace_, cluster.name, uid);

@@ -2,15 +2,13 @@
 
 #include "phase_members.hpp"
 
+#include "baokeeper/api/status_tables.hpp"
+
 #include <array>
 #include <utility>
 
 namespace baokeeper::api {
 namespace {
-
-using kube::array_at;
-using kube::flag_at;
-using kube::object_at;
 
 constexpr std::array<std::pair<std::string_view, BlueGreenPhase>, 11> kBlueGreenPhases{{
     {"Idle", BlueGreenPhase::Idle},
@@ -44,118 +42,47 @@ constexpr std::array<std::pair<std::string_view, HookStage>, 5> kStages{{
     {"Unknown", HookStage::Unknown},
 }};
 
-template <class Table, class Value>
-std::string name_or_nothing(const Table& table, const std::optional<Value>& value) {
-  return value ? std::string(name_of(table, *value)) : std::string();
-}
+constexpr std::pair<std::string_view, bool> kHookResults[] = {
+    {"Succeeded", true},
+    {"Failed", false},
+};
 
-std::optional<HookReceipt> hook(const Object& from) {
-  const Object& part = object_at(from, {"validationHook"});
-  if (text(part, "jobName").empty()) {
-    return std::nullopt;
+void describe_phase(MemberTable& table, BlueGreenStatus& status) {
+  const auto& key = schema::kBlueGreenStatus;
+  std::string phase(status.phase ? to_string(*status.phase) : status.unknown_phase);
+  table.add(key.phase, phase, Write::Always);
+  if (!table.is_reading()) {
+    return;
   }
-  HookReceipt receipt;
-  receipt.operation_id = text(part, "operationID");
-  receipt.green_revision = text(part, "greenRevision");
-  receipt.spec_hash = text(part, "specHash");
-  receipt.stage = find_value(kStages, text(part, "stage")).value_or(HookStage::Unknown);
-  receipt.job = text(part, "jobName");
-  receipt.job_uid = text(part, "jobUID");
-  receipt.prepared_at = time(part, "preparedAt");
-  receipt.committed_at = time(part, "committedAt");
-  receipt.created_at = time(part, "createdAt");
-  if (const auto result = text(part, "terminalResult"); !result.empty()) {
-    receipt.succeeded = result == "Succeeded";
+  // Most phases mean other things to another operator, which does not note what the new servers
+  // are: this one would do harm if it went on.
+  const auto* green = table.find(key.greenVersion).if_string();
+  const bool is_ours = green != nullptr && !green->empty();
+  if (phase.empty() || phase == "Idle") {
+    status.phase = BlueGreenPhase::Idle;
+  } else if (phase == "RestoringReadReplicas") {
+    // Another operator's, whose servers have moved over.
+    status.phase = BlueGreenPhase::Cleanup;
+  } else if (is_ours) {
+    status.phase = find_phase(phase);
   }
-  receipt.ended_at = time(part, "terminalObservedAt");
-  return receipt;
+  status.unknown_phase = status.phase ? std::string() : phase;
 }
 
-Object to_json(const HookReceipt& receipt) {
-  Object part{{"operationID", receipt.operation_id},
-              {"greenRevision", receipt.green_revision},
-              {"specHash", receipt.spec_hash},
-              {"stage", to_string(receipt.stage)},
-              {"jobName", receipt.job}};
-  put(part, "jobUID", receipt.job_uid);
-  put(part, "preparedAt", receipt.prepared_at);
-  put(part, "committedAt", receipt.committed_at);
-  put(part, "createdAt", receipt.created_at);
-  if (receipt.succeeded) {
-    part["terminalResult"] = *receipt.succeeded ? "Succeeded" : "Failed";
+void describe_colours(MemberTable& table, BlueGreenStatus& status) {
+  const auto& key = schema::kBlueGreenStatus;
+  table.add(key.blueRevision, status.blue_revision);
+  table.add(key.blueControllerRevision, status.blue_controller_revision);
+  if (table.is_reading() && status.blue_controller_revision.empty()) {
+    status.blue.revision = status.blue_revision;
   }
-  put(part, "terminalObservedAt", receipt.ended_at);
-  return part;
-}
-
-std::optional<FailedTarget> failed_target(const Object& from) {
-  const Object& part = object_at(from, {"failedTarget"});
-  if (text(part, "version").empty()) {
-    return std::nullopt;
-  }
-  return FailedTarget{text(part, "version"),
-                      text(part, "image"),
-                      text(part, "revision"),
-                      Reason::from_text(text(part, "reason")),
-                      text(part, "message"),
-                      time(part, "at").value_or(WallTime{})};
-}
-
-Object to_json(const FailedTarget& target) {
-  Object part{{"version", target.version}};
-  put(part, "image", target.image);
-  put(part, "revision", target.revision);
-  put(part, "reason", target.reason);
-  put(part, "message", target.message);
-  put(part, "at", target.at);
-  return part;
-}
-
-std::vector<RetiredRevision> retired(const Object& from) {
-  std::vector<RetiredRevision> found;
-  for (const auto& element : array_at(from, {"retired"})) {
-    const auto* part = element.if_object();
-    if (part == nullptr || small_count(*part, "replicas") <= 0) {
-      continue;  // nothing that could be deleted by name
-    }
-    found.push_back({text(*part, "revision"),
-                     text(*part, "version"),
-                     text(*part, "image"),
-                     small_count(*part, "replicas"),
-                     time(*part, "retiredAt").value_or(WallTime{}),
-                     time(*part, "deleteAfter")});
-  }
-  return found;
-}
-
-Object to_json(const RetiredRevision& retired) {
-  Object part{{"revision", retired.revision}, {"replicas", retired.replicas}};
-  put(part, "version", retired.version);
-  put(part, "image", retired.image);
-  put(part, "retiredAt", retired.retired_at);
-  put(part, "deleteAfter", retired.delete_after);
-  return part;
-}
-
-void read_colours(BlueGreenStatus& status, const Object& from) {
-  status.blue_revision = text(from, "blueRevision");
-  status.blue_controller_revision = text(from, "blueControllerRevision");
-  status.blue = {status.blue_controller_revision.empty() ? status.blue_revision : "",
-                 text(from, "blueVersion"),
-                 text(from, "blueImage"),
-                 small_count(from, "blueReplicas")};
-  status.green = {text(from, "greenRevision"),
-                  text(from, "greenVersion"),
-                  text(from, "greenImage"),
-                  small_count(from, "greenReplicas")};
-}
-
-void read_job(BlueGreenStatus& status, const Object& from) {
-  status.job = find_value(kActions, text(from, "jobAction"));
-  status.job_attempt = small_count(from, "jobAttempt");
-  status.job_started_at = time(from, "jobStartedAt");
-  status.job_failures = small_count(from, "jobFailureCount");
-  status.last_job_failure = text(from, "lastJobFailure");
+  table.add(key.blueVersion, status.blue.version);
+  table.add(key.blueImage, status.blue.image);
+  table.add(key.blueReplicas, status.blue.replicas);
+  table.add(key.greenRevision, status.green.revision);
+  table.add(key.greenVersion, status.green.version);
+  table.add(key.greenImage, status.green.image);
+  table.add(key.greenReplicas, status.green.replicas);
 }
 
 }  // namespace
@@ -169,103 +96,97 @@ std::optional<BlueGreenPhase> find_phase(std::string_view name) {
   return find_value(kBlueGreenPhases, name);
 }
 
+void describe(MemberTable& table, HookReceipt& receipt) {
+  const auto& key = schema::kBlueGreenStatus.validationHook;
+  table.add(key.operationID, receipt.operation_id, Write::Always);
+  table.add(key.greenRevision, receipt.green_revision, Write::Always);
+  table.add(key.specHash, receipt.spec_hash, Write::Always);
+  table.default_to(receipt.stage, HookStage::Unknown);
+  table.add_named(key.stage, receipt.stage, kStages);
+  table.add(key.jobName, receipt.job, Write::Always);
+  table.add(key.jobUID, receipt.job_uid);
+  table.add(key.preparedAt, receipt.prepared_at);
+  table.add(key.committedAt, receipt.committed_at);
+  table.add(key.createdAt, receipt.created_at);
+  if (const auto* result = table.find(key.terminalResult).if_string();
+      result != nullptr && !result->empty()) {
+    receipt.succeeded = false;  // a result that this release does not know is a failure
+  }
+  table.add_named(key.terminalResult, receipt.succeeded, kHookResults);
+  table.add(key.terminalObservedAt, receipt.ended_at);
+  table.require(!receipt.job.empty());
+}
+
+void describe(MemberTable& table, FailedTarget& target) {
+  const auto& key = schema::kBlueGreenStatus.failedTarget;
+  table.add(key.version, target.version, Write::Always);
+  table.add(key.image, target.image);
+  table.add(key.revision, target.revision);
+  table.add(key.reason, target.reason);
+  table.add(key.message, target.message);
+  table.add(key.at, target.at);
+  table.require(!target.version.empty());
+}
+
+void describe(MemberTable& table, RetiredRevision& retired) {
+  const auto& key = schema::kBlueGreenStatusRetiredItem;
+  table.add(key.revision, retired.revision, Write::Always);
+  table.add(key.replicas, retired.replicas, Write::Always);
+  table.add(key.version, retired.version);
+  table.add(key.image, retired.image);
+  table.add(key.retiredAt, retired.retired_at);
+  table.add(key.deleteAfter, retired.delete_after);
+  table.require(retired.replicas > 0);  // else nothing could be deleted by name
+}
+
+void describe(MemberTable& table, BlueGreenStatus& status) {
+  const auto& key = schema::kBlueGreenStatus;
+  describe_phase(table, status);
+  describe_phase_members(table, key, status);
+  describe_colours(table, status);
+  table.add(key.manualPromotionRequired, status.manual_promotion);
+  table.add_named(key.jobAction, status.job, kActions);
+  table.add(key.jobAttempt, status.job_attempt);
+  table.add(key.jobStartedAt, status.job_started_at);
+  table.add(key.jobFailureCount, status.job_failures);
+  table.add(key.lastJobFailure, status.last_job_failure);
+  table.add(key.snapshot, status.snapshot);
+  if (!table.is_reading() && status.snapshot) {
+    table.add(key.preUpgradeSnapshotJobName, status.snapshot->job);  // another operator's spelling
+  }
+  table.add(key.validationHook, status.hook);
+  table.add(key.announcedAt, status.announced_at);
+  table.add(key.lastStepDownTime, status.last_step_down);
+  table.add_named(key.traffic, status.traffic, kSides, only_if(is_active(status)));
+  table.add(key.trafficSince, status.traffic_since);
+  table.add_named(key.removing, status.removing, kSides);
+  table.add(key.rollbackReason, status.rollback_reason);
+  table.add(key.rollbackMessage, status.rollback_message);
+  table.add(key.rollbackStartTime, status.rollback_started_at);
+  table.add(key.rollbackAttempt, status.rollback_attempt);
+  table.add(key.failedTarget, status.failed_target);
+  table.add(key.retired, status.retired);
+  table.require_any_member();
+}
+
 std::optional<BlueGreenStatus> blue_green_colours(const Cluster& cluster) {
-  const Object& from = object_at(cluster.status, {"blueGreen"});
+  const Object& from = object_at(cluster.status, schema::kStatus.blueGreen);
   if (from.empty()) {
     return std::nullopt;
   }
   BlueGreenStatus status;
-  const std::string phase = text(from, "phase");
-  // Most phases mean other things to another operator, which does not note what the new servers
-  // are: this one would do harm if it went on.
-  const bool is_ours = !text(from, "greenVersion").empty();
-  if (phase.empty() || phase == "Idle") {
-    status.phase = BlueGreenPhase::Idle;
-  } else if (phase ==
-             "RestoringReadReplicas") {  // another operator's, whose servers have moved over
-    status.phase = BlueGreenPhase::Cleanup;
-  } else if (is_ours) {
-    status.phase = find_phase(phase);
-  }
-  status.unknown_phase = status.phase ? std::string() : phase;
-  read_colours(status, from);
-  status.traffic = find_value(kSides, text(from, "traffic")).value_or(Side::Blue);
-  status.removing = find_value(kSides, text(from, "removing"));
+  MemberTable table = MemberTable::reader(from);
+  describe_phase(table, status);
+  describe_colours(table, status);
+  table.add_named(schema::kBlueGreenStatus.traffic, status.traffic, kSides);
+  table.add_named(schema::kBlueGreenStatus.removing, status.removing, kSides);
   return status;
 }
 
 std::optional<BlueGreenStatus> blue_green_status(const Cluster& cluster) {
-  auto colours = blue_green_colours(cluster);
-  if (!colours) {
-    return std::nullopt;
-  }
-  const Object& from = object_at(cluster.status, {"blueGreen"});
-  BlueGreenStatus status = std::move(*colours);
-  read_phase_members(status, from);
-  status.manual_promotion = flag_at(from, {"manualPromotionRequired"});
-  read_job(status, from);
-  status.snapshot = snapshot(from);
-  status.hook = hook(from);
-  status.announced_at = time(from, "announcedAt");
-  status.last_step_down = time(from, "lastStepDownTime");
-  status.traffic_since = time(from, "trafficSince");
-  status.rollback_reason = text(from, "rollbackReason");
-  status.rollback_message = text(from, "rollbackMessage");
-  status.rollback_started_at = time(from, "rollbackStartTime");
-  status.rollback_attempt = small_count(from, "rollbackAttempt");
-  status.failed_target = failed_target(from);
-  status.retired = retired(from);
-  return status;
+  return MemberTable::read_optional<BlueGreenStatus>(at(cluster.status, schema::kStatus.blueGreen));
 }
 
-Object to_json(const BlueGreenStatus& status) {
-  Object object{{"phase", status.phase ? to_string(*status.phase) : status.unknown_phase}};
-  put_phase_members(object, status);
-  put(object, "blueRevision", status.blue_revision);
-  put(object, "blueControllerRevision", status.blue_controller_revision);
-  put(object, "blueVersion", status.blue.version);
-  put(object, "blueImage", status.blue.image);
-  put(object, "blueReplicas", status.blue.replicas);
-  put(object, "greenRevision", status.green.revision);
-  put(object, "greenVersion", status.green.version);
-  put(object, "greenImage", status.green.image);
-  put(object, "greenReplicas", status.green.replicas);
-  if (status.manual_promotion) {
-    object["manualPromotionRequired"] = true;
-  }
-  put(object, "jobAction", name_or_nothing(kActions, status.job));
-  put(object, "jobAttempt", status.job_attempt);
-  put(object, "jobStartedAt", status.job_started_at);
-  put(object, "jobFailureCount", status.job_failures);
-  put(object, "lastJobFailure", status.last_job_failure);
-  put(object, status.snapshot);
-  if (status.snapshot) {
-    put(object, "preUpgradeSnapshotJobName", status.snapshot->job);
-  }
-  if (status.hook) {
-    object["validationHook"] = to_json(*status.hook);
-  }
-  put(object, "announcedAt", status.announced_at);
-  put(object, "lastStepDownTime", status.last_step_down);
-  if (is_active(status)) {
-    object["traffic"] = to_string(status.traffic);
-  }
-  put(object, "trafficSince", status.traffic_since);
-  put(object, "removing", name_or_nothing(kSides, status.removing));
-  put(object, "rollbackReason", status.rollback_reason);
-  put(object, "rollbackMessage", status.rollback_message);
-  put(object, "rollbackStartTime", status.rollback_started_at);
-  put(object, "rollbackAttempt", status.rollback_attempt);
-  if (status.failed_target) {
-    object["failedTarget"] = to_json(*status.failed_target);
-  }
-  if (!status.retired.empty()) {
-    auto& list = object["retired"].emplace_array();
-    for (const RetiredRevision& revision : status.retired) {
-      list.emplace_back(to_json(revision));
-    }
-  }
-  return object;
-}
+Object to_json(const BlueGreenStatus& status) { return MemberTable::write(status); }
 
 }  // namespace baokeeper::api

@@ -37,9 +37,10 @@ bool is_active(const BlueGreenStatus& status) {
 }
 
 std::string serving_revision(const Cluster& cluster) {
-  const auto& status = kube::object_at(cluster.status, {"blueGreen"});
-  const bool without = !kube::text_at(status, {"blueControllerRevision"}).empty();
-  return without ? std::string() : std::string(kube::text_at(status, {"blueRevision"}));
+  const auto& status = object_at(cluster.status, schema::kStatus.blueGreen);
+  const bool without = !text_at(status, schema::kBlueGreenStatus.blueControllerRevision).empty();
+  return without ? std::string()
+                 : std::string(text_at(status, schema::kBlueGreenStatus.blueRevision));
 }
 
 Colour serving_colour(const Cluster& cluster) {

@@ -4,6 +4,7 @@
 
 #include "baokeeper/api/paused_clock.hpp"
 #include "baokeeper/api/returning.hpp"
+#include "baokeeper/api/status_tables.hpp"
 #include "baokeeper/base/digits.hpp"
 
 #include <charconv>
@@ -16,18 +17,8 @@ BlueGreenPhase phase_of(std::string_view text) {
   return text.empty() ? BlueGreenPhase::Idle : find_phase(text).value_or(BlueGreenPhase::Preflight);
 }
 
-std::vector<OldServer> read_old_servers(const Object& from) {
-  std::vector<OldServer> servers;
-  for (const auto& element : kube::array_at(from, {"oldServers"})) {
-    if (const auto* part = element.if_object(); part != nullptr && !text(*part, "id").empty()) {
-      servers.push_back({text(*part, "id"), text(*part, "address"), text(*part, "clusterAddress")});
-    }
-  }
-  return servers;
-}
-
 BlueGreenPhase phase_in(const Cluster& cluster) {
-  return phase_of(kube::text_at(cluster.status, {"moveIn", "phase"}));
+  return phase_of(text_at(cluster.status, schema::kStatus.moveIn.phase));
 }
 
 }  // namespace
@@ -82,47 +73,38 @@ std::optional<ServerAddress> parse_server_address(std::string_view text) {
   return sound ? std::optional(std::move(found)) : std::nullopt;
 }
 
-std::optional<MoveInStatus> move_in_status(const Cluster& cluster) {
-  const Object& from = kube::object_at(cluster.status, {"moveIn"});
-  if (from.empty()) {
-    return std::nullopt;
-  }
-  MoveInStatus status;
-  status.phase = phase_in(cluster);
-  read_phase_members(status, from);
-  status.version = text(from, "version");
-  status.seal = text(from, "seal");
-  status.old_servers = read_old_servers(from);
-  status.leading_since = time(from, "leadingSince");
-  status.release_approved_at = time(from, "releaseApprovedAt");
-  status.removing = kube::flag_at(from, {"removing"});
-  status.completed_at = time(from, "completedAt");
-  status.own_seal_since = time(from, "ownSealSince");
-  return status;
+void describe(MemberTable& table, OldServer& server) {
+  const auto& key = schema::kMoveInStatusOldServersItem;
+  table.add(key.id, server.id, Write::Always);
+  table.add(key.address, server.address, Write::Always);
+  table.add(key.clusterAddress, server.cluster_address);
+  table.require(!server.id.empty());
 }
 
-Object to_json(const MoveInStatus& status) {
-  Object object{{"phase", to_string(status.phase)}};
-  put_phase_members(object, status);
-  put(object, "version", status.version);
-  put(object, "seal", status.seal);
-  if (!status.old_servers.empty()) {
-    auto& list = object["oldServers"].emplace_array();
-    for (const OldServer& server : status.old_servers) {
-      Object part{{"id", server.id}, {"address", server.address}};
-      put(part, "clusterAddress", server.cluster_address);
-      list.emplace_back(std::move(part));
-    }
+void describe(MemberTable& table, MoveInStatus& status) {
+  const auto& key = schema::kMoveInStatus;
+  std::string phase(to_string(status.phase));
+  table.add(key.phase, phase);
+  if (table.is_reading()) {
+    status.phase = phase_of(phase);
   }
-  put(object, "leadingSince", status.leading_since);
-  put(object, "releaseApprovedAt", status.release_approved_at);
-  if (status.removing) {
-    object["removing"] = true;
-  }
-  put(object, "completedAt", status.completed_at);
-  put(object, "ownSealSince", status.own_seal_since);
-  return object;
+  describe_phase_members(table, key, status);
+  table.add(key.version, status.version);
+  table.add(key.seal, status.seal);
+  table.add(key.oldServers, status.old_servers);
+  table.add(key.leadingSince, status.leading_since);
+  table.add(key.releaseApprovedAt, status.release_approved_at);
+  table.add(key.removing, status.removing);
+  table.add(key.completedAt, status.completed_at);
+  table.add(key.ownSealSince, status.own_seal_since);
+  table.require_any_member();
 }
+
+std::optional<MoveInStatus> move_in_status(const Cluster& cluster) {
+  return MemberTable::read_optional<MoveInStatus>(at(cluster.status, schema::kStatus.moveIn));
+}
+
+Object to_json(const MoveInStatus& status) { return MemberTable::write(status); }
 
 bool is_active(const MoveInStatus& status) { return status.phase != BlueGreenPhase::Idle; }
 
@@ -139,19 +121,19 @@ bool may_have_servers(const Cluster& cluster) {
 }
 
 bool joins_without_seal(const Cluster& cluster) {
-  const Object& move = kube::object_at(cluster.status, {"moveIn"});
-  return is_moving_in(cluster) && kube::text_at(move, {"seal"}) == kShamir &&
-         kube::text_at(move, {"ownSealSince"}).empty();
+  const Object& move = object_at(cluster.status, schema::kStatus.moveIn);
+  return is_moving_in(cluster) && text_at(move, schema::kMoveInStatus.seal) == kShamir &&
+         text_at(move, schema::kMoveInStatus.ownSealSince).empty();
 }
 
 bool are_servers_removed(const Cluster& cluster) {
-  return is_moving_in(cluster) && kube::flag_at(cluster.status, {"moveIn", "removing"});
+  return is_moving_in(cluster) && flag_at(cluster.status, schema::kStatus.moveIn.removing);
 }
 
 bool are_votes_moving(const Cluster& cluster) {
   const auto phase = phase_in(cluster);
   const bool settled = phase == BlueGreenPhase::DemotingBlue &&
-                       !kube::text_at(cluster.status, {"moveIn", "leadingSince"}).empty();
+                       !text_at(cluster.status, schema::kStatus.moveIn.leadingSince).empty();
   return phase >= BlueGreenPhase::Promoting && !settled;
 }
 

@@ -3,53 +3,38 @@
 #pragma once
 
 #include "../member_codec.hpp"
-#include "upgrade_parts.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/status_tables.hpp"
 
 namespace baokeeper::api {
+
+inline constexpr std::pair<std::string_view, WayBack> kWaysBack[] = {
+    {"Open", WayBack::Open},
+    {"Closed", WayBack::Closed},
+};
 
 /// Nothing for a name that no phase has.
 std::optional<BlueGreenPhase> find_phase(std::string_view name);
 
-template <class Status>
-void read_phase_members(Status& status, const Object& from) {
-  status.operation_id = text(from, "operationID");
-  status.phase_started_at = time(from, "startTime").value_or(WallTime{});
-  status.started_at = time(from, "startedAt").value_or(status.phase_started_at);
-  status.paused = std::chrono::seconds(count(from, "pausedSeconds"));
-  status.paused_at = time(from, "pausedAt");
-  status.synced_since = time(from, "syncedSince");
-  status.promotion_approved_at = time(from, "promotionApprovedAt");
-  status.way_back = text(from, "wayBack") == "Closed" ? WayBack::Closed : WayBack::Open;
-  status.elections = small_count(from, "elections");
-  status.leader = text(from, "leader");
-  status.waiting_for = text(from, "waitingFor");
-  status.waiting_reason = Reason::from_text(text(from, "waitingReason"));
-  status.waiting_since = time(from, "waitingSince");
-  status.checks = checks(from);
-  status.failure = failure(from, "failure");
-}
-
-template <class Status>
-void put_phase_members(Object& object, const Status& status) {
-  put(object, "operationID", status.operation_id);
-  put(object, "startTime", status.phase_started_at);
-  put(object, "startedAt", status.started_at);
-  put(object, "pausedSeconds", static_cast<std::int64_t>(status.paused.count()));
-  put(object, "pausedAt", status.paused_at);
-  put(object, "syncedSince", status.synced_since);
-  put(object, "promotionApprovedAt", status.promotion_approved_at);
-  if (is_active(status)) {
-    object["wayBack"] = to_string(status.way_back);
-  }
-  put(object, "elections", status.elections);
-  put(object, "leader", status.leader);
-  put(object, "waitingFor", status.waiting_for);
-  put(object, "waitingReason", status.waiting_reason);
-  put(object, "waitingSince", status.waiting_since);
-  put(object, status.checks);
-  put(object, "failure", status.failure);
+template <class Keys, class Status>
+void describe_phase_members(MemberTable& table, const Keys& key, Status& status) {
+  table.add(key.operationID, status.operation_id);
+  table.add(key.startTime, status.phase_started_at);
+  table.default_to(status.started_at, status.phase_started_at);
+  table.add(key.startedAt, status.started_at);
+  table.add(key.pausedSeconds, status.paused);
+  table.add(key.pausedAt, status.paused_at);
+  table.add(key.syncedSince, status.synced_since);
+  table.add(key.promotionApprovedAt, status.promotion_approved_at);
+  table.add_named(key.wayBack, status.way_back, kWaysBack, only_if(is_active(status)));
+  table.add(key.elections, status.elections);
+  table.add(key.leader, status.leader);
+  table.add(key.waitingFor, status.waiting_for);
+  table.add(key.waitingReason, status.waiting_reason);
+  table.add(key.waitingSince, status.waiting_since);
+  table.add(key.checks, status.checks);
+  table.add(key.failure, status.failure);
 }
 
 }  // namespace baokeeper::api

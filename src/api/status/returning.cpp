@@ -1,44 +1,33 @@
 #include "baokeeper/api/returning.hpp"
 
-#include "../member_codec.hpp"
+#include "baokeeper/api/status_tables.hpp"
 
 namespace baokeeper::api {
 
-std::optional<Returning> returning(const Object& status) {
-  const Object& from = kube::object_at(status, {"workload", "returning"});
-  if (from.empty()) {
-    return std::nullopt;
-  }
-  Returning found;
-  found.version = text(from, "version");
-  found.earlier_version = text(from, "earlierVersion");
-  found.asked = text(from, "asked");
-  if (!kube::object_at(from, {"unseal"}).empty()) {
-    found.unseal = kube::object_at(from, {"unseal"});
-  }
-  found.found_servers = kube::flag_at(from, {"foundServers"});
-  found.leaderless = kube::flag_at(from, {"leaderless"});
-  return found;
+void describe(MemberTable& table, Returning& returning) {
+  const auto& key = schema::kWorkloadStatus.returning;
+  table.add(key.foundServers, returning.found_servers, Write::Always);
+  table.add(key.leaderless, returning.leaderless, Write::Always);
+  table.add(key.version, returning.version);
+  table.add(key.earlierVersion, returning.earlier_version);
+  table.add(key.asked, returning.asked);
+  table.add(key.unseal, returning.unseal);
+  table.require_any_member();
 }
 
-Object to_json(const Returning& returning) {
-  Object object{{"foundServers", returning.found_servers}, {"leaderless", returning.leaderless}};
-  put(object, "version", returning.version);
-  put(object, "earlierVersion", returning.earlier_version);
-  put(object, "asked", returning.asked);
-  if (returning.unseal) {
-    object["unseal"] = *returning.unseal;
-  }
-  return object;
+std::optional<Returning> returning(const Object& status) {
+  return MemberTable::read_optional<Returning>(at(status, schema::kStatus.workload.returning));
 }
+
+Object to_json(const Returning& returning) { return MemberTable::write(returning); }
 
 bool is_returning(const Cluster& cluster) {
-  return !kube::object_at(cluster.status, {"workload", "returning"}).empty();
+  return !object_at(cluster.status, schema::kStatus.workload.returning).empty();
 }
 
 std::vector<std::string> former_uids(const Object& status) {
   std::vector<std::string> uids;
-  for (const auto& entry : kube::array_at(status, {"workload", "formerUIDs"})) {
+  for (const auto& entry : array_at(status, schema::kStatus.workload.formerUIDs)) {
     if (const auto* uid = entry.if_string(); uid != nullptr && !uid->empty()) {
       uids.emplace_back(*uid);
     }

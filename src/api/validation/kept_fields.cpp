@@ -39,7 +39,7 @@ std::string mark_of(const Cluster& cluster, const FieldProblem& problem) {
 
 /// A refused spec is always Stalled.
 bool was_accepted(const Cluster& cluster) {
-  const auto conditions = parse_conditions(kube::at(cluster.status, {"conditions"}));
+  const auto conditions = parse_conditions(at(cluster.status, schema::kStatus.conditions));
   const Condition* stalled = find(conditions, condition::kStalled);
   return cluster.initialized() && cluster.release() && stalled != nullptr &&
          stalled->status == ConditionStatus::False &&
@@ -50,7 +50,7 @@ bool was_accepted(const Cluster& cluster) {
 
 std::vector<std::string> kept_fields(const Object& status) {
   std::vector<std::string> marks;
-  for (const auto& mark : kube::array_at(status, {"workload", "keptFields"})) {
+  for (const auto& mark : array_at(status, schema::kStatus.workload.keptFields)) {
     if (mark.is_string()) {
       marks.emplace_back(mark.get_string());
     }

@@ -91,9 +91,9 @@ bool is_catalog_version(std::string_view version) {
 /// The seal that servers still start with beside the one in spec; "" for none.
 std::string outgoing_seal(const Cluster& cluster) {
   const auto former = with_former_seal(cluster);
-  const std::string name = former
-                               ? seal_name(*former)
-                               : std::string(kube::text_at(cluster.status, {"workload", "seal"}));
+  const std::string name =
+      former ? seal_name(*former)
+             : std::string(text_at(cluster.status, schema::kStatus.workload.seal));
   return name == seal_name(cluster) ? "" : name;
 }
 
@@ -110,7 +110,7 @@ bool runs_seal_as_plugin(const Cluster& cluster, const std::string& name) {
   const std::string_view since = (*kind)->plugin_since;
   // Before that version only the images with HSM support have pkcs11 built in.
   const bool needs_hsm_image =
-      name == "pkcs11" && kube::text_at(cluster.status, {"workload", "sealPlugin"}) == name;
+      name == "pkcs11" && text_at(cluster.status, schema::kStatus.workload.sealPlugin) == name;
   return needs_hsm_image || (!since.empty() && !is_before(release->version, since));
 }
 

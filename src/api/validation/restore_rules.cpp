@@ -73,10 +73,10 @@ const FieldTable& restore_fields() {
 }
 
 bool is_upgrading(const Cluster& cluster) {
-  if (kube::at(cluster.status, {"upgrade"}).is_object()) {
+  if (at(cluster.status, schema::kStatus.upgrade).is_object()) {
     return true;
   }
-  const auto conditions = parse_conditions(kube::at(cluster.status, {"conditions"}));
+  const auto conditions = parse_conditions(at(cluster.status, schema::kStatus.conditions));
   const auto* upgrading = find(conditions, condition::kUpgrading);
   return upgrading != nullptr && upgrading->status == ConditionStatus::True;
 }

@@ -1,6 +1,7 @@
 // kubectl baokeeper backup: asks for one, and sees whether it came.
 #include "../run.hpp"
 #include "change.hpp"
+#include "cluster_status.hpp"
 #include "follow.hpp"
 
 #include "baokeeper/api/backup.hpp"
@@ -14,16 +15,15 @@
 namespace baokeeper::plugin {
 namespace {
 
-using kube::at;
 using kube::Object;
 using kube::text_at;
 
 /// What the operator refuses in spec.backup as it is now, or nothing: no backup begins before that
 /// is put right, and `status.backup` does not tell of it.
-std::string_view refusal(const Object& cluster) {
-  const Object& degraded = condition_of(cluster, "Degraded");
-  const bool of_now = kube::number_at(degraded, {"observedGeneration"}) ==
-                      kube::number_at(cluster, {"metadata", "generation"});
+std::string refusal(const Object& cluster) {
+  const api::Condition degraded = condition_of(cluster, "Degraded");
+  const bool of_now =
+      degraded.observed_generation == kube::number_at(cluster, {"metadata", "generation"});
   if (!of_now || !holds(cluster, "Degraded")) {
     return {};
   }
@@ -32,23 +32,27 @@ std::string_view refusal(const Object& cluster) {
   const auto problems = parsed ? api::validate(*parsed) : std::vector<api::FieldProblem>();
   const bool refused = !problems.empty() &&
                        problems.front().path.starts_with("spec." + path_of(schema::kSpec.backup)) &&
-                       problems.front().reason == text_at(degraded, {"reason"});
-  return refused ? text_at(degraded, {"message"}) : std::string_view{};
+                       problems.front().reason == degraded.reason;
+  return refused ? degraded.message : std::string();
+}
+
+/// A backup that is blocked for this reason does not start by waiting.
+bool needs_user(const Reason& reason) {
+  return reason == "BackupSecretMissing" || reason == "BackupSecretIncomplete" ||
+         reason == "BackupSecretUnreadable" || reason == "BackupLoginMissing" ||
+         reason == "RestoreUnknown";
 }
 
 /// Before, status told of the last backup and the last failure; what differs afterwards is new.
 Progress judge_backup(const Object& cluster,
-                      const Object& before,
+                      const api::BackupStatus& before,
                       std::string_view asked,
                       const std::string& flags) {
   using End = Progress::End;
-  const Object& backup = kube::object_at(cluster, {"status", "backup"});
-  const auto fresh = [&](std::string_view member) {
-    return text_at(backup, {member}) != text_at(before, {member});
-  };
-  if (at(backup, {"active"}).is_object()) {
-    return {End::NotYet,
-            "Job " + std::string(text_at(backup, {"active", "job"})) + " takes the snapshot"};
+  const api::BackupStatus backup = read_status(cluster).backup;
+  const api::BlockedBackup blocked = backup.blocked.value_or(api::BlockedBackup{});
+  if (backup.active) {
+    return {End::NotYet, "Job " + backup.active->job + " takes the snapshot"};
   }
   if (flag_at(cluster, schema::kOpenBaoCluster.spec.paused)) {
     return {End::Badly,
@@ -56,25 +60,23 @@ Progress judge_backup(const Object& cluster,
             "let the operator go on: " +
                 command_for("resume", text_at(cluster, {"metadata", "name"}), flags)};
   }
-  if (text_at(backup, {"lastHandledManualTrigger"}) == asked) {
-    if (fresh("lastBackupTime")) {
+  if (backup.last_handled_manual_trigger == asked) {
+    if (backup.last_backup != before.last_backup) {
       return {End::Well,
-              "The backup is stored: " + std::string(text_at(backup, {"lastBackupName"})) + ", " +
-                  bytes(kube::number_at(backup, {"lastBackupSize"})) + "."};
+              "The backup is stored: " + backup.last_backup_name + ", " +
+                  bytes(backup.last_backup_size) + "."};
     }
-    if (fresh("lastFailureTime")) {
+    if (backup.last_failure != before.last_failure) {
       return {End::Badly,
-              "The backup failed: " + std::string(text_at(backup, {"lastFailureReason"})) + ": " +
-                  as_sentence(text_at(backup, {"lastFailureMessage"})),
+              "The backup failed: " + backup.last_failure_reason + ": " +
+                  as_sentence(backup.last_failure_message),
               "put that right, then ask for another one. Each reason is in " +
                   manual_page("docs/operations/backup.md") + "."};
     }
   }
-  if (const auto reason = text_at(backup, {"blocked", "reason"});
-      reason.starts_with("BackupSecret") || reason == "BackupLoginMissing" ||
-      reason == "RestoreUnknown") {
+  if (needs_user(blocked.reason)) {
     return {End::Badly,
-            "The backup cannot begin: " + as_sentence(text_at(backup, {"blocked", "message"})),
+            "The backup cannot begin: " + as_sentence(blocked.message),
             "put that right; the backup then begins by itself."};
   }
   if (const auto refused = refusal(cluster); !refused.empty()) {
@@ -82,9 +84,8 @@ Progress judge_backup(const Object& cluster,
             "The backup cannot begin: " + as_sentence(refused),
             "put that right; the backup then begins by itself."};
   }
-  const auto blocked = text_at(backup, {"blocked", "message"});
   return {End::NotYet,
-          blocked.empty() ? "waits for the operator" : "waits: " + std::string(blocked)};
+          blocked.message.empty() ? "waits for the operator" : "waits: " + blocked.message};
 }
 
 }  // namespace
@@ -114,7 +115,7 @@ int run_backup(World& world, const Request& request) {
         0);
     return kDone;
   }
-  const Object before = kube::object_at(*cluster, {"status", "backup"});
+  const api::BackupStatus before = read_status(*cluster).backup;
   return follow(world, request, name, [&](const Object& now_there, Time) {
     return judge_backup(now_there, before, asked, flags);
   });

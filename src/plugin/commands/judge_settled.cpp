@@ -1,3 +1,4 @@
+#include "cluster_status.hpp"
 #include "follow.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
@@ -7,7 +8,6 @@
 namespace baokeeper::plugin {
 namespace {
 
-using kube::text_at;
 using End = Progress::End;
 
 /// Trouble that a restart brings passes within this time; what lasts longer wants a person.
@@ -50,7 +50,7 @@ Progress judge_settled(const kube::Object& cluster, Time now, const std::string&
   if (view.state != State::Ready) {
     return {End::NotYet, std::string(to_string(view.state)) + ": " + counts};
   }
-  if (!same_version(wanted, text_at(cluster, {"status", "release", "version"}))) {
+  if (!same_version(wanted, read_status(cluster).release.version)) {
     return {End::NotYet, "the upgrade to " + std::string(wanted) + " has not begun yet"};
   }
   return {End::Well, view.name + " is ready: " + counts + ", version " + view.version + "."};

@@ -3,6 +3,7 @@
 #include "../kubectl/api_group.hpp"
 #include "../run.hpp"
 #include "../world.hpp"
+#include "cluster_status.hpp"
 #include "follow.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
@@ -69,8 +70,8 @@ Result<RestorePlan> plan_restore(const Object& cluster, const Request& request, 
                    "Write an OpenBaoRestore "
                    "that names the object store: config/samples/restore.yaml");
   }
-  const Object& backup = kube::object_at(cluster, {"status", "backup"});
-  const std::string newest(text_at(backup, {"lastBackupName"}));
+  const ClusterStatus status = read_status(cluster);
+  const std::string& newest = status.backup.last_backup_name;
   const std::string key = request.has("key") ? request.flag("key") : newest;
   if (key.empty()) {
     return invalid(
@@ -91,9 +92,8 @@ Result<RestorePlan> plan_restore(const Object& cluster, const Request& request, 
   put_at(source, schema::kRestoreSource.target) =
       at(cluster, schema::kOpenBaoCluster.spec.backup.target);
   put_at(source, schema::kRestoreSource.key) = key;
-  if (const auto digest = text_at(backup, {"latestSnapshot", "digest"});
-      key == newest && !digest.empty()) {
-    put_at(source, schema::kRestoreSource.expectedDigest) = digest;
+  if (key == newest && status.backup.latest_snapshot) {
+    put_at(source, schema::kRestoreSource.expectedDigest) = status.backup.latest_snapshot->digest;
   }
   if (request.has("role")) {
     put_at(spec, schema::kRestoreSpec.jwtAuthRole) = request.flag("role");
@@ -104,9 +104,8 @@ Result<RestorePlan> plan_restore(const Object& cluster, const Request& request, 
                  std::string(text_at(cluster, {"metadata", "namespace"})) +
                  " will be replaced: secrets, logins, policies and tokens. " +
                  what_is_lost(key, now) + "\nSnapshot: " + key;
-  if (const auto running = text_at(cluster, {"status", "operationLock", "operation"});
-      !running.empty()) {
-    plan.warning += "\nIt begins when what runs now has ended: " + std::string(running) + ".";
+  if (!status.lock.operation.empty()) {
+    plan.warning += "\nIt begins when what runs now has ended: " + status.lock.operation + ".";
   }
   if (flag_at(cluster, schema::kOpenBaoCluster.spec.paused)) {
     plan.warning += "\nThe cluster is paused: the restore waits until you resume it.";
@@ -130,7 +129,7 @@ std::string after(const kube::Object& restore, const std::string& phase) {
     return "nobody can tell whether the snapshot arrived, and a person decides: " +
            manual_page("docs/recovery/restore-unknown.md") + " says how";
   }
-  if (text_at(condition_of(restore, "RestoreConfigurationReady"), {"reason"}) == "NoLogin") {
+  if (condition_of(restore, "RestoreConfigurationReady").reason == "NoLogin") {
     return "ask for the restore again with --role ROLE or --token-secret SECRET. " +
            manual_page("docs/operations/backup.md") + " has the commands that make a role";
   }
@@ -138,7 +137,7 @@ std::string after(const kube::Object& restore, const std::string& phase) {
 }
 
 int end_of(World& world, const kube::Object& restore, const std::string& phase) {
-  const auto message = as_sentence(text_at(restore, {"status", "message"}));
+  const auto message = as_sentence(text_at(restore, schema::kOpenBaoRestore.status.message));
   if (phase == "Completed") {
     world.out << paragraph("", "The restore is complete. " + message, 0);
     return kDone;
@@ -158,11 +157,12 @@ int see_through(World& world, const Request& request, const std::string& restore
     const auto parsed = kube::parse_or_null(answer.out);
     if (answer.ok() && parsed.is_object()) {
       const kube::Object& object = parsed.get_object();
-      const std::string phase(text_at(object, {"status", "phase"}));
+      const std::string phase(text_at(object, schema::kOpenBaoRestore.status.phase));
       if (phase == "Completed" || phase == "Failed" || phase == "Unknown") {
         return end_of(world, object, phase);
       }
-      const std::string words = phase + ": " + std::string(text_at(object, {"status", "message"}));
+      const std::string words =
+          phase + ": " + std::string(text_at(object, schema::kOpenBaoRestore.status.message));
       if (words != told && !phase.empty()) {
         told = words;
         world.out << paragraph("[" + span(world.now() - begun) + "]", printable(words), 7)

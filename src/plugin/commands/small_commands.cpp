@@ -13,7 +13,6 @@ namespace baokeeper::plugin {
 namespace {
 
 using kube::Object;
-using kube::text_at;
 
 int set_paused(World& world, const Request& request, bool paused) {
   const std::string& name = request.names.front();
@@ -50,7 +49,7 @@ std::string leader_of(World& world, const Request& request, const Object& cluste
   const std::string first = answer.out.substr(0, answer.out.find('\n'));
   return answer.ok() && first.starts_with(kKind)
              ? first.substr(kKind.size())
-             : std::string(text_at(cluster, {"status", "activeLeader"}));
+             : std::string(text_at(cluster, schema::kOpenBaoCluster.status.activeLeader));
 }
 
 /// A pod keeps the program of the release that started it, and earlier ones have no `pod env`.

@@ -1,5 +1,7 @@
 #include "upgrade_check.hpp"
 
+#include "cluster_status.hpp"
+
 #include "baokeeper/base/sentences.hpp"
 
 #include <algorithm>
@@ -7,21 +9,20 @@
 namespace baokeeper::plugin {
 namespace {
 
-using kube::text_at;
-
 struct Row {
   std::string_view word;
   std::string (Style::*paint)(std::string_view) const;
 };
 
-Row row_of(std::string_view verdict) {
-  if (verdict == "Passed") {
+Row row_of(api::CheckVerdict verdict) {
+  if (verdict == api::CheckVerdict::Passed) {
     return {"ok", &Style::good};
   }
-  if (verdict == "Refused") {
+  if (verdict == api::CheckVerdict::Refused) {
     return {"NO", &Style::bad};
   }
-  return verdict == "Overridden" ? Row{"skipped", &Style::warn} : Row{"unknown", &Style::warn};
+  return verdict == api::CheckVerdict::Overridden ? Row{"skipped", &Style::warn}
+                                                  : Row{"unknown", &Style::warn};
 }
 
 }  // namespace
@@ -29,27 +30,24 @@ Row row_of(std::string_view verdict) {
 std::optional<CheckReport> check_report(const kube::Object& cluster,
                                         std::string_view request,
                                         const Style& style) {
-  const auto& answer = kube::object_at(cluster, {"status", "upgradeCheck"});
-  if (text_at(answer, {"request"}) != request) {
+  const api::UpgradeTrial answer = read_status(cluster).trial;
+  if (answer.request != request) {
     return std::nullopt;
   }
-  const auto& checks = kube::array_at(answer, {"checks"});
+  const auto& checks = answer.checks;
   std::size_t widest = 0;
   for (const auto& check : checks) {
-    widest = std::max(widest, check.is_object() ? text_at(check.get_object(), {"name"}).size() : 0);
+    widest = std::max(widest, check.name.size());
   }
   CheckReport report;
   std::size_t against = 0;
   for (const auto& check : checks) {
-    if (!check.is_object()) {
-      continue;
-    }
-    const auto& one = check.get_object();
-    const auto verdict = text_at(one, {"verdict"});
+    const auto verdict = check.verdict;
     const Row row = row_of(verdict);
-    against += verdict == "Passed" || verdict == "Overridden" ? 0 : 1;
-    const std::string name(text_at(one, {"name"}));
-    const auto message = text_at(one, {"message"});
+    against +=
+        verdict == api::CheckVerdict::Passed || verdict == api::CheckVerdict::Overridden ? 0 : 1;
+    const std::string name(check.name);
+    const std::string& message = check.message;
     const std::string label = (style.*row.paint)(row.word) + std::string(9 - row.word.size(), ' ') +
                               name + std::string(widest - name.size() + 2, ' ');
     // Wrapped first and labelled then, because colours take no room.
@@ -57,7 +55,7 @@ std::optional<CheckReport> check_report(const kube::Object& cluster,
     words.erase(0, std::min(words.find_first_not_of(' '), words.size()));
     report.text += label + words;
   }
-  const std::string target(text_at(answer, {"targetVersion"}));
+  const std::string target(answer.target_version);
   report.passed = against == 0 && !checks.empty();
   report.text += "\n";
   report.text +=

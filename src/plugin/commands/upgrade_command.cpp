@@ -2,6 +2,7 @@
 #include "../kubectl/api_group.hpp"
 #include "../run.hpp"
 #include "change.hpp"
+#include "cluster_status.hpp"
 #include "follow.hpp"
 #include "upgrade_check.hpp"
 
@@ -16,9 +17,7 @@
 namespace baokeeper::plugin {
 namespace {
 
-using kube::at;
 using kube::Object;
-using kube::text_at;
 
 constexpr std::chrono::seconds kOperatorAnswers{30};
 
@@ -116,9 +115,9 @@ int to_version(World& world,
               << paragraph("next:", next_step(*cluster, view, flags), 0);
     return follow_where_asked(world, request, name, kDone);
   }
-  const std::string running(text_at(*cluster, {"status", "release", "version"}));
-  const bool returns =
-      same_version(text_at(*cluster, {"status", "upgrade", "fromVersion"}), version);
+  const ClusterStatus status = read_status(*cluster);
+  const std::string& running = status.release.version;
+  const bool returns = status.upgrade && same_version(status.upgrade->from_version, version);
   if (is_newer(running, version) && !returns) {
     return fail(
         world,
@@ -141,13 +140,15 @@ int to_version(World& world,
 }
 
 /// The same while a cluster moves in from servers elsewhere.
-std::string refusal_of_move(const std::string& word, const std::string& name, const Object& move) {
-  const auto reason = text_at(move, {"waitingReason"});
-  const bool over = text_at(move, {"phase"}) == "Idle";
+std::string refusal_of_move(const std::string& word,
+                            const std::string& name,
+                            const api::MoveInStatus& move) {
+  const auto reason = move.waiting_reason;
+  const bool over = !is_active(move);
   if (word == "promote" && reason != "AwaitingPromotion" && reason != "AwaitingRelease") {
     return "The move of " + name + " does not wait for a person now.";
   }
-  if (word == "rollback" && (over || text_at(move, {"wayBack"}) == "Closed")) {
+  if (word == "rollback" && (over || move.way_back == api::WayBack::Closed)) {
     return over ? "The move of " + name + " was taken back already."
                 : "The way back is closed. Let the move go on.";
   }
@@ -156,32 +157,27 @@ std::string refusal_of_move(const std::string& word, const std::string& name, co
 }
 
 /// What there is to answer; "" where the word would do nothing.
-std::string refusal(const std::string& word, const std::string& name, const Object& cluster) {
-  const Object& rolling = kube::object_at(cluster, {"status", "upgrade"});
-  const Object& move = kube::object_at(cluster, {"status", "moveIn"});
-  const auto moving = text_at(move, {"phase"});
-  if (!moving.empty() && (moving != "Idle" || at(move, {"failure"}).is_object())) {
-    return refusal_of_move(word, name, move);
+std::string refusal(const std::string& word, const std::string& name, const ClusterStatus& status) {
+  if (is_active(status.move_in) || status.move_in.failure) {
+    return refusal_of_move(word, name, status.move_in);
   }
-  const Object& colours = kube::object_at(cluster, {"status", "blueGreen"});
-  const bool failed = at(rolling, {"failure"}).is_object() ||
-                      at(colours, {"failure"}).is_object() ||
-                      at(colours, {"failedTarget"}).is_object();
+  const auto& rolling = status.upgrade;
+  const api::BlueGreenStatus& colours = status.blue_green;
+  const bool failed = (rolling && rolling->failure) || colours.failure || colours.failed_target;
   if (word == "retry" && !failed) {
     return "No upgrade of " + name + " has stopped, so there is nothing to try again.";
   }
-  if (word == "promote" && text_at(colours, {"waitingReason"}) != "AwaitingPromotion") {
+  if (word == "promote" && colours.waiting_reason != "AwaitingPromotion") {
     return "No upgrade of " + name + " waits to be promoted.";
   }
   if (word == "rollback") {
-    const auto phase = text_at(colours, {"phase"});
-    const bool in_colours = !phase.empty() && phase != "Idle";
-    if (!in_colours && rolling.empty()) {
+    const bool in_colours = status.in_blue_green();
+    if (!in_colours && !rolling) {
       return "No upgrade of " + name +
              " is under way. Servers cannot read the data of a later version, so an earlier one "
              "comes back only with a snapshot of its own time: kubectl baokeeper restore --help";
     }
-    if (text_at(in_colours ? colours : rolling, {"wayBack"}) == "Closed") {
+    if ((in_colours ? colours.way_back : rolling->way_back) == api::WayBack::Closed) {
       return "The way back is closed: a server of the new version has led, and no earlier one can "
              "lead on its data. Let the "
              "upgrade go on, or restore the snapshot from before it into a new cluster: " +
@@ -196,19 +192,18 @@ int say(World& world, const Request& request, const std::string& word, const std
   if (!cluster) {
     return kNotDone;
   }
-  if (const auto words = refusal(word, name, *cluster); !words.empty()) {
+  const ClusterStatus status = read_status(*cluster);
+  if (const auto words = refusal(word, name, status); !words.empty()) {
     return fail(world, words);
   }
-  const auto phase = text_at(*cluster, {"status", "blueGreen", "phase"});
   Object spec;
-  const auto moving = text_at(*cluster, {"status", "moveIn", "phase"});
-  const bool moves = !moving.empty() && moving != "Idle";
-  if (word == "rollback" && !moves && (phase.empty() || phase == "Idle")) {
+  const bool moves = is_active(status.move_in);
+  if (word == "rollback" && !moves && !status.in_blue_green()) {
     // A rolling upgrade goes back when spec asks for what was there before.
-    const Object& upgrade = kube::object_at(*cluster, {"status", "upgrade"});
-    put_at(spec, schema::kSpec.version) = text_at(upgrade, {"fromVersion"});
+    const api::UpgradeStatus& upgrade = status.upgrade.value();  // refusal() checked it
+    put_at(spec, schema::kSpec.version) = upgrade.from_version;
     if (!text_at(*cluster, schema::kOpenBaoCluster.spec.image).empty()) {
-      put_at(spec, schema::kSpec.image) = text_at(upgrade, {"fromImage"});
+      put_at(spec, schema::kSpec.image) = upgrade.from_image;
     }
   } else {
     const auto& requests = schema::kSpec.upgrade.requests;
@@ -217,7 +212,7 @@ int say(World& world, const Request& request, const std::string& word, const std
                                             : requests.rollback;
     put_at(spec, field) = world.token();
   }
-  const bool last = text_at(*cluster, {"status", "moveIn", "waitingReason"}) == "AwaitingRelease";
+  const bool last = status.move_in.waiting_reason == "AwaitingRelease";
   const std::string done = word == "retry" ? "The operator tries again."
                            : word != "promote"
                                ? moves ? "The move is taken back." : "The upgrade is taken back."
@@ -236,20 +231,18 @@ int acknowledge(World& world, const Request& request, const std::string& name) {
   if (!cluster) {
     return kNotDone;
   }
-  const Object& glass = kube::object_at(*cluster, {"status", "breakGlass"});
-  if (!kube::flag_at(glass, {"active"})) {
+  const api::BreakGlass glass = read_status(*cluster).break_glass;
+  if (!glass.active) {
     world.out << name << " has not stopped for safety: there is nothing to acknowledge.\n";
     return kDone;
   }
-  const std::string nonce(text_at(glass, {"nonce"}));
+  const std::string nonce(glass.nonce);
   std::string word = request.flag("nonce");
   if (word.empty()) {
-    world.out << paragraph("", text_at(glass, {"message"}), 0) << "\n";
+    world.out << paragraph("", glass.message, 0) << "\n";
     std::size_t number = 0;
-    for (const auto& step : kube::array_at(glass, {"steps"})) {
-      world.out << paragraph(std::to_string(++number) + ".",
-                             step.is_string() ? std::string_view(step.get_string()) : "",
-                             4);
+    for (const auto& step : glass.steps) {
+      world.out << paragraph(std::to_string(++number) + ".", step, 4);
     }
     world.out << "\nNonce: " << nonce << "\n";
     if (!world.terminal) {

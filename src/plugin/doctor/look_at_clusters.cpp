@@ -1,4 +1,5 @@
 #include "../view.hpp"
+#include "cluster_status.hpp"
 #include "findings.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
@@ -83,7 +84,7 @@ void look_at_storage(const Object& cluster,
 }
 
 void look_at_backups(const Object& cluster, const std::string& subject, Findings& found) {
-  const Object& backup = kube::object_at(cluster, {"status", "backup"});
+  const api::BackupStatus backup = read_status(cluster).backup;
   if (!at(cluster, schema::kOpenBaoCluster.spec.backup).is_object()) {
     if (text_at(cluster, schema::kOpenBaoCluster.spec.profile) != "Hardened") {
       return;  // of development nobody expects backups
@@ -93,21 +94,19 @@ void look_at_backups(const Object& cluster, const std::string& subject, Findings
                      "has no backups: what is lost with its volumes is lost.",
                      "Set spec.backup; " + manual_page("docs/operations/backup.md") +
                          " has an example for each object store."});
-  } else if (const auto failures = number_at(backup, {"consecutiveFailures"}); failures > 0) {
+  } else if (const auto failures = backup.consecutive_failures; failures > 0) {
     found.push_back(
         {Grade::Broken,
          subject,
          (failures == 1 ? "The last backup failed: "
                         : "The last " + std::to_string(failures) + " backups failed: ") +
-             std::string(text_at(backup, {"lastFailureReason"})) + ": " +
-             as_sentence(text_at(backup, {"lastFailureMessage"})),
+             backup.last_failure_reason + ": " + as_sentence(backup.last_failure_message),
          "Each reason is in " + manual_page("docs/operations/backup.md") + "."});
-  } else if (at(backup, {"blocked"}).is_object()) {
-    found.push_back(
-        {Grade::Look,
-         subject,
-         "A backup is due and waits: " + as_sentence(text_at(backup, {"blocked", "message"})),
-         {}});
+  } else if (backup.blocked) {
+    found.push_back({Grade::Look,
+                     subject,
+                     "A backup is due and waits: " + as_sentence(backup.blocked->message),
+                     {}});
   }
 }
 
@@ -115,8 +114,8 @@ void look_at_backups(const Object& cluster, const std::string& subject, Findings
 void look_at_spec(const Object& object, const std::string& subject, Findings& found) {
   const auto cluster = api::parse_cluster(object);
   const auto problems = cluster ? api::validate(*cluster) : std::vector<api::FieldProblem>();
-  const bool observed = !at(object, {"status", "release"}).is_null() &&
-                        number_at(object, {"status", "observedGeneration"}) ==
+  const bool observed = !at(object, schema::kOpenBaoCluster.status.release).is_null() &&
+                        number_at(object, schema::kOpenBaoCluster.status.observedGeneration) ==
                             number_at(object, {"metadata", "generation"});
   if (!problems.empty() && !observed && found.back().grade != Grade::Broken) {
     found.push_back(

@@ -1,5 +1,7 @@
 #include "status_page.hpp"
 
+#include "cluster_status.hpp"
+
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/sentences.hpp"
@@ -8,11 +10,6 @@
 
 namespace baokeeper::plugin {
 namespace {
-
-using kube::at;
-using kube::number_at;
-using kube::object_at;
-using kube::text_at;
 
 constexpr std::size_t kIndent = 13;
 
@@ -102,28 +99,28 @@ std::string operation_text(const Operation& operation,
 }
 
 std::string backup_text(const Object& cluster, Time now) {
-  const Object& backup = object_at(cluster, {"status", "backup"});
-  const auto last = since(text_at(backup, {"lastBackupTime"}), now);
+  const api::BackupStatus backup = read_status(cluster).backup;
+  const auto last = since(time_text(backup.last_backup), now);
   std::string words = last.empty() ? "none yet" : last + " ago";
-  if (const auto size = number_at(backup, {"lastBackupSize"}); size > 0 && !last.empty()) {
+  if (const auto size = backup.last_backup_size; size > 0 && !last.empty()) {
     words += " (" + bytes(size) + ")";
   }
   if (!at(cluster, schema::kOpenBaoCluster.spec.backup).is_object()) {
     return last.empty() ? "none: spec.backup is not set"
                         : words + "; spec.backup is not set any more";
   }
-  if (const auto next = parse_rfc3339(text_at(backup, {"nextScheduledBackup"})); next) {
+  if (const auto next = backup.next_scheduled) {
     words += *next > now ? ", next in " + span(*next - now) : ", one is due";
   }
-  if (const auto failures = number_at(backup, {"consecutiveFailures"}); failures > 0) {
+  if (const auto failures = backup.consecutive_failures; failures > 0) {
     words += "\n" +
              (failures == 1 ? "the last one failed"
                             : "the last " + std::to_string(failures) + " failed") +
-             ": " + std::string(text_at(backup, {"lastFailureReason"})) + ": " +
-             as_sentence(harmless(text_at(backup, {"lastFailureMessage"})));
+             ": " + backup.last_failure_reason + ": " +
+             as_sentence(harmless(backup.last_failure_message));
   }
-  if (at(backup, {"blocked"}).is_object()) {
-    words += "\nwaits: " + as_sentence(harmless(text_at(backup, {"blocked", "message"})));
+  if (backup.blocked) {
+    words += "\nwaits: " + as_sentence(harmless(backup.blocked->message));
   }
   return words;
 }
@@ -134,7 +131,7 @@ std::string certificate_text(const Object& cluster, const View& view, Time now) 
     return "not looked at while the cluster is paused";
   }
   if (!end) {
-    const auto message = text_at(condition_of(cluster, "TLSReady"), {"message"});
+    const auto message = condition_of(cluster, "TLSReady").message;
     return message.empty() ? "not known yet" : std::string(message);
   }
   return *end > now ? span(*end - now) + " left" : "ended " + span(now - *end) + " ago";
@@ -153,6 +150,7 @@ Object operation_json(const Operation& operation) {
 }
 
 Object view_json(const Object& cluster, const View& view, const std::string& flags) {
+  const api::BackupStatus backup = read_status(cluster).backup;
   kube::json::array operations;
   for (const auto& operation : view.operations) {
     operations.emplace_back(operation_json(operation));
@@ -173,8 +171,8 @@ Object view_json(const Object& cluster, const View& view, const std::string& fla
           {"leader", view.leader},
           {"operations", std::move(operations)},
           {"warnings", std::move(warnings)},
-          {"lastBackup", text_at(cluster, {"status", "backup", "lastBackupTime"})},
-          {"nextBackup", text_at(cluster, {"status", "backup", "nextScheduledBackup"})},
+          {"lastBackup", time_text(backup.last_backup)},
+          {"nextBackup", time_text(backup.next_scheduled)},
           {"certificateUntil", view.certificate_until},
           {"next", next_step(cluster, view, flags)}};
 }

@@ -1,5 +1,7 @@
 #include "timeline.hpp"
 
+#include "baokeeper/api/schema/paths.hpp"
+
 #include <algorithm>
 #include <functional>
 #include <tuple>
@@ -102,7 +104,7 @@ std::vector<Moment> timeline(const Object& cluster,
       moments.push_back(from_event(event.get_object()));
     }
   }
-  for (const auto& condition : kube::array_at(cluster, {"status", "conditions"})) {
+  for (const auto& condition : array_at(cluster, schema::kOpenBaoCluster.status.conditions)) {
     if (condition.is_object()) {
       moments.push_back(from_condition(condition.get_object()));
     }

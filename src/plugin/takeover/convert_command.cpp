@@ -2,6 +2,7 @@
 // there knows it by the UID that it had, and goes on with its servers.
 #include "../kubectl/api_group.hpp"
 #include "../run.hpp"
+#include "cluster_status.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/yaml.hpp"
@@ -45,7 +46,7 @@ int run_convert(World& world, const Request& request) {
   if (!cluster) {
     return kNotDone;
   }
-  const auto busy = text_at(*cluster, {"status", "operationLock", "operation"});
+  const auto busy = read_status(*cluster).lock.operation;
   if (!busy.empty()) {
     return fail(world,
                 name + " is in the middle of an operation (" + std::string(busy) +

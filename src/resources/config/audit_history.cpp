@@ -60,7 +60,7 @@ bool may_hold_other_devices(const api::Cluster& cluster) {
   const auto release = cluster.release();
   return (cluster.initialized() || api::is_returning(cluster)) &&
          (flag_at(cluster.spec, schema::kSpec.configuration.unsafeAllowAPIAuditCreation) ||
-          !kube::object_at(cluster.status, {"moveIn"}).empty() ||
+          !object_at(cluster.status, schema::kStatus.moveIn).empty() ||
           (release && is_newer("2.6.0", release->version)));
 }
 
@@ -109,15 +109,15 @@ void read_audit_line(std::string_view line, DeclaredAudit& device) {
 }  // namespace
 
 AuditHistory audit_history(const api::Cluster& cluster) {
-  const auto& kept = kube::object_at(cluster.status, {"workload", "audit"});
+  const auto& kept = object_at(cluster.status, schema::kStatus.workload.audit);
   AuditHistory history;
-  for (const auto& entry : kube::object_at(kept, {"paths"})) {
+  for (const auto& entry : object_at(kept, schema::kWorkloadStatusAudit.paths)) {
     if (entry.value().is_string()) {
       history.paths.emplace(entry.key(), entry.value().get_string());
     }
   }
-  add_texts(history.files, kube::array_at(kept, {"files"}));
-  history.unknown_origin = kube::flag_at(kept, {"unknownOrigin"});
+  add_texts(history.files, array_at(kept, schema::kWorkloadStatusAudit.files));
+  history.unknown_origin = flag_at(kept, schema::kWorkloadStatusAudit.unknownOrigin);
   return history;
 }
 
@@ -204,7 +204,8 @@ std::string audit_devices_hash(const api::Cluster& cluster) {
 }
 
 bool audit_restart_pending(const api::Cluster& cluster) {
-  return kube::text_at(cluster.status, {"workload", "auditDevices"}) != audit_devices_hash(cluster);
+  return text_at(cluster.status, schema::kStatus.workload.auditDevices) !=
+         audit_devices_hash(cluster);
 }
 
 std::set<std::string> audit_files(const api::Cluster& cluster) {

@@ -1,5 +1,6 @@
 // Each command against a kubectl that is played: what it asks the API server for, and what it says.
 #include "played_kubectl.hpp"
+#include "view.hpp"
 
 #include "baokeeper/base/manual.hpp"
 #include "baokeeper/kube/resource.hpp"
@@ -147,6 +148,16 @@ Object backed_up() {
            R"({"target":{"bucket":"b","endpoint":"https://s3.example.com"}})"),
       {"status", "backup"},
       R"({"lastBackupTime":"2026-12-24T03:00:09Z","lastBackupName":"team/vault/2026-12-24T03-00-00Z-7ec464ae.snap"})");
+}
+
+TEST(PluginStatus, ShowsAnOperationWhosePhaseThisReleaseDoesNotKnow) {
+  for (const auto* block : {"upgrade", "blueGreen", "moveIn"}) {
+    const auto found =
+        operations_of(with(ready_cluster(), {"status", block}, R"({"phase":"Later"})"), "");
+    ASSERT_EQ(found.size(), 1U) << block;
+    EXPECT_EQ(found.front().step, "Later");
+    EXPECT_EQ(found.front().since, "");
+  }
 }
 
 TEST_F(PluginCommands, BackupWaitsForItsOwn) {
