@@ -1,5 +1,7 @@
 #include "hand_over_fsm.hpp"
 
+#include "baokeeper/base/raft_timing.hpp"
+
 #include <algorithm>
 
 namespace baokeeper::job {

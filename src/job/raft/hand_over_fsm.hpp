@@ -23,7 +23,6 @@ class HandOverFsm final : public PeerFsm {
                 const Result<Done>& answer,
                 std::chrono::nanoseconds at) override;
 
-  static constexpr std::chrono::seconds kBetweenStepDowns{12};
   static constexpr int kMostStepDowns = 4;
 
  private:

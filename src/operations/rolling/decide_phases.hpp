@@ -11,7 +11,6 @@
 
 namespace baokeeper::operations::upgrade {
 
-inline constexpr std::chrono::seconds kBetweenStepDowns{12};
 inline constexpr std::chrono::seconds kStepDownTime{60};
 
 Step decide_preflight(const Record& record, const Observation& seen);

@@ -3,6 +3,8 @@
 // step-down that is forgotten could come at the worst time.
 #include "decide_phases.hpp"
 
+#include "baokeeper/base/raft_timing.hpp"
+
 #include <fmt/format.h>
 
 namespace baokeeper::operations::upgrade {
