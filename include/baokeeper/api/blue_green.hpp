@@ -93,14 +93,11 @@ struct RetiredRevision {
 
 /// status.blueGreen: all that a new leader of the operator needs to go on. While there is no
 /// upgrade it keeps which revision serves.
-struct BlueGreenStatus {
+struct BlueGreenStatus : Progress {
   std::optional<BlueGreenPhase> phase;  // nothing: one that nobody here knows, `unknown_phase`
   std::string unknown_phase;
   std::string operation_id;  // "bg-v2-" and 8 hex digits; new with each attempt
   WallTime started_at{};
-  WallTime phase_started_at{};        // startTime
-  std::chrono::seconds paused{0};     // of this phase, that do not count
-  std::optional<WallTime> paused_at;  // while spec.paused holds it
 
   std::string blue_revision;
   std::string blue_controller_revision;  // of a Blue without a revision in its name
@@ -132,9 +129,6 @@ struct BlueGreenStatus {
   std::optional<WallTime> rollback_started_at;
   int rollback_attempt = 0;
 
-  std::string waiting_for;  // a sentence
-  Reason waiting_reason;
-  std::optional<WallTime> waiting_since;
   std::vector<UpgradeCheck> checks;
   std::optional<UpgradeFailure> failure;  // it stands, until a person asks
   std::optional<FailedTarget> failed_target;
@@ -212,12 +206,5 @@ std::optional<Colour> green_colour(const Cluster& cluster);
 Colour traffic_colour(const Cluster& cluster);
 /// The StatefulSets that are kept as rendered, Blue first: without one that is being deleted.
 std::vector<Colour> rendered_colours(const Cluster& cluster);
-
-/// The clock of a deadline that began at `since`: pauses do not count.
-std::chrono::seconds counted_time(const BlueGreenStatus& status, WallTime since, WallTime now);
-/// Stops the clock. A second call changes nothing.
-void pause(BlueGreenStatus& status, WallTime now);
-/// Lets the clock go on, and adds what the pause took. Without a pause changes nothing.
-void resume(BlueGreenStatus& status, WallTime now);
 
 }  // namespace baokeeper::api

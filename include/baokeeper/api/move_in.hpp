@@ -51,15 +51,12 @@ struct OldServer {
 };
 
 /// status.moveIn: all that a new leader of the operator needs to go on.
-struct MoveInStatus {
+struct MoveInStatus : Progress {
   BlueGreenPhase phase = BlueGreenPhase::Idle;
   std::string operation_id;
   WallTime started_at{};
-  WallTime phase_started_at{};        // startTime
-  std::chrono::seconds paused{0};     // of this phase, that do not count
-  std::optional<WallTime> paused_at;  // while spec.paused holds it
-  std::string version;                // of the old servers, once the checks have passed
-  std::string seal;                   // their type of it
+  std::string version;  // of the old servers, once the checks have passed
+  std::string seal;     // their type of it
   std::vector<OldServer> old_servers;
   std::optional<WallTime> synced_since;
   std::optional<WallTime> promotion_approved_at;
@@ -68,10 +65,7 @@ struct MoveInStatus {
   WayBack way_back = WayBack::Open;
   std::string leader;  // its id in Raft
   int elections = 0;
-  bool removing = false;    // ours go, because the move is taken back
-  std::string waiting_for;  // a sentence
-  Reason waiting_reason;
-  std::optional<WallTime> waiting_since;
+  bool removing = false;  // ours go, because the move is taken back
   std::vector<UpgradeCheck> checks;
   std::optional<UpgradeFailure> failure;
   std::optional<WallTime> completed_at;
@@ -112,10 +106,5 @@ bool reaches_old_servers(const Cluster& cluster);
 inline constexpr std::string_view kDeleteDuringMoveAnnotation = "openbao.org/delete-during-move";
 /// The cluster is being deleted after votes began to move, and nobody has let the old servers go.
 bool is_undone_by_deletion(const Cluster& cluster, const MoveInStatus& status);
-
-/// The clock of a deadline that began at `since`: pauses do not count.
-std::chrono::seconds counted_time(const MoveInStatus& status, WallTime since, WallTime now);
-void pause(MoveInStatus& status, WallTime now);
-void resume(MoveInStatus& status, WallTime now);
 
 }  // namespace baokeeper::api

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "baokeeper/api/cluster.hpp"
+#include "baokeeper/api/progress.hpp"
 #include "baokeeper/base/reason.hpp"
 
 #include <chrono>
@@ -14,8 +15,6 @@
 #include <vector>
 
 namespace baokeeper::api {
-
-using WallTime = std::chrono::system_clock::time_point;
 
 /// The lock's names for rolling upgrades.
 inline constexpr std::string_view kUpgradeOperation = "Upgrade";
@@ -108,7 +107,7 @@ struct UpgradeSnapshot {
 };
 
 /// status.upgrade: all that a new leader of the operator needs to go on.
-struct UpgradeStatus {
+struct UpgradeStatus : Progress {
   std::string operation_id;  // 8 hex digits; new with each start, retry and retarget
   std::string from_version;
   std::string from_image;
@@ -117,9 +116,6 @@ struct UpgradeStatus {
   int replicas = 0;                   // frozen at the start
   std::optional<UpgradePhase> phase;  // absent or unknown in status: begin again at Preflight
   WallTime started_at{};
-  WallTime phase_started_at{};
-  std::chrono::seconds paused{0};     // of this phase, or of this pod, that do not count
-  std::optional<WallTime> paused_at;  // while spec.paused holds it
   UpgradeMode mode = UpgradeMode::InPlace;
   std::string mode_reason;  // why pods are replaced
   int current_partition = 0;
@@ -136,8 +132,6 @@ struct UpgradeStatus {
   int elections = 0;
   std::string leader;  // pod that led when we last looked
   WayBack way_back = WayBack::Open;
-  std::string waiting_for;  // a sentence
-  std::optional<WallTime> waiting_since;
   std::vector<UpgradeCheck> checks;
   std::optional<UpgradeSnapshot> snapshot;  // from its first attempt on
   std::optional<UpgradeFailure> failure;
@@ -156,12 +150,5 @@ std::optional<UpgradeStatus> upgrade_status(const Cluster& cluster);
 Object to_json(const OperationLock& lock);
 Object to_json(const UpgradeTrial& trial);
 Object to_json(const UpgradeStatus& upgrade);
-
-/// The clock of a deadline that began at `since`: pauses do not count.
-std::chrono::seconds counted_time(const UpgradeStatus& upgrade, WallTime since, WallTime now);
-/// Stops the clock. A second call changes nothing.
-void pause(UpgradeStatus& upgrade, WallTime now);
-/// Lets the clock go on, and adds what the pause took. Without a pause changes nothing.
-void resume(UpgradeStatus& upgrade, WallTime now);
 
 }  // namespace baokeeper::api

@@ -1,6 +1,5 @@
 // Which servers there are, and which of them serve.
 #include "baokeeper/api/blue_green.hpp"
-#include "baokeeper/api/paused_clock.hpp"
 #include "baokeeper/base/hash.hpp"
 
 #include <fmt/format.h>
@@ -94,13 +93,5 @@ std::vector<Colour> rendered_colours(const Cluster& cluster) {
   }
   return colours;
 }
-
-std::chrono::seconds counted_time(const BlueGreenStatus& status, WallTime since, WallTime now) {
-  return counted_by(status, since, now);
-}
-
-void pause(BlueGreenStatus& status, WallTime now) { stop_clock(status, now); }
-
-void resume(BlueGreenStatus& status, WallTime now) { start_clock(status, now); }
 
 }  // namespace baokeeper::api

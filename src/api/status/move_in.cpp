@@ -2,7 +2,6 @@
 
 #include "phase_members.hpp"
 
-#include "baokeeper/api/paused_clock.hpp"
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/base/digits.hpp"
 
@@ -168,13 +167,5 @@ bool is_undone_by_deletion(const Cluster& cluster, const MoveInStatus& status) {
          !status.release_approved_at && !status.removing &&
          cluster.annotation(kDeleteDuringMoveAnnotation) != "true";
 }
-
-std::chrono::seconds counted_time(const MoveInStatus& status, WallTime since, WallTime now) {
-  return counted_by(status, since, now);
-}
-
-void pause(MoveInStatus& status, WallTime now) { stop_clock(status, now); }
-
-void resume(MoveInStatus& status, WallTime now) { start_clock(status, now); }
 
 }  // namespace baokeeper::api

@@ -3,7 +3,6 @@
 #include "../member_codec.hpp"
 #include "upgrade_parts.hpp"
 
-#include "baokeeper/api/paused_clock.hpp"
 #include "baokeeper/base/duration.hpp"
 
 #include <algorithm>
@@ -182,13 +181,5 @@ Object to_json(const UpgradeStatus& upgrade) {
   put(object, "failure", upgrade.failure);
   return object;
 }
-
-std::chrono::seconds counted_time(const UpgradeStatus& upgrade, WallTime since, WallTime now) {
-  return counted_by(upgrade, since, now);
-}
-
-void pause(UpgradeStatus& upgrade, WallTime now) { stop_clock(upgrade, now); }
-
-void resume(UpgradeStatus& upgrade, WallTime now) { start_clock(upgrade, now); }
 
 }  // namespace baokeeper::api

@@ -1,7 +1,7 @@
 #include "gate.hpp"
 
 #include "baokeeper/api/backup.hpp"
-#include "baokeeper/api/paused_clock.hpp"
+#include "baokeeper/api/progress.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/sentences.hpp"
 #include "baokeeper/snapshot/manifest.hpp"
@@ -36,7 +36,8 @@ SnapshotStep decide_stuck(const SnapshotGate& gate,
                           const SnapshotSight& seen,
                           const SnapshotVerdict& verdict) {
   const WallTime since = gate.snapshot->started_at.value_or(gate.phase_started_at);
-  if (api::counted_by(gate, since, seen.now) >= kSnapshotStartPatience) {
+  const api::Progress pauses{.paused = gate.paused, .paused_at = gate.paused_at};
+  if (api::counted_time(pauses, since, seen.now) >= kSnapshotStartPatience) {
     return {StepKind::DeleteJob, verdict.reason, given_up(verdict), {}};
   }
   return wait(verdict.message + ".", since + gate.paused + kSnapshotStartPatience);
