@@ -1,6 +1,7 @@
 #include "decide.hpp"
 
-#include "../phase_clock.hpp"
+#include "../phased/deadline.hpp"
+#include "../phased/pause.hpp"
 #include "../requests.hpp"
 #include "decide_joining.hpp"
 #include "phases.hpp"
@@ -27,7 +28,7 @@ constexpr std::uint64_t kMostBehind = 100;
 Step decide_checks(const Observation& seen) {
   const auto result = preflight(seen);
   Step step;
-  if (result.kind == upgrade::PreflightResult::Kind::Passed) {
+  if (result.kind == phased::PreflightResult::Kind::Passed) {
     step = advance(BlueGreenPhase::DeployingGreen);
     step.old_servers = matched(seen);
     step.seal = seen.before.seal ? seen.before.seal->type : std::string();
@@ -267,7 +268,7 @@ Step decide_phase(const MoveInStatus& status, const Observation& seen) {
 }
 
 /// The move goes on when it can; that it takes too long is said once.
-Step within_deadline(Step step, const MoveInStatus& status, const Observation& seen) {
+Step report_if_overdue(Step step, const MoveInStatus& status, const Observation& seen) {
   const bool waits = step.kind == Step::Kind::Wait && !waits_for_person(step);
   const bool fails = step.kind == Step::Kind::Act && !status.waiting_for.empty();
   if (!waits && !fails) {
@@ -281,7 +282,10 @@ Step within_deadline(Step step, const MoveInStatus& status, const Observation& s
   // What a check found is known at once; whatever moves has its time.
   const bool checked = std::ranges::any_of(
       step.checks, [](const auto& check) { return check.verdict == api::CheckVerdict::Refused; });
-  const bool late = api::counted_time(status, status.phase_started_at, seen.now) >= row.deadline;
+  const phased::Deadline deadline{
+      .start = status.phase_started_at, .timeout = row.deadline, .grace = std::nullopt};
+  const bool late =
+      phased::check_deadline(status, deadline, seen.now) == phased::DeadlineState::Exceeded;
   const bool needs_edit = needs_other_keys(step) || step.reason == kVersionsDiffer;
   if (told || (!checked && !needs_edit && !late)) {
     return step;
@@ -290,14 +294,6 @@ Step within_deadline(Step step, const MoveInStatus& status, const Observation& s
   overdue.reason = reason;
   overdue.checks = step.checks;
   return overdue;
-}
-
-std::optional<Step> decide_pause(const MoveInStatus& status, const Observation& seen) {
-  const auto why = standstill(seen.paused, seen.spec_problem);
-  if (why) {
-    return status.paused_at ? wait(why->reason, why->message) : note(Note::Pause);
-  }
-  return status.paused_at ? std::optional(note(Note::Resume)) : std::nullopt;
 }
 
 bool goes_back(const MoveInStatus& status) {
@@ -382,7 +378,7 @@ Step await_move_from(const MoveInStatus& status) {
 
 Step decide_active(const Record& record, const Observation& seen) {
   const MoveInStatus& status = *record.move_in;
-  if (const auto step = decide_pause(status, seen)) {
+  if (const auto step = phased::decide_pause<Step>(status, seen.paused, seen.spec_problem)) {
     return *step;
   }
   if (!seen.from) {
@@ -409,7 +405,7 @@ Step decide_active(const Record& record, const Observation& seen) {
   if (const auto step = decide_requests(record, seen, next)) {
     return *step;
   }
-  return within_deadline(next, status, seen);
+  return report_if_overdue(next, status, seen);
 }
 
 /// The old servers get their votes back before ours go. That needs no lock and ignores a pause,

@@ -1,11 +1,10 @@
 #include "next_status.hpp"
 
+#include "../phased/progress.hpp"
 #include "../requests.hpp"
 #include "decide.hpp"
 #include "decide_joining.hpp"
 #include "phases.hpp"
-
-#include "baokeeper/base/sentences.hpp"
 
 namespace baokeeper::operations::move_in {
 namespace {
@@ -16,27 +15,11 @@ using std::chrono::seconds;
 
 WallTime whole(WallTime time) { return std::chrono::floor<seconds>(time); }
 
-void stop_waiting(MoveInStatus& status) {
-  status.waiting_for.clear();
-  status.waiting_reason.clear();
-  status.waiting_since.reset();
-}
-
-void wait_for(MoveInStatus& status, Reason reason, std::string message, WallTime now) {
-  if (status.waiting_for != message || status.waiting_reason != reason) {
-    status.waiting_for = std::move(message);
-    status.waiting_reason = std::move(reason);
-    status.waiting_since = whole(now);
-  }
-}
-
 void enter(MoveInStatus& status, BlueGreenPhase phase, WallTime now) {
   status.phase = phase;
-  status.phase_started_at = whole(now);
-  status.paused = seconds(0);
+  phased::start_phase(status, now);
   status.synced_since.reset();
   status.failure.reset();
-  stop_waiting(status);
 }
 
 MoveInStatus begun(const std::string& operation, WallTime now) {
@@ -102,14 +85,14 @@ void after_act(Record& record, const Step& step, const Outcome& outcome, const O
   }
   if (step.act == Act::ReleaseLock) {
     release_lock(record);
-    wait_for(*record.move_in, "AwaitingRelease", step.message, seen.now);
+    phased::wait_for(*record.move_in, "AwaitingRelease", step.message, seen.now);
   } else if (!outcome.done()) {
     const std::string words =
         step.message.empty() ? std::string("A commit is made.") : step.message;
-    wait_for(*record.move_in,
-             row_of(record.move_in->phase).reason,
-             words + " Tried again after: " + as_sentence(outcome.message),
-             seen.now);
+    phased::wait_for(*record.move_in,
+                     row_of(record.move_in->phase).reason,
+                     phased::retry_message(words, outcome.message),
+                     seen.now);
   }
 }
 
@@ -132,37 +115,37 @@ void after_note(Record& record, const Step& step, const Observation& seen) {
       return;
     case Note::Synced:
       status.synced_since = now;
-      stop_waiting(status);
+      phased::stop_waiting(status);
       return;
     case Note::Unsynced:
       status.synced_since.reset();
       return;
     case Note::ApprovePromotion:
       status.promotion_approved_at = now;
-      stop_waiting(status);
+      phased::stop_waiting(status);
       return;
     case Note::HandOver:
       status.leading_since = now;
       status.failure.reset();
-      stop_waiting(status);
+      phased::stop_waiting(status);
       return;
     case Note::TakeLeadBack:
       status.leading_since.reset();
       return;
     case Note::ApproveRelease:
       status.release_approved_at = now;
-      stop_waiting(status);
+      phased::stop_waiting(status);
       return;
     case Note::BeginRemoval:
       status.removing = true;
       return;
     case Note::Overdue:
       status.failure = api::UpgradeFailure{step.reason, step.message, now};
-      wait_for(status, step.reason, step.message, seen.now);
+      phased::wait_for(status, step.reason, step.message, seen.now);
       return;
     case Note::UseOwnSeal:
       status.own_seal_since = now;
-      stop_waiting(status);
+      phased::stop_waiting(status);
       return;
     case Note::Begin:
     case Note::AcknowledgeRequests:
@@ -236,7 +219,7 @@ Record next_status(const Record& record,
       break;
     case Step::Kind::Wait:
       if (active) {
-        wait_for(*next.move_in, step.reason, step.message, seen.now);
+        phased::wait_for(*next.move_in, step.reason, step.message, seen.now);
       }
       break;
     case Step::Kind::TakeBack:

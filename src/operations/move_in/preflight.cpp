@@ -1,5 +1,7 @@
 #include "preflight.hpp"
 
+#include "../upgrade/preflight.hpp"
+
 #include "baokeeper/base/version.hpp"
 
 #include <fmt/format.h>
@@ -13,8 +15,8 @@ namespace baokeeper::operations::move_in {
 namespace {
 
 using enum api::CheckVerdict;
-using upgrade::Finding;
-using upgrade::PreflightResult;
+using phased::Finding;
+using phased::PreflightResult;
 
 constexpr bool kMayBeSkipped = true, kAlways = false;
 constexpr const char* kUnasked = "The old servers have not been asked yet.";
@@ -375,18 +377,11 @@ std::span<const CheckRow> checks() { return kMoveChecks; }
 PreflightResult preflight(const Observation& seen) {
   PreflightResult result;
   for (const CheckRow& row : kMoveChecks) {
-    Finding found = row.check(seen);
-    const bool skipped =
-        row.overridable && std::ranges::count(seen.wish.skip_checks, std::string(row.name)) > 0;
-    if (found.verdict != Passed && skipped) {
-      found.verdict = Overridden;
-    } else if (found.verdict != Passed && result.kind == PreflightResult::Kind::Passed) {
-      const bool unknown = found.verdict == Unknown;
-      result.kind = unknown ? PreflightResult::Kind::Waiting : PreflightResult::Kind::Refused;
-      result.reason = row.reason;
-      result.message = found.message;
-    }
-    result.checks.push_back({std::string(row.name), found.verdict, std::move(found.message)});
+    phased::add_finding(result,
+                        {.name = row.name, .reason = row.reason, .overridable = row.overridable},
+                        row.check(seen),
+                        seen.wish.skip_checks,
+                        phased::Precedence::FirstFailure);
   }
   return result;
 }

@@ -2,7 +2,7 @@
 // passed. Nothing ends for it: the operator looks again, and goes on once every check passes.
 #pragma once
 
-#include "../upgrade/preflight.hpp"
+#include "../phased/preflight.hpp"
 #include "observation.hpp"
 
 #include "baokeeper/base/reason.hpp"
@@ -17,11 +17,11 @@ struct CheckRow {
   std::string_view sentence;
   Reason reason;     // of the failure
   bool overridable;  // spec.upgrade.skipChecks may name it
-  upgrade::Finding (*check)(const Observation&);
+  phased::Finding (*check)(const Observation&);
 };
 
 std::span<const CheckRow> checks();
 
-upgrade::PreflightResult preflight(const Observation& seen);
+phased::PreflightResult preflight(const Observation& seen);
 
 }  // namespace baokeeper::operations::move_in

@@ -2,6 +2,7 @@
 // protects. Pure. A check that could not run has not passed.
 #pragma once
 
+#include "../phased/preflight.hpp"
 #include "../record.hpp"
 #include "observation.hpp"
 
@@ -28,11 +29,8 @@ struct Checked : servers::LedSet, BeforeStart {
   std::vector<std::string> skip_checks;
 };
 
-/// Verdict of one check: Passed, Refused or Unknown; overriding is not its business.
-struct Finding {
-  api::CheckVerdict verdict = api::CheckVerdict::Passed;
-  std::string message;  // where it passed: a warning, or ""
-};
+using phased::Finding;
+using phased::PreflightResult;
 
 Finding finding_of(const servers::PluginVerdict& verdict);
 
@@ -47,14 +45,6 @@ struct CheckRow {
 };
 
 std::span<const CheckRow> checks();
-
-struct PreflightResult {
-  enum class Kind { Passed, Waiting, Refused };
-  Kind kind = Kind::Passed;
-  std::vector<api::UpgradeCheck> checks;
-  Reason reason;        // of the first one that did not pass
-  std::string message;  // its sentence, and how many more there are
-};
 
 /// Runs every row that applies. Refused: something only a person can change, and no override.
 /// `shown_in`: where a person finds what every check says.

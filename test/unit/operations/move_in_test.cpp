@@ -265,7 +265,7 @@ TEST_F(Move, SaysOnceThatAPhaseTakesTooLong) {
 TEST_F(Move, ChecksPassForACleanOldCluster) {
   nothing_of_ours();
   const auto result = preflight(seen);
-  EXPECT_EQ(result.kind, upgrade::PreflightResult::Kind::Passed) << result.message;
+  EXPECT_EQ(result.kind, phased::PreflightResult::Kind::Passed) << result.message;
   EXPECT_EQ(matched(seen).back().id, "id-2");
 }
 
