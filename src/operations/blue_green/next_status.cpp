@@ -1,15 +1,12 @@
 #include "next_status.hpp"
 
+#include "../phased/progress.hpp"
 #include "by_hand.hpp"
 #include "decisions/decide_phases.hpp"
 #include "decisions/decide_requests.hpp"
 #include "decisions/snapshot_gate.hpp"
 #include "mesh.hpp"
 #include "progress.hpp"
-
-#include "baokeeper/base/sentences.hpp"
-
-#include <fmt/format.h>
 
 namespace baokeeper::operations::blue_green {
 namespace {
@@ -114,7 +111,7 @@ void after_act(Record& record, const Step& step, const Outcome& outcome, const O
       if (done) {
         release_upgrade_lock(record);
         if (active) {
-          wait_for(*status, "AwaitingPromotion", step.message, seen.now);
+          phased::wait_for(*status, "AwaitingPromotion", step.message, seen.now);
         }
       }
       return;
@@ -151,7 +148,7 @@ void after_act(Record& record, const Step& step, const Outcome& outcome, const O
       }
       if (done && !outcome.uid.empty()) {
         Step recorded = note(Note::RecordHook);
-        recorded.revision = outcome.uid;
+        recorded.uid = outcome.uid;
         write_hook(*status, recorded, seen);
       } else if (outcome.refused()) {
         write_hook(*status, note(Note::FinishHook), seen);
@@ -205,7 +202,7 @@ void after_note(Record& record, const Step& step, const Observation& seen) {
       return;
     case Note::Synced:
       status.synced_since = now;
-      stop_waiting(status);
+      phased::stop_waiting(status);
       return;
     case Note::Unsynced:
       status.synced_since.reset();
@@ -222,12 +219,12 @@ void after_note(Record& record, const Step& step, const Observation& seen) {
       return;
     case Note::ApprovePromotion:
       status.promotion_approved_at = now;
-      stop_waiting(status);
+      phased::stop_waiting(status);
       return;
     case Note::SwitchTraffic:
       status.traffic = step.side;
       status.traffic_since = now;
-      stop_waiting(status);
+      phased::stop_waiting(status);
       return;
     case Note::BeginRemoval:
       status.removing = step.side;
@@ -300,13 +297,12 @@ Record next_status(const Record& record,
       if (outcome.kind != Outcome::Kind::Done && next == before && active) {
         const std::string why =
             outcome.message.empty() ? std::string(to_string(step.act)) : outcome.message;
-        wait_for(*next.blue_green,
-                 step.reason.empty() ? Reason("NotDone") : step.reason,
-                 fmt::format(
-                     "{} Tried again after: {}",
-                     step.message.empty() ? std::string(to_string(step.act)) + "." : step.message,
-                     as_sentence(why)),
-                 seen.now);
+        phased::wait_for(
+            *next.blue_green,
+            step.reason.empty() ? Reason("NotDone") : step.reason,
+            phased::retry_message(
+                step.message.empty() ? std::string(to_string(step.act)) + "." : step.message, why),
+            seen.now);
       }
       break;
     }
@@ -318,13 +314,13 @@ Record next_status(const Record& record,
       break;
     case Step::Kind::Wait:
       if (active && !next.blue_green->failure) {
-        wait_for(*next.blue_green, step.reason, step.message, seen.now);
+        phased::wait_for(*next.blue_green, step.reason, step.message, seen.now);
       }
       break;
     case Step::Kind::Fail:
       next.blue_green->failure =
           api::UpgradeFailure{step.reason, step.message, std::chrono::floor<seconds>(seen.now)};
-      stop_waiting(*next.blue_green);
+      phased::stop_waiting(*next.blue_green);
       break;
     case Step::Kind::TakeBack:
       take_back(*next.blue_green, step, seen);

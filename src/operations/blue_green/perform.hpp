@@ -5,10 +5,11 @@
 #pragma once
 
 #include "../outcome.hpp"
-#include "../rolling/perform.hpp"
 #include "memory.hpp"
 #include "questions.hpp"
 #include "step.hpp"
+
+#include "baokeeper/operations/operations.hpp"
 
 namespace baokeeper::operations::blue_green {
 

@@ -1,5 +1,6 @@
 #include "progress.hpp"
 
+#include "../phased/progress.hpp"
 #include "decisions/decide.hpp"
 #include "decisions/decide_requests.hpp"
 #include "mesh.hpp"
@@ -53,31 +54,12 @@ void note_facts(BlueGreenStatus& status, const Observation& seen) {
   }
 }
 
-void stop_waiting(BlueGreenStatus& status) {
-  status.waiting_for.clear();
-  status.waiting_reason.clear();
-  status.waiting_since.reset();
-}
-
-void wait_for(BlueGreenStatus& status,
-              const Reason& reason,
-              const std::string& message,
-              WallTime now) {
-  if (status.waiting_for != message || status.waiting_reason != reason) {
-    status.waiting_for = message;
-    status.waiting_reason = reason;
-    status.waiting_since = whole(now);
-  }
-}
-
 void enter(BlueGreenStatus& status, BlueGreenPhase phase, WallTime now) {
   status.phase = phase;
-  status.phase_started_at = whole(now);
-  status.paused = seconds(0);
+  phased::start_phase(status, now);
   status.job_failures = 0;
   status.synced_since.reset();
   status.failure.reset();
-  stop_waiting(status);
 }
 
 BlueGreenStatus begun(const Record& record, const Observation& seen, std::string operation_id) {
@@ -120,13 +102,13 @@ void begin_job(BlueGreenStatus& status, api::MeshAction action, WallTime now) {
   if (status.phase == BlueGreenPhase::Cleanup) {
     status.way_back = api::WayBack::Closed;
   }
-  stop_waiting(status);
+  phased::stop_waiting(status);
 }
 
 void end_job(BlueGreenStatus& status) {
   status.job.reset();
   status.job_started_at.reset();
-  stop_waiting(status);
+  phased::stop_waiting(status);
 }
 
 void fail_job(BlueGreenStatus& status, const Step& step, const Observation& seen) {
@@ -138,10 +120,10 @@ void fail_job(BlueGreenStatus& status, const Step& step, const Observation& seen
   status.job_failures = step.permanent
                             ? std::max(status.job_failures + 1, seen.wish.max_job_failures)
                             : status.job_failures + 1;
-  wait_for(status,
-           step.reason.empty() ? row_of(*status.phase).reason : step.reason,
-           step.message,
-           seen.now);
+  phased::wait_for(status,
+                   step.reason.empty() ? row_of(*status.phase).reason : step.reason,
+                   step.message,
+                   seen.now);
 }
 
 void write_hook(BlueGreenStatus& status, const Step& step, const Observation& seen) {
@@ -166,14 +148,14 @@ void write_hook(BlueGreenStatus& status, const Step& step, const Observation& se
     receipt.committed_at = now;
   } else if (step.note == Note::RecordHook) {
     receipt.stage = api::HookStage::Created;
-    receipt.job_uid = step.revision;
+    receipt.job_uid = step.uid;
     receipt.created_at = now;
   } else if (step.note == Note::FinishHook) {
     receipt.stage = api::HookStage::TerminalObserved;
     receipt.succeeded = step.succeeded;
     receipt.ended_at = now;
     if (!step.succeeded) {
-      wait_for(status, "ValidationHookFailed", step.message, seen.now);
+      phased::wait_for(status, "ValidationHookFailed", step.message, seen.now);
     }
   } else {
     receipt.stage = api::HookStage::Unknown;

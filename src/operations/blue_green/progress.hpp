@@ -6,8 +6,6 @@
 #include "observation.hpp"
 #include "step.hpp"
 
-#include "baokeeper/base/reason.hpp"
-
 namespace baokeeper::operations::blue_green {
 
 /// What is seen of leaders and of the way back. A way back that closed never opens again.
@@ -15,11 +13,6 @@ void note_facts(api::BlueGreenStatus& status, const Observation& seen);
 
 /// The clock of `phase` starts, and its Jobs are counted anew.
 void enter(api::BlueGreenStatus& status, api::BlueGreenPhase phase, WallTime now);
-void stop_waiting(api::BlueGreenStatus& status);
-void wait_for(api::BlueGreenStatus& status,
-              const Reason& reason,
-              const std::string& message,
-              WallTime now);
 
 /// An upgrade from what serves to what spec asks for; what earlier ones left behind is kept.
 api::BlueGreenStatus begun(const Record& record, const Observation& seen, std::string operation_id);

@@ -89,6 +89,7 @@ struct Step {
   api::MeshAction action{};
   int ordinal = -1;  // MakeCommit: of `side`
   std::string revision;
+  std::string uid;   // RecordHook: of the Job
   int replicas = 0;  // DeleteVolumes: of ordinals below it
   bool permanent = false;
   bool succeeded = false;

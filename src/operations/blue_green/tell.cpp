@@ -1,6 +1,6 @@
 #include "tell.hpp"
 
-#include "../phase_clock.hpp"
+#include "../phased/deadline.hpp"
 #include "mesh.hpp"
 #include "phases.hpp"
 
@@ -122,7 +122,7 @@ void tell_done(const Teller& teller,
     held = retired.delete_after
                ? fmt::format(" The volumes of {} are kept for {}.",
                              shown(before, Side::Blue),
-                             shown_time(std::chrono::duration_cast<std::chrono::seconds>(
+                             phased::shown_time(std::chrono::duration_cast<std::chrono::seconds>(
                                  *retired.delete_after - retired.retired_at)))
                : fmt::format(" The volumes of {} are kept until a person deletes them.",
                              shown(before, Side::Blue));

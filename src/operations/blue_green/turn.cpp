@@ -1,6 +1,7 @@
 #include "turn.hpp"
 
 #include "../known_cluster.hpp"
+#include "../phased/progress.hpp"
 #include "../upgrade/turns.hpp"
 #include "capacity/ask_room.hpp"
 #include "decisions/decide.hpp"
@@ -48,9 +49,7 @@ bool is_in_vain(const Step& step, const Outcome& outcome, const Record& record, 
     return false;
   }
   if (next.blue_green && record.blue_green) {
-    next.blue_green->waiting_for = record.blue_green->waiting_for;
-    next.blue_green->waiting_reason = record.blue_green->waiting_reason;
-    next.blue_green->waiting_since = record.blue_green->waiting_since;
+    phased::copy_wait(*record.blue_green, *next.blue_green);
   }
   return next == record;
 }

@@ -1,7 +1,7 @@
 #include "decide.hpp"
 
-#include "../../phase_clock.hpp"
-#include "../../rolling/decide.hpp"
+#include "../../phased/deadline.hpp"
+#include "../../phased/pause.hpp"
 #include "decide_phases.hpp"
 #include "decide_requests.hpp"
 #include "snapshot_gate.hpp"
@@ -53,9 +53,7 @@ WallTime began_at(const BlueGreenStatus& status) {
     began = std::max(began, *status.promotion_approved_at);
   }
   if (status.phase == BlueGreenPhase::Snapshot && status.snapshot) {
-    began = std::max({began,
-                      status.snapshot->started_at.value_or(began),
-                      status.snapshot->failed_at.value_or(began)});
+    began = phased::snapshot_timeout_start(status, *status.snapshot);
   }
   return began;
 }
@@ -66,24 +64,23 @@ std::chrono::seconds deadline_of(const BlueGreenStatus& status, const Wish& wish
 }
 
 /// `step`, unless the time of the phase has passed.
-Step within_deadline(Step step, const Record& record, const Observation& seen) {
+Step unwind_if_overdue(Step step, const Record& record, const Observation& seen) {
   const BlueGreenStatus& status = *record.blue_green;
   const bool waits_for_person = step.reason == "AwaitingPromotion";
   if ((step.kind != Step::Kind::Wait && step.kind != Step::Kind::Act) || waits_for_person) {
     return step;
   }
   const PhaseRow& row = row_of(*status.phase);
-  const WallTime since = began_at(status);
-  const auto time = deadline_of(status, seen.wish);
-  const PhaseClock clock{.end = since + status.paused + time,
-                         .counted = counted_time(status, since, seen.now),
-                         .limit = time,
-                         .now = seen.now,
-                         .watching_since = seen.watching_since,
-                         .looked_again = seen.looked_again};
-  if (!clock.is_over(step.kind == Step::Kind::Act)) {
+  const phased::Deadline deadline{
+      .start = began_at(status),
+      .timeout = deadline_of(status, seen.wish),
+      .grace = phased::Grace{.watching_since = seen.watching_since,
+                             .cache_refreshed_at = seen.looked_again,
+                             .action_pending = step.kind == Step::Kind::Act}};
+  const auto state = phased::check_deadline(status, deadline, seen.now);
+  if (state == phased::DeadlineState::NotReached) {
     if (step.kind == Step::Kind::Wait) {
-      step.until = clock.next_look(step.until);
+      step.until = phased::requeue_at(status, deadline, step.until);
     }
     return step;
   }
@@ -91,7 +88,7 @@ Step within_deadline(Step step, const Record& record, const Observation& seen) {
   if (status.failure) {
     return step;
   }
-  if (!clock.was_read_recently()) {
+  if (state == phased::DeadlineState::RefreshCache) {
     return act(Act::LookAgain, step.message);
   }
   const std::string what = step.message.empty() ? std::string(row.sentence) : step.message;
@@ -100,17 +97,7 @@ Step within_deadline(Step step, const Record& record, const Observation& seen) {
                    record,
                    seen,
                    reason,
-                   fmt::format("Not done in {}: {}", shown_time(time), what));
-}
-
-/// While a person has the word the clock stands. Nothing: nobody has it, and the clock runs.
-std::optional<Step> decide_pause(const Record& record, const Observation& seen) {
-  const auto why = standstill(seen.wish.paused, seen.spec_problem);
-  const bool stands = record.blue_green->paused_at.has_value();
-  if (why) {
-    return stands ? wait(why->reason, why->message) : note(Note::Pause);
-  }
-  return stands ? std::optional(note(Note::Resume)) : std::nullopt;
+                   phased::timeout_message(deadline, what));
 }
 
 /// The lock, where it is not ours: nothing is done without it, and everything can stand as it is.
@@ -142,7 +129,7 @@ Step decide_active(const Record& record, const Observation& seen) {
   if (const auto step = decide_snapshot_end(record, seen)) {
     return *step;
   }
-  if (auto step = decide_pause(record, seen)) {
+  if (auto step = phased::decide_pause<Step>(status, seen.wish.paused, seen.spec_problem)) {
     return *step;
   }
   const bool mine = lock::is_mine(record.lock, claim_of(record, seen));
@@ -169,7 +156,7 @@ Step decide_active(const Record& record, const Observation& seen) {
   const Step step =
       stands
           ? Step{}
-          : within_deadline(
+          : unwind_if_overdue(
                 status.job ? decide_job(record, seen) : decide_phase(record, seen), record, seen);
   const bool nothing = step.kind == Step::Kind::Idle || step.kind == Step::Kind::Wait ||
                        step.kind == Step::Kind::Fail;

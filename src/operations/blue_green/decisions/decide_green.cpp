@@ -88,7 +88,7 @@ std::optional<Trouble> hopeless(const Mesh& mesh, const Observation& seen) {
 
 Step decide_preflight(const Record& record, const Observation& seen) {
   const auto result = preflight(record, seen);
-  using Kind = upgrade::PreflightResult::Kind;
+  using Kind = phased::PreflightResult::Kind;
   Step step;
   if (result.kind == Kind::Refused) {
     step = unwind(record, seen, result.reason, result.message);

@@ -1,6 +1,7 @@
 // The pre-promotion hook: a person's own Job that must succeed, and that runs at most once for an
 // attempt. Its receipt is stored before each thing that could make it run, so that whoever reads it
 // later knows whether it may have.
+#include "../../phased/deadline.hpp"
 #include "decide_phases.hpp"
 
 #include "baokeeper/base/sentences.hpp"
@@ -22,13 +23,13 @@ bool is_of(const std::optional<HookReceipt>& receipt, const BlueGreenStatus& sta
 Step decide_committed(const Observation& seen) {
   if (seen.hook) {
     Step step = note(Note::RecordHook);
-    step.revision = seen.hook->uid;
+    step.uid = seen.hook->uid;
     return step;
   }
   if (seen.hook_unsent) {
     return act(Act::CreateHookJob, "Run the pre-promotion hook.");
   }
-  return seen.looked_again && seen.now - *seen.looked_again <= std::chrono::seconds(30)
+  return phased::is_cache_fresh(seen.looked_again, seen.now)
              ? note(Note::LoseHook,
                     "The Job of the hook is not there, and may have run: it is not run again.")
              : act(Act::LookAgain, "See whether the Job of the hook was made.");

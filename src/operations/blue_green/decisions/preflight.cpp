@@ -11,9 +11,8 @@ namespace baokeeper::operations::blue_green {
 namespace {
 
 using enum api::CheckVerdict;
-using upgrade::Finding;
-using upgrade::PreflightResult;
-using PreflightKind = PreflightResult::Kind;
+using phased::Finding;
+using phased::PreflightResult;
 
 constexpr bool kTransient = true, kPermanent = false;
 constexpr bool kOverridable = true, kFixed = false;
@@ -108,27 +107,6 @@ constexpr std::array<CheckRow, 5> kChecks{{
      check_names},
 }};
 
-bool is_skipped(const Wish& wish, const CheckRow& row) {
-  const auto& skipped = wish.skip_checks;
-  return row.overridable && std::find(skipped.begin(), skipped.end(), row.name) != skipped.end();
-}
-
-void add(PreflightResult& result, const Wish& wish, const CheckRow& row, Finding found) {
-  if (found.verdict != Passed && is_skipped(wish, row)) {
-    found.verdict = Overridden;
-  } else if (found.verdict != Passed) {
-    const bool waits = row.transient || found.verdict == Unknown;
-    const auto kind = waits ? PreflightKind::Waiting : PreflightKind::Refused;
-    if (result.kind == PreflightKind::Passed ||
-        (kind == PreflightKind::Refused && result.kind == PreflightKind::Waiting)) {
-      result.kind = kind;
-      result.reason = row.reason;
-      result.message = found.message;
-    }
-  }
-  result.checks.push_back({std::string(row.name), found.verdict, std::move(found.message)});
-}
-
 }  // namespace
 
 std::span<const CheckRow> checks() { return kChecks; }
@@ -174,7 +152,11 @@ static upgrade::Checked blue_of(const Record& record, const Observation& seen) {
 PreflightResult preflight(const Record& record, const Observation& seen) {
   PreflightResult result = upgrade::preflight(blue_of(record, seen), "status.blueGreen.checks");
   for (const CheckRow& row : kChecks) {
-    add(result, seen.wish, row, row.check(record, seen));
+    phased::add_finding(result,
+                        {row.name, row.reason, row.transient, row.overridable},
+                        row.check(record, seen),
+                        seen.wish.skip_checks,
+                        phased::Precedence::FirstRefusal);
   }
   return result;
 }

@@ -19,14 +19,14 @@ struct CheckRow {
   Reason reason;     // of the failure
   bool transient;    // waited for until the deadline of the phase
   bool overridable;  // spec.upgrade.skipChecks may name it
-  upgrade::Finding (*check)(const Record&, const Observation&);
+  phased::Finding (*check)(const Record&, const Observation&);
 };
 
 /// Those beside upgrade::checks().
 std::span<const CheckRow> checks();
 
 /// REQUIRES: record.blue_green is active
-upgrade::PreflightResult preflight(const Record& record, const Observation& seen);
+phased::PreflightResult preflight(const Record& record, const Observation& seen);
 
 /// Why Blue's servers are not yet what their StatefulSet's template says, as a sentence; "" when
 /// they are, as far as is known. They would be restarted in the middle of an upgrade.
