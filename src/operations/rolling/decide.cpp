@@ -1,6 +1,7 @@
 #include "decide.hpp"
 
-#include "../phase_clock.hpp"
+#include "../phased/deadline.hpp"
+#include "../phased/pause.hpp"
 #include "decide_phases.hpp"
 #include "decide_requests.hpp"
 
@@ -41,37 +42,34 @@ WallTime began_at(const api::UpgradeStatus& upgrade, UpgradePhase phase) {
     return upgrade.pod_started_at.value_or(upgrade.phase_started_at);
   }
   if (phase == UpgradePhase::Snapshot && upgrade.snapshot) {
-    const auto& snapshot = *upgrade.snapshot;
-    return std::max({upgrade.phase_started_at,
-                     snapshot.started_at.value_or(upgrade.phase_started_at),
-                     snapshot.failed_at.value_or(upgrade.phase_started_at)});
+    return phased::snapshot_timeout_start(upgrade, *upgrade.snapshot);
   }
   return upgrade.phase_started_at;
 }
 
 /// `step`, unless the time of the phase has passed.
-Step within_deadline(Step step,
-                     const PhaseRow& row,
-                     const Record& record,
-                     const Observation& seen) {
+Step end_phase_if_overdue(Step step,
+                          const PhaseRow& row,
+                          const Record& record,
+                          const Observation& seen) {
   if (step.kind != Step::Kind::Wait && step.kind != Step::Kind::Act) {
     return step;
   }
   const api::UpgradeStatus& upgrade = *record.upgrade;
-  const WallTime since = began_at(upgrade, row.phase);
-  const PhaseClock clock{.end = since + upgrade.paused + row.deadline,
-                         .counted = counted_time(upgrade, since, seen.now),
-                         .limit = row.deadline,
-                         .now = seen.now,
-                         .watching_since = seen.watching_since,
-                         .looked_again = seen.looked_again};
-  if (!clock.is_over(step.kind == Step::Kind::Act)) {
+  const phased::Deadline deadline{
+      .start = began_at(upgrade, row.phase),
+      .timeout = row.deadline,
+      .grace = phased::Grace{.watching_since = seen.watching_since,
+                             .cache_refreshed_at = seen.looked_again,
+                             .action_pending = step.kind == Step::Kind::Act}};
+  const auto state = phased::check_deadline(upgrade, deadline, seen.now);
+  if (state == phased::DeadlineState::NotReached) {
     if (step.kind == Step::Kind::Wait) {
-      step.until = clock.next_look(step.until);
+      step.until = phased::requeue_at(upgrade, deadline, step.until);
     }
     return step;
   }
-  if (!clock.was_read_recently()) {
+  if (state == phased::DeadlineState::RefreshCache) {
     return act(Act::LookAgain, step.message);
   }
   const bool in_vain =
@@ -80,7 +78,7 @@ Step within_deadline(Step step,
                            : in_vain                     ? upgrade.waiting_for
                            : step.message.empty()        ? std::string(row.sentence)
                                                          : step.message;
-  std::string message = fmt::format("Not done in {}: {}", shown_time(row.deadline), what);
+  std::string message = phased::timeout_message(deadline, what);
   if (row.on_failure == OnFailure::GoOn) {
     Step next = advance_from(row.phase, record, seen);
     next.announce = std::move(message);
@@ -90,16 +88,6 @@ Step within_deadline(Step step,
     return note(Note::FallBack, -1, std::move(message));
   }
   return stop(record, seen, step.reason.empty() ? row.reason : step.reason, std::move(message));
-}
-
-/// While a person has the word the clock stands. Nothing: nobody has it, and the clock runs.
-std::optional<Step> decide_pause(const Record& record, const Observation& seen) {
-  const auto why = standstill(seen.wish.paused, seen.spec_problem);
-  const bool stands = record.upgrade->paused_at.has_value();
-  if (why) {
-    return stands ? wait(why->reason, why->message) : note(Note::Pause);
-  }
-  return stands ? std::optional(note(Note::Resume)) : std::nullopt;
 }
 
 /// The lock of an upgrade that is under way, where it is not ours.
@@ -137,7 +125,7 @@ Step decide(const Record& record, const Observation& seen) {
   if (upgrade.failure) {
     return decide_failed(record, seen);
   }
-  if (auto step = decide_pause(record, seen)) {
+  if (auto step = phased::decide_pause<Step>(upgrade, seen.wish.paused, seen.spec_problem)) {
     return *step;
   }
   if (seen.held_by_person) {
@@ -159,7 +147,7 @@ Step decide(const Record& record, const Observation& seen) {
     return note(Note::AcknowledgeRetry, -1, "There is no failed upgrade to try again.");
   }
   const auto phase = upgrade.phase.value_or(UpgradePhase::Preflight);
-  return within_deadline(decide_phase(phase, record, seen), row_of(phase), record, seen);
+  return end_phase_if_overdue(decide_phase(phase, record, seen), row_of(phase), record, seen);
 }
 
 lock::Claim claim_of(const Record& record, const Observation& seen) {

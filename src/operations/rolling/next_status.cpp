@@ -1,5 +1,6 @@
 #include "next_status.hpp"
 
+#include "../phased/progress.hpp"
 #include "../upgrade/preflight.hpp"
 #include "decide_phases.hpp"
 #include "decide_requests.hpp"
@@ -101,12 +102,10 @@ void after_act(Record& record, const Step& step, const Outcome& outcome, const O
       end_step_down(*upgrade, done || outcome.kind == Outcome::Kind::Unknown, seen.now);
       return;
     case Act::AcceptRelease:
-      record.release = api::Release{upgrade->target_version,
-                                    upgrade->target_image,
-                                    record.release && record.release->fast_raft_timings};
-      upgrade->current_partition = upgrade->replicas;
-      upgrade->completed_pods.clear();
-      upgrade->current_pod.clear();
+      accept_release(record,
+                     {upgrade->target_version,
+                      upgrade->target_image,
+                      record.release && record.release->fast_raft_timings});
       return;
     case Act::PatchPodInPlace:
       after_patch(*upgrade, step, outcome, seen);
@@ -129,18 +128,6 @@ void after_act(Record& record, const Step& step, const Outcome& outcome, const O
     }
     default:
       return;
-  }
-}
-
-/// What was tried in vain is tried again: until then, this is what the upgrade waits for.
-void note_trouble(UpgradeStatus& upgrade,
-                  const Step& step,
-                  const Outcome& outcome,
-                  const Observation& seen) {
-  const std::string words = told(step, outcome.message);
-  if (upgrade.waiting_for != words) {
-    upgrade.waiting_for = words;
-    upgrade.waiting_since = std::chrono::floor<seconds>(seen.now);
   }
 }
 
@@ -168,7 +155,7 @@ void after_note(Record& record, const Step& step, const Observation& seen) {
       return;
     case Note::FinishSnapshot:
       upgrade.snapshot = finished(*upgrade.snapshot, *seen.snapshot->report, seen.now);
-      stop_waiting(upgrade);
+      phased::stop_waiting(upgrade);
       return;
     case Note::FailSnapshot:
       set_snapshot(upgrade, failed_with(upgrade.snapshot, step.reason, step.message, seen.now));
@@ -177,7 +164,7 @@ void after_note(Record& record, const Step& step, const Observation& seen) {
       upgrade.step_down_pod = seen.pod_name(step.ordinal);
       upgrade.last_step_down = std::chrono::ceil<seconds>(seen.now);
       ++upgrade.attempt;
-      stop_waiting(upgrade);
+      phased::stop_waiting(upgrade);
       return;
     case Note::FinishStepDown:
       end_step_down(
@@ -217,13 +204,10 @@ void after_failure(Record& record, const Step& step, const Observation& seen) {
   UpgradeStatus& upgrade = *record.upgrade;
   upgrade.failure =
       api::UpgradeFailure{step.reason, step.message, std::chrono::floor<seconds>(seen.now)};
-  stop_waiting(upgrade);
+  phased::stop_waiting(upgrade);
   // The data needs the later version, also when the cluster is deleted and applied again.
   if (auto later = release_that_overtook(record, seen); later && step.reason == kRevertRefused) {
-    record.release = std::move(later);
-    upgrade.current_partition = upgrade.replicas;
-    upgrade.completed_pods.clear();
-    upgrade.current_pod.clear();
+    accept_release(record, std::move(*later));
   }
   const bool takes_back = step.partition >= 0;
   if (takes_back) {
@@ -272,7 +256,7 @@ Record next_status(const Record& record,
       after_act(next, step, outcome, seen);
       if (outcome.kind != Outcome::Kind::Done && next == before && next.upgrade &&
           !next.upgrade->failure) {
-        note_trouble(*next.upgrade, step, outcome, seen);
+        phased::wait_for(*next.upgrade, {}, told(step, outcome.message), seen.now);
       }
       break;
     }
@@ -287,9 +271,8 @@ Record next_status(const Record& record,
       enter(*next.upgrade, step.phase, seen.now);
       break;
     case Step::Kind::Wait:
-      if (next.upgrade && !next.upgrade->failure && next.upgrade->waiting_for != step.message) {
-        next.upgrade->waiting_for = step.message;
-        next.upgrade->waiting_since = std::chrono::floor<seconds>(seen.now);
+      if (next.upgrade && !next.upgrade->failure) {
+        phased::wait_for(*next.upgrade, {}, step.message, seen.now);
       }
       break;
     case Step::Kind::Fail:

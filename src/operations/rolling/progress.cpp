@@ -1,5 +1,6 @@
 #include "progress.hpp"
 
+#include "../phased/progress.hpp"
 #include "decide.hpp"
 #include "decide_requests.hpp"
 
@@ -24,11 +25,6 @@ void add(std::vector<int>& list, int ordinal) {
   }
 }
 
-void stop_waiting(UpgradeStatus& upgrade) {
-  upgrade.waiting_for.clear();
-  upgrade.waiting_since.reset();
-}
-
 void note_facts(UpgradeStatus& upgrade, const Observation& seen) {
   const auto leader = leader_of(seen);
   if (leader && !upgrade.failure) {
@@ -47,44 +43,47 @@ void note_facts(UpgradeStatus& upgrade, const Observation& seen) {
 
 void enter(UpgradeStatus& upgrade, UpgradePhase phase, WallTime now) {
   upgrade.phase = phase;
-  upgrade.phase_started_at = whole(now);
-  upgrade.paused = seconds(0);
-  stop_waiting(upgrade);
+  phased::start_phase(upgrade, now);
   if (phase == UpgradePhase::Pods) {
     upgrade.pod_started_at = whole(now);
   }
+}
+
+void accept_release(Record& record, api::Release release) {
+  record.release = std::move(release);
+  UpgradeStatus& upgrade = *record.upgrade;
+  upgrade.current_partition = upgrade.replicas;
+  upgrade.completed_pods.clear();
+  upgrade.current_pod.clear();
 }
 
 void begin_pod(UpgradeStatus& upgrade, int ordinal, const Observation& seen) {
   upgrade.current_pod = seen.pod_name(ordinal);
   upgrade.current_partition = ordinal;
   upgrade.pod_started_at = whole(seen.now);
-  upgrade.paused = seconds(0);
   upgrade.commit_target = 0;
   upgrade.commit_for.clear();
-  stop_waiting(upgrade);
+  phased::reset_timeout(upgrade);
 }
 
 void end_pod(UpgradeStatus& upgrade, WallTime now) {
   upgrade.current_pod.clear();
   upgrade.pod_started_at = whole(now);
-  upgrade.paused = seconds(0);
   upgrade.commit_target = 0;
   upgrade.commit_for.clear();
-  stop_waiting(upgrade);
+  phased::reset_timeout(upgrade);
 }
 
 void end_step_down(UpgradeStatus& upgrade, bool sent, WallTime now) {
   upgrade.step_down_pod.clear();
   upgrade.step_downs += sent ? 1 : 0;
   upgrade.last_step_down = std::chrono::ceil<seconds>(now);
-  stop_waiting(upgrade);
+  phased::stop_waiting(upgrade);
 }
 
 void set_snapshot(UpgradeStatus& upgrade, api::UpgradeSnapshot snapshot) {
   upgrade.snapshot = std::move(snapshot);
-  upgrade.paused = seconds(0);
-  stop_waiting(upgrade);
+  phased::reset_timeout(upgrade);
 }
 
 void begin_attempt(UpgradeStatus& upgrade, const Observation& seen, bool midway) {

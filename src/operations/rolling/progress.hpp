@@ -11,7 +11,6 @@ namespace baokeeper::operations::upgrade {
 
 /// Adds `ordinal` where it is not there yet.
 void add(std::vector<int>& list, int ordinal);
-void stop_waiting(api::UpgradeStatus& upgrade);
 
 /// What is seen of leaders while it runs, and of the way back always. A way back that closed never
 /// opens again.
@@ -19,6 +18,10 @@ void note_facts(api::UpgradeStatus& upgrade, const Observation& seen);
 
 /// The clock of `phase` starts; in Pods that of the first pod too.
 void enter(api::UpgradeStatus& upgrade, api::UpgradePhase phase, WallTime now);
+
+/// Sets status.release, and raises the partition so that the new template reaches no pod yet.
+/// REQUIRES: record.upgrade
+void accept_release(Record& record, api::Release release);
 
 /// The pod `ordinal` is let through; its clock starts.
 void begin_pod(api::UpgradeStatus& upgrade, int ordinal, const Observation& seen);

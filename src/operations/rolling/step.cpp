@@ -1,48 +1,14 @@
 #include "step.hpp"
 
+#include "../phased/progress.hpp"
+
 #include "baokeeper/base/sentences.hpp"
 
-#include <array>
-
 namespace baokeeper::operations::upgrade {
-namespace {
 
-constexpr std::array<std::string_view, 16> kActs{"AcquireLock",
-                                                 "CreatePullPod",
-                                                 "DeletePullPods",
-                                                 "CreateSnapshotJob",
-                                                 "DeleteSnapshotJob",
-                                                 "CreateStepDownJob",
-                                                 "DeleteStepDownJob",
-                                                 "StepDown",
-                                                 "AcceptRelease",
-                                                 "MendImage",
-                                                 "PatchPodInPlace",
-                                                 "LowerPartition",
-                                                 "DeletePod",
-                                                 "LookAgain",
-                                                 "MakeCommit",
-                                                 "ReleaseLock"};
-constexpr std::array<std::string_view, 12> kNotes{"BeginSnapshot",
-                                                  "FinishSnapshot",
-                                                  "FailSnapshot",
-                                                  "BeginStepDown",
-                                                  "FinishStepDown",
-                                                  "CompletePod",
-                                                  "FallBack",
-                                                  "Pause",
-                                                  "Resume",
-                                                  "Retry",
-                                                  "AcknowledgeRetry",
-                                                  "Abandon"};
-constexpr std::array<std::string_view, 8> kKinds{
-    "Idle", "Act", "Advance", "Note", "Wait", "Fail", "Retarget", "Done"};
-
-}  // namespace
-
-std::string_view to_string(Act act) { return kActs.at(static_cast<std::size_t>(act)); }
-std::string_view to_string(Note note) { return kNotes.at(static_cast<std::size_t>(note)); }
-std::string_view to_string(Step::Kind kind) { return kKinds.at(static_cast<std::size_t>(kind)); }
+std::string_view to_string(Act act) { return enum_name(act); }
+std::string_view to_string(Note note) { return enum_name(note); }
+std::string_view to_string(Step::Kind kind) { return enum_name(kind); }
 
 Step idle() { return {}; }
 
@@ -92,7 +58,7 @@ Step fail(Reason reason, std::string message) {
 std::string told(const Step& step, std::string_view why) {
   const std::string what =
       step.message.empty() ? std::string(to_string(step.act)) + "." : as_sentence(step.message);
-  return why.empty() ? what : what + " Tried again after: " + as_sentence(why);
+  return why.empty() ? what : phased::retry_message(what, why);
 }
 
 }  // namespace baokeeper::operations::upgrade

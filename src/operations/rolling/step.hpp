@@ -5,6 +5,7 @@
 #pragma once
 
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/base/enum_names.hpp"
 #include "baokeeper/base/error.hpp"
 #include "baokeeper/base/reason.hpp"
 
@@ -15,43 +16,47 @@
 namespace baokeeper::operations::upgrade {
 
 /// Effects. Those marked * are nothing but the status that next_status() writes: rendering follows.
-enum class Act {
-  AcquireLock,        // read live, lock::acquire(), write; with it the upgrade begins *
-  CreatePullPod,      // `node`
-  DeletePullPods,     // all of this cluster
-  CreateSnapshotJob,  // of record.upgrade->snapshot
-  DeleteSnapshotJob,  // and its pod; with `reason`: that attempt failed with it
-  CreateStepDownJob,  // `ordinal`; live check first that this server leads, else Refused
-  DeleteStepDownJob,  // `ordinal`; and its pod, so that it cannot act later
-  StepDown,           // `ordinal`: asked by the operator itself
-  AcceptRelease,      // *
-  MendImage,          // `ordinal`: its image alone, which it could not get; no step of the walk
-  PatchPodInPlace,    // `ordinal`: image and controller-revision-hash, of the pod with that UID
-  LowerPartition,     // `partition`; raises it too, on the way back *
-  DeletePod,          // `ordinal`, with UID
-  LookAgain,          // past the watches, before time is called over; answers are in the store
-  MakeCommit,         // for `ordinal`: any write at the leader; its index is the outcome
-  ReleaseLock,        // *
-};
+BOOST_DEFINE_ENUM_CLASS(
+    Act,
+    AcquireLock,        // read live, lock::acquire(), write; with it the upgrade begins *
+    CreatePullPod,      // `node`
+    DeletePullPods,     // all of this cluster
+    CreateSnapshotJob,  // of record.upgrade->snapshot
+    DeleteSnapshotJob,  // and its pod; with `reason`: that attempt failed with it
+    CreateStepDownJob,  // `ordinal`; live check first that this server leads, else Refused
+    DeleteStepDownJob,  // `ordinal`; and its pod, so that it cannot act later
+    StepDown,           // `ordinal`: asked by the operator itself
+    AcceptRelease,      // *
+    MendImage,          // `ordinal`: its image alone, which it could not get; no step of the walk
+    PatchPodInPlace,    // `ordinal`: image and controller-revision-hash, of the pod with that UID
+    LowerPartition,     // `partition`; raises it too, on the way back *
+    DeletePod,          // `ordinal`, with UID
+    LookAgain,          // past the watches, before time is called over; answers are in the store
+    MakeCommit,         // for `ordinal`: any write at the leader; its index is the outcome
+    ReleaseLock         // *
+)
 
 /// Decisions without an effect. They are persisted before anything that relies on them.
-enum class Note {
-  BeginSnapshot,   // seen.next_snapshot: one attempt more
-  FinishSnapshot,  // the report of seen.snapshot is right
-  FailSnapshot,    // `reason`, `message`; counts as an attempt also where no Job was made
-  BeginStepDown,   // `ordinal`; the attempt's number is in the Job's name
-  FinishStepDown,
-  CompletePod,  // `ordinal` is back
-  FallBack,     // replace pods from now on; message says why
-  Pause,
-  Resume,
-  Retry,             // a person asked to try again: a new attempt from Preflight
-  AcknowledgeRetry,  // a retry that has nothing to do
-  Abandon,           // nothing was touched, and spec is as the servers are
-};
+BOOST_DEFINE_ENUM_CLASS(
+    Note,
+    BeginSnapshot,   // seen.next_snapshot: one attempt more
+    FinishSnapshot,  // the report of seen.snapshot is right
+    FailSnapshot,    // `reason`, `message`; counts as an attempt also where no Job was made
+    BeginStepDown,   // `ordinal`; the attempt's number is in the Job's name
+    FinishStepDown,
+    CompletePod,  // `ordinal` is back
+    FallBack,     // replace pods from now on; message says why
+    Pause,
+    Resume,
+    Retry,             // a person asked to try again: a new attempt from Preflight
+    AcknowledgeRetry,  // a retry that has nothing to do
+    Abandon            // nothing was touched, and spec is as the servers are
+)
+
+BOOST_DEFINE_ENUM_CLASS(StepKind, Idle, Act, Advance, Note, Wait, Fail, Retarget, Done)
 
 struct Step {
-  enum class Kind { Idle, Act, Advance, Note, Wait, Fail, Retarget, Done };
+  using Kind = StepKind;
   Kind kind = Kind::Idle;
   upgrade::Act act{};
   upgrade::Note note{};

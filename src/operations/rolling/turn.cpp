@@ -1,6 +1,7 @@
 #include "turn.hpp"
 
 #include "../known_cluster.hpp"
+#include "../phased/progress.hpp"
 #include "../upgrade/memory.hpp"
 #include "../upgrade/observe.hpp"
 #include "../upgrade/turns.hpp"
@@ -34,8 +35,7 @@ bool is_in_vain(const Step& step, const Outcome& outcome, const Record& record, 
     return false;
   }
   if (next.upgrade && record.upgrade) {
-    next.upgrade->waiting_for = record.upgrade->waiting_for;
-    next.upgrade->waiting_since = record.upgrade->waiting_since;
+    phased::copy_wait(*record.upgrade, *next.upgrade);
   }
   return next == record;
 }

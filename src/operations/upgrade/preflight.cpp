@@ -162,11 +162,6 @@ constexpr std::array<CheckRow, 19> kChecks{{
      check_config},
 }};
 
-bool is_skipped(const Checked& seen, const CheckRow& row) {
-  return row.overridable && std::find(seen.skip_checks.begin(), seen.skip_checks.end(), row.name) !=
-                                seen.skip_checks.end();
-}
-
 }  // namespace
 
 std::span<const CheckRow> checks() { return kChecks; }
@@ -185,36 +180,26 @@ bool is_midway(const Record& record) {
 PreflightResult preflight(const Checked& seen, std::string_view shown_in) {
   using Kind = PreflightResult::Kind;
   PreflightResult result;
-  int problems = 0;
+  std::vector<Kind> kinds;
   for (const CheckRow& row : kChecks) {
     if (seen.midway && row.at_start_only) {
       continue;
     }
     const Finding found = row.check(seen);
-    api::UpgradeCheck shown{std::string(row.name), found.verdict, found.message};
-    if (found.verdict != CheckVerdict::Passed && is_skipped(seen, row)) {
-      shown.verdict = CheckVerdict::Overridden;
-    } else if (found.verdict != CheckVerdict::Passed) {
-      // What could not be asked may answer later; what was refused for good will not.
-      const bool may_pass = row.transient || found.verdict == CheckVerdict::Unknown;
-      const Kind kind = may_pass ? Kind::Waiting : Kind::Refused;
-      // Who cannot log in can ask for little else: that is what a person has to hear.
-      const bool is_cause = row.check == check_login && found.verdict == CheckVerdict::Refused &&
-                            result.kind == Kind::Waiting;
-      if (is_cause) {
-        result.reason = row.reason;
-        result.message = found.message;
-      }
-      if (result.kind == Kind::Passed || (kind == Kind::Refused && result.kind == Kind::Waiting)) {
-        result.kind = kind;
-        result.reason = reason_of(row, found.verdict);
-        result.message = found.message;
-        problems = 0;  // what was only waited for stands in nobody's way now
-      }
-      problems += kind == result.kind ? 1 : 0;
+    kinds.push_back(phased::add_finding(
+        result,
+        {row.name, reason_of(row, found.verdict), row.transient, row.overridable},
+        found,
+        seen.skip_checks,
+        phased::Precedence::FirstRefusal));
+    // A refused login is the reason why the earlier checks wait, so it is reported instead.
+    if (row.check == check_login && found.verdict == CheckVerdict::Refused &&
+        kinds.back() == Kind::Waiting && result.kind == Kind::Waiting) {
+      result.reason = row.reason;
+      result.message = found.message;
     }
-    result.checks.push_back(std::move(shown));
   }
+  const auto problems = result.kind == Kind::Passed ? 0 : std::ranges::count(kinds, result.kind);
   if (problems > 1) {
     result.message += fmt::format(" (and {} more in {})", problems - 1, shown_in);
   }

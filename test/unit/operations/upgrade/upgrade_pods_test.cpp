@@ -10,7 +10,6 @@ namespace upgrade_pods_test {
 
 using api::UpgradeMode;
 using api::WayBack;
-using StepKind = Step::Kind;
 
 Record in_pods(const Observation& seen) { return running(seen, UpgradePhase::Pods); }
 

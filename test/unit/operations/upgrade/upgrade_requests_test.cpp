@@ -9,7 +9,6 @@ namespace baokeeper::operations::upgrade {
 namespace upgrade_requests_test {
 
 using api::WayBack;
-using StepKind = Step::Kind;
 
 api::OperationLock backup_lock() {
   return {"Backup", "openbaocluster/backup", "0b0b0b0b", "Scheduled.", kNow, kNow};

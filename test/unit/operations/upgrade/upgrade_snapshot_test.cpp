@@ -14,7 +14,6 @@
 namespace baokeeper::operations::upgrade {
 namespace upgrade_snapshot_test {
 
-using StepKind = Step::Kind;
 using testing::HasSubstr;
 using JobKind = JobReading::Kind;
 
