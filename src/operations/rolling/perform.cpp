@@ -3,6 +3,7 @@
 #include "../job/make_once.hpp"
 #include "../known_cluster.hpp"
 #include "../snapshot/make_snapshot_job.hpp"
+#include "../upgrade/commit.hpp"
 
 #include "baokeeper/api/autopilot.hpp"
 #include "baokeeper/api/labels.hpp"
@@ -169,29 +170,6 @@ async::Task<Outcome> delete_pod(const Services& services,
   options.uid = std::move(uid);
   auto gone = co_await remove(services, std::move(ref), std::move(options));
   co_return gone;
-}
-
-async::Task<Outcome> make_commit(const Services& services,
-                                 std::shared_ptr<const api::Cluster> cluster,
-                                 Observation seen,
-                                 Endpoints servers,
-                                 Memory& memory) {
-  int active = -1;
-  for (const auto& [ordinal, server] : seen.servers) {
-    active = server.answered && server.active ? ordinal : active;
-  }
-  const auto leader = servers.find(active);
-  if (leader == servers.end()) {
-    co_return failed("no server leads");
-  }
-  const auto index = co_await servers::commit_now(services, cluster, leader->second, memory);
-  if (!index) {
-    co_return outcome_of(index.error());
-  }
-  memory.note_commit(seen, *index);
-  Outcome outcome;
-  outcome.commit_index = *index;
-  co_return outcome;
 }
 
 /// What the API server says itself of everything that a phase may wait for, into the store.

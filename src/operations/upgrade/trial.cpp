@@ -1,6 +1,6 @@
 #include "trial.hpp"
 
-#include "../rolling/perform.hpp"
+#include "commit.hpp"
 #include "observe.hpp"
 #include "preflight.hpp"
 #include "turns.hpp"
@@ -68,6 +68,8 @@ bool may_pass_soon(const PreflightResult& result) {
   });
 }
 
+enum class TrialStep { Idle, MakeCommit, Wait };
+
 class TrialTurn final : public ClusterTurn {
  public:
   TrialTurn(const Services& services,
@@ -76,9 +78,9 @@ class TrialTurn final : public ClusterTurn {
       : ClusterTurn(services, std::move(cluster)), memory_(memory) {}
 
   async::Task<Result<Done>> look() override;
-  bool acts() const override { return step_.kind == Step::Kind::Act; }
+  bool acts() const override { return step_ == TrialStep::MakeCommit; }
   async::Task<Outcome> perform() override {
-    return upgrade::perform(services_, cluster_, as_if_, step_, seen_, servers_, memory_);
+    return make_commit(services_, cluster_, seen_, servers_, memory_);
   }
   bool conclude(const Outcome& outcome) override;
   void tell(bool) override {}
@@ -86,7 +88,7 @@ class TrialTurn final : public ClusterTurn {
 
  private:
   void answer(std::vector<api::UpgradeCheck> checks);
-  Step next_step(const PreflightResult& result) const;
+  TrialStep next_step(const PreflightResult& result) const;
 
   TrialMemory& memory_;
   std::string request_;
@@ -94,7 +96,7 @@ class TrialTurn final : public ClusterTurn {
   Record as_if_;
   Observation seen_;
   Endpoints servers_;
-  Step step_;
+  TrialStep step_ = TrialStep::Idle;
   std::optional<api::UpgradeTrial> answer_;
 };
 
@@ -106,15 +108,15 @@ void TrialTurn::answer(std::vector<api::UpgradeCheck> checks) {
 }
 
 /// A commit to measure with, a little patience, or nothing: then `result` is the answer.
-Step TrialTurn::next_step(const PreflightResult& result) const {
+TrialStep TrialTurn::next_step(const PreflightResult& result) const {
   const bool in_time = services_.clock.wall_now() - memory_.began < kPatience;
   const bool can_commit = in_time && leader_of(seen_) && seen_.login && seen_.login->ok;
   for (int ordinal = 0; can_commit && ordinal < as_if_.upgrade->replicas; ++ordinal) {
     if (lacks_commit(seen_, ordinal)) {
-      return act_on(Act::MakeCommit, ordinal);
+      return TrialStep::MakeCommit;
     }
   }
-  return in_time && may_pass_soon(result) ? wait(result.reason, result.message) : idle();
+  return in_time && may_pass_soon(result) ? TrialStep::Wait : TrialStep::Idle;
 }
 
 async::Task<Result<Done>> TrialTurn::look() {
@@ -143,7 +145,7 @@ async::Task<Result<Done>> TrialTurn::look() {
       services_.store, *asked, as_if_, answers, memory_, repository, services_.clock.wall_now());
   PreflightResult result = preflight(as_if_, seen_);
   step_ = next_step(result);
-  if (step_.kind == Step::Kind::Idle) {
+  if (step_ == TrialStep::Idle) {
     if (!seen_.wish.rolling) {
       result.checks.push_back(
           {"BlueGreen",
@@ -167,9 +169,9 @@ bool TrialTurn::conclude(const Outcome&) {
 }
 
 Rest TrialTurn::rest() {
-  return step_.kind == Step::Kind::Wait  ? Rest{kBetweenLooks}
-         : step_.kind == Step::Kind::Act ? Rest{}
-                                         : Rest{kNever, true};
+  return step_ == TrialStep::Wait         ? Rest{kBetweenLooks}
+         : step_ == TrialStep::MakeCommit ? Rest{}
+                                          : Rest{kNever, true};
 }
 
 }  // namespace
