@@ -47,6 +47,17 @@ WallTime began_at(const api::UpgradeStatus& upgrade, UpgradePhase phase) {
   return upgrade.phase_started_at;
 }
 
+/// What the message of a timeout says about the wait or the action `step`.
+std::string unfinished_work(const Step& step, const PhaseRow& row, const Observation& seen) {
+  if (step.kind == Step::Kind::Wait) {
+    return step.message;
+  }
+  if (seen.failed_action && seen.failed_action->key == action_key(step)) {
+    return told(step, seen.failed_action->error);
+  }
+  return step.message.empty() ? std::string(row.sentence) : step.message;
+}
+
 /// `step`, unless the time of the phase has passed.
 Step end_phase_if_overdue(Step step,
                           const PhaseRow& row,
@@ -72,13 +83,7 @@ Step end_phase_if_overdue(Step step,
   if (state == phased::DeadlineState::RefreshCache) {
     return act(Act::LookAgain, step.message);
   }
-  const bool in_vain =
-      step.kind == Step::Kind::Act && upgrade.waiting_for.starts_with(told(step, {}));
-  const std::string what = step.kind == Step::Kind::Wait ? step.message
-                           : in_vain                     ? upgrade.waiting_for
-                           : step.message.empty()        ? std::string(row.sentence)
-                                                         : step.message;
-  std::string message = phased::timeout_message(deadline, what);
+  std::string message = phased::timeout_message(deadline, unfinished_work(step, row, seen));
   if (row.on_failure == OnFailure::GoOn) {
     Step next = advance_from(row.phase, record, seen);
     next.announce = std::move(message);

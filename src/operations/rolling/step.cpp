@@ -4,11 +4,17 @@
 
 #include "baokeeper/base/sentences.hpp"
 
+#include <fmt/format.h>
+
 namespace baokeeper::operations::upgrade {
 
 std::string_view to_string(Act act) { return enum_name(act); }
 std::string_view to_string(Note note) { return enum_name(note); }
 std::string_view to_string(Step::Kind kind) { return enum_name(kind); }
+
+std::string action_key(const Step& step) {
+  return fmt::format("{}/{}/{}", to_string(step.act), step.ordinal, step.node);
+}
 
 Step idle() { return {}; }
 

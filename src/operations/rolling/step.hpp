@@ -83,6 +83,9 @@ std::string_view to_string(Step::Kind kind);
 /// An act that did not succeed, with the words of whoever refused it.
 std::string told(const Step& step, std::string_view why);
 
+/// Equal for two steps that do the same to the same pod or node. REQUIRES: the step is an act.
+std::string action_key(const Step& step);
+
 Step idle();
 Step act(Act what, std::string message = {});
 Step act_on(Act what, int ordinal, std::string message = {});

@@ -40,6 +40,20 @@ bool is_in_vain(const Step& step, const Outcome& outcome, const Record& record, 
   return next == record;
 }
 
+/// Waits and the refresh of the cache come between an action and its timeout, so they keep the
+/// error.
+void remember_failed_action(const Step& step,
+                            const Outcome& outcome,
+                            bool in_vain,
+                            Memory& memory) {
+  if (step.kind == Step::Kind::Wait ||
+      (step.kind == Step::Kind::Act && step.act == Act::LookAgain)) {
+    return;
+  }
+  memory.failed_action =
+      in_vain ? std::optional(FailedAction{action_key(step), outcome.message}) : std::nullopt;
+}
+
 /// Who leads is learned at the first look and can be learned again: it waits for the next write.
 bool says_only_who_leads(const Record& record, Record next) {
   if (!record.upgrade || !next.upgrade || !record.upgrade->leader.empty()) {
@@ -135,6 +149,7 @@ async::Task<Answers> UpgradeTurn::ask_servers() {
 bool UpgradeTurn::conclude(const Outcome& outcome) {
   next_ = next_status(record_, step_, outcome, seen_);
   in_vain_ = is_in_vain(step_, outcome, record_, next_);
+  remember_failed_action(step_, outcome, in_vain_, memory_);
   const bool passing =
       is_passing(step_, record_, next_, in_vain_ && next_.upgrade.has_value(), memory_, seen_.now);
   const bool lasts = memory_.draft && seen_.now - memory_.draft->since >= kWaitThatLasts;

@@ -44,6 +44,8 @@ struct Memory : servers::Access {
     WallTime since{};
   };
   std::optional<Draft> draft;
+  /// For the message of a timeout. A restarted operator repeats the action before it declares one.
+  std::optional<FailedAction> failed_action;
   std::string waits_for;  // the message of the wait that is on, and since when
   WallTime waits_since{};
   unsigned waits = 0;        // turns in a row that waited; spaces the questions out

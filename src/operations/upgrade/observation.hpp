@@ -110,6 +110,12 @@ struct BeforeStart {
   std::optional<servers::PluginVerdict> plugins;  // nothing: they do not change, or nobody answered
 };
 
+/// An action that failed and is being retried.
+struct FailedAction {
+  std::string key;  // identifies the action and its object
+  std::string error;
+};
+
 /// Of the servers that serve, and what an upgrade has to know beside them.
 struct Observation : servers::LedSet, BeforeStart {
   std::string cluster;  // name
@@ -117,6 +123,7 @@ struct Observation : servers::LedSet, BeforeStart {
   WallTime now{};
   WallTime watching_since{};             // when this leader of the operator first saw the cluster
   std::optional<WallTime> looked_again;  // when its objects were last read past the watches
+  std::optional<FailedAction> failed_action;
   bool initialized = false;
   bool deleting = false;
   std::string spec_problem;     // why spec cannot work, so that nothing is rendered; "" when it can

@@ -188,6 +188,7 @@ Observation observe(const kube::Store& store,
   Observation seen = glance(cluster, repository, now);
   seen.watching_since = memory.watching_since;
   seen.looked_again = memory.looked_again;
+  seen.failed_action = memory.failed_action;
   seen.spec_problem = memory.spec_problem;
   seen.lock_holder = answers.lock_holder;
   static_cast<ServerSet&>(seen) = servers::read_set(store, cluster, api::serving_revision(cluster));

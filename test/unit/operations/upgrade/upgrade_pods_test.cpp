@@ -39,6 +39,18 @@ TEST(Walk, TheHighestOrdinalIsPatchedFirst) {
   EXPECT_EQ(unknown, in_pods(seen)) << "a lost answer changes no progress";
 }
 
+TEST(Walk, ATimeoutQuotesOnlyTheErrorOfThePendingAction) {
+  Observation seen = accepted();
+  const Record record = in_pods(seen);
+  seen.now += minutes(11);
+  seen.looked_again = seen.now;
+  seen.failed_action = FailedAction{action_key(act_on(Act::PatchPodInPlace, 2)), "no answer"};
+  EXPECT_EQ(decide(record, seen).message,
+            "Not done in 10 min: c-2 gets 2.7.2. Tried again after: no answer.");
+  seen.failed_action->key = action_key(act_on(Act::PatchPodInPlace, 1));
+  EXPECT_EQ(decide(record, seen).message, "Not done in 10 min: c-2 gets 2.7.2.");
+}
+
 TEST(Walk, PodsWhoseImageAWebhookChoseAreReplaced) {
   Observation seen = accepted();
   seen.pods.at(2).image = "mirror.example/openbao:2.6.2";
