@@ -2,6 +2,8 @@
 
 #include "message_text.hpp"
 
+#include "baokeeper/base/reason.hpp"
+
 #include <boost/json.hpp>
 
 #include <array>
@@ -22,33 +24,38 @@ constexpr std::array kOutcomes{
     WordName{Outcome::Failed, "Failed"},
 };
 
+struct ReasonName {
+  Reason word;
+  baokeeper::Reason text;  // checked against config/reasons at compile time
+};
+
 constexpr std::array kReasons{
-    WordName{Reason::None, ""},
-    WordName{Reason::NotLeader, "NotLeader"},
-    WordName{Reason::BadInput, "BadInput"},
-    WordName{Reason::LoginRefused, "LoginRefused"},
-    WordName{Reason::Forbidden, "Forbidden"},
-    WordName{Reason::Unreachable, "Unreachable"},
-    WordName{Reason::NoAnswer, "NoAnswer"},
-    WordName{Reason::ServerError, "ServerError"},
-    WordName{Reason::StillLeader, "StillLeader"},
-    WordName{Reason::NobodyLeads, "NobodyLeads"},
-    WordName{Reason::TwoLeaders, "TwoLeaders"},
-    WordName{Reason::AlreadyVoter, "AlreadyVoter"},
-    WordName{Reason::OldData, "OldData"},
-    WordName{Reason::NotJoined, "NotJoined"},
-    WordName{Reason::NotVoter, "NotVoter"},
-    WordName{Reason::StrangeVoter, "StrangeVoter"},
-    WordName{Reason::NoIndex, "NoIndex"},
-    WordName{Reason::NotSynced, "NotSynced"},
-    WordName{Reason::QuorumAtRisk, "QuorumAtRisk"},
-    WordName{Reason::NotTakenUp, "NotTakenUp"},
-    WordName{Reason::IsLeader, "IsLeader"},
-    WordName{Reason::BelowQuorum, "BelowQuorum"},
-    WordName{Reason::OneWay, "OneWay"},
-    WordName{Reason::WrongLeader, "WrongLeader"},
-    WordName{Reason::Timeout, "Timeout"},
-    WordName{Reason::Interrupted, "Interrupted"},
+    ReasonName{Reason::None, ""},
+    ReasonName{Reason::NotLeader, "NotLeader"},
+    ReasonName{Reason::BadInput, "BadInput"},
+    ReasonName{Reason::LoginRefused, "LoginRefused"},
+    ReasonName{Reason::Forbidden, "Forbidden"},
+    ReasonName{Reason::Unreachable, "Unreachable"},
+    ReasonName{Reason::NoAnswer, "NoAnswer"},
+    ReasonName{Reason::ServerError, "ServerError"},
+    ReasonName{Reason::StillLeader, "StillLeader"},
+    ReasonName{Reason::NobodyLeads, "NobodyLeads"},
+    ReasonName{Reason::TwoLeaders, "TwoLeaders"},
+    ReasonName{Reason::AlreadyVoter, "AlreadyVoter"},
+    ReasonName{Reason::OldData, "OldData"},
+    ReasonName{Reason::NotJoined, "NotJoined"},
+    ReasonName{Reason::NotVoter, "NotVoter"},
+    ReasonName{Reason::StrangeVoter, "StrangeVoter"},
+    ReasonName{Reason::NoIndex, "NoIndex"},
+    ReasonName{Reason::NotSynced, "NotSynced"},
+    ReasonName{Reason::QuorumAtRisk, "QuorumAtRisk"},
+    ReasonName{Reason::NotTakenUp, "NotTakenUp"},
+    ReasonName{Reason::IsLeader, "IsLeader"},
+    ReasonName{Reason::BelowQuorum, "BelowQuorum"},
+    ReasonName{Reason::OneWay, "OneWay"},
+    ReasonName{Reason::WrongLeader, "WrongLeader"},
+    ReasonName{Reason::Timeout, "Timeout"},
+    ReasonName{Reason::Interrupted, "Interrupted"},
 };
 
 }  // namespace

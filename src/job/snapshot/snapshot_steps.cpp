@@ -113,7 +113,7 @@ async::Task<SnapshotSteps::Outcome> SnapshotSteps::look_at_manifest(std::uint64_
   if (!snapshot::is_verified(inputs_.scope, object) ||
       object.manifest->operation_id != inputs_.operation) {
     co_return Trouble{SnapshotFailure::Storage,
-                      baokeeper::Reason::from_text(to_string(Problem::ObjectExists)),
+                      "ObjectExists",
                       "the store already has an object " + inputs_.key +
                           ", and this backup did not finish it. It was not overwritten"};
   }

@@ -48,7 +48,8 @@ std::vector<std::vector<std::string>> credential_keys(const api::StoreTarget& ta
 
 async::Task<std::optional<SecretTrouble>> ask_secret(kube::Api& api,
                                                      std::string ns,
-                                                     MountedSecret secret) {
+                                                     MountedSecret secret,
+                                                     SecretReasons reasons) {
   if (secret.name.empty()) {
     co_return std::nullopt;
   }
@@ -57,11 +58,11 @@ async::Task<std::optional<SecretTrouble>> ask_secret(kube::Api& api,
   const auto start = fmt::format("Secret {}, which {} names, ", secret.name, secret.field);
   if (found.is(ErrorKind::NotFound)) {
     co_return SecretTrouble{
-        secret.field, "SecretMissing", start + "does not exist in the cluster's namespace."};
+        secret.field, reasons.missing, start + "does not exist in the cluster's namespace."};
   }
   if (!found) {
     co_return SecretTrouble{secret.field,
-                            "SecretUnreadable",
+                            reasons.unreadable,
                             start + "could not be read: " + found.error().message,
                             is_transient(found.error().kind)};
   }
@@ -71,7 +72,7 @@ async::Task<std::optional<SecretTrouble>> ask_secret(kube::Api& api,
     }
   }
   co_return SecretTrouble{
-      secret.field, "SecretIncomplete", start + fmt::format("needs {}.", choices(secret.keys))};
+      secret.field, reasons.incomplete, start + fmt::format("needs {}.", choices(secret.keys))};
 }
 
 }  // namespace baokeeper::operations

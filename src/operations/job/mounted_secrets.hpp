@@ -21,9 +21,22 @@ struct MountedSecret {
   std::vector<std::vector<std::string>> keys;
 };
 
+/// Each kind of operation reports the same three problems under its own reasons.
+struct SecretReasons {
+  Reason missing;
+  Reason unreadable;
+  Reason incomplete;
+};
+inline constexpr SecretReasons kBackupSecretReasons{
+    "BackupSecretMissing", "BackupSecretUnreadable", "BackupSecretIncomplete"};
+inline constexpr SecretReasons kRestoreSecretReasons{
+    "RestoreSecretMissing", "RestoreSecretUnreadable", "RestoreSecretIncomplete"};
+inline constexpr SecretReasons kRestoreTestSecretReasons{
+    "SecretMissing", "SecretUnreadable", "SecretIncomplete"};
+
 struct SecretTrouble {
   std::string field;
-  Reason reason;         // CamelCase: SecretMissing, SecretUnreadable, SecretIncomplete
+  Reason reason;         // one of the SecretReasons
   std::string message;   // a sentence that names Secret, field and keys
   bool passing = false;  // the API server gave no answer just now: nothing is known of the Secret
 
@@ -36,6 +49,7 @@ std::vector<std::vector<std::string>> credential_keys(const api::StoreTarget& ta
 
 async::Task<std::optional<SecretTrouble>> ask_secret(kube::Api& api,
                                                      std::string ns,
-                                                     MountedSecret secret);
+                                                     MountedSecret secret,
+                                                     SecretReasons reasons);
 
 }  // namespace baokeeper::operations

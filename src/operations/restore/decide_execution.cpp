@@ -27,10 +27,36 @@ Step observed(const job::RestoreReport& report) {
   return made;
 }
 
+Reason default_reason(job::RestoreFailure failure) {
+  switch (failure) {
+    case job::RestoreFailure::Config:
+      return "RestoreConfig";
+    case job::RestoreFailure::Login:
+      return "RestoreLogin";
+    case job::RestoreFailure::Leader:
+      return "RestoreLeader";
+    case job::RestoreFailure::Storage:
+      return "RestoreStorage";
+    case job::RestoreFailure::Verification:
+      return "RestoreVerification";
+    case job::RestoreFailure::Claim:
+      return "RestoreClaim";
+    case job::RestoreFailure::Refused:
+      return "RestoreRefused";
+    case job::RestoreFailure::NotRestored:
+      return "RestoreNotRestored";
+    case job::RestoreFailure::Unverified:
+      return "RestoreUnverified";
+    case job::RestoreFailure::Unknown:
+      return "RestoreUnknown";
+    case job::RestoreFailure::None:
+      break;
+  }
+  return "RestoreFailed";
+}
+
 Reason reason_of(const job::RestoreReport& report) {
-  return report.reason.empty()
-             ? Reason::from_text("Restore" + std::string(to_string(report.failure)))
-             : report.reason;
+  return report.reason.empty() ? default_reason(report.failure) : report.reason;
 }
 
 /// A new cluster had nothing to lose, and tells by its identity what came of it.

@@ -21,22 +21,22 @@ async::Task<Result<Observation>> ask_before(kube::Api& api,
   MountedSecret credentials{target.credentials_secret,
                             "spec.source.target.credentialsSecretRef",
                             credential_keys(target)};
-  auto trouble = co_await ask_secret(api, restore->key.namespace_, std::move(credentials));
+  auto trouble = co_await ask_secret(
+      api, restore->key.namespace_, std::move(credentials), kRestoreSecretReasons);
   // That of a cluster of its own was made with it.
   if (!trouble && !restore->fresh()) {
     trouble = co_await ask_secret(
         api,
         restore->key.namespace_,
         MountedSecret{
-            api::restore_token_secret(*restore, *cluster), "spec.tokenSecretRef", {{"token"}}});
+            api::restore_token_secret(*restore, *cluster), "spec.tokenSecretRef", {{"token"}}},
+        kRestoreSecretReasons);
   }
   if (trouble && trouble->passing) {
     co_return make_error(ErrorKind::Unreachable, std::move(trouble->message));
   }
   if (trouble) {
-    seen.secret = api::FieldProblem{trouble->field,
-                                    Reason::from_text("Restore" + trouble->reason),
-                                    std::move(trouble->message)};
+    seen.secret = api::FieldProblem{trouble->field, trouble->reason, std::move(trouble->message)};
   }
   if (const std::string name = restore->given_account(); !seen.secret && !name.empty()) {
     const kube::Ref ref{kube::kServiceAccounts, {restore->key.namespace_, name}};

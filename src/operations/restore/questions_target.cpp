@@ -150,14 +150,14 @@ async::Task<Result<AskedCluster>> ask_before_target(kube::Api& api,
   MountedSecret credentials{source.credentials_secret,
                             "spec.source.target.credentialsSecretRef",
                             credential_keys(source)};
-  auto trouble = co_await ask_secret(api, restore->key.namespace_, std::move(credentials));
+  auto trouble = co_await ask_secret(
+      api, restore->key.namespace_, std::move(credentials), kRestoreSecretReasons);
   if (trouble && trouble->passing) {
     co_return make_error(ErrorKind::Unreachable, std::move(trouble->message));
   }
   if (trouble) {
-    asked.seen.secret = api::FieldProblem{trouble->field,
-                                          Reason::from_text("Restore" + trouble->reason),
-                                          std::move(trouble->message)};
+    asked.seen.secret =
+        api::FieldProblem{trouble->field, trouble->reason, std::move(trouble->message)};
     co_return asked;
   }
   auto left = co_await ask_left_behind(api, restore);

@@ -108,7 +108,8 @@ async::Task<std::optional<api::Problem>> ask_obstacle(kube::Api& api,
                             own ? "spec.backup.restoreTest.credentialsSecretRef"
                                 : "spec.backup.target.credentialsSecretRef",
                             credential_keys(api::store_target(spec->target))};
-  auto trouble = co_await ask_secret(api, spec->namespace_, std::move(credentials));
+  auto trouble =
+      co_await ask_secret(api, spec->namespace_, std::move(credentials), kRestoreTestSecretReasons);
   if (auto found = told(std::move(trouble), spec->credentials_secret, spec->namespace_)) {
     co_return found;
   }
@@ -116,7 +117,8 @@ async::Task<std::optional<api::Problem>> ask_obstacle(kube::Api& api,
     MountedSecret key{api::unseal_key_name(*cluster),
                       "spec.backup.restoreTest.clusterTemplate.unseal of type static",
                       {{"key"}}};
-    trouble = co_await ask_secret(api, cluster->key.namespace_, std::move(key));
+    trouble = co_await ask_secret(
+        api, cluster->key.namespace_, std::move(key), kRestoreTestSecretReasons);
     obstacle = told(std::move(trouble), api::unseal_key_name(*cluster), cluster->key.namespace_);
   }
   co_return obstacle;

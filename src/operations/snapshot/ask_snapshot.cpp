@@ -6,20 +6,6 @@
 #include <fmt/format.h>
 
 namespace baokeeper::operations {
-namespace {
-
-/// In the words of backups.
-async::Task<std::optional<SecretTrouble>> ask_backup_secret(kube::Api& api,
-                                                            std::string ns,
-                                                            MountedSecret secret) {
-  auto trouble = co_await ask_secret(api, std::move(ns), std::move(secret));
-  if (trouble) {
-    trouble->reason = Reason::from_text("Backup" + trouble->reason);
-  }
-  co_return trouble;
-}
-
-}  // namespace
 
 async::Task<std::optional<SecretTrouble>> ask_secrets(kube::Api& api,
                                                       std::shared_ptr<const api::Cluster> cluster) {
@@ -27,14 +13,16 @@ async::Task<std::optional<SecretTrouble>> ask_secrets(kube::Api& api,
   MountedSecret credentials{target.credentials_secret,
                             "spec.backup.target.credentialsSecretRef",
                             credential_keys(target)};
-  auto trouble = co_await ask_backup_secret(api, cluster->key.namespace_, std::move(credentials));
+  auto trouble = co_await ask_secret(
+      api, cluster->key.namespace_, std::move(credentials), kBackupSecretReasons);
   if (trouble) {
     co_return trouble;
   }
-  trouble = co_await ask_backup_secret(
+  trouble = co_await ask_secret(
       api,
       cluster->key.namespace_,
-      MountedSecret{api::backup_token_secret(*cluster), "spec.backup.tokenSecretRef", {{"token"}}});
+      MountedSecret{api::backup_token_secret(*cluster), "spec.backup.tokenSecretRef", {{"token"}}},
+      kBackupSecretReasons);
   co_return trouble;
 }
 

@@ -7,6 +7,26 @@ namespace {
 
 using SnapshotVerdictKind = SnapshotVerdict::Kind;
 
+Reason default_reason(job::SnapshotFailure failure) {
+  switch (failure) {
+    case job::SnapshotFailure::Config:
+      return "BackupConfig";
+    case job::SnapshotFailure::Login:
+      return "BackupLogin";
+    case job::SnapshotFailure::Leader:
+      return "BackupLeader";
+    case job::SnapshotFailure::Snapshot:
+      return "BackupSnapshot";
+    case job::SnapshotFailure::Storage:
+      return "BackupStorage";
+    case job::SnapshotFailure::Verification:
+      return "BackupVerification";
+    case job::SnapshotFailure::None:
+      break;
+  }
+  return "BackupFailed";
+}
+
 SnapshotVerdict judge_end(const resources::SnapshotOrder& order,
                           const SnapshotJobReading& reading) {
   if (!reading.report) {
@@ -15,9 +35,7 @@ SnapshotVerdict judge_end(const resources::SnapshotOrder& order,
   const auto& report = *reading.report;
   if (!report.succeeded()) {
     return {SnapshotVerdictKind::Failed,
-            report.reason.empty()
-                ? Reason::from_text("Backup" + std::string(to_string(report.failure)))
-                : report.reason,
+            report.reason.empty() ? default_reason(report.failure) : report.reason,
             report.message};
   }
   if (report.key != order.key) {
