@@ -12,6 +12,8 @@ foreach(name precompiled precompiled_optimised precompiled_tests)
 endforeach()
 target_compile_options(precompiled_optimised PRIVATE -O2)
 target_precompile_headers(precompiled_tests PRIVATE <gtest/gtest.h> <gmock/gmock.h>)
+find_package(GTest REQUIRED)
+target_link_libraries(precompiled_tests PRIVATE GTest::gmock)
 
 function(baokeeper_precompile directory)
   get_property(targets DIRECTORY ${directory} PROPERTY BUILDSYSTEM_TARGETS)

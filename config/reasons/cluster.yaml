@@ -123,13 +123,6 @@ reasons:
     under: [SecurityRisk=True, ProductionReady=False]
     means: The root token is in a Secret. This is checked hourly, and when an annotation of the cluster changes.
     do: Once another login works, revoke it and delete the Secret.
-  AdmissionPoliciesNotReady:
-    under: [ProductionReady=False]
-    means: &AdmissionPoliciesNotReady >-
-      Admission policies are missing, or the operator issues the certificates. This release sets neither reason.
-  OperatorManagedTLS:
-    under: [ProductionReady=False]
-    means: *AdmissionPoliciesNotReady
   EtcdEncryptionUnknown:
     under: [EtcdEncryptionWarning=Unknown]
     means: The operator cannot see whether the API server encrypts Secrets.

@@ -16,7 +16,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from dev.schemagen import api_reference, cpp, crd, reasons, source
+from dev.schemagen import api_reference, cpp, crd, reasons, reasons_reference, source
 
 ROOT = Path(__file__).resolve().parents[2]
 PATH_LIST = "test/crd/paths.txt"
@@ -84,6 +84,7 @@ def main(arguments: list[str]) -> int:
         return 1
     # The reference and the chart are made from config/crd, so they come last.
     stale += update(ROOT, {str(api_reference.PAGE.relative_to(ROOT)): api_reference.text()}, options.check)
+    stale += update(ROOT, {reasons_reference.PAGE: reasons_reference.text()}, options.check)
     chart = subprocess.run([ROOT / "helm/make-crds", *(["--check"] if options.check else [])], check=False)
     for name in stale:
         print(f"{name} is out of date: run dev/schema" if options.check else f"wrote {name}")

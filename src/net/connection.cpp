@@ -146,7 +146,7 @@ async::Task<Result<std::unique_ptr<Connection>>> secure(tcp::socket socket, Orig
     const std::string refusal = connection->refusal();
     co_return unreachable(origin,
                           "TLS: " + (refusal.empty() ? error.message() : refusal),
-                          refusal.empty() ? "TlsFailed" : "CertificateRefused");
+                          refusal.empty() ? Reason("TlsFailed") : Reason("CertificateRefused"));
   }
   co_return std::unique_ptr<Connection>(std::move(connection));
 }

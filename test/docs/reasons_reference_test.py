@@ -1,21 +1,13 @@
-"""config/reasons is well formed, and docs/reference/reasons.md is rendered from it. BAOKEEPER_REWRITE=1 writes the page."""
+"""config/reasons is well formed. dev/schema --check sees to it that the reference is current."""
 
 import collections
-import os
 import re
 import unittest
 
-from test.docs import pages, reasons_reference
+from dev.schemagen import reasons_reference
 
 
 class Reasons(unittest.TestCase):
-    def test_the_page_is_current(self):
-        page, text = pages.ROOT / reasons_reference.PAGE, reasons_reference.text()
-        if os.environ.get("BAOKEEPER_REWRITE"):
-            page.write_text(text, encoding="utf-8")
-        message = "the page is stale; BAOKEEPER_REWRITE=1 dev/python test/docs/reasons_reference_test.py writes it"
-        self.assertTrue(page.read_text(encoding="utf-8") == text, message)
-
     def test_each_reason_has_exactly_one_anchor(self):
         anchors = collections.Counter(re.findall(r'<a id="(\w+)">', reasons_reference.text()))
         self.assertEqual([name for name, _ in reasons_reference.entries() if anchors[name.lower()] != 1], [])

@@ -3,7 +3,6 @@
 #include "../member_codec.hpp"
 #include "phase_members.hpp"
 
-#include "baokeeper/api/paused_clock.hpp"
 #include "baokeeper/api/status_tables.hpp"
 
 #include <algorithm>
@@ -38,12 +37,7 @@ std::string_view to_string(UpgradeMode mode) { return name_of(kUpgradeModes, mod
 std::string_view to_string(WayBack way_back) { return name_of(kWaysBack, way_back); }
 
 bool retry_may_help(const Reason& reason) {
-  constexpr std::array<std::string_view, 5> kOfVersions{"RevertRefused",
-                                                        "DowngradeBlocked",
-                                                        "InvalidVersion",
-                                                        "ForwardingBroken",
-                                                        "BlueGreenVersionIncompatible"};
-  return std::find(kOfVersions.begin(), kOfVersions.end(), reason) == kOfVersions.end();
+  return reason != "RevertRefused" && !reason.needs_other_version();
 }
 
 void describe(MemberTable& table, OperationLock& lock) {
@@ -122,13 +116,5 @@ Object to_json(const OperationLock& lock) { return MemberTable::write(lock); }
 Object to_json(const UpgradeTrial& trial) { return MemberTable::write(trial); }
 
 Object to_json(const UpgradeStatus& upgrade) { return MemberTable::write(upgrade); }
-
-std::chrono::seconds counted_time(const UpgradeStatus& upgrade, WallTime since, WallTime now) {
-  return counted_by(upgrade, since, now);
-}
-
-void pause(UpgradeStatus& upgrade, WallTime now) { stop_clock(upgrade, now); }
-
-void resume(UpgradeStatus& upgrade, WallTime now) { start_clock(upgrade, now); }
 
 }  // namespace baokeeper::api

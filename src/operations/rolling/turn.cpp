@@ -1,6 +1,7 @@
 #include "turn.hpp"
 
 #include "../known_cluster.hpp"
+#include "../phased/progress.hpp"
 #include "../upgrade/memory.hpp"
 #include "../upgrade/observe.hpp"
 #include "../upgrade/turns.hpp"
@@ -34,10 +35,23 @@ bool is_in_vain(const Step& step, const Outcome& outcome, const Record& record, 
     return false;
   }
   if (next.upgrade && record.upgrade) {
-    next.upgrade->waiting_for = record.upgrade->waiting_for;
-    next.upgrade->waiting_since = record.upgrade->waiting_since;
+    phased::copy_wait(*record.upgrade, *next.upgrade);
   }
   return next == record;
+}
+
+/// Waits and the refresh of the cache come between an action and its timeout, so they keep the
+/// error.
+void remember_failed_action(const Step& step,
+                            const Outcome& outcome,
+                            bool in_vain,
+                            Memory& memory) {
+  if (step.kind == Step::Kind::Wait ||
+      (step.kind == Step::Kind::Act && step.act == Act::LookAgain)) {
+    return;
+  }
+  memory.failed_action =
+      in_vain ? std::optional(FailedAction{action_key(step), outcome.message}) : std::nullopt;
 }
 
 /// Who leads is learned at the first look and can be learned again: it waits for the next write.
@@ -135,6 +149,7 @@ async::Task<Answers> UpgradeTurn::ask_servers() {
 bool UpgradeTurn::conclude(const Outcome& outcome) {
   next_ = next_status(record_, step_, outcome, seen_);
   in_vain_ = is_in_vain(step_, outcome, record_, next_);
+  remember_failed_action(step_, outcome, in_vain_, memory_);
   const bool passing =
       is_passing(step_, record_, next_, in_vain_ && next_.upgrade.has_value(), memory_, seen_.now);
   const bool lasts = memory_.draft && seen_.now - memory_.draft->since >= kWaitThatLasts;

@@ -2,11 +2,13 @@
 
 import itertools
 import posixpath
+from pathlib import Path
+from typing import Any
 
 import yaml
 
-from test.docs import pages
-
+Entry = dict[str, Any]
+ROOT = Path(__file__).resolve().parents[2]
 PAGE = "docs/reference/reasons.md"
 # What `under` may name besides the conditions of a cluster.
 PLACES = {
@@ -26,7 +28,7 @@ PLACES = {
 HEAD = """\
 # Reasons
 
-<!-- Rendered from config/reasons by test/docs/reasons_reference.py. Do not edit. -->
+<!-- Rendered from config/reasons by dev/schema. Do not edit. -->
 
 Search this page for the reason that you see. The message beside it names the pod, field or error.
 
@@ -39,23 +41,23 @@ Search this page for the reason that you see. The message beside it names the po
 """
 
 
-def sections():
+def sections() -> list[dict[str, Any]]:
     """The parsed files, ordered by title."""
-    files = (pages.ROOT / "config/reasons").glob("*.yaml")
+    files = (ROOT / "config/reasons").glob("*.yaml")
     return sorted((yaml.safe_load(file.read_text(encoding="utf-8")) for file in files), key=lambda section: section["title"])
 
 
-def entries():
+def entries() -> list[tuple[str, Entry]]:
     return [entry for section in sections() for entry in section["reasons"].items()]
 
 
-def places(reason):
+def places(reason: Entry) -> list[str]:
     """`under`, without what the head of the page says once for all reasons."""
     implied = {"Ready=False"} | ({"Stalled=True", "Event"} if "Degraded=True" in reason["under"] else set())
     return [place for place in reason["under"] if place not in implied] or reason["under"]
 
 
-def texts(entry):
+def texts(entry: tuple[str, Entry]) -> list[str]:
     """The cells for meaning and action. Neighbours with equal cells share a row."""
     _, reason = entry
     means, action = reason["means"], reason.get("do", "")
@@ -66,7 +68,7 @@ def texts(entry):
     return [" ".join(cell.split()).replace("|", "\\|") for cell in (means, action)]
 
 
-def table(reasons):
+def table(reasons: dict[str, Entry]) -> str:
     lines = ["| Reason, and where | Meaning | What to do |", "|---|---|---|"]
     for (means, action), neighbours in itertools.groupby(reasons.items(), texts):
         group = dict(neighbours)
@@ -76,6 +78,6 @@ def table(reasons):
     return "\n".join(lines)
 
 
-def text():
+def text() -> str:
     legend = "".join(f"| {place} | {meaning} |\n" for place, meaning in PLACES.items())
     return HEAD + legend + "".join(f"\n## {section['title']}\n\n{table(section['reasons'])}\n" for section in sections())
