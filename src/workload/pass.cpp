@@ -18,42 +18,34 @@
 namespace baokeeper::workload {
 
 void Pass::problem(Reason reason, std::string message, bool needs_person) {
-  api::Problem found{std::move(reason), std::move(message), needs_person};
-  if (std::find(facts.problems.begin(), facts.problems.end(), found) == facts.problems.end()) {
-    facts.problems.push_back(std::move(found));
-  }
+  problems.found({std::move(reason), std::move(message), needs_person});
 }
 
-bool Pass::lasts(const std::string& reason, std::string what, async::Duration patience) {
-  return lasts_as(reason, Reason::from_text(reason), std::move(what), patience);
+namespace {
+
+bool has_fired(Pass& pass, Debounce::State timer) {
+  if (timer.remaining > async::Duration::zero()) {
+    pass.requeue_after(timer.remaining);
+  }
+  return timer.fired;
 }
 
-bool Pass::lasts_as(const std::string& key,
-                    const Reason& reason,
-                    std::string what,
-                    async::Duration patience) {
-  if (what.empty()) {
-    memory.lasting.erase(key);
-    return false;
-  }
-  const async::TimePoint now = services.clock.now();
-  const auto known = memory.lasting.find(key);
-  if (known == memory.lasting.end()) {
-    // A new operator may name the same trouble in other words until it has asked everybody.
-    constexpr std::chrono::minutes kTimeToLearn{1};
-    memory.lasting[key] = has_told(reason)
-                              ? Lasting{std::move(what), now - patience, now + kTimeToLearn}
-                              : Lasting{std::move(what), now};
-  } else if (now < known->second.inherited_until) {
-    known->second.what = std::move(what);
-  } else if (known->second.what != what) {
-    known->second = {std::move(what), now};
-  }
-  const async::Duration lasted = now - memory.lasting[key].since;
-  if (lasted < patience) {
-    wake_after(patience - lasted);
-  }
-  return lasted >= patience;
+}  // namespace
+
+bool Pass::debounce(const Reason& reason,
+                    std::string_view subject,
+                    async::Duration delay,
+                    std::string_view key) {
+  return has_fired(*this,
+                   memory.timers.update(key.empty() ? reason.text() : key,
+                                        subject,
+                                        delay,
+                                        services.clock.now(),
+                                        problems.is_reported(reason)));
+}
+
+bool Pass::timed_out(std::string_view key, std::string_view subject, async::Duration timeout) {
+  return has_fired(*this, memory.timers.update(key, subject, timeout, services.clock.now()));
 }
 
 void Pass::failed(const Error& why, const std::string& what) {
@@ -70,9 +62,10 @@ void Pass::failed(const Error& why, const std::string& what) {
   }
   if (!is_transient(why.kind) && why.kind != ErrorKind::Cancelled) {
     // Trying again at once cannot help; rights and objects in the way change without an event here.
-    look_after(std::chrono::minutes{1});
+    poll_after(std::chrono::minutes{1});
   } else if (!error) {
     error = why;
+    problems.mark_incomplete();
   }
 }
 
@@ -152,7 +145,7 @@ Observation Pass::observe() const {
   Observation seen;
   seen.cluster = cluster;
   seen.now = services.clock.wall_now();
-  seen.peers = memory.peers;
+  seen.peers = memory.raft.peers;
   const std::string set = api::stateful_set_name(cluster);
   seen.name = set;
   const kube::Store& store = services.store;
@@ -166,8 +159,8 @@ Observation Pass::observe() const {
     }
   }
   const kube::Ref members = ref(kube::kConfigMaps, api::members_map_name(cluster));
-  if (memory.members) {
-    seen.named = names_in(*memory.members);
+  if (memory.objects.members) {
+    seen.named = names_in(*memory.objects.members);
   } else if (const auto* map = store.find(members.resource, members.key)) {
     seen.named = known_members.of(*map, names_of_map).value();
   }
@@ -176,24 +169,24 @@ Observation Pass::observe() const {
   const bool begins_anew = workload.initialized || !workload.accepted_loss.empty() ||
                            !cluster.annotation(api::kRestoreTargetAnnotation).empty();
   seen.lived_before =
-      !begins_anew && (memory.key_of_another ||
+      !begins_anew && (memory.seal.key_of_another ||
                        std::any_of(seen.claims.begin(), seen.claims.end(), [&](const auto& entry) {
                          return !cluster.has_uid(entry.second.owner_uid);
                        }));
   seen.lived_before = seen.lived_before || workload.returning.has_value();
-  seen.servers = answers_of(memory.servers, seen.pods);
+  seen.servers = answers_of(memory.health.servers, seen.pods);
   if (const auto green = api::green_colour(cluster)) {
     const std::string beside = api::stateful_set_name(cluster, green->revision);
     seen.green.name = beside;
     seen.green.stateful_set = set_of(store, ref(kube::kStatefulSets, beside), known_green_sets);
     seen.green.pods = pods_of(store, cluster.key, beside, known_green_pods);
-    seen.green.servers = answers_of(memory.green_servers, seen.green.pods);
+    seen.green.servers = answers_of(memory.health.green_servers, seen.green.pods);
   }
   return seen;
 }
 
 bao::Endpoint Pass::endpoint(const PodView& pod) const {
-  return servers::endpoint_of(cluster, pod, memory.certificates.ca_pem);
+  return servers::endpoint_of(cluster, pod, memory.tls.certificates.ca_pem);
 }
 
 async::Task<bool> persist(Pass& pass) {
@@ -217,7 +210,7 @@ async::Task<bool> is_spec_current(Pass& pass) {
       live && !kube::is_deleting(live.value()) && kube::uid_of(live.value()) == pass.cluster.uid &&
       kube::number_at(live.value(), {"metadata", "generation"}, 0) == pass.cluster.generation;
   if (!same) {
-    pass.look_after(std::chrono::seconds{1});
+    pass.poll_after(std::chrono::seconds{1});
   }
   co_return same;
 }

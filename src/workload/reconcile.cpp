@@ -1,13 +1,9 @@
-// One pass: the steps in their order, again while a step changed what an earlier one depends on,
-// and when to look next.
+// Starts a pass over one cluster, and decides when to requeue it.
 #include "calm.hpp"
 #include "first_look.hpp"
-#include "objects/step_audit.hpp"
-#include "pass.hpp"
 #include "report/measure.hpp"
-#include "return/step_restored_servers.hpp"
-#include "seal/startup_secrets.hpp"
 #include "secrets.hpp"
+#include "steps.hpp"
 
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/base/hash.hpp"
@@ -18,8 +14,6 @@
 
 namespace baokeeper::workload {
 namespace {
-
-constexpr int kRounds = 4;
 
 std::uint64_t hash_annotations(const api::Cluster& cluster) {
   std::uint64_t hash = fnv1a("annotations");
@@ -37,7 +31,7 @@ std::uint64_t hash_annotations(const api::Cluster& cluster) {
 /// itself (names in a certificate) its own step sees.
 bool wants_full_pass(const Memory& memory, const api::Cluster& cluster, async::TimePoint now) {
   return now >= memory.next_full_pass || memory.seen_annotations != hash_annotations(cluster) ||
-         (memory.troubled && memory.seen_generation != cluster.generation);
+         (memory.report.troubled && memory.seen_generation != cluster.generation);
 }
 
 /// The safety pass of a cluster, spread by its name so that a thousand clusters do not come at
@@ -55,72 +49,9 @@ void space_out(Pass& pass) {
     pass.memory.standing = now_standing;
     pass.memory.standing_since = now;
   }
-  if (pass.look) {
-    pass.wake_after(next_look(*pass.look, now - pass.memory.standing_since));
+  if (pass.poll) {
+    pass.requeue_after(next_look(*pass.poll, now - pass.memory.standing_since));
   }
-}
-
-async::Task<void> run_steps(Pass& pass) {
-  co_await step_certificates(pass);
-  if (pass.error) {
-    co_return;
-  }
-  if (pass.held) {
-    pass.workload.login_keys.clear();  // a snapshot brings the keys of its time
-    co_await step_servers(pass);
-    co_await step_read_replicas(pass);
-    co_return;
-  }
-  co_await step_seal_key(pass);
-  if (pass.error || pass.again) {
-    co_return;
-  }
-  const bool audit_noted = co_await step_audit(pass);
-  if (!audit_noted) {
-    co_return;
-  }
-  co_await step_objects(pass);
-  if (pass.error) {
-    co_return;
-  }
-  co_await step_cilium_policy(pass);
-  co_await step_green(pass);
-  co_await step_restored_servers(pass);
-  if (pass.error) {
-    co_return;
-  }
-  co_await step_named(pass);
-  co_await step_servers(pass);
-  co_await step_active_label(pass);
-  co_await step_unseal(pass);
-  co_await step_missing_pods(pass);
-  co_await step_empty_volumes(pass);
-  if (pass.error || pass.again) {
-    co_return;
-  }
-  co_await step_room(pass);
-  co_await step_initialization(pass);
-  if (pass.error || pass.again) {
-    co_return;
-  }
-  co_await step_membership(pass);
-  co_await step_shrink(pass);
-  if (pass.error || pass.again) {
-    co_return;
-  }
-  co_await step_autopilot(pass);
-  co_await step_login_keys(pass);
-  co_await step_sign_in(pass);
-  co_await step_rollout(pass);
-  co_await step_stale_cache(pass);
-  co_await step_read_replicas(pass);
-  co_await step_storage(pass);
-  co_await step_claims(pass);
-  co_await step_maintenance(pass);
-  co_await step_gateway(pass);
-  co_await step_service_monitor(pass);
-  co_await step_acme(pass);
-  step_startup_secrets(pass);
 }
 
 }  // namespace
@@ -159,36 +90,19 @@ async::Task<Result<NextPass>> Reconciler::reconcile(ClusterKey key) {
   Pass pass{services_, memory, std::move(cluster).value(), {}, {}};
   pass.workload = status::parse_workload_status(pass.cluster.status);
   pass.full = full;
-  pass.compares_indexes = memory.next_index_look && now >= *memory.next_index_look;
-  if (pass.compares_indexes) {
-    memory.next_index_look.reset();
+  pass.raft.compares_indexes = memory.raft.next_index_look && now >= *memory.raft.next_index_look;
+  if (pass.raft.compares_indexes) {
+    memory.raft.next_index_look.reset();
   }
   pass.asked = memory.seen_annotations != annotations;
   const bool labels_refused = std::exchange(memory.labels_refused, false);
   pass.reads_secrets = pods_await_files(pass) || full || labels_refused;
 
-  if (pass.cluster.deleting) {
-    co_await step_deletion(pass);
-    co_await step_deletion_status(pass);
-  } else {
-    bool go_on = co_await step_admission(pass);
-    const status::Facts admitted = pass.facts;
-    for (int round = 0; go_on && round < kRounds; ++round) {
-      pass.again = pass.saw_read_replicas = false;
-      pass.facts = admitted;
-      co_await run_steps(pass);
-      pass.first_life = false;
-      go_on = pass.again && !pass.error;
-    }
-    co_await step_status(pass);
-  }
+  co_await run_steps(pass);
   if (pass.error) {
     co_return *pass.error;
   }
   measure_pass(pass);
-  if (pass.again) {
-    pass.look_after(std::chrono::seconds{1});
-  }
   space_out(pass);
   memory.seen_generation = generation;
   if (pass.full) {
@@ -198,8 +112,8 @@ async::Task<Result<NextPass>> Reconciler::reconcile(ClusterKey key) {
                            key,
                            static_cast<std::uint64_t>(now.time_since_epoch().count()));
   }
-  pass.wake_after(memory.next_full_pass - services_.clock.now());
-  co_return NextPass{std::max<async::Duration>(*pass.wake, async::Duration::zero())};
+  pass.requeue_after(memory.next_full_pass - services_.clock.now());
+  co_return NextPass{std::max<async::Duration>(*pass.requeue, async::Duration::zero())};
 }
 
 }  // namespace baokeeper::workload

@@ -33,7 +33,7 @@ bool pods_await_files(Pass& pass) {
     for (const auto& [ordinal, pod] : *pods) {
       const auto age = seen.now - pod.created_at;
       if (starts_silently(pod) && age < kTimeToMount) {
-        pass.wake_after(kTimeToMount - age);
+        pass.requeue_after(kTimeToMount - age);
       } else if (starts_silently(pod)) {
         waiting = true;
       }
@@ -43,7 +43,7 @@ bool pods_await_files(Pass& pass) {
   if (!waiting) {
     return false;
   }
-  pass.look_after(kNextLook);
+  pass.poll_after(kNextLook);
   if (now < pass.memory.next_secrets_look) {
     return false;
   }

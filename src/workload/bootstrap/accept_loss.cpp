@@ -98,7 +98,7 @@ async::Task<void> begin_anew(Pass& pass) {
   }
   pass.take(std::move(written).value());
   pass.workload = std::move(fresh);
-  pass.memory.root_token_gone = false;
+  pass.memory.bootstrap.root_token_gone = false;
   telemetry::audit("DataLossAccepted", pass.cluster.key.namespace_, pass.cluster.key.name);
   pass.event(true,
              "DataLossAccepted",
@@ -106,7 +106,7 @@ async::Task<void> begin_anew(Pass& pass) {
              would_move_in(pass.cluster)
                  ? "A person accepted that the volumes are empty, so the move begins now."
                  : "A person accepted the loss of all data, so an empty cluster starts now.");
-  pass.again = true;
+  pass.outdated = true;
 }
 
 /// A server reads its requests for the self-initialization only when its pod starts. One that
@@ -118,7 +118,7 @@ async::Task<void> restart_for_self_init(Pass& pass) {
   const bool idle = wants_initialize_block(seen) && pod != seen.pods.end() &&
                     !pod->second.deleting && server != seen.servers.end() &&
                     server->second.answered && !server->second.initialized;
-  if (pass.lasts("AwaitsRequests", idle ? pod->second.uid : "", kTroublePatience)) {
+  if (pass.timed_out("AwaitsRequests", idle ? pod->second.uid : "", kTroublePatience)) {
     PodView first = pod->second;
     std::string why = first.name + " restarts to initialize itself.";
     co_await restart_pod(pass, std::move(first), std::move(why));
@@ -128,7 +128,7 @@ async::Task<void> restart_for_self_init(Pass& pass) {
 }  // namespace
 
 async::Task<void> ask_about_loss(Pass& pass, bool lost) {
-  if (!pass.lasts(kDataLost, lost ? "lost" : "", kTroublePatience)) {
+  if (!pass.debounce(kDataLost, lost ? "lost" : "", kTroublePatience)) {
     if (!lost) {
       pass.workload.loss_nonce.clear();
     }

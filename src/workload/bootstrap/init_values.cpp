@@ -26,7 +26,7 @@ async::Task<bool> has_init_values(Pass& pass) {
                                name,
                                found ? "has no such key" : "is not there"),
                    true);
-      pass.look_after(std::chrono::seconds{10});
+      pass.poll_after(std::chrono::seconds{10});
       co_return false;
     }
   }

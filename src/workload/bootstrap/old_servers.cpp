@@ -33,7 +33,7 @@ async::Task<std::optional<Sensitive<std::string>>> read_value(Pass& pass,
                              found ? "has no such key" : "is not there",
                              key),
                  true);
-    pass.look_after(std::chrono::seconds{10});
+    pass.poll_after(std::chrono::seconds{10});
     co_return std::nullopt;
   }
   std::string text = value->reveal();
@@ -68,10 +68,10 @@ async::Task<Result<Done>> make_login(Pass& pass, PodView leader, bao::Token toke
 async::Task<bool> name_old_servers(Pass& pass, resources::Inputs& inputs) {
   const auto from = api::move_from(pass.cluster);
   if (!from || !api::awaits_data(pass.cluster) || !api::may_have_servers(pass.cluster)) {
-    pass.memory.old_authority.reset();
+    pass.memory.bootstrap.old_authority.reset();
     co_return true;
   }
-  auto& authority = pass.memory.old_authority;
+  auto& authority = pass.memory.bootstrap.old_authority;
   if ((!authority || pass.full) && !from->ca_secret.empty()) {
     auto read = co_await read_value(pass, from->ca_secret, "ca.crt");
     if (!read) {
@@ -87,14 +87,14 @@ async::Task<void> receive_data(Pass& pass) {
   const auto move = api::move_in_status(pass.cluster);
   pass.facts.progress = "The cluster gets its data from the servers that spec.moveFrom names.";
   if (!move || !move->leading_since || api::are_servers_removed(pass.cluster)) {
-    pass.look_after(std::chrono::seconds{15});
+    pass.poll_after(std::chrono::seconds{15});
     co_return;
   }
   const auto from = api::move_from(pass.cluster);
   const Observation seen = pass.observe();
   const auto leader = active_pod(seen);
   if (!leader || !from) {
-    pass.look_after(std::chrono::seconds{1});
+    pass.poll_after(std::chrono::seconds{1});
     co_return;
   }
   auto token = co_await read_value(pass, from->token_secret, "token");
@@ -106,7 +106,7 @@ async::Task<void> receive_data(Pass& pass) {
     co_await complete_initialization(pass, Completion::Brought);
     co_return;
   }
-  pass.look_after(std::chrono::seconds{2});
+  pass.poll_after(std::chrono::seconds{2});
   if (!is_transient(made.error().kind)) {
     pass.problem("OldTokenRefused",
                  fmt::format("The new servers lead, and the operator cannot make its own login "
@@ -122,10 +122,10 @@ async::Task<void> forget_data(Pass& pass) {
   empty.former_uids = pass.workload.former_uids;  // the volumes that go may have been made for one
   empty.last_error = pass.workload.last_error;
   pass.workload = std::move(empty);
-  pass.memory.accepted.clear();
-  pass.memory.servers.clear();
+  pass.memory.objects.accepted.clear();
+  pass.memory.health.servers.clear();
   const bool persisted = co_await persist(pass);
-  pass.again = persisted;
+  pass.outdated = persisted;
 }
 
 }  // namespace baokeeper::workload

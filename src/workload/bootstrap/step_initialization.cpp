@@ -5,12 +5,12 @@
 //
 // The Secret of the root token is created even when this process has lost leadership meanwhile:
 // nobody else has that token, and a create overwrites nothing.
-#include "../pass.hpp"
 #include "../raft/replace_volume.hpp"
 #include "../return/step_return.hpp"
 #include "../seal/seal_key_copy.hpp"
 #include "../seal/seal_refusal.hpp"
 #include "../secrets.hpp"
+#include "../steps.hpp"
 #include "complete_initialization.hpp"
 #include "decide_initialization.hpp"
 #include "old_servers.hpp"
@@ -39,12 +39,12 @@ void audit(const Pass& pass, std::string_view event, std::vector<telemetry::Fiel
 /// Says that the cluster exists, once: also when the answer to the write that recorded it was lost.
 void tell_completion(Pass& pass) {
   const bool self = pass.workload.self_initialized;
-  pass.memory.completion_untold = false;
+  pass.memory.bootstrap.completion_untold = false;
   audit(pass, "InitCompleted", {{"self_init_enabled", self ? "true" : "false"}});
   pass.event(false,
              "Initialized",
              "Initialize",
-             pass.memory.returned
+             pass.memory.bootstrap.returned
                  ? "The cluster runs again with the data of the earlier cluster of this name."
              : api::is_moving_in(pass.cluster)
                  ? "The cluster has the data of the servers that it moves from, and a login of the "
@@ -56,8 +56,8 @@ void tell_completion(Pass& pass) {
 
 /// From here on data may be sealed with it.
 void remember_seal_key(Pass& pass) {
-  if (pass.memory.seal_key_known && pass.workload.seal_key.empty()) {
-    pass.workload.seal_key = seal_key_fingerprint(pass.cluster, pass.memory.seal_key);
+  if (pass.memory.seal.key_known && pass.workload.seal_key.empty()) {
+    pass.workload.seal_key = seal_key_fingerprint(pass.cluster, pass.memory.seal.key);
   }
 }
 
@@ -68,8 +68,8 @@ async::Task<void> complete(Pass& pass, bool self) {
 /// Somebody else initialised server 0, and may have stored something since: from here on its volume
 /// counts as one with data.
 void note_life(Pass& pass) {
-  const auto server = pass.memory.servers.find(0);
-  const bool lives = server != pass.memory.servers.end() && server->second.view.initialized;
+  const auto server = pass.memory.health.servers.find(0);
+  const bool lives = server != pass.memory.health.servers.end() && server->second.view.initialized;
   if (lives && pass.workload.initialization_started_at.empty()) {
     pass.workload.initialization_started_at = format_rfc3339(pass.services.clock.wall_now());
     remember_seal_key(pass);
@@ -78,8 +78,8 @@ void note_life(Pass& pass) {
 
 /// For the audit: once in this process's life, and again only after a restart in the middle of it.
 void tell_start(Pass& pass, bool self) {
-  if (!pass.memory.start_told) {
-    pass.memory.start_told = true;
+  if (!pass.memory.bootstrap.start_told) {
+    pass.memory.bootstrap.start_told = true;
     audit(pass, "Init", {{"self_init_enabled", self ? "true" : "false"}});
   }
 }
@@ -96,9 +96,9 @@ void tell_loss(const Pass& pass, const Reason& reason) {
 constexpr std::chrono::hours kTokenLook{1};
 
 void token_seen(Pass& pass, bool there) {
-  pass.root_token_known = true;
-  pass.memory.root_token_gone = !there;
-  pass.memory.next_token_look = pass.services.clock.now() + kTokenLook;
+  pass.bootstrap.root_token_known = true;
+  pass.memory.bootstrap.root_token_gone = !there;
+  pass.memory.bootstrap.next_token_look = pass.services.clock.now() + kTokenLook;
 }
 
 /// The UID of the volume that server 0 is initialised on.
@@ -197,8 +197,9 @@ async::Task<Result<Done>> try_token_secret(Pass& pass) {
 
 /// What that Secret says, which goes to `token`; nullopt when that cannot be known now.
 async::Task<std::optional<TokenSecret>> look_for_token(Pass& pass, kube::Object& token) {
-  const auto server = pass.memory.servers.find(0);
-  const bool is_new = server != pass.memory.servers.end() && !server->second.view.initialized;
+  const auto server = pass.memory.health.servers.find(0);
+  const bool is_new =
+      server != pass.memory.health.servers.end() && !server->second.view.initialized;
   if (is_new) {
     const auto tried = co_await try_token_secret(pass);
     if (!tried.is(ErrorKind::AlreadyExists)) {
@@ -235,14 +236,14 @@ async::Task<void> initialize(Pass& pass, PodView pod, bool& kept) {
                    fmt::format("The server refused to be initialized: {}", answer.error().message));
     }
     // Whatever became of the request, the server's next answer tells.
-    pass.wake_after(std::chrono::seconds{2});
+    pass.requeue_after(std::chrono::seconds{2});
     co_return;
   }
   bao::InitResponse keys = std::move(answer).value();
   Sensitive<std::string> token = keys.root_token;
   kept = co_await keep_token(pass, std::move(keys));
   if (kept) {
-    pass.memory.new_root_token = std::move(token);
+    pass.memory.bootstrap.new_root_token = std::move(token);
   }
 }
 
@@ -264,9 +265,9 @@ async::Task<void> send(Pass& pass, PodView pod) {
 /// Whether its Secret is still there, for who has to revoke it, and whether it has the owner that
 /// older versions gave it.
 async::Task<void> look_at_kept_token(Pass& pass) {
-  const bool hour_over = pass.services.clock.now() >= pass.memory.next_token_look;
+  const bool hour_over = pass.services.clock.now() >= pass.memory.bootstrap.next_token_look;
   const bool due = pass.full && (pass.asked || hour_over);
-  if (pass.root_token_known || pass.workload.self_initialized || !due) {
+  if (pass.bootstrap.root_token_known || pass.workload.self_initialized || !due) {
     co_return;
   }
   auto read = co_await read_secret(pass, api::root_token_name(pass.cluster));
@@ -279,7 +280,7 @@ async::Task<void> look_at_kept_token(Pass& pass) {
   if (ours) {
     const bool released = co_await keep_secret(pass, std::move(read.object));
     if (!released) {
-      pass.memory.next_token_look = {};
+      pass.memory.bootstrap.next_token_look = {};
     }
   }
 }
@@ -291,10 +292,10 @@ constexpr async::Duration kKeepingPatience = std::chrono::seconds{20};
 async::Task<void> start_over(Pass& pass, InitializationDecision why) {
   pass.facts.progress = why.message + " It starts over on an empty volume.";
   const bool refused = !pass.workload.seal_refusal.empty();  // then nobody keeps a token
-  if (!refused && !pass.lasts(why.reason, "lost", kKeepingPatience)) {
+  if (!refused && !pass.timed_out(why.reason, "lost", kKeepingPatience)) {
     co_return;
   }
-  pass.lasts(why.reason, {}, {});
+  pass.memory.timers.reset(why.reason);
   if (refused) {
     co_await end_seal_refusal(pass);
   }
@@ -314,7 +315,7 @@ async::Task<void> accept_return(Pass& pass) {
     co_return;
   }
   const bool self = pass.workload.self_initialized || pass.cluster.self_init();
-  pass.memory.returned = true;
+  pass.memory.bootstrap.returned = true;
   if (!self && !pass.workload.self_init_applied && api::move_from(pass.cluster)) {
     // No record says how the operator logs in. Data that was moved in has no root token.
     const auto token = co_await read_secret(pass, api::root_token_name(pass.cluster));
@@ -395,31 +396,31 @@ async::Task<void> complete_initialization(Pass& pass, Completion how) {
   if (how == Completion::Brought) {
     pass.workload.self_init_applied->oidc = true;  // whatever spec says, the login is there
   }
-  pass.memory.completion_untold = true;
+  pass.memory.bootstrap.completion_untold = true;
   const bool persisted = co_await persist(pass);
   if (persisted) {
     tell_completion(pass);
-    pass.again = true;  // the other servers may come now
+    pass.outdated = true;  // the other servers may come now
   }
 }
 
-async::Task<void> step_initialization(Pass& pass) {
+async::Task<Next> step_initialization(Pass& pass) {
   const bool had_data = pass.workload.initialized || pass.workload.returning;
   if (had_data && api::are_servers_removed(pass.cluster)) {
     co_await forget_data(pass);
-    co_return;
+    co_return Next::Continue;
   }
   if (pass.workload.initialized) {
-    if (pass.memory.completion_untold) {
+    if (pass.memory.bootstrap.completion_untold) {
       tell_completion(pass);
     }
     note_self_init_change(pass);
     co_await look_at_kept_token(pass);
-    co_return;
+    co_return Next::Continue;
   }
   if (api::awaits_data(pass.cluster)) {
     co_await receive_data(pass);
-    co_return;
+    co_return Next::Continue;
   }
   TokenSecret secret = TokenSecret::Unread;
   kube::Object token;
@@ -429,7 +430,7 @@ async::Task<void> step_initialization(Pass& pass) {
     if (decision.kind == InitializationDecisionKind::ReadSecret) {
       const auto found = co_await look_for_token(pass, token);
       if (!found) {
-        co_return;
+        co_return Next::Continue;
       }
       secret = *found;
       continue;
@@ -437,7 +438,7 @@ async::Task<void> step_initialization(Pass& pass) {
     if (decision.kind == InitializationDecisionKind::DropToken) {
       const bool dropped = co_await drop_secret(pass, std::exchange(token, {}), "InitAnswerLost");
       if (!dropped) {
-        co_return;
+        co_return Next::Continue;
       }
       secret = TokenSecret::Unread;
       continue;
@@ -448,8 +449,8 @@ async::Task<void> step_initialization(Pass& pass) {
       remember_seal_key(pass);
       const bool persisted = co_await persist(pass);
       if (!persisted) {
-        pass.look = std::chrono::seconds{1};  // not as often as a starting server is asked
-        co_return;
+        pass.poll = std::chrono::seconds{1};  // not as often as a starting server is asked
+        co_return Next::Continue;
       }
       if (api::has_static_seal(pass.cluster)) {
         co_await keep_seal_key_copy(pass);
@@ -460,10 +461,10 @@ async::Task<void> step_initialization(Pass& pass) {
       tell_loss(pass, decision.reason);
       note_life(pass);
       pass.problem(decision.reason, decision.message, true);
-      pass.look_after(std::chrono::seconds{15});
+      pass.poll_after(std::chrono::seconds{15});
     } else if (decision.kind == InitializationDecisionKind::Wait) {
       const bool soon = decision.reason == "SelfInitRunning";
-      pass.look_after(std::chrono::seconds{soon ? 2 : 15});
+      pass.poll_after(std::chrono::seconds{soon ? 2 : 15});
       pass.facts.progress = decision.message;
       if (soon) {
         tell_start(pass, true);
@@ -488,8 +489,9 @@ async::Task<void> step_initialization(Pass& pass) {
         co_await verify_token(pass, std::move(pod), std::move(token));
       }
     }
-    co_return;
+    co_return Next::Continue;
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

@@ -23,7 +23,7 @@ bool waits_for_move(Pass& pass) {
   }
   if (move->phase == api::BlueGreenPhase::RollbackCleanup) {
     pass.facts.progress = "the new servers to leave the Raft cluster of the old ones";
-    return !pass.lasts("LeavingOldRaft", "leaving", kTimeToLeaveRaft);
+    return !pass.timed_out("LeavingOldRaft", "leaving", kTimeToLeaveRaft);
   }
   const std::string way_out = fmt::format("kubectl -n {} annotate openbaocluster {} {}=true",
                                           pass.cluster.key.namespace_,

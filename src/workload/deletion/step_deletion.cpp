@@ -3,9 +3,9 @@
 // the servers are gone, by UID, and then those Secrets. However the cluster is deleted (the garbage
 // collector is first in a foreground deletion), none of these has an owner. Deletion works while
 // paused and with a spec that could not run: nobody's namespace hangs because of us.
-#include "../pass.hpp"
 #include "../seal/seal_key_copy.hpp"
 #include "../secrets.hpp"
+#include "../steps.hpp"
 #include "deletion_in_move.hpp"
 #include "proof_of_no_data.hpp"
 
@@ -38,7 +38,7 @@ std::vector<std::string> lasting_secrets(const api::Cluster& cluster) {
 /// up by it.
 async::Task<bool> bring_key_back(Pass& pass) {
   const bool recalled = co_await recall_seal_key(pass);
-  if (!recalled || !pass.memory.seal_key_known) {
+  if (!recalled || !pass.memory.seal.key_known) {
     co_return recalled;
   }
   resources::Desired desired = known_seal_key(pass);
@@ -164,7 +164,7 @@ std::vector<std::string> stateful_sets(const Pass& pass) {
 async::Task<bool> delete_volumes(Pass& pass, Whose whose) {
   const std::vector<std::string> sets = stateful_sets(pass);
   for (const auto& set : sets) {
-    pass.memory.stateful_set_gone.reset();
+    pass.memory.deletion.stateful_set_gone.reset();
     kube::Ref ref = pass.ref(kube::kStatefulSets, set);
     const auto* live = pass.services.store.find(ref.resource, ref.key);
     if (live != nullptr && !live->deleting() && live->controller_uid() == pass.cluster.uid) {
@@ -189,14 +189,14 @@ async::Task<bool> delete_volumes(Pass& pass, Whose whose) {
         "these pods to end: {}. Where a node is gone for good, kubectl "
         "delete pod NAME --force lets it go on",
         names);
-    pass.look_after(std::chrono::seconds{10});
+    pass.poll_after(std::chrono::seconds{10});
     co_return false;
   }
-  auto& gone = pass.memory.stateful_set_gone;
+  auto& gone = pass.memory.deletion.stateful_set_gone;
   const async::TimePoint now = pass.services.clock.now();
   gone = gone.value_or(now);
   if (now - *gone < kControllerLag) {
-    pass.wake_after(*gone + kControllerLag - now);
+    pass.requeue_after(*gone + kControllerLag - now);
     co_return false;
   }
   co_return co_await delete_claims(pass, whose);
@@ -265,12 +265,12 @@ async::Task<void> drop_finalizer(Pass& pass) {
 
 }  // namespace
 
-async::Task<void> step_deletion(Pass& pass) {
+async::Task<Next> step_deletion(Pass& pass) {
   if (!pass.cluster.has_finalizer(api::kClusterFinalizer)) {
-    co_return;  // somebody else's finalizer holds it
+    co_return Next::Continue;  // somebody else's finalizer holds it
   }
   if (waits_for_move(pass)) {
-    co_return;
+    co_return Next::Continue;
   }
   bool done = false;
   const bool retain = pass.cluster.deletion_policy() == api::DeletionPolicy::Retain;
@@ -296,6 +296,7 @@ async::Task<void> step_deletion(Pass& pass) {
     telemetry::audit("ClusterDeleted", pass.cluster.key.namespace_, pass.cluster.key.name);
     co_await drop_finalizer(pass);
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

@@ -1,6 +1,7 @@
 // Says what a deletion waits for, once that lasts or an API request was refused: an Event, and the
 // condition Available. A deletion that goes its way writes nothing.
-#include "../pass.hpp"
+
+#include "../steps.hpp"
 
 #include "baokeeper/base/duration.hpp"
 
@@ -18,10 +19,11 @@ std::string available_message(const kube::Object& status) {
 
 }  // namespace
 
-async::Task<void> step_deletion_status(Pass& pass) {
-  const bool lasts = pass.lasts("Deleting", pass.facts.progress, kStopPatience);
-  if (!lasts && pass.facts.problems.empty()) {
-    co_return;
+async::Task<Next> step_deletion_status(Pass& pass) {
+  pass.facts.problems = pass.problems.current();
+  const bool lasts = pass.timed_out("Deleting", pass.facts.progress, kStopPatience);
+  if (!lasts && pass.problems.current().empty()) {
+    co_return Next::Continue;
   }
   kube::Object fields = status::summarize_deletion(
       pass.cluster, pass.facts, format_rfc3339(pass.services.clock.wall_now()));
@@ -31,11 +33,12 @@ async::Task<void> step_deletion_status(Pass& pass) {
       pass.cluster, std::string(status::kStatusManager), std::move(fields));
   if (!written && !written.is(ErrorKind::NotFound)) {
     pass.failed(written.error(), "Status could not be written");
-    co_return;
+    co_return Next::Continue;
   }
   if (written && is_news) {
     pass.event(true, "Deleting", "Delete", message);
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

@@ -61,7 +61,7 @@ std::vector<std::string> away(const Observation& seen) {
   return list;
 }
 
-void add_sealed(const Observation& seen, std::vector<Trouble>& found) {
+void add_sealed(const Observation& seen, std::vector<api::Problem>& found) {
   const bool no_keys =
       !kube::text_at(seen.cluster.status, {"workload", "initialization", "sealRefusal"}).empty();
   if (api::with_former_seal(seen.cluster) || no_keys) {
@@ -81,30 +81,31 @@ void add_sealed(const Observation& seen, std::vector<Trouble>& found) {
   if (!location.empty() && location != api::seal_key_location(seen.cluster)) {
     found.push_back(
         {"ServerSealed",
-         list,
          fmt::format("Sealed: {}. The data is sealed with the key at \"{}\", and "
                      "spec.unseal names another one. Set spec.unseal back; nothing is "
                      "lost. Once every server is Ready, the data can move to another key.",
                      list,
-                     location)});
+                     location),
+         false,
+         list});
     return;
   }
   if (!api::has_static_seal(seen.cluster)) {
     found.push_back(
         {"ServerSealed",
-         list,
          fmt::format("Sealed: {}. \"kubectl logs {} -c openbao\" says \"failed to unseal "
                      "core\" where the key of spec.unseal may not be used or is "
                      "another one; the server tries again by itself, with the credentials that it "
                      "was started with. Where these were changed since, or somebody sealed it, "
                      "delete its pod.",
                      list,
-                     names.front())});
+                     names.front()),
+         false,
+         list});
     return;
   }
   found.push_back(
       {"ServerSealed",
-       list,
        fmt::format("Sealed: {0}. Either somebody sealed it, or key \"key\" of Secret {1} is not "
                    "the one that its volume was sealed with: \"kubectl logs {2} -c openbao\" says "
                    "\"failed to unseal core\" then. Put the right key back (the Secret is "
@@ -112,11 +113,13 @@ void add_sealed(const Observation& seen, std::vector<Trouble>& found) {
                    "delete the pod afterwards.",
                    list,
                    api::unseal_key_name(seen.cluster),
-                   names.front())});
+                   names.front()),
+       false,
+       list});
 }
 
 /// The first one speaks for all: as a rule they have the same cause.
-void add_cannot_lead(const Observation& seen, std::vector<Trouble>& found) {
+void add_cannot_lead(const Observation& seen, std::vector<api::Problem>& found) {
   std::optional<servers::Trouble> first;
   for (const auto& [ordinal, pod] : seen.pods) {
     first = first ? first : servers::failed_setup(seen, ordinal);
@@ -129,13 +132,13 @@ void add_cannot_lead(const Observation& seen, std::vector<Trouble>& found) {
   }
   found.push_back(
       {first->reason,
-       "setup",
        fmt::format("{}{} Correct the cause in spec, or take the last change back. If the cause was "
                    "elsewhere and is gone, delete pod {}.",
                    nobody_can_lead(seen) ? "No server leads. " : "",
                    first->message,
                    seen.pods.at(first->ordinal).name),
-       true});
+       true,
+       "setup"});
 }
 
 /// Ready, as its own probe says, and silent towards the operator: such a server may well lead.
@@ -146,7 +149,7 @@ bool is_unheard(const Observation& seen, const PodView& pod) {
 
 /// Half of the volumes or more are empty, so the other servers can never elect a leader, although
 /// they may have all data. Empty servers only join a leader.
-std::optional<Trouble> lost_majority_of_volumes(const Observation& seen) {
+std::optional<api::Problem> lost_majority_of_volumes(const Observation& seen) {
   std::vector<std::string> empty, others;
   for (int ordinal = 0; ordinal < wanted_pods(seen); ++ordinal) {
     const auto pod = seen.pods.find(ordinal);
@@ -168,9 +171,8 @@ std::optional<Trouble> lost_majority_of_volumes(const Observation& seen) {
                                               "PersistentVolumeClaim data-{0} and pod {0}.",
                                               others.front())
                                         : "";
-  return Trouble{
+  return api::Problem{
       "QuorumLost",
-      "no leader",
       fmt::format(
           "No server leads, and none can be elected: the volumes of {0} are empty. If those "
           "disks are only not mounted, mount them and delete the pods. Otherwise keep the "
@@ -179,10 +181,11 @@ std::optional<Trouble> lost_majority_of_volumes(const Observation& seen) {
           listed(empty),
           listed(others),
           never_created),
-      true};
+      true,
+      "no leader"};
 }
 
-void add_lost_quorum(const Observation& seen, std::vector<Trouble>& found) {
+void add_lost_quorum(const Observation& seen, std::vector<api::Problem>& found) {
   const bool led = !active_pods(seen).empty();
   const bool has_data = seen.cluster.initialized() || seen.lived_before;
   if (!has_data || led || !seen.stateful_set || !advice_for_refused_volume(seen).empty()) {
@@ -190,7 +193,7 @@ void add_lost_quorum(const Observation& seen, std::vector<Trouble>& found) {
   }
   const std::vector<std::string> missing = away(seen);
   if (may_have_old_names(seen)) {
-    found.push_back({kOldNames, "no leader", old_names_message(seen), true});
+    found.push_back({kOldNames, old_names_message(seen), true, "no leader"});
     return;
   }
   if (auto lost = lost_majority_of_volumes(seen)) {
@@ -220,25 +223,27 @@ void add_lost_quorum(const Observation& seen, std::vector<Trouble>& found) {
                             listed(missing));
   found.push_back(
       {"QuorumLost",
-       "no leader",
        fmt::format("No server leads, so nothing can be read or written: a majority of the servers "
                    "has to run and to reach each other. {} Only when their volumes are lost for "
                    "good, restore a snapshot into a new cluster.",
-                   who)});
+                   who),
+       false,
+       "no leader"});
 }
 
-void add_missing_pods(const Observation& seen, std::vector<Trouble>& found) {
+void add_missing_pods(const Observation& seen, std::vector<api::Problem>& found) {
   const std::string list = listed(missing_pods(seen));
   if (list.empty()) {
     return;
   }
   found.push_back({"PodMissing",
-                   list,
                    fmt::format("The StatefulSet does not get to make {}: a quota, Pod Security or "
                                "an admission webhook may refuse it. Its Events say why: kubectl "
                                "describe statefulset {}.",
                                list,
-                               api::stateful_set_name(seen.cluster))});
+                               api::stateful_set_name(seen.cluster)),
+                   false,
+                   list});
 }
 
 /// As `kubectl get pods` says it.
@@ -338,8 +343,8 @@ bool nobody_can_lead(const Observation& seen) {
   return unable > 0 && active_pods(seen).empty() && !api::awaits_data(seen.cluster);
 }
 
-std::vector<Trouble> find_trouble(const Observation& seen) {
-  std::vector<Trouble> found;
+std::vector<api::Problem> find_trouble(const Observation& seen) {
+  std::vector<api::Problem> found;
   add_cannot_lead(seen, found);
   add_sealed(seen, found);
   add_lost_quorum(seen, found);
@@ -371,13 +376,9 @@ Reason pod_trouble(const PodView& pod, WallTime now) {
   return pod.waiting_reason;
 }
 
-std::string failed_pod_start(const PodView& pod) {
-  return fmt::format("The node ended pod {}: ", pod.name);
-}
-
 std::string pod_trouble_start(const PodView& pod, const Reason& reason) {
   if (pod.failed) {
-    return failed_pod_start(pod) + reason + ".";
+    return fmt::format("The node ended pod {}: {}.", pod.name, reason);
   }
   if (reason != "ImagePullBackOff") {
     return fmt::format("Pod {} does not run: {}.", pod.name, reason);

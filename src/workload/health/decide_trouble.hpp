@@ -6,6 +6,7 @@
 // it has no elapsed time, no count of tries, and no words of a registry that differ with every try.
 #pragma once
 
+#include "baokeeper/api/problem.hpp"
 #include "baokeeper/base/reason.hpp"
 #include "baokeeper/workload/observation.hpp"
 
@@ -21,19 +22,12 @@ inline constexpr std::chrono::seconds kTroublePatience{30};
 /// The same for a failed setup: an upgrade takes such a server back in less.
 inline constexpr std::chrono::seconds kSetupPatience{15};
 
-struct Trouble {
-  Reason reason;
-  std::string what;  // while this stays the same it is the same trouble
-  std::string message;
-  bool needs_person = false;
-};
-
 /// Why nobody leads although every server runs, answers and is unsealed: Raft knows them by the
 /// names that they had in another namespace, from which their volumes were copied.
 inline constexpr Reason kOldNames = "RaftKnowsOldNames";
 
 /// The most telling first. REQUIRES: the servers were asked.
-std::vector<Trouble> find_trouble(const Observation& seen);
+std::vector<api::Problem> find_trouble(const Observation& seen);
 
 /// Some servers are unsealed, and each of them is known to be unable to lead.
 bool nobody_can_lead(const Observation& seen);
@@ -60,9 +54,6 @@ std::string pod_trouble_message(const PodView& pod, const Reason& reason);
 
 /// The part of it that does not change with every try of the node.
 std::string pod_trouble_start(const PodView& pod, const Reason& reason);
-
-/// How the sentence starts when the node ended a pod of this name for good.
-std::string failed_pod_start(const PodView& pod);
 
 /// A pod that was just made is allowed to wait for its volume and its node.
 inline constexpr std::chrono::seconds kSchedulingPatience{15};

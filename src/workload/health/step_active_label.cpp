@@ -2,7 +2,7 @@
 // only when its own state changes, so it stays wrong after somebody else has edited it, and is late
 // where the server's API token has expired. While exactly one server says that it leads, the
 // operator puts the labels right.
-#include "../pass.hpp"
+#include "../steps.hpp"
 #include "active_server.hpp"
 
 #include "baokeeper/api/labels.hpp"
@@ -72,7 +72,7 @@ async::Task<void> set_active_label(Pass& pass, PodView pod, bool leads) {
 
 }  // namespace
 
-async::Task<void> step_active_label(Pass& pass) {
+async::Task<Next> step_active_label(Pass& pass) {
   const Observation seen = pass.observe();
   const auto leader = pass.facts.servers_known ? active_pod(seen) : std::nullopt;
   const auto wrong =
@@ -81,22 +81,23 @@ async::Task<void> step_active_label(Pass& pass) {
   for (const PodView& pod : wrong) {
     what += pod.start() + " ";
   }
-  const bool lasts = pass.lasts("ActiveLabel", what, kTimeToLabel);
+  const bool lasts = pass.timed_out("ActiveLabel", what, kTimeToLabel);
   if (!lasts || !leader) {
-    co_return;
+    co_return Next::Continue;
   }
   // What is remembered of a leader can be old: not every server is asked in every pass.
   const auto answer =
       co_await servers::ask_server(pass.services.clock, pass.services.bao, pass.endpoint(*leader));
   if (!answer.active) {
-    pass.look_after(kTimeToLabel);
-    co_return;
+    pass.poll_after(kTimeToLabel);
+    co_return Next::Continue;
   }
   for (const PodView& pod : wrong) {
     if (!pass.error) {
       co_await set_active_label(pass, pod, pod.name == leader->name);
     }
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

@@ -3,7 +3,7 @@
 // StatefulSet of the same name, a quota that was full) does not wake it; any change of the
 // StatefulSet does. A controller that has not come to the StatefulSet yet is busy, not asleep: a
 // reminder would only be more work for it.
-#include "../pass.hpp"
+#include "../steps.hpp"
 #include "decide_trouble.hpp"
 
 #include "baokeeper/api/names.hpp"
@@ -18,17 +18,16 @@ constexpr const char* kLasting = "PodAwaited";
 
 }  // namespace
 
-async::Task<void> step_missing_pods(Pass& pass) {
+async::Task<Next> step_missing_pods(Pass& pass) {
   const Observation seen = pass.observe();
   const bool tried = seen.stateful_set && seen.stateful_set->status_is_current;
   const std::string missing = tried ? listed(missing_pods(seen)) : std::string();
-  const bool lasts = pass.lasts(kLasting, missing, kTimeToMake);
+  const bool lasts = pass.timed_out(kLasting, missing, kTimeToMake);
   // Once for each that goes missing; then with the slow pass, for whatever stands in the way now
   // will have sent no word of its end either.
-  if (!lasts || (pass.memory.lasting[kLasting].acted && !pass.full)) {
-    co_return;
+  if (!lasts || (!pass.memory.timers.first_attempt(kLasting) && !pass.full)) {
+    co_return Next::Continue;
   }
-  pass.memory.lasting[kLasting].acted = true;
   kube::Object patch;
   kube::Object& metadata = kube::make_at(patch, {"metadata"});
   metadata["uid"] = seen.stateful_set->uid;
@@ -43,6 +42,7 @@ async::Task<void> step_missing_pods(Pass& pass) {
   } else if (!written.is(ErrorKind::NotFound)) {
     pass.failed(written.error(), "The StatefulSet could not be reminded of " + missing);
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

@@ -1,10 +1,10 @@
 // Asks the servers how they are, when something depends on it: while the cluster is not settled,
 // when leadership moved, and on the slow pass. A settled cluster is not asked: readiness and the
 // labels of service registration arrive by watch.
-#include "../pass.hpp"
 #include "../raft/decide_empty_volume.hpp"
 #include "../read_again.hpp"
 #include "../rollout/decide_rollout.hpp"
+#include "../steps.hpp"
 #include "active_server.hpp"
 #include "decide_trouble.hpp"
 
@@ -37,7 +37,7 @@ bool green_leader_changed(const Observation& seen) {
 /// Something about the servers is unknown or on its way.
 bool unsettled(const Pass& pass, const Observation& seen) {
   const int replicas = api::serving_colour(pass.cluster).replicas;
-  if (pass.full || pass.compares_indexes || !pass.workload.initialized ||
+  if (pass.full || pass.raft.compares_indexes || !pass.workload.initialized ||
       static_cast<int>(seen.pods.size()) != replicas) {
     return true;
   }
@@ -76,7 +76,7 @@ using ServerMemories = std::map<int, ServerMemory>;
 bool needs_setup(const Pass& pass, const Observation& seen) {
   const bool shrinks =
       seen.stateful_set && seen.stateful_set->replicas > api::serving_colour(pass.cluster).replicas;
-  return shrinks || rollout_pending(seen) || pass.memory.lasting.contains("QuorumLost");
+  return shrinks || rollout_pending(seen) || pass.memory.timers.is_running(Reason("QuorumLost"));
 }
 
 /// `kept`: of those of the pod's kind; a member of the cluster's memory.
@@ -85,7 +85,7 @@ async::Task<void> ask(Pass& pass, PodView pod, ServerMemories& kept, bool about_
   if (before.start != pod.start()) {
     before = ServerMemory{};
     before.start = pod.start();
-    pass.memory.waits = 0;
+    pass.memory.health.waits = 0;
   }
   about_setup = about_setup || before.view.lacks_setup;
   async::Clock& clock = pass.services.clock;
@@ -118,24 +118,24 @@ bool opened_by_move(const api::Cluster& cluster) {
 }
 
 /// Only what lasts is told; what is over starts anew the next time.
-std::vector<Trouble> lasting_trouble(Pass& pass) {
+std::vector<api::Problem> lasting_trouble(Pass& pass) {
   const Observation seen = pass.observe();
   // That every volume is empty says more than that nobody leads.
-  std::vector<Trouble> found =
-      is_everything_lost(seen) ? std::vector<Trouble>() : find_trouble(seen);
+  std::vector<api::Problem> found =
+      is_everything_lost(seen) ? std::vector<api::Problem>() : find_trouble(seen);
   if (opened_by_move(pass.cluster)) {
-    std::erase_if(found, [](const Trouble& one) { return one.reason == "ServerSealed"; });
+    std::erase_if(found, [](const api::Problem& one) { return one.reason == "ServerSealed"; });
   }
-  std::vector<Trouble> lasting;
+  std::vector<api::Problem> lasting;
   for (const Reason& reason : std::initializer_list<Reason>{
            servers::kCannotLead, "ServerSealed", kOldNames, "QuorumLost", "PodMissing"}) {
     const auto trouble = std::find_if(
-        found.begin(), found.end(), [&](const Trouble& one) { return one.reason == reason; });
+        found.begin(), found.end(), [&](const api::Problem& one) { return one.reason == reason; });
     const bool there = trouble != found.end();
     // A server that cannot lead may be why nobody leads, so it is not reported later than that.
     const bool of_setup = std::string_view(reason) == servers::kCannotLead;
-    if (pass.lasts(
-            reason, there ? trouble->what : "", of_setup ? kSetupPatience : kTroublePatience)) {
+    if (pass.debounce(
+            reason, there ? trouble->subject : "", of_setup ? kSetupPatience : kTroublePatience)) {
       lasting.push_back(*trouble);
     }
   }
@@ -154,10 +154,10 @@ async::Task<void> read_pods_again(Pass& pass) {
 }
 
 async::Task<void> note_trouble(Pass& pass) {
-  std::vector<Trouble> lasting = lasting_trouble(pass);
+  std::vector<api::Problem> lasting = lasting_trouble(pass);
   bool is_new = false;
-  for (const Trouble& trouble : lasting) {
-    is_new = !std::exchange(pass.memory.lasting[trouble.reason].acted, true) || is_new;
+  for (const api::Problem& trouble : lasting) {
+    is_new = pass.memory.timers.first_attempt(trouble.reason) || is_new;
   }
   if (is_new) {
     co_await read_pods_again(pass);
@@ -166,11 +166,11 @@ async::Task<void> note_trouble(Pass& pass) {
   // That says why nobody leads, and neither the network nor a restore would help.
   if (!lasting.empty() && lasting.front().reason == servers::kCannotLead &&
       nobody_can_lead(pass.observe())) {
-    std::erase_if(lasting, [](const Trouble& one) { return one.reason == "QuorumLost"; });
-    pass.memory.lasting.erase("QuorumLost");
+    std::erase_if(lasting, [](const api::Problem& one) { return one.reason == "QuorumLost"; });
+    pass.memory.timers.reset(Reason("QuorumLost"));
     pass.facts.leaderless = true;
   }
-  for (const Trouble& trouble : lasting) {
+  for (const api::Problem& trouble : lasting) {
     pass.problem(trouble.reason, trouble.message, trouble.needs_person);
     const bool leaderless = trouble.reason == kOldNames || trouble.reason == "QuorumLost";
     pass.facts.leaderless = pass.facts.leaderless || leaderless;
@@ -188,21 +188,21 @@ bool may_open(Pass& pass, const std::map<int, PodView>& pods, int ordinal, WallT
   if (!started || now - *started >= kTimeToOpen) {
     return false;
   }
-  pass.wake_after(kTimeToOpen);
+  pass.requeue_after(kTimeToOpen);
   return true;
 }
 
 }  // namespace
 
-async::Task<void> step_servers(Pass& pass) {
-  const bool tls_unknown = pass.cluster.tls_enabled() && !pass.memory.certificates.ca_pem;
+async::Task<Next> step_servers(Pass& pass) {
+  const bool tls_unknown = pass.cluster.tls_enabled() && !pass.memory.tls.certificates.ca_pem;
   const Observation seen = pass.observe();
-  std::erase_if(pass.memory.servers,
+  std::erase_if(pass.memory.health.servers,
                 [&](const auto& entry) { return !seen.pods.contains(entry.first); });
-  std::erase_if(pass.memory.green_servers,
+  std::erase_if(pass.memory.health.green_servers,
                 [&](const auto& entry) { return !seen.green.pods.contains(entry.first); });
   if (tls_unknown) {
-    co_return;
+    co_return Next::Continue;
   }
   const bool ask_all = unsettled(pass, seen);
   const bool about_setup = needs_setup(pass, seen);
@@ -211,8 +211,8 @@ async::Task<void> step_servers(Pass& pass) {
     for (const auto& [ordinal, pod] : seen.pods) {
       const bool starts_later = seen.named.contains(pod.name + std::string(kLaterMark));
       if (servers::may_answer(pod) && !starts_later) {
-        co_await ask(pass, pod, pass.memory.servers, about_setup);
-        const ServerView& view = pass.memory.servers[ordinal].view;
+        co_await ask(pass, pod, pass.memory.health.servers, about_setup);
+        const ServerView& view = pass.memory.health.servers[ordinal].view;
         // Its readiness arrives by watch; only what no watch tells is worth asking again soon.
         waiting = waiting || !view.answered || !view.initialized;
       }
@@ -222,15 +222,11 @@ async::Task<void> step_servers(Pass& pass) {
   if (ask_all && (labelled_active(seen.green.pods) > 0 || active_pods(pass.observe()).empty())) {
     for (const auto& [ordinal, pod] : seen.green.pods) {
       if (servers::may_answer(pod)) {
-        co_await ask(pass, pod, pass.memory.green_servers, false);
+        co_await ask(pass, pod, pass.memory.health.green_servers, false);
       }
     }
   }
-  if (!std::exchange(pass.memory.asked_servers, true) && pass.workload.last_error) {
-    // The steps before this one knew nothing of the servers, so they may have missed the trouble.
-    pass.knows_too_little = true;
-    pass.wake_after(std::chrono::milliseconds{100});
-  }
+  pass.memory.health.asked_servers = true;
   pass.facts.servers_known = true;
   const Observation now = pass.observe();
   const bool moved =
@@ -250,14 +246,15 @@ async::Task<void> step_servers(Pass& pass) {
     pass.facts.active.push_back(pod.name);
   }
   if (waiting) {
-    pass.look_after(next_question(pass.memory.waits++));
+    pass.poll_after(next_question(pass.memory.health.waits++));
   } else if (ask_all && pass.facts.active.size() != 1 && pass.workload.initialized) {
-    pass.look_after(
-        std::max<async::Duration>(std::chrono::seconds{1}, next_question(pass.memory.waits++)));
+    pass.poll_after(std::max<async::Duration>(std::chrono::seconds{1},
+                                              next_question(pass.memory.health.waits++)));
   } else {
-    pass.memory.waits = 0;
+    pass.memory.health.waits = 0;
   }
   co_await note_trouble(pass);
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

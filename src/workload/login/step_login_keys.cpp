@@ -8,7 +8,7 @@
 // that the API server names, which on EKS no pod reaches. So that provider has a mount of its own,
 // which is never the only way in (docs/operations/login.md).
 #include "../health/active_server.hpp"
-#include "../pass.hpp"
+#include "../steps.hpp"
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/policies.hpp"
@@ -25,8 +25,8 @@ constexpr async::Duration kRetry = std::chrono::minutes{1};
 
 /// Said in every pass, tried again only now and then: each try is a login.
 void note_trouble(Pass& pass, Reason reason, std::string message) {
-  pass.memory.login_trouble = {
-      std::move(reason), std::move(message), pass.services.clock.now() + kRetry};
+  pass.problem(std::move(reason), std::move(message));
+  pass.memory.login.next_keys_try = pass.services.clock.now() + kRetry;
 }
 
 /// A command that works in any shell: neither issuer nor keys can hold a quote.
@@ -67,7 +67,7 @@ async::Task<bool> write_policies(Pass& pass, PodView active, bao::Token token) {
 
 void note_no_login(Pass& pass, const OidcIssuer& issuer, const Error& error) {
   if (is_transient(error.kind)) {
-    pass.look_after(std::chrono::seconds{2});
+    pass.poll_after(std::chrono::seconds{2});
     return;
   }
   note_trouble(
@@ -82,7 +82,7 @@ void note_no_login(Pass& pass, const OidcIssuer& issuer, const Error& error) {
 
 void note_refusal(Pass& pass, const Error& error) {
   if (is_transient(error.kind)) {
-    pass.look_after(std::chrono::seconds{2});
+    pass.poll_after(std::chrono::seconds{2});
     return;
   }
   note_trouble(
@@ -111,7 +111,7 @@ async::Task<void> note_lacking_rights(Pass& pass, PodView active, bao::Token tok
   const auto granted = co_await pass.services.bao.capabilities(
       pass.endpoint(active), std::move(token), std::move(paths));
   if (!granted && is_transient(granted.error().kind)) {
-    pass.look_after(std::chrono::seconds{2});
+    pass.poll_after(std::chrono::seconds{2});
     co_return;
   }
   std::vector<std::string> lacking;
@@ -147,11 +147,12 @@ async::Task<void> note_lacking_rights(Pass& pass, PodView active, bao::Token tok
 }
 
 /// Logs in, and gives OpenBao the keys. REQUIRES: `active` leads.
-async::Task<void> send(Pass& pass, PodView active, OidcIssuer issuer) {
+/// True: OpenBao has them now.
+async::Task<bool> send(Pass& pass, PodView active, OidcIssuer issuer) {
   auto token = co_await operator_token(pass, pass.endpoint(active));
   if (!token) {
     note_no_login(pass, issuer, token.error());
-    co_return;
+    co_return false;
   }
   const std::string hash = issuer.hash();
   const bao::JwtIssuer wanted{std::move(issuer.issuer), std::move(issuer.jwks_pems)};
@@ -166,12 +167,14 @@ async::Task<void> send(Pass& pass, PodView active, OidcIssuer issuer) {
   }
   if (sent) {
     pass.workload.login_keys = hash;
-    pass.memory.login_trouble = {};
-  } else if (sent.is(ErrorKind::Forbidden)) {
+    co_return true;
+  }
+  if (sent.is(ErrorKind::Forbidden)) {
     co_await note_lacking_rights(pass, active, *token);
   } else {
     note_refusal(pass, sent.error());
   }
+  co_return false;
 }
 
 /// Whether a Job has failed since the last pass. A new signing key may be why.
@@ -182,12 +185,13 @@ bool job_has_failed(Pass& pass) {
       failed.emplace(job->uid());
     }
   }
-  const bool news = !std::ranges::includes(pass.memory.failed_jobs, failed);
-  pass.memory.failed_jobs = std::move(failed);
+  const bool news = !std::ranges::includes(pass.memory.login.failed_jobs, failed);
+  pass.memory.login.failed_jobs = std::move(failed);
   return news;
 }
 
-async::Task<void> follow(Pass& pass, bool keys_in_doubt) {
+/// True: OpenBao has today's keys.
+async::Task<bool> follow(Pass& pass, bool keys_in_doubt) {
   if (keys_in_doubt) {
     pass.services.oidc.look_again();
   }
@@ -202,53 +206,52 @@ async::Task<void> follow(Pass& pass, bool keys_in_doubt) {
                                "the operator's ServiceAccount.",
                                issuer.error().message));
     }
-    pass.look_after(kRetry);
-    co_return;
+    pass.poll_after(kRetry);
+    co_return false;
   }
   if (issuer->hash() == pass.workload.login_keys) {
-    pass.memory.login_trouble = {};
-    co_return;
+    co_return true;
   }
   const Observation seen = pass.observe();
   const auto active = active_pod(seen);
   if (!active) {
-    pass.look_after(std::chrono::seconds{1});
-    co_return;
+    pass.poll_after(std::chrono::seconds{1});
+    co_return false;
   }
-  co_await send(pass, *active, std::move(issuer).value());
-}
-
-/// What the operator before this one found holds until a try of this one says otherwise.
-void inherit_trouble(Pass& pass) {
-  const bool told = pass.has_told("LoginKeysNotFollowed") || pass.has_told("OperatorLoginRefused");
-  const auto& error = pass.workload.last_error;
-  if (told && error && pass.memory.seen_generation == 0 &&
-      pass.memory.login_trouble.reason.empty()) {
-    pass.memory.login_trouble = {error->reason, error->message, {}};
-  }
+  co_return co_await send(pass, *active, std::move(issuer).value());
 }
 
 }  // namespace
 
-async::Task<void> step_login_keys(Pass& pass) {
+async::Task<Next> step_login_keys(Pass& pass) {
   const bool has_login =
       pass.workload.initialized && pass.workload.self_initialized && pass.cluster.oidc();
   if (!has_login) {
-    co_return;
+    co_return Next::Continue;
   }
-  inherit_trouble(pass);
-  const LoginTrouble& before = pass.memory.login_trouble;
-  const bool retry = !before.reason.empty() && pass.services.clock.now() >= before.next_try;
-  const bool unknown = before.reason.empty() && pass.workload.login_keys.empty();
+  Problems& problems = pass.problems;
+  auto& next_try = pass.memory.login.next_keys_try;
+  const bool failing =
+      problems.is_reported("LoginKeysNotFollowed") || problems.is_reported("OperatorLoginRefused");
+  const bool due = failing ? !next_try || pass.services.clock.now() >= *next_try
+                           : next_try || pass.workload.login_keys.empty();
   const bool keys_in_doubt = job_has_failed(pass) || pass.asked;
-  if (pass.full || retry || unknown || keys_in_doubt) {
-    co_await follow(pass, keys_in_doubt);
+  const std::size_t known = problems.current().size();
+  if (pass.full || due || keys_in_doubt) {
+    const bool followed = co_await follow(pass, keys_in_doubt);
+    if (followed) {
+      next_try.reset();
+      co_return Next::Continue;
+    }
   }
-  const LoginTrouble& now = pass.memory.login_trouble;
-  if (!now.reason.empty()) {
-    pass.problem(now.reason, now.message);
-    pass.look_after(kRetry);
+  if (problems.current().size() == known) {
+    problems.unchanged("LoginKeysNotFollowed");
+    problems.unchanged("OperatorLoginRefused");
   }
+  if (problems.current().size() > known) {
+    pass.poll_after(kRetry);
+  }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

@@ -2,7 +2,7 @@
 // runs well and nobody can ever use it: that is said from the first pass on. It is not refused,
 // because a snapshot that is restored into it brings the logins of its cluster.
 #include "../health/active_server.hpp"
-#include "../pass.hpp"
+#include "../steps.hpp"
 
 #include "baokeeper/api/names.hpp"
 
@@ -32,7 +32,7 @@ async::Task<void> look_for_others(Pass& pass) {
   }
   const auto mounts =
       co_await pass.services.bao.auth_mounts(pass.endpoint(leader), std::move(token).value(), {});
-  pass.memory.others_sign_in =
+  pass.memory.login.others_sign_in =
       mounts && !std::all_of(mounts->begin(), mounts->end(), is_first_login);
 }
 
@@ -50,17 +50,17 @@ std::string example(const api::Cluster& cluster, const std::string& audience) {
 
 }  // namespace
 
-async::Task<void> step_sign_in(Pass& pass) {
+async::Task<Next> step_sign_in(Pass& pass) {
   // Requests are not kept with the accepted spec.
   if (pass.as_accepted || !pass.cluster.self_init() || api::creates_login(pass.cluster)) {
-    co_return;
+    co_return Next::Continue;
   }
   if (pass.full && pass.workload.initialized && pass.cluster.oidc() &&
-      !pass.memory.others_sign_in) {
+      !pass.memory.login.others_sign_in) {
     co_await look_for_others(pass);
   }
-  if (pass.memory.others_sign_in) {
-    co_return;
+  if (pass.memory.login.others_sign_in) {
+    co_return Next::Continue;
   }
   const std::string audience =
       api::executor_audience(pass.cluster, pass.services.settings.jwt_audience);
@@ -73,7 +73,7 @@ async::Task<void> step_sign_in(Pass& pass) {
                     "for example oidc.enabled: true and {}. If you will restore a snapshot into "
                     "this cluster, you need none.",
                     example(pass.cluster, audience)));
-    co_return;
+    co_return Next::Continue;
   }
   pass.problem("NobodyCanSignIn",
                fmt::format("Nobody can sign in: spec.selfInit.requests creates no login, and it is "
@@ -81,6 +81,7 @@ async::Task<void> step_sign_in(Pass& pass) {
                            "for example with oidc.enabled: true and {}. Only if you restore a "
                            "snapshot into this cluster, the logins of the snapshot are there.",
                            example(pass.cluster, audience)));
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

@@ -6,8 +6,8 @@
 namespace baokeeper::workload {
 
 async::Task<Result<bao::Token>> operator_token(Pass& pass, bao::Endpoint at) {
-  if (!pass.memory.new_root_token.empty()) {
-    bao::Token token = std::move(pass.memory.new_root_token);
+  if (!pass.memory.bootstrap.new_root_token.empty()) {
+    bao::Token token = std::move(pass.memory.bootstrap.new_root_token);
     co_return token;
   }
   const Settings& settings = pass.services.settings;
@@ -19,7 +19,7 @@ async::Task<Result<bao::Token>> operator_token(Pass& pass, bao::Endpoint at) {
   auto login = co_await servers::operator_login(
       pass.services.api, pass.services.bao, std::move(cluster), std::move(identity), std::move(at));
   if (!pass.workload.self_initialized && (login || login.is(ErrorKind::NotFound))) {
-    pass.memory.root_token_gone = !login;
+    pass.memory.bootstrap.root_token_gone = !login;
   }
   if (login) {
     if (login->keys_outdated) {

@@ -131,7 +131,7 @@ async::Task<std::optional<Accepted>> read_accepted(Pass& pass,
   const auto is_live = [&template_hash](const Accepted& accepted) {
     return template_hash.empty() || resources::template_hash(accepted.pods) == template_hash;
   };
-  auto& known = pass.memory.accepted[revision];
+  auto& known = pass.memory.objects.accepted[revision];
   if (known && !template_hash.empty() && is_live(*known)) {
     co_return *known;
   }
@@ -145,7 +145,7 @@ async::Task<std::optional<Accepted>> read_accepted(Pass& pass,
   if ((!accepted || !is_live(*accepted)) && !template_hash.empty()) {
     accepted = co_await from_running(pass, revision, std::move(accepted));
   }
-  pass.memory.accepted[revision] = accepted;
+  pass.memory.objects.accepted[revision] = accepted;
   co_return accepted;
 }
 

@@ -42,8 +42,8 @@ resources::Inputs rendering_inputs(const Pass& pass,
   resources::Inputs inputs{pass.cluster, std::move(release), settings.operator_image};
   inputs.revision = colour.revision;
   inputs.seal_key_id = pass.workload.seal_key_id;
-  if (pass.memory.seal_credentials) {
-    inputs.seal_credentials = pass.memory.seal_credentials->keys;
+  if (pass.memory.seal.credentials) {
+    inputs.seal_credentials = pass.memory.seal.credentials->keys;
   }
   inputs.cluster_domain = settings.cluster_domain;
   inputs.platform = settings.platform;
@@ -67,6 +67,6 @@ void note_running_pods(const Observation& seen, resources::Inputs& inputs) {
   }
 }
 
-bool prerequisites_met(const Pass& pass) { return pass.tls_ready && pass.seal_ready; }
+bool prerequisites_met(const Pass& pass) { return pass.tls.ready && pass.seal.ready; }
 
 }  // namespace baokeeper::workload

@@ -67,7 +67,7 @@ async::Task<Placed> place(Pass& pass,
                           OptionalKind kind,
                           const OptionalObjects& all) {
   // First the version that was there before.
-  const int known = pass.memory.kind_versions[kind.versions.front().plural];
+  const int known = pass.memory.objects.kind_versions[kind.versions.front().plural];
   const int count = static_cast<int>(kind.versions.size());
   for (int tried = 0; tried < count; ++tried) {
     const int index = (known + tried) % count;
@@ -76,7 +76,7 @@ async::Task<Placed> place(Pass& pass,
     if (!written) {
       continue;
     }
-    pass.memory.kind_versions[kind.versions.front().plural] = index;
+    pass.memory.objects.kind_versions[kind.versions.front().plural] = index;
     if (!*written && is_transient(written->error().kind)) {
       pass.failed(written->error(), object.ref.text() + " could not be written");
     } else if (!*written) {
@@ -136,7 +136,7 @@ async::Task<std::string> place_optional(Pass& pass, OptionalObjects objects, std
   }
   if (!settled) {
     done = 0;  // a pass that does not read the objects would report that the problem is over
-    pass.wake_after(kLookForKinds);
+    pass.requeue_after(kLookForKinds);
   } else if (!pass.error) {
     done = hash;
   }

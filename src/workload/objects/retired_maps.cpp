@@ -19,7 +19,7 @@ bool is_settled(const Pass& pass, const Observation& seen) {
   const auto servers = std::count_if(pods.begin(), pods.end(), [&](const kube::Cached* pod) {
     return api::revision_of_pod(pass.cluster, pod->name()).has_value();
   });
-  return !pass.held_back && !is_frozen(pass.cluster) && seen.stateful_set &&
+  return !pass.objects.held_back && !is_frozen(pass.cluster) && seen.stateful_set &&
          seen.stateful_set->status_is_current && !rollout_pending(seen) &&
          servers == static_cast<std::ptrdiff_t>(seen.pods.size());
 }

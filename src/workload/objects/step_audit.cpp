@@ -1,5 +1,6 @@
-#include "step_audit.hpp"
-
+// Keeps status.workload.audit (resources/audit_history.hpp) ahead of every template: a device is
+// noted before any pod is rendered with it. It writes only when spec names a new device or file.
+#include "../steps.hpp"
 #include "keep_template.hpp"
 #include "live_set.hpp"
 
@@ -56,12 +57,12 @@ async::Task<AuditHistory> first_audit_history(Pass& pass) {
 
 }  // namespace
 
-async::Task<bool> step_audit(Pass& pass) {
+async::Task<Next> step_audit(Pass& pass) {
   if (pass.workload.audit != kube::object_at(pass.cluster.status, {"workload", "audit"})) {
     // It was put back from what outlives the cluster, and rendering reads it from status.
     const bool stored = co_await persist(pass);
     if (!stored) {
-      co_return false;
+      co_return Next::Stop;
     }
   }
   AuditHistory history = resources::audit_history(pass.cluster);
@@ -72,15 +73,16 @@ async::Task<bool> step_audit(Pass& pass) {
     const bool refused = pass.forbidden;
     pass.forbidden = refused || refused_before;
     if (pass.error || refused) {
-      co_return false;
+      co_return Next::Stop;
     }
   }
   kube::Object kept = resources::to_json(resources::with_spec(std::move(history), pass.cluster));
   if (kept == pass.workload.audit) {
-    co_return true;
+    co_return Next::Continue;
   }
   pass.workload.audit = std::move(kept);
-  co_return co_await persist(pass);
+  const bool stored = co_await persist(pass);
+  co_return continue_if(stored);
 }
 
 }  // namespace baokeeper::workload

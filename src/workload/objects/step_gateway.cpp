@@ -1,4 +1,5 @@
 // The objects of spec.gateway.
+#include "../steps.hpp"
 #include "optional_objects.hpp"
 #include "route_status.hpp"
 #include "write_object.hpp"
@@ -26,23 +27,23 @@ bool check_route_status(Pass& pass, const kube::Object& live) {
   const bool is_new =
       created && std::chrono::abs(pass.services.clock.wall_now() - *created) < kTimeForRouteStatus;
   if (is_new) {
-    pass.wake_after(kAnswerPause);
+    pass.requeue_after(kAnswerPause);
   }
   return !is_new;
 }
 
 }  // namespace
 
-async::Task<void> step_gateway(Pass& pass) {
+async::Task<Next> step_gateway(Pass& pass) {
   std::vector<resources::Desired> wanted = resources::routes(pass.cluster);
   const kube::Ref map = pass.ref(kube::kConfigMaps, api::tls_ca_name(pass.cluster));
   const auto* made = pass.services.store.find(map.resource, map.key);
   if (wanted.empty() && made == nullptr) {
-    co_return;
+    co_return Next::Continue;
   }
   const bool ends = wanted.empty();
   std::string made_uid(made != nullptr ? made->uid() : std::string_view());
-  const auto known = pass.memory.certificates.ca_pem;
+  const auto known = pass.memory.tls.certificates.ca_pem;
   if (!ends && (known || !pass.cluster.tls_enabled())) {
     resources::Desired authority =
         resources::gateway_authority_map(pass.cluster, known ? *known : std::string());
@@ -53,7 +54,8 @@ async::Task<void> step_gateway(Pass& pass) {
   }
   OptionalObjects routes{
       resources::route_kinds(), std::move(wanted), "GatewayRefused", check_route_status};
-  const std::string missing = co_await place_optional(pass, std::move(routes), pass.memory.routes);
+  const std::string missing =
+      co_await place_optional(pass, std::move(routes), pass.memory.objects.routes);
   if (!missing.empty()) {
     pass.problem("GatewayAPIMissing",
                  fmt::format("spec.gateway is enabled, and the API server has no {}: install the "
@@ -64,6 +66,7 @@ async::Task<void> step_gateway(Pass& pass) {
   } else if (ends && !pass.error) {
     co_await remove_object(pass, map, std::move(made_uid));
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

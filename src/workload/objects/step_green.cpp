@@ -9,7 +9,7 @@
 // and would have to be changed again before the first restart after the upgrade. For the same
 // reason the partition of the serving one is raised to its size at the start (step_objects.cpp).
 #include "../health/decide_trouble.hpp"
-#include "../pass.hpp"
+#include "../steps.hpp"
 #include "decide_traffic.hpp"
 #include "keep_template.hpp"
 #include "live_set.hpp"
@@ -37,7 +37,7 @@ std::string why_held(const Pass& pass, const Observation& seen) {
     return "the server certificate does not name them yet.";
   }
   std::string why = why_green_waits(seen, decide_traffic(seen));
-  if (why.empty() && !pass.traffic_placed) {
+  if (why.empty() && !pass.objects.traffic_placed) {
     why = "the Service for clients would send some to them.";
   }
   return why;
@@ -45,22 +45,23 @@ std::string why_held(const Pass& pass, const Observation& seen) {
 
 }  // namespace
 
-async::Task<void> step_green(Pass& pass) {
+async::Task<Next> step_green(Pass& pass) {
   const auto green = api::green_colour(pass.cluster);
   const auto colours = api::rendered_colours(pass.cluster);
   if (!green || std::find(colours.begin(), colours.end(), *green) == colours.end()) {
-    pass.lasts(kHeld, {}, {});
-    co_return;
+    pass.memory.timers.reset(kHeld);
+    co_return Next::Continue;
   }
   const LiveSet live = live_set(pass, api::stateful_set_name(pass.cluster, green->revision));
   const std::string why = live.view ? std::string() : why_held(pass, pass.observe());
-  if (pass.lasts_as(kHeld, "PrerequisitesMissing", why, kTroublePatience)) {
+  if (pass.debounce("PrerequisitesMissing", why, kTroublePatience, kHeld)) {
     pass.problem(
         "PrerequisitesMissing",
         fmt::format("The servers of the upgrade to {} do not start: {}", green->version, why));
   }
   if (!why.empty()) {
-    co_return;  // a watch tells when that is over, or who could not write tries again
+    co_return Next::Continue;  // a watch tells when that is over, or who could not write tries
+                               // again
   }
   resources::Inputs inputs = rendering_inputs(pass, *green, live);
   inputs.replicas = green->replicas;
@@ -73,7 +74,7 @@ async::Task<void> step_green(Pass& pass) {
     accepted = co_await read_accepted(pass, inputs.revision, std::move(hash));
   }
   if (pass.error || (keeps && !accepted && live.view)) {
-    co_return;  // what has started stays as it is until the upgrade is over
+    co_return Next::Continue;  // what has started stays as it is until the upgrade is over
   }
   if (accepted) {
     inputs.accepted = &*accepted;
@@ -86,9 +87,10 @@ async::Task<void> step_green(Pass& pass) {
     }
     co_await write_object(pass, std::move(object), needed);
     if (pass.error) {
-      co_return;
+      co_return Next::Continue;
     }
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

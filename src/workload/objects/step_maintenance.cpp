@@ -1,6 +1,7 @@
 // spec.maintenance.enabled marks the running pods, so that people and admission policies see it;
 // the StatefulSet is marked by rendering.
-#include "../pass.hpp"
+
+#include "../steps.hpp"
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/read_replicas.hpp"
@@ -8,7 +9,7 @@
 
 namespace baokeeper::workload {
 
-async::Task<void> step_maintenance(Pass& pass) {
+async::Task<Next> step_maintenance(Pass& pass) {
   const bool wanted = pass.cluster.maintenance();
   std::vector<std::pair<std::string, std::string>> marked_wrong;  // name, uid
   const std::string set = api::stateful_set_name(pass.cluster);
@@ -38,6 +39,7 @@ async::Task<void> step_maintenance(Pass& pass) {
       pass.failed(written.error(), "Pod " + name + " could not be marked for maintenance");
     }
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

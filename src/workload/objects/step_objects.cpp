@@ -4,9 +4,9 @@
 #include "../bootstrap/decide_initialization.hpp"
 #include "../bootstrap/init_values.hpp"
 #include "../bootstrap/old_servers.hpp"
-#include "../pass.hpp"
 #include "../raft/decide_members.hpp"
 #include "../rollout/decide_rollout.hpp"
+#include "../steps.hpp"
 #include "../tls/client_authority.hpp"
 #include "decide_traffic.hpp"
 #include "keep_template.hpp"
@@ -87,8 +87,8 @@ std::int64_t replicas_to_run(const Pass& pass, const LiveSet& live, const Observ
   const bool frozen = upgrade && upgrade->replicas > 0 && upgrade_holds_replicas(pass.cluster);
   const std::int64_t wanted =
       frozen ? upgrade->replicas : api::serving_colour(pass.cluster).replicas;
-  if (pass.scale_to) {
-    return *pass.scale_to;
+  if (pass.raft.scale_to) {
+    return *pass.raft.scale_to;
   }
   // A server does not start on the volume of one that has left.
   std::int64_t replicas = running;
@@ -117,7 +117,7 @@ int partition_to_keep(const Pass& pass, const LiveSet& live, const Observation& 
   }
   const bool restarting = live.view && rollout_pending(seen);
   if (restarting && !api::green_colour(pass.cluster)) {
-    return pass.partition.value_or(paced_partition(seen, *live.view));
+    return pass.rollout.partition.value_or(paced_partition(seen, *live.view));
   }
   return static_cast<int>(replicas_to_run(pass, live, seen));
 }
@@ -138,7 +138,7 @@ bool is_of_pods(const api::Cluster& cluster, const kube::Ref& ref) {
 /// The configuration names the files of the Secret with the seal's credentials: while nobody knows
 /// which these are, what was rendered is not what servers may start with.
 bool knows_credentials(const Pass& pass) {
-  return api::has_static_seal(pass.cluster) || pass.memory.seal_credentials.has_value();
+  return api::has_static_seal(pass.cluster) || pass.memory.seal.credentials.has_value();
 }
 
 /// Whether nothing is written over the object, although it differs: what the pods of a StatefulSet
@@ -154,7 +154,7 @@ bool is_left_alone(const Pass& pass, const kube::Ref& ref, const Traffic& traffi
 
 /// Who followed before this restart has to prove it again in it.
 void forget_following(Pass& pass) {
-  for (auto& [ordinal, server] : pass.memory.servers) {
+  for (auto& [ordinal, server] : pass.memory.health.servers) {
     server.view.following = false;
     server.view.commit_after_start.reset();
   }
@@ -162,45 +162,46 @@ void forget_following(Pass& pass) {
 
 }  // namespace
 
-async::Task<void> step_objects(Pass& pass) {
+async::Task<Next> step_objects(Pass& pass) {
   const LiveSet live = live_set(pass, api::stateful_set_name(pass.cluster));
-  pass.held_back = false;
+  pass.objects.held_back = false;
   const Observation seen = pass.observe();
   const Traffic traffic = decide_traffic(seen);
   resources::Inputs inputs = rendering_inputs(pass, api::serving_colour(pass.cluster), live);
   inputs.replicas = replicas_to_run(pass, live, seen);
   inputs.self_init_wanted = wants_initialize_block(seen);
-  inputs.members = decide_members(seen, pass.memory.admitted, static_cast<int>(inputs.replicas));
+  inputs.members =
+      decide_members(seen, pass.memory.raft.admitted, static_cast<int>(inputs.replicas));
   const bool joins_known = co_await name_old_servers(pass, inputs);
   if (!joins_known) {
-    co_return;
+    co_return Next::Continue;
   }
   auto authority = co_await authority_for_clients(pass);
   if (!authority) {
-    co_return;
+    co_return Next::Continue;
   }
   inputs.authority = std::move(*authority);
   const bool may_initialize = co_await has_init_values(pass);
   for (const std::string& name : seen.named) {
     const std::string pod = name.substr(0, name.find(kLaterMark));
     if (pod != name && naming_of(inputs.members, pod) == Naming::Voter) {
-      pass.memory.called.insert(pod);
+      pass.memory.raft.called.insert(pod);
     }
   }
-  pass.memory.members = inputs.members;
+  pass.memory.objects.members = inputs.members;
   note_running_pods(seen, inputs);
   inputs.traffic = traffic.label;
   inputs.partition = partition_to_keep(pass, live, seen);
   const bool unreserved = !api::operation_lock(pass.cluster) && !is_frozen(pass.cluster);
   const bool electing = unreserved && awaits_election(pass.cluster);
-  inputs.on_delete = (unreserved && (pass.on_delete || awaits_newest(seen))) ||
+  inputs.on_delete = (unreserved && (pass.rollout.on_delete || awaits_newest(seen))) ||
                      (electing && live.view && live.view->on_delete);
   check_api_address(pass, inputs);
   if (inputs.self_init_wanted && pass.cluster.oidc()) {
     auto facts = co_await pass.services.oidc.facts();
     if (!facts) {
       pass.failed(facts.error(), "The API server's OIDC keys could not be read");
-      co_return;
+      co_return Next::Continue;
     }
     inputs.oidc.issuer = facts->issuer;
     inputs.oidc.jwks_pems = facts->jwks_pems;
@@ -210,14 +211,15 @@ async::Task<void> step_objects(Pass& pass) {
   const auto settings = [](const kube::Object& set) {
     return kube::annotation_of(set, api::kSettingsHashAnnotation);
   };
-  pass.settings_in_place = live.view && settings(live.object) == settings(stateful_set_in(desired));
+  pass.objects.settings_in_place =
+      live.view && settings(live.object) == settings(stateful_set_in(desired));
   std::optional<resources::Accepted> accepted;
   const std::string live_hash = live.view ? live.view->template_hash : std::string();
   if (keeps_template(pass.cluster, live, stateful_set_in(desired), inputs.release.image)) {
     accepted = is_new_to_us(live) ? co_await accept_running(pass, inputs)
                                   : co_await read_accepted(pass, inputs.revision, live_hash);
     if (pass.error) {
-      co_return;
+      co_return Next::Continue;
     }
     pass.facts.restart_brings = live.view && !is_frozen(pass.cluster) &&
                                 !api::upgrade_status(pass.cluster) && accepted.has_value();
@@ -226,11 +228,12 @@ async::Task<void> step_objects(Pass& pass) {
         kube::text_at(accepted->pods, {"metadata", "annotations", api::kRequestReadAnnotation})
             .empty();
   }
-  pass.as_spec_says =
+  pass.objects.as_spec_says =
       live.view && !accepted && live_hash == template_hash(stateful_set_in(desired));
-  if (pass.as_spec_says && pass.settings_in_place && api::upgrade_status(pass.cluster)) {
+  if (pass.objects.as_spec_says && pass.objects.settings_in_place &&
+      api::upgrade_status(pass.cluster)) {
     // The upgrade is about to put its image into this template, which then need not be read back.
-    pass.memory.accepted[inputs.revision] = resources::render_accepted(inputs);
+    pass.memory.objects.accepted[inputs.revision] = resources::render_accepted(inputs);
   }
   if (accepted) {
     resources::use_server_image(*accepted, inputs.release.image);
@@ -245,7 +248,7 @@ async::Task<void> step_objects(Pass& pass) {
                        : is_paced(pass.cluster) ? inputs.replicas
                                                 : 0;
     inputs.on_delete = inputs.on_delete || electing;
-    pass.partition.reset();
+    pass.rollout.partition.reset();
     forget_following(pass);
     desired = resources::render(inputs);
   }
@@ -272,10 +275,10 @@ async::Task<void> step_objects(Pass& pass) {
         object.ref.resource == kube::kStatefulSets && needed != NeededWrite::Foreign;
     const bool unknown = !knows_credentials(pass) && is_of_pods(pass.cluster, object.ref);
     if (unknown || (is_set && !prerequisites_met(pass))) {
-      pass.held_back = true;
+      pass.objects.held_back = true;
       continue;
     }
-    if (is_set && (pass.partition || pass.scale_to) && live.view) {
+    if (is_set && (pass.rollout.partition || pass.raft.scale_to) && live.view) {
       // The restart or end of a server was decided on exactly this StatefulSet.
       kube::Object& metadata = kube::make_at(object.body, {"metadata"});
       metadata["uid"] = live.view->uid;
@@ -289,14 +292,14 @@ async::Task<void> step_objects(Pass& pass) {
     }
     co_await write_object(pass, std::move(object), needed);
     if (pass.error) {
-      co_return;  // the API server is in trouble: the pass runs again with backoff
+      co_return Next::Continue;  // the API server is in trouble: the pass runs again with backoff
     }
   }
-  pass.traffic_placed = traffic.known;
+  pass.objects.traffic_placed = traffic.known;
   if (for_clients) {
     const auto* cached =
         pass.services.store.find(for_clients->first.resource, for_clients->first.key);
-    pass.traffic_placed =
+    pass.objects.traffic_placed =
         traffic.known && cached != nullptr && cached->matched() == for_clients->second;
   }
   for (auto& ref : resources::unwanted(inputs)) {
@@ -314,13 +317,14 @@ async::Task<void> step_objects(Pass& pass) {
       co_await remove_object(pass, std::move(ref), std::move(uid));
     }
   }
-  pass.partition.reset();
-  pass.scale_to.reset();
-  pass.on_delete = false;
-  pass.rendered = true;
+  pass.rollout.partition.reset();
+  pass.raft.scale_to.reset();
+  pass.rollout.on_delete = false;
+  pass.objects.rendered = true;
   if (pass.workload.initialized && !is_frozen(pass.cluster)) {
     pass.workload.replicas = static_cast<int>(pass.cluster.replicas());
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

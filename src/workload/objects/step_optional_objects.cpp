@@ -1,6 +1,7 @@
 // Objects for other controllers, whose kinds a Kubernetes cluster may lack: the ServiceMonitor of
 // spec.observability.metrics.serviceMonitor, and the CiliumNetworkPolicy of
 // spec.network.apiServerEgress.
+#include "../steps.hpp"
 #include "optional_objects.hpp"
 
 #include "baokeeper/api/names.hpp"
@@ -9,13 +10,13 @@
 
 namespace baokeeper::workload {
 
-async::Task<void> step_service_monitor(Pass& pass) {
+async::Task<Next> step_service_monitor(Pass& pass) {
   Marker service{pass.ref(kube::kServices, api::metrics_service_name(pass.cluster)),
                  resources::metrics_service};
   OptionalObjects monitors{
       resources::monitor_kinds(), resources::monitors(pass.cluster), "ServiceMonitorRefused"};
-  const std::string missing =
-      co_await place_marked(pass, std::move(service), std::move(monitors), pass.memory.monitors);
+  const std::string missing = co_await place_marked(
+      pass, std::move(service), std::move(monitors), pass.memory.objects.monitors);
   if (!missing.empty()) {
     pass.problem(
         "ServiceMonitorMissing",
@@ -24,15 +25,16 @@ async::Task<void> step_service_monitor(Pass& pass) {
         "enabled to false there. The operator looks again every minute.",
         true);
   }
+  co_return Next::Continue;
 }
 
-async::Task<void> step_cilium_policy(Pass& pass) {
+async::Task<Next> step_cilium_policy(Pass& pass) {
   Marker mark{pass.ref(kube::kConfigMaps, resources::cilium_policy_name(pass.cluster)),
               resources::cilium_policy_mark};
   OptionalObjects policies{
       resources::cilium_kinds(), resources::cilium_policies(pass.cluster), "CiliumPolicyRefused"};
   const std::string missing = co_await place_marked(
-      pass, std::move(mark), std::move(policies), pass.memory.cilium_policies);
+      pass, std::move(mark), std::move(policies), pass.memory.objects.cilium_policies);
   if (!missing.empty()) {
     pass.problem("CiliumMissing",
                  "spec.network.apiServerEgress.mode is Cilium, and the API server does not know "
@@ -40,6 +42,7 @@ async::Task<void> step_cilium_policy(Pass& pass) {
                  "one without that kind, such as GKE's. The operator looks again every minute.",
                  true);
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

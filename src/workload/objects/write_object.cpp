@@ -39,7 +39,7 @@ std::string_view done_by_somebody(const Pass& pass,
                                   const resources::Desired& desired,
                                   NeededWrite how) {
   if (how == NeededWrite::Create) {
-    return pass.memory.made.contains(mark_of(desired.ref)) ? "deleted" : "";
+    return pass.memory.objects.made.contains(mark_of(desired.ref)) ? "deleted" : "";
   }
   const auto* live = pass.services.store.find(desired.ref.resource, desired.ref.key);
   const bool as_rendered =
@@ -96,7 +96,7 @@ async::Task<void> bring_back(Pass& pass, resources::Desired desired) {
     co_return;
   }
   pass.services.store.write_through(desired.ref.resource, written.value(), 0);
-  pass.again = true;
+  pass.outdated = true;
 }
 
 /// An operator that just came may have an old picture of the cluster, from lists that lag: what it
@@ -130,14 +130,14 @@ async::Task<bool> is_given_account(Pass& pass, kube::Ref ref) {
       text_at(pass.cluster.spec, schema::kSpec.serviceAccount.name).empty()) {
     co_return false;
   }
-  std::string& known = pass.memory.given_account;
+  std::string& known = pass.memory.objects.given_account;
   if (!pass.full && known == ref.key.name) {
     co_return true;
   }
   const std::string name = ref.key.name;
   const auto live = co_await pass.services.api.get(std::move(ref));
   const bool given = live.ok() && !is_ours(live.value(), pass.cluster);
-  pass.memory.given_account = given ? name : std::string();
+  pass.memory.objects.given_account = given ? name : std::string();
   co_return given;
 }
 
@@ -241,11 +241,11 @@ async::Task<void> write_object(Pass& pass, resources::Desired desired, NeededWri
     co_return;
   }
   pass.services.store.write_through(desired.ref.resource, written.value(), desired.hash);
-  pass.memory.made.insert(mark_of(desired.ref));
+  pass.memory.objects.made.insert(mark_of(desired.ref));
   tell_undone(pass, desired.ref, done);
 }
 
-void forget_made(Pass& pass, const kube::Ref& ref) { pass.memory.made.erase(mark_of(ref)); }
+void forget_made(Pass& pass, const kube::Ref& ref) { pass.memory.objects.made.erase(mark_of(ref)); }
 
 async::Task<void> remove_object(Pass& pass, kube::Ref ref, std::string uid) {
   forget_made(pass, ref);
@@ -264,7 +264,7 @@ NeededWrite needed_write(Pass& pass, const resources::Desired& desired) {
   switch (compare(desired, cached, pass.cluster)) {
     case ObjectVerdict::Same:
       pass.services.store.mark_matched(*cached, desired.hash);
-      pass.memory.made.insert(mark_of(desired.ref));
+      pass.memory.objects.made.insert(mark_of(desired.ref));
       return NeededWrite::None;
     case ObjectVerdict::Deleting:
       return NeededWrite::None;

@@ -4,8 +4,8 @@
 // over from the object that it was, and so is everything that object owns, or the garbage collector
 // would take it with the old object. Without the annotation the servers belong to somebody else's
 // cluster, and are left alone.
-#include "../pass.hpp"
 #include "../secrets.hpp"
+#include "../steps.hpp"
 
 #include "baokeeper/api/names.hpp"
 
@@ -141,16 +141,16 @@ async::Task<Result<kube::Object>> take_over(Pass& pass, kube::Ref ref, kube::Obj
       std::move(ref), std::move(patch), std::move(options));
 }
 
-async::Task<bool> step_former_group(Pass& pass) {
+async::Task<Next> step_former_group(Pass& pass) {
   if (are_somebody_elses(pass)) {
-    co_return false;
+    co_return Next::Stop;
   }
   if (pass.cluster.source_uid().empty()) {
-    co_return true;
+    co_return Next::Continue;
   }
   const bool recalled = co_await recall_status(pass);
   if (!recalled) {
-    co_return false;
+    co_return Next::Stop;
   }
   std::vector<kube::Ref> owned;
   for (const auto* object : pass.services.store.of_cluster(pass.cluster.key)) {
@@ -168,11 +168,11 @@ async::Task<bool> step_former_group(Pass& pass) {
     }
     if (!live) {
       pass.failed(live.error(), ref.text() + " could not be taken over");
-      co_return false;
+      co_return Next::Stop;
     }
     pass.services.store.write_through(ref.resource, live.value(), 0);
   }
-  co_return true;
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

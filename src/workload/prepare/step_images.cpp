@@ -2,6 +2,7 @@
 // status, so that it may be away later; an answer that is missing holds back the images that it is
 // about and nothing else: what runs goes on.
 #include "../pass.hpp"
+#include "../steps.hpp"
 
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/names.hpp"
@@ -101,7 +102,7 @@ std::string remedy(const Error& error, bool blocks) {
 
 }  // namespace
 
-async::Task<bool> step_images(Pass& pass) {
+async::Task<bool> check_images(Pass& pass) {
   const auto images = images_of(pass);
   auto records = pass.workload.images;
   std::vector<std::string> failures;
@@ -128,7 +129,7 @@ async::Task<bool> step_images(Pass& pass) {
     held = held || policy.blocks;
     if (answer == nullptr) {
       pass.facts.images.asking = true;
-      pass.knows_too_little = pass.knows_too_little || pass.has_told(kFailed);
+      pass.problems.unknown(kFailed);
       continue;
     }
     const Error& error = answer->digest.error();
@@ -139,8 +140,8 @@ async::Task<bool> step_images(Pass& pass) {
       pass.problem(kFailed, message, !is_transient(error.kind));
     }
     failures.push_back(std::move(message));
-    pass.wake_after(std::max<async::Duration>(answer->next_try - pass.services.clock.now(),
-                                              std::chrono::seconds{1}));
+    pass.requeue_after(std::max<async::Duration>(answer->next_try - pass.services.clock.now(),
+                                                 std::chrono::seconds{1}));
   }
   pass.facts.images.trouble = sentences(failures);
   drop_unused(pass.cluster, images, records);

@@ -3,6 +3,7 @@
 #include "../objects/live_set.hpp"
 #include "../pass.hpp"
 #include "../rollout/decide_rollout.hpp"
+#include "../steps.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
@@ -128,12 +129,12 @@ void hold_edit(Pass& pass, const servers::PluginVerdict& verdict) {
                            verdict.message,
                            servers::kPluginsMatch),
                verdict.kind == servers::PluginVerdict::Kind::Conflict);
-  pass.look_after(kPluginsRecheck);
+  pass.poll_after(kPluginsRecheck);
 }
 
 }  // namespace
 
-async::Task<bool> step_plugins(Pass& pass) {
+async::Task<bool> check_plugins(Pass& pass) {
   using Kind = servers::PluginVerdict::Kind;
   std::optional<servers::PluginChange> change;
   if (may_change_plugins(pass)) {
@@ -144,7 +145,7 @@ async::Task<bool> step_plugins(Pass& pass) {
     leader = co_await find_plugins_leader(pass);
   }
   const bool gives_up =
-      pass.lasts(kPluginsUnchecked, change && !leader ? "no leader" : "", kPluginsLeaderWait);
+      pass.timed_out(kPluginsUnchecked, change && !leader ? "no leader" : "", kPluginsLeaderWait);
   if (!change) {
     co_return !pass.error;
   }
@@ -154,7 +155,7 @@ async::Task<bool> step_plugins(Pass& pass) {
   }
   if (!leader) {
     hold_edit(pass, {Kind::Unknown, "The changed spec.plugins is checked once a server leads."});
-    pass.wake_after(std::chrono::seconds{2});
+    pass.requeue_after(std::chrono::seconds{2});
     co_return false;
   }
   const auto inventory = co_await read_plugin_inventory(pass, std::move(*leader));

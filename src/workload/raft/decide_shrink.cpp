@@ -1,5 +1,7 @@
 #include "decide_shrink.hpp"
 
+#include "../rollout/decide_rollout.hpp"
+
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/names.hpp"
@@ -99,7 +101,6 @@ bool holds_without(const Observation& seen, const Servers& servers, const std::s
 
 /// The pod is down, and the changed template is not the cause. A restart would wait for it forever.
 bool is_down_anyway(const Observation& seen, const PodView& pod) {
-  constexpr std::chrono::minutes kTimeToBecomeReady{1};
   const StatefulSetView& set = *seen.stateful_set;
   const bool untouched = pod.ordinal < set.partition && pod.revision == set.current_revision;
   // With another key or seal, the old template may be the cause too: the data may have moved. But

@@ -59,7 +59,7 @@ async::Task<void> confirm_following(Pass& pass) {
   }
   const async::TimePoint now = pass.services.clock.now();
   bool commit_needed = false;
-  for (auto& [ordinal, server] : pass.memory.servers) {
+  for (auto& [ordinal, server] : pass.memory.health.servers) {
     const auto pod = seen.pods.find(ordinal);
     const bool ready = pod != seen.pods.end() && pod->second.ready;
     server.ready_since = ready ? std::optional(server.ready_since.value_or(now)) : std::nullopt;
@@ -72,7 +72,7 @@ async::Task<void> confirm_following(Pass& pass) {
     co_return;
   }
   const Commit commit = co_await make_commit(pass, *leader);
-  for (auto& [ordinal, server] : pass.memory.servers) {
+  for (auto& [ordinal, server] : pass.memory.health.servers) {
     // Without a commit of ours only time tells that replication has come back.
     const bool long_ready = server.ready_since && now - *server.ready_since >= kTimeToFollow;
     if (commit.index != 0 && awaits_commit(seen, ordinal, server) &&
@@ -80,7 +80,7 @@ async::Task<void> confirm_following(Pass& pass) {
       server.view.commit_after_start = commit.index;
     }
   }
-  pass.memory.blind_restarts = commit.no_login;
+  pass.memory.rollout.blind_restarts = commit.no_login;
 }
 
 }  // namespace baokeeper::workload

@@ -20,7 +20,7 @@ constexpr async::Duration kIndexPatience = std::chrono::minutes{1};
 std::map<int, std::uint64_t> note_indexes(Pass& pass) {
   const async::TimePoint now = pass.services.clock.now();
   std::map<int, std::uint64_t> before;
-  for (auto& [ordinal, server] : pass.memory.servers) {
+  for (auto& [ordinal, server] : pass.memory.health.servers) {
     if (server.index_before != 0 && now - server.index_at < kIndexPatience) {
       continue;
     }
@@ -33,29 +33,29 @@ std::map<int, std::uint64_t> note_indexes(Pass& pass) {
   return before;
 }
 
-/// Status tells of an outsider, and this process has not judged every server yet: it is new, or a
-/// server has restarted. The trouble is only over if the leader lists them all.
-async::Task<void> confirm_outsiders(Pass& pass) {
-  const bool unjudged = std::ranges::any_of(pass.memory.servers, [](const auto& entry) {
+/// While an outsider is reported, a server without a verdict is checked at once against the
+/// leader's list. Comparing indexes would take two slow passes.
+async::Task<void> check_unjudged_servers(Pass& pass) {
+  const bool unjudged = std::ranges::any_of(pass.memory.health.servers, [](const auto& entry) {
     return !entry.second.outsider && entry.second.view.answered && !entry.second.view.sealed;
   });
-  if (!pass.has_told(kNotInCluster) || !unjudged) {
+  if (!pass.problems.is_reported(kNotInCluster) || !unjudged) {
     co_return;
   }
   const std::string unknown = co_await read_peers(pass);
   const Observation seen = pass.observe();
   if (!active_pod(seen)) {
-    pass.knows_too_little = true;  // step_servers looks again until somebody leads
+    pass.problems.unknown(kNotInCluster);  // step_servers looks again until somebody leads
     co_return;
   }
   // Without the configuration, a server that is behind is taken to be the one that was told of.
   const std::vector<int> outsiders = unknown.empty() ? find_outsiders(seen) : find_behind(seen);
-  for (auto& [ordinal, server] : pass.memory.servers) {
+  for (auto& [ordinal, server] : pass.memory.health.servers) {
     if (server.view.answered && !server.view.sealed) {
       server.outsider = std::ranges::find(outsiders, ordinal) != outsiders.end();
     }
   }
-  pass.memory.peers.clear();
+  pass.memory.raft.peers.clear();
 }
 
 /// A server that was removed from Raft looks healthy and answers reads with the data of that moment
@@ -65,8 +65,8 @@ async::Task<void> compare_indexes(Pass& pass) {
   const std::map<int, std::uint64_t> before = note_indexes(pass);
   const std::vector<int> still = find_standing_still(pass.observe(), before);
   const async::TimePoint now = pass.services.clock.now();
-  if (!pass.compares_indexes && find_behind(pass.observe()).size() > still.size()) {
-    pass.memory.next_index_look = now + kIndexPatience;  // sooner than the next slow pass
+  if (!pass.raft.compares_indexes && find_behind(pass.observe()).size() > still.size()) {
+    pass.memory.raft.next_index_look = now + kIndexPatience;  // sooner than the next slow pass
   }
   std::string unknown;
   if (!still.empty()) {
@@ -76,25 +76,25 @@ async::Task<void> compare_indexes(Pass& pass) {
     const std::vector<int> outsiders =
         still.empty() ? std::vector<int>() : find_outsiders(pass.observe());
     for (const auto& [ordinal, index] : before) {
-      pass.memory.servers[ordinal].outsider =
+      pass.memory.health.servers[ordinal].outsider =
           std::find(outsiders.begin(), outsiders.end(), ordinal) != outsiders.end();
     }
   }
-  pass.memory.peers.clear();
+  pass.memory.raft.peers.clear();
 }
 
 }  // namespace
 
 async::Task<void> look_for_outsiders(Pass& pass) {
-  co_await confirm_outsiders(pass);
-  if (pass.full || pass.compares_indexes) {
+  co_await check_unjudged_servers(pass);
+  if (pass.full || pass.raft.compares_indexes) {
     co_await compare_indexes(pass);
   }
-  if (pass.memory.next_index_look) {
-    pass.wake_after(*pass.memory.next_index_look - pass.services.clock.now());
+  if (pass.memory.raft.next_index_look) {
+    pass.requeue_after(*pass.memory.raft.next_index_look - pass.services.clock.now());
   }
   const Observation seen = pass.observe();
-  for (const auto& [ordinal, server] : pass.memory.servers) {
+  for (const auto& [ordinal, server] : pass.memory.health.servers) {
     const auto pod = seen.pods.find(ordinal);
     if (server.outsider == true && pod != seen.pods.end()) {
       pass.problem(kNotInCluster,

@@ -7,7 +7,7 @@
 namespace baokeeper::workload {
 
 async::Task<std::string> read_peers(Pass& pass) {
-  pass.memory.peers.clear();
+  pass.memory.raft.peers.clear();
   const Observation seen = pass.observe();
   const auto active = active_pod(seen);
   if (!active) {
@@ -27,7 +27,7 @@ async::Task<std::string> read_peers(Pass& pass) {
     co_return "the Raft configuration names no leader";
   }
   for (const auto& server : configuration->servers) {
-    pass.memory.peers.push_back({server.node_id, server.voter, server.leader});
+    pass.memory.raft.peers.push_back({server.node_id, server.voter, server.leader});
   }
   co_return std::string();
 }

@@ -28,7 +28,7 @@ async::Task<bool> remove_claim(Pass& pass, ClaimView claim, MembershipDecision d
   kube::Ref ref = pass.ref(kube::kPersistentVolumeClaims, claim.name);
   const auto live = co_await pass.services.api.get(ref);
   if (!live || kube::uid_of(live.value()) != claim.uid) {
-    pass.again = true;
+    pass.outdated = true;
     co_return false;
   }
   telemetry::audit("VolumeReplaced",

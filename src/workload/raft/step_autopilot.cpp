@@ -2,7 +2,7 @@
 // remembered in status by its hash. Where the operator has no login, a person sends them, and says
 // so in an annotation.
 #include "../health/active_server.hpp"
-#include "../pass.hpp"
+#include "../steps.hpp"
 
 #include "baokeeper/api/autopilot.hpp"
 #include "baokeeper/api/labels.hpp"
@@ -69,10 +69,10 @@ void note_no_login(Pass& pass,
                    const std::string& hash,
                    const Error& error) {
   if (is_transient(error.kind)) {
-    pass.look_after(std::chrono::seconds{2});
+    pass.poll_after(std::chrono::seconds{2});
     return;
   }
-  pass.look_after(std::chrono::minutes{1});
+  pass.poll_after(std::chrono::minutes{1});
   if (!pass.workload.self_initialized) {
     const std::string why = fmt::format("Secret {} is not there or has no token {}",
                                         api::root_token_name(pass.cluster),
@@ -93,10 +93,10 @@ void note_refusal(Pass& pass,
                   const std::string& hash,
                   const Error& error) {
   if (is_transient(error.kind)) {
-    pass.look_after(std::chrono::seconds{2});
+    pass.poll_after(std::chrono::seconds{2});
     return;
   }
-  pass.look_after(std::chrono::minutes{5});
+  pass.poll_after(std::chrono::minutes{5});
   if (error.kind != ErrorKind::Forbidden) {
     pass.problem("AutopilotRefused",
                  fmt::format("The servers refused the Raft autopilot settings of "
@@ -120,42 +120,42 @@ void note_refusal(Pass& pass,
 
 }  // namespace
 
-async::Task<void> step_autopilot(Pass& pass) {
+async::Task<Next> step_autopilot(Pass& pass) {
   if (!pass.workload.initialized || is_frozen(pass.cluster)) {
-    co_return;  // what an upgrade counts on stays as it is
+    co_return Next::Continue;  // what an upgrade counts on stays as it is
   }
   const api::Autopilot settings = api::autopilot(pass.cluster);
   const std::string hash =
       sha256_hex(kube::canonical_text(kube::json::value(api::to_json(settings)))).substr(0, 16);
   if (pass.workload.autopilot_hash == hash) {
-    co_return;
+    co_return Next::Continue;
   }
   if (pass.cluster.annotation(api::kAutopilotSentAnnotation) == hash) {
     pass.workload.autopilot_hash = hash;
-    co_return;
+    co_return Next::Continue;
   }
   const bool no_login = pass.workload.self_initialized && !pass.cluster.oidc();
   const bool restored = !pass.cluster.annotation(api::kRestoreTargetAnnotation).empty();
   if (pass.workload.autopilot_hash.empty() && (no_login || restored)) {
     pass.workload.autopilot_hash = hash;  // the self-init file carried them, or the snapshot does
-    co_return;
+    co_return Next::Continue;
   }
   if (no_login) {
     const std::string why =
         "the cluster was made without spec.selfInit.oidc, so that the operator has no login";
     ask_to_send(pass, settings, hash, why);
-    co_return;
+    co_return Next::Continue;
   }
   const Observation seen = pass.observe();
   const auto active = active_pod(seen);
   if (!active) {
-    pass.look_after(std::chrono::seconds{1});
-    co_return;
+    pass.poll_after(std::chrono::seconds{1});
+    co_return Next::Continue;
   }
   auto token = co_await operator_token(pass, pass.endpoint(*active));
   if (!token) {
     note_no_login(pass, settings, hash, token.error());
-    co_return;
+    co_return Next::Continue;
   }
   const auto sent = co_await pass.services.bao.configure_autopilot(
       pass.endpoint(*active), std::move(token).value(), wanted(settings));
@@ -164,6 +164,7 @@ async::Task<void> step_autopilot(Pass& pass) {
   } else {
     note_refusal(pass, settings, hash, sent.error());
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

@@ -18,4 +18,11 @@ enum class HandOver {
 /// `reason`: for the audit log.
 async::Task<HandOver> step_down(Pass& pass, PodView leader, Reason reason);
 
+/// False during the pause after the last step-down. The cluster is then requeued for its end.
+bool is_step_down_due(Pass& pass);
+
+/// The request alone, for a caller with checks of its own. No other one follows within `pause`.
+async::Task<Result<Done>> send_step_down(
+    Pass& pass, PodView leader, bao::Token token, Reason reason, async::Duration pause);
+
 }  // namespace baokeeper::workload

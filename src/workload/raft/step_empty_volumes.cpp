@@ -2,7 +2,7 @@
 // server that lost its volume takes its old peer out of Raft first. See decide_empty_volume.hpp.
 #include "../bootstrap/accept_loss.hpp"
 #include "../health/decide_trouble.hpp"
-#include "../pass.hpp"
+#include "../steps.hpp"
 #include "decide_empty_volume.hpp"
 #include "read_peers.hpp"
 #include "remove_peer.hpp"
@@ -50,8 +50,8 @@ bool awaits_its_turn(const Observation& seen, const PodView& pod) {
 }
 
 void admit(Pass& pass, const std::string& name) {
-  pass.memory.admitted.insert(name);
-  pass.again = true;  // the ConfigMap says it, then the pod is told
+  pass.memory.raft.admitted.insert(name);
+  pass.outdated = true;  // the ConfigMap says it, then the pod is told
 }
 
 /// The old peer goes by its exact id, and its absence is read back from the leader.
@@ -63,7 +63,7 @@ async::Task<void> remove_old_peer(Pass& pass, std::string name) {
                              name,
                              removal.why.empty() ? "" : ": ",
                              removal.why));
-    pass.look_after(removal.refused ? std::chrono::seconds{60} : std::chrono::seconds{2});
+    pass.poll_after(removal.refused ? std::chrono::seconds{60} : std::chrono::seconds{2});
     co_return;
   }
   pass.event(
@@ -94,7 +94,7 @@ async::Task<void> let_in(Pass& pass, int ordinal) {
   } else {
     const bool unread = decision.kind == EmptyVolumeKind::ReadPeers;
     const Reason reason = unread ? "JoinWaitsForLeader" : decision.reason;
-    if (pass.lasts_as("EmptyVolume", reason, name + reason, kTroublePatience)) {
+    if (pass.debounce(reason, name + reason, kTroublePatience, "EmptyVolume")) {
       pass.problem(reason,
                    unread ? fmt::format("The volume of {} is empty, and the operator cannot see "
                                         "whether the server may start on it: {}.",
@@ -102,15 +102,15 @@ async::Task<void> let_in(Pass& pass, int ordinal) {
                                         unknown)
                           : decision.message);
     }
-    pass.look_after(std::chrono::seconds{5});
+    pass.poll_after(std::chrono::seconds{5});
   }
 }
 
 }  // namespace
 
-async::Task<void> step_named(Pass& pass) {
+async::Task<Next> step_named(Pass& pass) {
   const Observation seen = pass.observe();
-  const std::set<std::string> called = std::exchange(pass.memory.called, {});
+  const std::set<std::string> called = std::exchange(pass.memory.raft.called, {});
   std::vector<PodView> waiting;
   for (const auto* pods : {&seen.pods, &seen.green.pods}) {
     for (const auto& [ordinal, pod] : *pods) {
@@ -125,11 +125,12 @@ async::Task<void> step_named(Pass& pass) {
     PodView told = std::move(pod);
     co_await tell_admitted(pass, std::move(told));
   }
+  co_return Next::Continue;
 }
 
-async::Task<void> step_empty_volumes(Pass& pass) {
+async::Task<Next> step_empty_volumes(Pass& pass) {
   const Observation seen = pass.observe();
-  std::erase_if(pass.memory.admitted, [&](const std::string& name) {
+  std::erase_if(pass.memory.raft.admitted, [&](const std::string& name) {
     return std::any_of(seen.pods.begin(), seen.pods.end(), [&](const auto& entry) {
       return entry.second.name == name && entry.second.ready;
     });
@@ -137,15 +138,16 @@ async::Task<void> step_empty_volumes(Pass& pass) {
   const bool lost = is_everything_lost(seen);
   co_await ask_about_loss(pass, lost);
   if (lost || !pass.workload.initialized || !votes_as_ever(pass.cluster)) {
-    co_return;
+    co_return Next::Continue;
   }
-  pass.memory.peers.clear();
+  pass.memory.raft.peers.clear();
   for (const auto& [ordinal, pod] : seen.pods) {
-    if (pod.waits_for_name && !pass.again && !pass.error) {  // one at a time
+    if (pod.waits_for_name && !pass.outdated && !pass.error) {  // one at a time
       co_await let_in(pass, ordinal);
     }
   }
-  pass.memory.peers.clear();
+  pass.memory.raft.peers.clear();
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

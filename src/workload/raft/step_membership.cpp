@@ -1,8 +1,8 @@
 // Brings in servers that cannot come in by themselves. See decide_membership.hpp for the rules and
 // the proof each needs.
 #include "../health/active_server.hpp"
-#include "../pass.hpp"
 #include "../seal/seal_refusal.hpp"
+#include "../steps.hpp"
 #include "decide_membership.hpp"
 #include "outsiders.hpp"
 #include "read_peers.hpp"
@@ -32,16 +32,16 @@ async::Task<bool> still_uninitialized(Pass& pass, PodView pod) {
 }
 
 async::Task<void> look_at_joins(Pass& pass) {
-  pass.memory.peers.clear();
+  pass.memory.raft.peers.clear();
   const async::TimePoint now = pass.services.clock.now();
   std::vector<int> ordinals;
-  for (const auto& [ordinal, server] : pass.memory.servers) {
+  for (const auto& [ordinal, server] : pass.memory.health.servers) {
     if (server.uninitialized_since) {
       ordinals.push_back(ordinal);
     }
   }
   for (const int ordinal : ordinals) {
-    const auto since = pass.memory.servers[ordinal].uninitialized_since;
+    const auto since = pass.memory.health.servers[ordinal].uninitialized_since;
     if (!since) {
       continue;
     }
@@ -53,7 +53,7 @@ async::Task<void> look_at_joins(Pass& pass) {
       decision = decide_join(pass.observe(), ordinal, waited);
     }
     if (decision.kind == MembershipDecisionKind::Wait) {
-      pass.wake_after(decision.again);
+      pass.requeue_after(decision.again);
     } else if (decision.kind == MembershipDecisionKind::Report) {
       pass.problem(decision.reason, decision.message);
     } else if (decision.kind == MembershipDecisionKind::ReadPeers) {
@@ -62,7 +62,7 @@ async::Task<void> look_at_joins(Pass& pass) {
                                "it may replace the volume: {}.",
                                pass.observe().pods.at(ordinal).name,
                                unknown));
-      pass.look_after(std::chrono::seconds{5});
+      pass.poll_after(std::chrono::seconds{5});
     } else if (decision.kind == MembershipDecisionKind::ReplaceVolume) {
       const bool proven = co_await still_uninitialized(pass, pass.observe().pods.at(ordinal));
       if (proven) {
@@ -156,7 +156,7 @@ async::Task<void> look_at_self_init(Pass& pass) {
   }
   pass.problem(decision.reason, decision.message, true);
   if (decision.kind == MembershipDecisionKind::Wait) {
-    pass.wake_after(decision.again);
+    pass.requeue_after(decision.again);
     co_return;
   }
   if (decision.kind != MembershipDecisionKind::ReplaceVolume) {
@@ -185,7 +185,7 @@ async::Task<void> look_at_self_init(Pass& pass) {
 
 }  // namespace
 
-async::Task<void> step_membership(Pass& pass) {
+async::Task<Next> step_membership(Pass& pass) {
   if (pass.workload.initialized && votes_as_ever(pass.cluster)) {
     co_await look_at_joins(pass);
     co_await look_for_outsiders(pass);
@@ -197,6 +197,7 @@ async::Task<void> step_membership(Pass& pass) {
       pass.problem("SelfInitFailed", advice, true);
     }
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

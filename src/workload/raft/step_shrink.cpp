@@ -1,8 +1,8 @@
 // Ends servers that spec does not ask for any more, one at a time. Effects of decide_shrink.hpp.
 #include "../health/active_server.hpp"
-#include "../pass.hpp"
 #include "../read_again.hpp"
 #include "../rollout/restart_pod.hpp"
+#include "../steps.hpp"
 #include "decide_shrink.hpp"
 #include "following.hpp"
 #include "read_peers.hpp"
@@ -45,24 +45,24 @@ async::Task<void> label(Pass& pass, PodView pod, std::string component) {
   }
 }
 
-async::Task<void> leave_raft(Pass& pass, std::string name) {
+async::Task<Next> leave_raft(Pass& pass, std::string name) {
   const async::TimePoint now = pass.services.clock.now();
-  const auto left = pass.memory.left_services.try_emplace(name, now).first->second;
+  const auto left = pass.memory.raft.left_services.try_emplace(name, now).first->second;
   if (now < left + kLeavePatience) {
-    pass.wake_after(left + kLeavePatience - now);
-    co_return;
+    pass.requeue_after(left + kLeavePatience - now);
+    co_return Next::Continue;
   }
   const PeerRemoval removal = co_await remove_peer(pass, name, "Shrink");
   if (!removal.gone) {
-    pass.look_after(removal.refused ? std::chrono::seconds{60} : std::chrono::seconds{2});
-    if (pass.lasts("ShrinkBlocked", name, kShrinkPatience)) {
+    pass.poll_after(removal.refused ? std::chrono::seconds{60} : std::chrono::seconds{2});
+    if (pass.debounce("ShrinkBlocked", name, kShrinkPatience)) {
       pass.problem(
           "ShrinkBlocked",
           fmt::format("{} is to be removed, and is still in Raft: {}.", name, removal.why));
     }
-    co_return;
+    co_return Next::Continue;
   }
-  pass.memory.left_services.erase(name);
+  pass.memory.raft.left_services.erase(name);
   pass.event(false,
              "ServerRemoved",
              "Shrink",
@@ -70,7 +70,7 @@ async::Task<void> leave_raft(Pass& pass, std::string name) {
                          "volume are deleted next.",
                          name,
                          pass.cluster.replicas()));
-  pass.again = true;
+  co_return Next::Again;
 }
 
 /// A pod that has left and is still shown: its end may have been missed.
@@ -80,7 +80,7 @@ async::Task<void> forget_ended(Pass& pass, Observation seen) {
     const bool left = seen.stateful_set && ordinal >= seen.stateful_set->replicas;
     names += left ? pod.name + " " : "";
   }
-  if (!pass.lasts("PodEnding", names, kShrinkPatience)) {
+  if (!pass.timed_out("PodEnding", names, kShrinkPatience)) {
     co_return;
   }
   for (const auto& [ordinal, pod] : seen.pods) {
@@ -88,10 +88,10 @@ async::Task<void> forget_ended(Pass& pass, Observation seen) {
       co_await read_again(pass, pass.ref(kube::kPods, pod.name));
     }
   }
-  pass.look_after(std::chrono::seconds{10});
+  pass.poll_after(std::chrono::seconds{10});
 }
 
-async::Task<void> perform(Pass& pass, ShrinkDecision decision) {
+async::Task<Next> perform(Pass& pass, ShrinkDecision decision) {
   const Observation seen = pass.observe();
   std::string name =
       api::pod_name(pass.cluster, api::serving_revision(pass.cluster), decision.ordinal);
@@ -102,13 +102,13 @@ async::Task<void> perform(Pass& pass, ShrinkDecision decision) {
       co_await step_down(pass, std::move(*leader), "Shrink");
     }
   } else if (decision.kind == Kind::RemovePeer) {
-    co_await leave_raft(pass, std::move(name));
+    co_return co_await leave_raft(pass, std::move(name));
   } else if (decision.kind == Kind::Scale) {
-    pass.scale_to = decision.ordinal;
-    pass.again = true;
+    pass.raft.scale_to = decision.ordinal;
+    co_return Next::Again;
   } else if (decision.kind == Kind::RemoveVolume && claim != seen.claims.end()) {
     co_await remove_volume(pass, claim->second, "Shrink");
-    pass.look_after(std::chrono::seconds{1});
+    pass.poll_after(std::chrono::seconds{1});
   } else if (decision.kind == Kind::Replace) {
     co_await restart_pod(pass,
                          pod->second,
@@ -119,46 +119,49 @@ async::Task<void> perform(Pass& pass, ShrinkDecision decision) {
     const bool leaves = decision.kind == Kind::Leave;
     co_await label(
         pass, pod->second, std::string(leaves ? api::kLeavingComponent : api::kServerComponent));
-    pass.look_after(std::chrono::seconds{1});
+    pass.poll_after(std::chrono::seconds{1});
   }
+  co_return Next::Continue;
 }
 
 }  // namespace
 
-async::Task<void> step_shrink(Pass& pass) {
+async::Task<Next> step_shrink(Pass& pass) {
   Observation seen = pass.observe();
   const bool pending = shrink_pending(seen);
   co_await forget_ended(pass, std::move(seen));
   if (!pass.workload.initialized || is_occupied(pass.cluster) || !pending) {
-    pass.memory.left_services.clear();
-    pass.lasts("ShrinkBlocked", {}, kShrinkPatience);
-    co_return;
+    pass.memory.raft.left_services.clear();
+    pass.memory.timers.reset("ShrinkBlocked");
+    co_return Next::Continue;
   }
   co_await confirm_following(pass);
-  pass.memory.peers.clear();
+  pass.memory.raft.peers.clear();
   std::string why = co_await read_peers(pass);
   ShrinkDecision decision = decide_shrink(pass.observe());
   if (decision.kind == Kind::Wait) {
     why = decision.message;
   }
+  Next next = Next::Continue;
   const bool waits = decision.kind == Kind::Wait || decision.kind == Kind::ReadPeers;
   if (waits) {
-    pass.look_after(std::chrono::seconds{1});
-    if (pass.lasts("ShrinkBlocked", why, kShrinkPatience)) {
+    pass.poll_after(std::chrono::seconds{1});
+    if (pass.debounce("ShrinkBlocked", why, kShrinkPatience)) {
       pass.problem(
           "ShrinkBlocked",
           fmt::format(
               "spec.replicas is {}, and more servers run: {}", pass.cluster.replicas(), why));
     }
   } else if (decision.kind == Kind::Settled) {
-    pass.lasts("ShrinkBlocked", {}, kShrinkPatience);
+    pass.memory.timers.reset("ShrinkBlocked");
   } else {
     const bool current = co_await is_spec_current(pass);
     if (current) {
-      co_await perform(pass, std::move(decision));
+      next = co_await perform(pass, std::move(decision));
     }
   }
-  pass.memory.peers.clear();
+  pass.memory.raft.peers.clear();
+  co_return next;
 }
 
 }  // namespace baokeeper::workload

@@ -72,7 +72,7 @@ void count_read_replicas(Pass& pass) {
   facts.storage_class = classes.size() == 1 ? *classes.begin() : std::string();
   const bool is_edited =
       kube::number_at(pass.cluster.status, {"observedGeneration"}) != pass.cluster.generation;
-  if (!pass.saw_read_replicas && is_edited && facts.shown) {
+  if (!pass.read_replicas.reconciled && is_edited && facts.shown) {
     facts.work = "The last change of spec has not reached them yet.";
   }
 }

@@ -114,7 +114,7 @@ async::Task<bool> are_claim_names_free(Pass& pass, int running, int replicas) {
       pass.failed(claim.error(), "PersistentVolumeClaim " + name + " could not be read");
     } else if (is_ours(claim.value(), pass.cluster)) {
       pass.services.store.write_through(kube::kPersistentVolumeClaims, claim.value(), 0);
-      pass.look_after(std::chrono::seconds{1});
+      pass.poll_after(std::chrono::seconds{1});
     } else {
       note_foreign(pass, "PersistentVolumeClaim", name);
     }

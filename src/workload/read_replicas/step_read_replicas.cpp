@@ -3,12 +3,12 @@
 #include "../health/active_server.hpp"
 #include "../health/decide_trouble.hpp"
 #include "../objects/live_set.hpp"
-#include "../pass.hpp"
 #include "../raft/read_peers.hpp"
 #include "../raft/remove_peer.hpp"
 #include "../raft/replace_volume.hpp"
 #include "../read_again.hpp"
 #include "../rollout/restart_pod.hpp"
+#include "../steps.hpp"
 #include "read_replica_facts.hpp"
 #include "read_replica_objects.hpp"
 
@@ -49,11 +49,11 @@ async::Task<std::map<int, ServerView>> ask_replicas(Pass& pass, std::map<int, Po
 
 /// After the servers have answered: one that was unsealed then, and is not listed now, is out.
 async::Task<void> learn_peers(Pass& pass, ReadReplicas& seen) {
-  pass.memory.peers.clear();
+  pass.memory.raft.peers.clear();
   const std::string unknown = seen.leader ? co_await read_peers(pass) : std::string();
-  seen.peers = std::exchange(pass.memory.peers, {});
+  seen.peers = std::exchange(pass.memory.raft.peers, {});
   seen.without_peers =
-      pass.lasts("ReadReplicaPeers", unknown.empty() ? "" : "unread", kTroublePatience);
+      pass.timed_out("ReadReplicaPeers", unknown.empty() ? "" : "unread", kTroublePatience);
   ReadReplicaMemory& memory = pass.memory.read_replicas;
   if (seen.peers.empty() && !seen.without_peers) {
     memory.in_doubt = true;
@@ -77,7 +77,7 @@ async::Task<void> learn_peers(Pass& pass, ReadReplicas& seen) {
 
 async::Task<void> remove_entry(Pass& pass, std::string name) {
   const PeerRemoval removal = co_await remove_peer(pass, name, "ReadReplica");
-  pass.memory.peers.clear();
+  pass.memory.raft.peers.clear();
   if (!removal.gone) {
     pass.facts.read_replicas.work =
         fmt::format("{} has ended, and is still in Raft: {}.", name, removal.why);
@@ -90,7 +90,7 @@ async::Task<void> remove_entry(Pass& pass, std::string name) {
       "ServerRemoved",
       "Shrink",
       fmt::format("Read replica {} was removed from Raft, and its volume is deleted.", name));
-  pass.wake_after({});
+  pass.requeue_after({});
 }
 
 async::Task<void> scale(Pass& pass, ReadReplicas seen, ReadReplicaStep step, bool may_render) {
@@ -150,14 +150,14 @@ std::string work_of(const ReadReplicas& seen, const ReadReplicaStep& step) {
 
 }  // namespace
 
-async::Task<void> step_read_replicas(Pass& pass) {
+async::Task<Next> step_read_replicas(Pass& pass) {
   if (!has_read_replicas(pass) || !pass.cluster.release()) {
-    co_return;
+    co_return Next::Continue;
   }
-  pass.saw_read_replicas = true;
+  pass.read_replicas.reconciled = true;
   ReadReplicas seen = see_read_replicas(pass);
-  const bool may_render = seen.stopped_for.empty() && !seen.frozen && pass.rendered &&
-                          !pass.held_back && prerequisites_met(pass);
+  const bool may_render = seen.stopped_for.empty() && !seen.frozen && pass.objects.rendered &&
+                          !pass.objects.held_back && prerequisites_met(pass);
   ReadTemplate pods_get;
   const int running = running_replicas(seen);
   if (may_render && running > 0 && (running <= seen.wanted || !seen.stateful_set)) {
@@ -197,8 +197,9 @@ async::Task<void> step_read_replicas(Pass& pass) {
     co_await perform(pass, std::move(seen), step, may_render);
   }
   if (memory.in_doubt || !all_ready || step.kind != ReadKind::None) {
-    pass.look_after(kLookAtReplicas);
+    pass.poll_after(kLookAtReplicas);
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

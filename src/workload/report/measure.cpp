@@ -105,7 +105,7 @@ void measure(Pass& pass, const Observation& seen, const kube::Object& status) {
 }
 
 void measure_certificates(Pass& pass) {
-  CertificateMemory& memory = pass.memory.certificates;
+  CertificateMemory& memory = pass.memory.tls.certificates;
   const Gauges gauges(pass);
   if (!pass.cluster.tls_enabled()) {
     gauges.drop("baokeeper_cluster_certificate_expiry_timestamp_seconds");

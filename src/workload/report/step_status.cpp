@@ -1,9 +1,9 @@
 // Says how the cluster is: status by field owner, an Event for each transition that a person cares
 // for, metrics. Nothing is written when nothing changed.
 #include "../health/decide_trouble.hpp"
-#include "../pass.hpp"
 #include "../read_replicas/read_replica_facts.hpp"
 #include "../rollout/decide_rollout.hpp"
+#include "../steps.hpp"
 #include "backup_facts.hpp"
 #include "measure.hpp"
 #include "move_facts.hpp"
@@ -37,33 +37,39 @@ const std::map<int, PodView>& serving_pods(const Observation& seen) {
 /// trouble before it lasts.
 void note_what_lasts(Pass& pass) {
   const bool lacks = pass.workload.initialized && status::lacks_servers(pass.cluster, pass.facts);
-  pass.facts.lacks_for_long = pass.lasts("ServersAway", lacks ? "away" : "", kTroublePatience);
+  pass.facts.lacks_for_long = pass.timed_out("ServersAway", lacks ? "away" : "", kTroublePatience);
   const bool several = pass.facts.active.size() > 1;
-  const bool lasts = pass.lasts("MultipleLeaders", several ? "several" : "", kTroublePatience);
+  const bool lasts = pass.timed_out("MultipleLeaders", several ? "several" : "", kTroublePatience);
   pass.facts.leadership_moves = several && !lasts;
 }
 
 void count_ready(Pass& pass, const Observation& seen) {
   pass.facts.replicas = api::traffic_colour(pass.cluster).replicas;
   pass.facts.initialized = pass.workload.initialized;
-  pass.facts.root_token_kept =
-      pass.workload.initialized && !pass.workload.self_initialized && !pass.memory.root_token_gone;
+  pass.facts.root_token_kept = pass.workload.initialized && !pass.workload.self_initialized &&
+                               !pass.memory.bootstrap.root_token_gone;
   const std::map<int, PodView>& pods = serving_pods(seen);
   for (const auto& [ordinal, pod] : pods) {
     pass.facts.ready += pod.ready ? 1 : 0;
     if (pod.ready) {
-      pass.memory.served.insert(ordinal);
+      pass.memory.report.served.insert(ordinal);
     }
   }
-  std::erase_if(pass.memory.served, [&](int ordinal) { return ordinal >= pass.facts.replicas; });
+  std::erase_if(pass.memory.report.served,
+                [&](int ordinal) { return ordinal >= pass.facts.replicas; });
   for (int ordinal = 0; ordinal < pass.facts.replicas; ++ordinal) {
     const auto pod = pods.find(ordinal);
     const bool lost =
         pod != pods.end() && pod->second.waits_for_name && !seen.named.contains(pod->second.name);
     const bool is_new =
         !lost && (pod == pods.end() || seen.now - pod->second.created_at < kTimeToJoin);
-    pass.facts.joining += is_new && !pass.memory.served.contains(ordinal) ? 1 : 0;
+    pass.facts.joining += is_new && !pass.memory.report.served.contains(ordinal) ? 1 : 0;
   }
+}
+
+/// The subject of a pod that its node ended is its bare name, which its replacement has too.
+std::string subject_of(const PodView& pod) {
+  return pod.failed ? pod.name : fmt::format("{} {} {}", pod.name, pod.image, pod.waiting_image);
 }
 
 /// The sentence of a pod's trouble. A registry's answer differs with every try (ports, wording),
@@ -78,18 +84,9 @@ std::string trouble_message(const Pass& pass,
       !volume.empty()) {
     return volume;
   }
-  const auto& before = pass.workload.last_error;
-  const bool told = before && before->reason == reason &&
-                    before->message.starts_with(pod_trouble_start(pod, reason));
-  return reason == "ImagePullBackOff" && told ? before->message : pod_trouble_message(pod, reason);
-}
-
-/// A pod that its node ended is replaced at once, again and again where the reason stays. Until the
-/// new one had time to start, what was said of the one before still holds.
-bool replaces_a_failed_one(const Pass& pass, const PodView& pod, WallTime now) {
-  const auto& before = pass.workload.last_error;
-  return before && before->message.starts_with(failed_pod_start(pod)) && !pod.ready &&
-         now - pod.created_at < kSchedulingPatience;
+  const api::Problem* before = pass.problems.reported(reason, subject_of(pod));
+  return reason == "ImagePullBackOff" && before != nullptr ? before->message
+                                                           : pod_trouble_message(pod, reason);
 }
 
 /// Trouble that only the pods know: an image that cannot be pulled, a container that keeps ending,
@@ -102,20 +99,20 @@ void note_pod_trouble(Pass& pass, const Observation& seen) {
       continue;  // one pod is enough to say it
     }
     if (!reason.empty()) {
-      pass.problem(reason, trouble_message(pass, seen, pod, reason));
+      pass.problems.found(
+          {reason, trouble_message(pass, seen, pod, reason), false, subject_of(pod)});
       continue;
     }
     if (pod.deleting) {
-      pass.wake_after(std::max<async::Duration>(pod.ends_by + kTroublePatience - seen.now,
-                                                std::chrono::seconds{1}));
+      pass.requeue_after(std::max<async::Duration>(pod.ends_by + kTroublePatience - seen.now,
+                                                   std::chrono::seconds{1}));
       continue;
     }
-    const bool replaced = replaces_a_failed_one(pass, pod, seen.now);
-    if (replaced) {
-      pass.problem(pass.workload.last_error->reason, pass.workload.last_error->message);
-    }
+    // A node may end the replacement of a pod as it ended the pod. That shows only after its start.
+    const bool starting = !pod.ready && seen.now - pod.created_at < kSchedulingPatience;
+    const bool replaced = starting && pass.problems.unchanged_about(pod.name);
     if (replaced || (!pod.waiting_reason.empty() && !pod.ready)) {
-      pass.wake_after(kSchedulingPatience);
+      pass.requeue_after(kSchedulingPatience);
     }
   }
 }
@@ -145,13 +142,13 @@ constexpr async::Duration kBlockedPatience = std::chrono::minutes{5};
 
 /// After what is wrong with the pods, which is why it stands still more often than not.
 void note_blocked_restart(Pass& pass) {
-  if (pass.lasts("RestartBlocked", pass.restart_waits, kBlockedPatience)) {
+  if (pass.debounce("RestartBlocked", pass.rollout.restart_waits, kBlockedPatience)) {
     pass.problem(
         "RestartBlocked",
         fmt::format(
             "The servers restart for a changed template, and that has been waiting for minutes: {} "
             "It goes on by itself afterwards. To see more: kubectl describe statefulset {}.",
-            pass.restart_waits,
+            pass.rollout.restart_waits,
             api::stateful_set_name(pass.cluster)));
   }
 }
@@ -159,8 +156,8 @@ void note_blocked_restart(Pass& pass) {
 /// The steps that make those Secrets say what is wrong with them; this is for the case that none
 /// did.
 void note_missing_prerequisites(Pass& pass) {
-  const bool silent = pass.held_back && pass.facts.problems.empty();
-  if (pass.lasts("PrerequisitesMissing", silent ? "held back" : "", kTroublePatience)) {
+  const bool silent = pass.objects.held_back && pass.problems.current().empty();
+  if (pass.debounce("PrerequisitesMissing", silent ? "held back" : "", kTroublePatience)) {
     pass.problem("PrerequisitesMissing",
                  fmt::format("The StatefulSet waits for Secrets that its pods mount: {} (key "
                              "\"key\"){}. The operator makes them. If this lasts, look at its log "
@@ -173,13 +170,13 @@ void note_missing_prerequisites(Pass& pass) {
 }
 
 void remember_error(Pass& pass) {
-  if (pass.facts.problems.empty()) {
-    if (!pass.error && !pass.knows_too_little) {
+  if (pass.problems.current().empty()) {
+    if (pass.problems.is_conclusive()) {
       pass.workload.last_error.reset();
     }
     return;
   }
-  const auto& first = pass.facts.problems.front();
+  const auto& first = pass.problems.current().front();
   const auto& before = pass.workload.last_error;
   if (before && before->reason == first.reason && before->message == first.message) {
     return;
@@ -235,9 +232,10 @@ void tell_transitions(Pass& pass, const kube::Object& before, const kube::Object
     return find(after, type).status == api::ConditionStatus::True;
   };
   // The last server is back a moment after nothing is left to restart.
-  pass.memory.restarted = pass.memory.restarted || is_true(api::condition::kRestarting);
-  if (pass.memory.restarted && is_true(api::condition::kReady)) {
-    pass.memory.restarted = false;
+  pass.memory.report.restarted =
+      pass.memory.report.restarted || is_true(api::condition::kRestarting);
+  if (pass.memory.report.restarted && is_true(api::condition::kReady)) {
+    pass.memory.report.restarted = false;
     pass.event(
         false,
         "ServersRestarted",
@@ -271,10 +269,10 @@ bool more_are_coming(Pass& pass, const kube::Object& before, const kube::Object&
   const auto same = [&](std::string_view member) {
     return kube::text_at(before, {member}) == kube::text_at(after, {member});
   };
-  const bool few = pass.facts.problems.empty() && pass.facts.joining > 0 && pass.facts.ready > 1 &&
-                   kube::text_at(after, {"phase"}) == "Initializing" && same("phase") &&
-                   same("activeLeader");
-  return few && !pass.lasts("ServersJoining", "joining", kMoment);
+  const bool few = pass.problems.current().empty() && pass.facts.joining > 0 &&
+                   pass.facts.ready > 1 && kube::text_at(after, {"phase"}) == "Initializing" &&
+                   same("phase") && same("activeLeader");
+  return few && !pass.timed_out("ServersJoining", "joining", kMoment);
 }
 
 /// The edit that is being looked at is not carried out yet: this pass came to nothing, the
@@ -300,7 +298,7 @@ bool edit_may_mend(Pass& pass) {
                                  ? stalled->observed_generation != pass.cluster.generation
                                  : stalled->reason == "SpecChanged");
   const std::string edit = edited ? std::to_string(pass.cluster.generation) : "";
-  return !pass.lasts("EditedWhileStalled", edit, kMoment) && edited;
+  return !pass.timed_out("EditedWhileStalled", edit, kMoment) && edited;
 }
 
 status::Ingress ingress_facts(const Pass& pass) {
@@ -326,7 +324,7 @@ void note_seal_plugin(Pass& pass) {
     return;
   }
   const Observation seen = pass.observe();
-  if (pass.as_spec_says && seen.stateful_set && seen.stateful_set->status_is_current &&
+  if (pass.objects.as_spec_says && seen.stateful_set && seen.stateful_set->status_is_current &&
       !rollout_pending(seen)) {
     pass.workload.seal_plugin = api::seal_name(pass.cluster);
   }
@@ -336,11 +334,11 @@ void note_seal_plugin(Pass& pass) {
 /// has already changed the data so that 2.6 cannot lead.
 void note_audit_devices(Pass& pass) {
   std::string wanted = resources::audit_devices_hash(pass.cluster);
-  if (!pass.rendered || wanted == pass.workload.audit_devices) {
+  if (!pass.objects.rendered || wanted == pass.workload.audit_devices) {
     return;
   }
   const Observation seen = pass.observe();
-  const bool settled = pass.settings_in_place && seen.stateful_set &&
+  const bool settled = pass.objects.settings_in_place && seen.stateful_set &&
                        seen.stateful_set->status_is_current && !rollout_pending(seen);
   // Devices that are taken back also have to leave the servers that got them.
   pass.workload.audit_devices = settled ? std::move(wanted) : "restarting";
@@ -350,8 +348,8 @@ void note_audit_devices(Pass& pass) {
 /// what lasts longer is told.
 bool is_upgrade_at_work(Pass& pass, const kube::Object& after) {
   constexpr std::chrono::seconds kMoment{4};
-  const bool begins = pass.facts.upgrade.begins && pass.facts.problems.empty();
-  const bool stuck = pass.lasts("UpgradeBegins", begins ? "begins" : "", kMoment);
+  const bool begins = pass.facts.upgrade.begins && pass.problems.current().empty();
+  const bool stuck = pass.timed_out("UpgradeBegins", begins ? "begins" : "", kMoment);
   if (begins && !stuck) {
     return true;
   }
@@ -360,16 +358,15 @@ bool is_upgrade_at_work(Pass& pass, const kube::Object& after) {
     return kube::at(before, {member}) == kube::at(after, {member});
   };
   const bool away = pass.facts.upgrade.state == status::Upgrade::State::Running &&
-                    pass.facts.problems.empty() && is_same("phase") &&
+                    pass.problems.current().empty() && is_same("phase") &&
                     is_same("observedGeneration") &&
                     !status::already_so(before, after, status::kStatusManager);
-  const bool lasts = pass.lasts("ServerUpdated", away ? "away" : "", kMoment);
+  const bool lasts = pass.timed_out("ServerUpdated", away ? "away" : "", kMoment);
   return away && !lasts;
 }
 
-/// A pass that broke off has not looked at everything, so it cannot know that all is well again.
-/// The same holds for a pass that waits for an answer.
-bool recovers_unseen(const Pass& pass, const kube::Object& before, const kube::Object& after) {
+/// Whether the cluster stops being Degraded or becomes Ready. Only a conclusive pass may say so.
+bool improves(const kube::Object& before, const kube::Object& after) {
   const auto is_true = [](const kube::Object& status, std::string_view type) {
     const auto list = api::parse_conditions(kube::at(status, {"conditions"}));
     const auto* found = api::find(list, type);
@@ -377,18 +374,17 @@ bool recovers_unseen(const Pass& pass, const kube::Object& before, const kube::O
   };
   using api::condition::kDegraded;
   using api::condition::kReady;
-  return (pass.error || pass.knows_too_little) &&
-         ((is_true(before, kDegraded) && !is_true(after, kDegraded)) ||
-          (!is_true(before, kReady) && is_true(after, kReady)));
+  return (is_true(before, kDegraded) && !is_true(after, kDegraded)) ||
+         (!is_true(before, kReady) && is_true(after, kReady));
 }
 
 /// Trouble that passes is told by whoever tries again. Other trouble a status that cannot be
 /// written may not be able to say: the log does, once. True: no Event has said it yet.
 bool note_unwritten(Pass& pass, const Error& why) {
   pass.failed(why, "Status could not be written");
-  const bool news = !pass.error && pass.memory.unwritten != why.message;
+  const bool news = !pass.error && pass.memory.report.unwritten != why.message;
   if (news) {
-    pass.memory.unwritten = why.message;
+    pass.memory.report.unwritten = why.message;
     telemetry::log(telemetry::Level::Warning,
                    "status could not be written",
                    {{"cluster_namespace", pass.cluster.key.namespace_},
@@ -405,7 +401,7 @@ bool note_unwritten(Pass& pass, const Error& why) {
 
 }  // namespace
 
-async::Task<void> step_status(Pass& pass) {
+async::Task<Next> step_status(Pass& pass) {
   const Observation seen = pass.observe();
   count_ready(pass, seen);
   count_read_replicas(pass);
@@ -432,9 +428,11 @@ async::Task<void> step_status(Pass& pass) {
     pass.problem(std::move(trouble->reason), std::move(trouble->message), true);
   }
   remember_error(pass);
-  pass.memory.troubled = !pass.facts.problems.empty() || pass.error.has_value();
+  pass.facts.problems = pass.problems.current();
+  pass.memory.report.troubled = !pass.problems.current().empty() || pass.error.has_value();
   const bool undecided = pass.facts.images.asking && pass.as_accepted;
-  pass.facts.observed = (pass.rendered && !undecided) || pass.facts.refused || pass.facts.paused;
+  pass.facts.observed =
+      (pass.objects.rendered && !undecided) || pass.facts.refused || pass.facts.paused;
   note_seal_plugin(pass);
   note_audit_devices(pass);
   note_seal_change(pass);
@@ -449,9 +447,9 @@ async::Task<void> step_status(Pass& pass) {
       status::summarize(pass.cluster, pass.facts, format_rfc3339(pass.services.clock.wall_now()));
   kube::Object after = fields;
   if (!pass.may_write()) {
-    co_return;
+    co_return Next::Continue;
   }
-  const bool in_doubt = recovers_unseen(pass, before, after);
+  const bool in_doubt = !pass.problems.is_conclusive() && improves(before, after);
   if (!in_doubt) {
     measure(pass, seen, after);
   }
@@ -463,14 +461,15 @@ async::Task<void> step_status(Pass& pass) {
   } else {
     note_unwritten(pass, workload.error());
     if (pass.error) {
-      co_return;
+      co_return Next::Continue;
     }
+    pass.facts.problems = pass.problems.current();
     fields =
         status::summarize(pass.cluster, pass.facts, format_rfc3339(pass.services.clock.wall_now()));
     after = fields;
   }
   if (in_doubt || more_are_coming(pass, before, after) || is_upgrade_at_work(pass, after)) {
-    co_return;
+    co_return Next::Continue;
   }
   auto written = co_await pass.services.status.write(
       pass.cluster, std::string(status::kStatusManager), std::move(fields));
@@ -479,13 +478,14 @@ async::Task<void> step_status(Pass& pass) {
     if (news) {
       pass.event(true, written.error().shown_reason(), "Reconcile", written.error().message);
     }
-    co_return;
+    co_return Next::Continue;
   }
   if (kept) {
-    pass.memory.unwritten.clear();
+    pass.memory.report.unwritten.clear();
   }
   tell_transitions(pass, before, after);
   tell_notices(pass, before);
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

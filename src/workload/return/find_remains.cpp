@@ -235,7 +235,7 @@ async::Task<bool> awaits_restored_objects(Pass& pass, std::vector<kube::Object> 
     }
   }
   const std::string what = fmt::format("{}", fmt::join(missing, ", "));
-  const bool over = pass.lasts("RestoredObjectsAwaited", what, kRestorePatience);
+  const bool over = pass.timed_out("RestoredObjectsAwaited", what, kRestorePatience);
   if (missing.empty() || over) {
     co_return false;
   }
@@ -245,7 +245,7 @@ async::Task<bool> awaits_restored_objects(Pass& pass, std::vector<kube::Object> 
       "on without them now, remove the label {} from the OpenBaoCluster.",
       what,
       kVeleroRestoreLabel);
-  pass.look_after(std::chrono::seconds{2});  // no watch reports Secrets
+  pass.poll_after(std::chrono::seconds{2});  // no watch reports Secrets
   co_return true;
 }
 

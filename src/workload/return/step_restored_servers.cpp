@@ -1,5 +1,7 @@
-#include "step_restored_servers.hpp"
-
+// Velero drops the owners of what it restores, and the operator adopts only the objects that it
+// renders. Servers that an operation has begun to remove are not rendered any more, so nothing
+// would ever delete their StatefulSet and pods.
+#include "../steps.hpp"
 #include "find_remains.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
@@ -75,10 +77,12 @@ async::Task<void> delete_restored_pod(Pass& pass, kube::Object pod) {
 
 }  // namespace
 
-async::Task<void> step_restored_servers(Pass& pass) {
+/// Adopts the restored StatefulSet of such servers, which the operation then deletes. Where the
+/// backup had only their pods, deletes those. Volumes are not touched.
+async::Task<Next> step_restored_servers(Pass& pass) {
   const auto revision = revision_being_removed(pass.cluster);
   if (!revision) {
-    co_return;
+    co_return Next::Continue;
   }
   const ObjectKey key{pass.cluster.key.namespace_, api::stateful_set_name(pass.cluster, *revision)};
   if (const auto* cached = pass.services.store.find(kube::kStatefulSets, key)) {
@@ -87,7 +91,7 @@ async::Task<void> step_restored_servers(Pass& pass) {
         kube::label_of(set, api::kClusterLabel) == pass.cluster.key.name) {
       co_await adopt_restored_set(pass, std::move(set));
     }
-    co_return;
+    co_return Next::Continue;
   }
   std::vector<kube::Object> pods;
   for (const auto* cached : pass.services.store.of_cluster(pass.cluster.key, kube::kPods)) {
@@ -99,6 +103,7 @@ async::Task<void> step_restored_servers(Pass& pass) {
   for (kube::Object& pod : pods) {
     co_await delete_restored_pod(pass, std::move(pod));
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

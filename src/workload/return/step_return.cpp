@@ -85,7 +85,7 @@ async::Task<void> begin_return(Pass& pass, Remains remains) {
                            behind ? "Set spec.version to the version of the data."
                                   : "The upgrade begins once a server leads."));
   }
-  pass.wake_after(async::Duration::zero());
+  pass.requeue_after(async::Duration::zero());
 }
 
 bool all_servers_open(const Observation& seen) {
@@ -136,10 +136,10 @@ async::Task<bool> step_return(Pass& pass) {
   if (claims->empty()) {
     co_return true;
   }
-  const std::size_t problems = pass.facts.problems.size();
+  const std::size_t problems = pass.problems.current().size();
   auto remains = co_await find_remains(pass, *claims);
   if (!remains) {
-    co_return !pass.error && pass.facts.problems.size() == problems;
+    co_return !pass.error && pass.problems.current().size() == problems;
   }
   co_await begin_return(pass, std::move(*remains));
   co_return false;
@@ -151,14 +151,14 @@ void await_leader(Pass& pass) {
   if (!returning || !release || api::is_moving_in(pass.cluster)) {
     return;  // in a move an old server may lead, and the move says what it waits for
   }
-  if (!returning->leaderless && pass.lasts("Returning", "no leader", kReturnPatience)) {
+  if (!returning->leaderless && pass.timed_out("Returning", "no leader", kReturnPatience)) {
     returning->leaderless = true;
-    pass.wake_after(std::chrono::milliseconds{100});
+    pass.requeue_after(std::chrono::milliseconds{100});
   }
-  const bool unexplained = pass.facts.problems.empty() && all_servers_open(pass.observe());
+  const bool unexplained = pass.problems.current().empty() && all_servers_open(pass.observe());
   const bool may_go_back = returning->leaderless && !returning->earlier_version.empty() &&
                            !same_version(returning->earlier_version, release->version);
-  if (!pass.lasts(
+  if (!pass.debounce(
           kNoLeaderAfterReturn, unexplained || may_go_back ? "no leader" : "", kTroublePatience)) {
     return;
   }

@@ -38,7 +38,6 @@ bool votes_before_ready(const Observation& seen, const PodView& pod) {
   const auto is_ready = [](const auto& entry) { return entry.second.ready; };
   const int replicas = seen.stateful_set->replicas;
   const auto ready = std::ranges::count_if(seen.pods, is_ready);
-  constexpr std::chrono::minutes kTimeToBecomeReady{1};
   const bool starts_with_another =
       ready < replicas - 1 && seen.now - pod.created_at < kTimeToBecomeReady;
   return replicas > 2 && server != seen.servers.end() && server->second.answered &&

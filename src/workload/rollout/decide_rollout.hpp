@@ -17,6 +17,9 @@
 
 namespace baokeeper::workload {
 
+/// A pod that is not Ready after this time counts as down, not as starting.
+inline constexpr std::chrono::minutes kTimeToBecomeReady{1};
+
 struct RolloutDecision {
   enum class Kind {
     Settled,  // every pod has the StatefulSet's newest template, or there is nothing to do

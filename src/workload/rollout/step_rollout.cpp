@@ -1,10 +1,10 @@
 // Restarts servers for a changed template, one by one, never more than the quorum bears. Effects of
 // decide_rollout.hpp.
 #include "../objects/live_set.hpp"
-#include "../pass.hpp"
 #include "../raft/decide_shrink.hpp"
 #include "../raft/following.hpp"
 #include "../raft/step_down.hpp"
+#include "../steps.hpp"
 #include "decide_rollout.hpp"
 #include "restart_pod.hpp"
 #include "template_doubt.hpp"
@@ -36,13 +36,13 @@ constexpr const char* kShrinkFirst = "ShrinkFirst";
 /// A restart that stands still is told where every server is Ready, too: nothing else shows it.
 /// `why`: "" while it goes on.
 void note_waiting(Pass& pass, const std::string& why) {
-  pass.restart_waits = why;
-  pass.facts.restart_blocked = pass.lasts("RestartWaits", why, kTellPatience);
+  pass.rollout.restart_waits = why;
+  pass.facts.restart_blocked = pass.timed_out("RestartWaits", why, kTellPatience);
 }
 
 /// Whether the leader, which is to restart last, has led again each time after it handed over.
 bool leads_again(Pass& pass, const Observation& seen, int leader) {
-  HandOverMemory& before = pass.memory.restart_hand_over;
+  HandOverMemory& before = pass.memory.rollout.restart_hand_over;
   if (before.revision != seen.stateful_set->update_revision) {
     before = {seen.stateful_set->update_revision, {}, 0};
   }
@@ -72,7 +72,7 @@ bool waits_for_shrink(Pass& pass, const Observation& seen) {
   const auto leaving = std::ranges::count_if(
       seen.pods, [](const auto& entry) { return entry.second.labelled_leaving; });
   const std::string progress = shrinks ? fmt::format("{} {}", running, leaving) : "";
-  return !pass.lasts(kShrinkFirst, progress, kLongestStep) && shrinks;
+  return !pass.timed_out(kShrinkFirst, progress, kLongestStep) && shrinks;
 }
 
 /// Another key or seal takes several rounds of restarts, which would look like a loop otherwise.
@@ -101,22 +101,22 @@ std::string progress_of(const Pass& pass, const Observation& seen) {
 
 }  // namespace
 
-async::Task<void> step_rollout(Pass& pass) {
+async::Task<Next> step_rollout(Pass& pass) {
   // An operation restarts servers by its own rules, and never two of them at once.
   const bool occupied = (api::operation_lock(pass.cluster) || api::upgrade_status(pass.cluster) ||
                          is_frozen(pass.cluster)) &&
                         !waits_for_restarts(pass.cluster);
   if (occupied || !rollout_pending(pass.observe())) {
     note_waiting(pass, {});
-    pass.lasts(kShrinkFirst, {}, {});
-    co_return;
+    pass.memory.timers.reset(kShrinkFirst);
+    co_return Next::Continue;
   }
   if (pass.workload.initialized && !prerequisites_met(pass)) {
     note_waiting(pass, {});  // the step that reads those Secrets reports what is wrong
     pass.facts.restarting =
         progress_of(pass, pass.observe()) +
         " The next one waits until the Secrets that it starts with can be used.";
-    co_return;
+    co_return Next::Continue;
   }
   if (pass.workload.initialized) {
     pass.facts.restarting = progress_of(pass, pass.observe());
@@ -128,7 +128,7 @@ async::Task<void> step_rollout(Pass& pass) {
                                        decision.kind == RolloutDecisionKind::HandOver)) {
     note_waiting(pass, {});
     pass.facts.restarting += " The next one waits until the surplus servers have left.";
-    co_return;
+    co_return Next::Continue;
   }
   if (decision.kind == RolloutDecisionKind::HandOver &&
       leads_again(pass, seen, decision.partition)) {
@@ -140,17 +140,17 @@ async::Task<void> step_rollout(Pass& pass) {
         "it is taken back.";
   }
   const bool hands_over = decision.kind == RolloutDecisionKind::HandOver;
-  const bool leads_on = pass.lasts("HandOver", hands_over ? "asked" : "", kHandOverPatience);
+  const bool leads_on = pass.timed_out("HandOver", hands_over ? "asked" : "", kHandOverPatience);
   if (hands_over && !leads_on) {
     PodView leader = seen.pods.at(decision.partition);
     const HandOver outcome = co_await step_down(pass, std::move(leader), "Restart");
     if (outcome == HandOver::Asked) {
-      pass.memory.restart_hand_over.asked_at = pass.services.clock.wall_now();
+      pass.memory.rollout.restart_hand_over.asked_at = pass.services.clock.wall_now();
     }
     if (outcome != HandOver::Refused) {
       note_waiting(pass, {});
       pass.facts.restarting += " The leader is the last, and hands over to another server first.";
-      co_return;
+      co_return Next::Continue;
     }
   }
   if (hands_over) {
@@ -172,27 +172,28 @@ async::Task<void> step_rollout(Pass& pass) {
                              decision.partition));
     }
     // Rendering writes it, so that the StatefulSet has one writer.
-    pass.partition = decision.partition;
-    pass.again = true;
+    pass.rollout.partition = decision.partition;
+    co_return Next::Again;
   } else if (decision.kind == RolloutDecisionKind::Admit) {
-    pass.partition = seen.stateful_set->partition;
-    pass.on_delete = true;
-    pass.again = true;
+    pass.rollout.partition = seen.stateful_set->partition;
+    pass.rollout.on_delete = true;
+    co_return Next::Again;
   } else if (decision.kind == RolloutDecisionKind::Delete) {
     co_await restart_pod(pass, seen.pods.at(decision.ordinal), decision.message);
-    pass.wake_after(std::chrono::seconds{1});
+    pass.requeue_after(std::chrono::seconds{1});
   } else if (decision.kind == RolloutDecisionKind::Wait) {
     pass.facts.restarting = fmt::format("{} {}", progress_of(pass, seen), decision.message);
     pass.facts.settings_fail = decision.reason == kTemplateFails;
-    if (pass.memory.blind_restarts && decision.reason == "ServerNotBack") {
+    if (pass.memory.rollout.blind_restarts && decision.reason == "ServerNotBack") {
       pass.facts.restarting +=
           " The operator has no login to OpenBao that works, so it waits 30 s after each restart.";
     }
     const bool soon = decision.reason == "ServerNotBack" || decision.reason == "LeaderUnknown";
-    pass.look_after(pass.facts.restart_blocked && !pass.memory.blind_restarts ? kRarely
+    pass.poll_after(pass.facts.restart_blocked && !pass.memory.rollout.blind_restarts ? kRarely
                     : soon ? std::chrono::seconds{1}
                            : std::chrono::seconds{5});
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

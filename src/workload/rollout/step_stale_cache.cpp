@@ -3,8 +3,8 @@
 // pod that is not Ready; for the same reason they take no other server down meanwhile.
 #include "../health/active_server.hpp"
 #include "../objects/live_set.hpp"
-#include "../pass.hpp"
 #include "../raft/read_peers.hpp"
+#include "../steps.hpp"
 #include "decide_stale_cache.hpp"
 #include "restart_pod.hpp"
 
@@ -64,7 +64,7 @@ StaleCaches list_servers(const Pass& pass) {
 
 async::Task<void> learn_voters(Pass& pass, StaleCaches& seen) {
   co_await read_peers(pass);
-  const std::vector<servers::Peer> peers = std::exchange(pass.memory.peers, {});
+  const std::vector<servers::Peer> peers = std::exchange(pass.memory.raft.peers, {});
   if (peers.empty()) {
     co_return;
   }
@@ -103,12 +103,10 @@ async::Task<bool> ask_voters(Pass& pass, PodView leader, StaleCaches& seen) {
   co_return true;
 }
 
-std::string restart_key(const PodView& pod) { return std::string(kStaleCache) + " " + pod.name; }
-
 bool restarted_lately(const Pass& pass, const PodView& pod) {
-  const auto last = pass.memory.lasting.find(restart_key(pod));
-  return last != pass.memory.lasting.end() &&
-         pass.services.clock.now() - last->second.since < kBetweenCacheRestarts;
+  const auto last = pass.memory.rollout.cache_restarts.find(pod.name);
+  return last != pass.memory.rollout.cache_restarts.end() &&
+         pass.services.clock.now() - last->second < kBetweenCacheRestarts;
 }
 
 bool is_stale(const RaftServer& server) { return server.pod.stale_cache && !server.pod.deleting; }
@@ -141,23 +139,23 @@ async::Task<std::optional<PodView>> choose_stale_pod(Pass& pass, StaleCaches see
 
 }  // namespace
 
-async::Task<void> step_stale_cache(Pass& pass) {
+async::Task<Next> step_stale_cache(Pass& pass) {
   StaleCaches seen = list_servers(pass);
   const auto stale = std::ranges::find_if(seen.servers, is_stale);
   // A restore restarts servers by its own rules: some can only come back together.
   const auto lock = api::operation_lock(pass.cluster);
   const bool waits =
       stale != seen.servers.end() && !(lock && lock->operation == api::kRestoreOperation);
-  if (pass.lasts(kStaleCache, waits ? stale->pod.uid : "", kStaleCachePatience)) {
+  if (pass.debounce(kStaleCache, waits ? stale->pod.uid : "", kStaleCachePatience)) {
     pass.problem(kStaleCache, stale_cache_message(stale->pod));
   }
-  if (!pass.lasts("StaleCacheSeen", waits ? stale->pod.uid : "", kTimeToBeNoticed)) {
-    co_return;
+  if (!pass.timed_out("StaleCacheSeen", waits ? stale->pod.uid : "", kTimeToBeNoticed)) {
+    co_return Next::Continue;
   }
-  pass.look_after(std::chrono::seconds{2});
+  pass.poll_after(std::chrono::seconds{2});
   const auto pod = co_await choose_stale_pod(pass, std::move(seen));
   if (!pod || !prerequisites_met(pass)) {
-    co_return;
+    co_return Next::Continue;
   }
   co_await restart_pod(
       pass,
@@ -165,8 +163,9 @@ async::Task<void> step_stale_cache(Pass& pass) {
       fmt::format("{} restarts, because it caught up by a snapshot and has old data in its cache.",
                   pod->name));
   if (!pass.error) {
-    pass.memory.lasting[restart_key(*pod)] = {pod->uid, pass.services.clock.now()};
+    pass.memory.rollout.cache_restarts[pod->name] = pass.services.clock.now();
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

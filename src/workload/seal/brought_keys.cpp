@@ -44,7 +44,7 @@ void note_no_key(Pass& pass,
                   kSealKeyBytes,
                   kSealKeyBytes),
       true);
-  pass.look_after(kKeysPoll);
+  pass.poll_after(kKeysPoll);
 }
 
 /// What the Secret has under "key". Nothing: noted.
@@ -109,7 +109,7 @@ async::Task<std::optional<Sensitive<std::string>>> key_to_take(Pass& pass) {
 async::Task<bool> has_named_previous(Pass& pass) {
   const std::string name(
       text_at(pass.cluster.spec, schema::kSpec.unseal.static_.previousKeySecretRef.name));
-  if (name.empty() || (pass.memory.seen_previous == name && !pass.reads_secrets)) {
+  if (name.empty() || (pass.memory.seal.seen_previous == name && !pass.reads_secrets)) {
     co_return true;
   }
   const auto text = co_await read_key(pass, kPreviousKeyField, name);
@@ -120,7 +120,7 @@ async::Task<bool> has_named_previous(Pass& pass) {
                 name,
                 "what it has there is no such key, or ends with a line break");
   }
-  pass.memory.seen_previous = sound ? name : std::string();
+  pass.memory.seal.seen_previous = sound ? name : std::string();
   co_return sound;
 }
 

@@ -22,9 +22,9 @@ std::string text_in(const kube::Object& secret, std::string_view key) {
 
 /// Who owned it decides whether it goes with a cluster that never lived.
 resources::Desired made_for_its_owner(const Pass& pass, resources::Desired desired) {
-  if (!pass.memory.seal_key_owner.empty()) {
+  if (!pass.memory.seal.key_owner.empty()) {
     kube::make_at(desired.body, {"metadata", "annotations"})[api::kOwnerUidAnnotation] =
-        pass.memory.seal_key_owner;
+        pass.memory.seal.key_owner;
   }
   return desired;
 }
@@ -36,7 +36,7 @@ async::Task<SecretRead> create_copy(Pass& pass, MakeCopy* make, kube::Object bef
   const Memory& memory = pass.memory;
   const kube::Object& keys = kube::object_at(before, {"data"});
   resources::Desired copy =
-      made_for_its_owner(pass, make(pass.cluster, memory.seal_key, memory.seal_key_id, keys));
+      made_for_its_owner(pass, make(pass.cluster, memory.seal.key, memory.seal.key_id, keys));
   auto made = co_await create_secret(pass, std::move(copy));
   co_return made;
 }
@@ -65,7 +65,7 @@ async::Task<std::optional<kube::Object>> set_aside(Pass& pass, kube::Object copy
   }
   co_await drop_secret(pass,
                        std::move(left.object));  // older than the copy, which has all of its keys
-  pass.look_after(std::chrono::seconds{1});
+  pass.poll_after(std::chrono::seconds{1});
   co_return std::nullopt;
 }
 
@@ -82,20 +82,20 @@ async::Task<void> copy_seal_key(Pass& pass) {
   Memory& memory = pass.memory;
   const async::TimePoint now = pass.services.clock.now();
   std::optional<kube::Object> aside;
-  if (!std::exchange(memory.seal_key_is_new, false)) {
+  if (!std::exchange(memory.seal.key_is_new, false)) {
     std::string name = api::unseal_key_copy_name(pass.cluster);
     auto read = co_await read_secret(pass, std::move(name));
     if (read.state == SecretRead::State::Foreign) {
       note_foreign(pass, "Secret", api::unseal_key_copy_name(pass.cluster));
     }
     if (read.state == SecretRead::State::Ours) {
-      const bool same = text_in(read.object, "key") == memory.seal_key.reveal() &&
-                        text_in(read.object, "key-id") == memory.seal_key_id;
+      const bool same = text_in(read.object, "key") == memory.seal.key.reveal() &&
+                        text_in(read.object, "key-id") == memory.seal.key_id;
       // Before data is sealed with the first Secret's key, the other may be that of an earlier
       // cluster of this name.
       if (same || !pass.workload.initialized) {
-        memory.key_copied = same;
-        memory.next_copy_look = now + kCopyLook;
+        memory.seal.key_copied = same;
+        memory.seal.next_copy_look = now + kCopyLook;
         if (same && resources::has_earlier_keys(read.object)) {
           co_await clear_away(pass);
         }
@@ -122,10 +122,10 @@ async::Task<void> copy_seal_key(Pass& pass) {
   }
   const auto made =
       co_await create_copy(pass, resources::unseal_key_copy, aside.value_or(kube::Object{}));
-  memory.key_copied = made.state == SecretRead::State::Ours;
+  memory.seal.key_copied = made.state == SecretRead::State::Ours;
   // A leader that has just lost its lease may still create the third Secret after we delete it.
-  memory.next_copy_look = now + (aside ? kLateWrites : kCopyLook);
-  if (memory.key_copied && aside) {
+  memory.seal.next_copy_look = now + (aside ? kLateWrites : kCopyLook);
+  if (memory.seal.key_copied && aside) {
     co_await drop_secret(pass, std::move(*aside));
   }
 }
@@ -135,11 +135,11 @@ async::Task<void> copy_seal_key(Pass& pass) {
 resources::Desired known_seal_key(const Pass& pass) {
   return made_for_its_owner(
       pass,
-      resources::unseal_key_secret(pass.cluster, pass.memory.seal_key, pass.memory.seal_key_id));
+      resources::unseal_key_secret(pass.cluster, pass.memory.seal.key, pass.memory.seal.key_id));
 }
 
 async::Task<bool> recall_seal_key(Pass& pass) {
-  if (pass.memory.seal_key_known) {
+  if (pass.memory.seal.key_known) {
     co_return true;
   }
   std::string name = api::unseal_key_copy_name(pass.cluster);
@@ -159,11 +159,11 @@ async::Task<bool> recall_seal_key(Pass& pass) {
   const bool fits = opens && key && key->reveal().size() == kSealKeyBytes &&
                     (expected.empty() || fits_seal_key(pass.cluster, *key, expected));
   if (fits) {
-    pass.memory.seal_key = std::move(*key);
-    pass.memory.seal_key_id = text_in(read.object, "key-id");
-    pass.memory.seal_key_owner = owner;
-    pass.memory.key_of_another = !owner.empty() && !is_own;
-    pass.memory.seal_key_known = true;
+    pass.memory.seal.key = std::move(*key);
+    pass.memory.seal.key_id = text_in(read.object, "key-id");
+    pass.memory.seal.key_owner = owner;
+    pass.memory.seal.key_of_another = !owner.empty() && !is_own;
+    pass.memory.seal.key_known = true;
   }
   co_return true;
 }
@@ -184,23 +184,24 @@ async::Task<void> keep_seal_key_copy(Pass& pass) {
   if (!wants_seal_key_copy(pass)) {
     co_return;
   }
-  const bool due = pass.full && (pass.asked || pass.services.clock.now() >= memory.next_copy_look);
-  if (memory.key_copied && !due) {
+  const bool due =
+      pass.full && (pass.asked || pass.services.clock.now() >= memory.seal.next_copy_look);
+  if (memory.seal.key_copied && !due) {
     co_return;
   }
-  memory.key_copied = false;
+  memory.seal.key_copied = false;
   const bool was_well = !pass.error;
   co_await copy_seal_key(pass);
   if (was_well && pass.error && is_transient(pass.error->kind)) {
     pass.error.reset();  // the cluster does not wait for its copy
-    pass.look_after(kNextTry);
+    pass.poll_after(kNextTry);
   }
 }
 
 async::Task<bool> add_to_copy(Pass& pass, Sensitive<std::string> key) {
   auto copy = co_await read_secret(pass, api::unseal_key_copy_name(pass.cluster));
   if (copy.state != SecretRead::State::Ours) {
-    pass.memory.key_copied = false;  // made anew by its own step
+    pass.memory.seal.key_copied = false;  // made anew by its own step
     co_return false;
   }
   const kube::Object added{{"data", {{"key", base64_encode(key.reveal())}}}};

@@ -36,7 +36,7 @@ void tell(Pass& pass) {
                            secret.empty() ? "" : fmt::format(" or Secret {}", secret),
                            api::pod_name(pass.cluster, 0)),
                true);
-  pass.look_after(std::chrono::seconds{10});
+  pass.poll_after(std::chrono::seconds{10});
 }
 
 }  // namespace

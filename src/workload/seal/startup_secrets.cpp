@@ -3,6 +3,7 @@
 #include "../health/decide_trouble.hpp"
 #include "../read_replicas/read_replica_facts.hpp"
 #include "../rollout/decide_rollout.hpp"
+#include "../steps.hpp"
 
 #include "baokeeper/api/acme.hpp"
 #include "baokeeper/api/seal.hpp"
@@ -93,10 +94,10 @@ void note_startup_secret(Pass& pass, status::StartupSecret found) {
   }
 }
 
-void step_startup_secrets(Pass& pass) {
+async::Task<Next> step_startup_secrets(Pass& pass) {
   auto& known = pass.workload.startup_secrets;
   if (known.empty()) {
-    return;
+    co_return Next::Continue;
   }
   const auto secrets = startup_secrets_of(pass.cluster);
   std::erase_if(known, [&secrets](const auto& secret) { return !secrets.contains(secret.name); });
@@ -104,7 +105,7 @@ void step_startup_secrets(Pass& pass) {
   const bool restarting = rollout_pending(seen) || !pass.facts.read_replicas.work.empty() ||
                           (seen.stateful_set && !seen.stateful_set->status_is_current);
   if (!pass.workload.initialized || restarting) {
-    return;
+    co_return Next::Continue;
   }
   for (const status::StartupSecret& secret : known) {
     const auto change = parse_rfc3339(secret.changed_at);
@@ -129,6 +130,7 @@ void step_startup_secrets(Pass& pass) {
                       secrets.at(secret.name)));
     }
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

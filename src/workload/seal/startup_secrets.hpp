@@ -16,7 +16,4 @@ status::StartupSecret describe_startup_secret(const kube::Object& secret);
 /// Records a Secret that was just read and that servers could start with.
 void note_startup_secret(Pass& pass, status::StartupSecret found);
 
-/// Reports the servers that started before such a Secret changed. Sends no request.
-void step_startup_secrets(Pass& pass);
-
 }  // namespace baokeeper::workload

@@ -4,8 +4,8 @@
 // servers mount, and the copy of the old one. The old key stays in that copy for ever, and in
 // <c>-unseal-key-previous until the next rotation, because earlier snapshots need it.
 #include "../health/decide_trouble.hpp"
-#include "../pass.hpp"
 #include "../secrets.hpp"
+#include "../steps.hpp"
 #include "brought_keys.hpp"
 #include "decide_seal_change.hpp"
 #include "seal_credentials.hpp"
@@ -73,7 +73,7 @@ async::Task<void> begin_rotation(Pass& pass, std::string key_id) {
   }
   const bool copied = co_await add_to_copy(pass, *key);
   if (!copied) {
-    pass.look_after(std::chrono::seconds{1});
+    pass.poll_after(std::chrono::seconds{1});
     co_return;
   }
   pass.workload.key_rotation =
@@ -113,7 +113,7 @@ async::Task<void> keep_previous(Pass& pass) {
     kept = co_await create_secret(
         pass, resources::unseal_key_previous_secret(pass.cluster, *key, pass.workload.seal_key_id));
   }
-  pass.memory.previous_kept = kept.state == SecretRead::State::Ours;
+  pass.memory.seal.previous_kept = kept.state == SecretRead::State::Ours;
 }
 
 /// Whoever deletes the Secret with the earlier key wants the servers to forget it. They would wait
@@ -140,11 +140,11 @@ async::Task<void> replace_secret(Pass& pass) {
   if (pass.error || !key) {
     co_return;
   }
-  pass.memory.seal_key = *key;
-  pass.memory.seal_key_id = pass.workload.key_rotation->key_id;
-  pass.memory.seal_key_owner = pass.cluster.uid;
-  pass.memory.seal_key_known = true;
-  pass.memory.seal_key_changed = false;
+  pass.memory.seal.key = *key;
+  pass.memory.seal.key_id = pass.workload.key_rotation->key_id;
+  pass.memory.seal.key_owner = pass.cluster.uid;
+  pass.memory.seal.key_known = true;
+  pass.memory.seal.key_changed = false;
   const auto there = secret_value(read.object, "key");
   if (read.state == SecretRead::State::Ours && there && there->reveal() != key->reveal()) {
     const bool gone = co_await drop_secret(pass, read.object);
@@ -157,9 +157,9 @@ async::Task<void> replace_secret(Pass& pass) {
     if (made.state != SecretRead::State::Ours) {
       co_return;
     }
-    pass.memory.key_copied = false;
+    pass.memory.seal.key_copied = false;
   }
-  pass.memory.key_replaced = true;
+  pass.memory.seal.key_replaced = true;
 }
 
 async::Task<void> end_rotation(Pass& pass) {
@@ -172,7 +172,7 @@ async::Task<void> end_rotation(Pass& pass) {
   }
   const std::string key_id = pass.workload.key_rotation->key_id;
   pass.workload.key_rotation.reset();
-  pass.memory.key_replaced = pass.memory.previous_kept = false;
+  pass.memory.seal.key_replaced = pass.memory.seal.previous_kept = false;
   audit_rotation(pass, "UnsealKeyRotationCompleted", key_id);
   pass.event(false,
              "UnsealKeyRotationCompleted",
@@ -182,18 +182,17 @@ async::Task<void> end_rotation(Pass& pass) {
                          key_id));
 }
 
-}  // namespace
-
-async::Task<bool> step_key_rotation(Pass& pass) {
+/// False: a Secret that the servers need for the rotation is not in place yet.
+async::Task<bool> advance_rotation(Pass& pass) {
   const auto& rotation = pass.workload.key_rotation;
-  if (rotation && rotation->stage == Stage::Alone && !pass.memory.key_replaced) {
+  if (rotation && rotation->stage == Stage::Alone && !pass.memory.seal.key_replaced) {
     co_await replace_secret(pass);
-    co_return pass.memory.key_replaced;
+    co_return pass.memory.seal.key_replaced;
   }
   if (rotation && rotation->stage == Stage::Used &&
-      (!pass.memory.previous_kept || pass.reads_secrets)) {
+      (!pass.memory.seal.previous_kept || pass.reads_secrets)) {
     co_await keep_previous(pass);
-    co_return pass.memory.previous_kept;
+    co_return pass.memory.seal.previous_kept;
   }
   if (rotation && rotation->stage == Stage::Over) {
     co_await end_rotation(pass);
@@ -207,7 +206,7 @@ async::Task<bool> step_key_rotation(Pass& pass) {
                      !wanted.empty() && wanted != pass.workload.seal_key_id &&
                      !pass.workload.seal_key.empty();
   const std::string why = asked ? why_no_restarts(pass.observe()) : std::string();
-  if (pass.lasts_as(kRotationWaits, "SealChanged", why, kTroublePatience)) {
+  if (pass.debounce("SealChanged", why, kTroublePatience, kRotationWaits)) {
     pass.problem("SealChanged",
                  fmt::format("spec.unseal.static.currentKeyID asks for the new unseal key {}. The "
                              "rotation waits: {}.",
@@ -217,7 +216,7 @@ async::Task<bool> step_key_rotation(Pass& pass) {
   if (!asked) {
     co_return true;
   }
-  pass.look_after(std::chrono::seconds{1});
+  pass.poll_after(std::chrono::seconds{1});
   const auto can_seal = why.empty() ? co_await has_recovery_key(pass) : std::nullopt;
   if (can_seal == false) {
     pass.problem("SealChanged", kNeedsRecoveryKey);
@@ -227,11 +226,26 @@ async::Task<bool> step_key_rotation(Pass& pass) {
   co_return true;
 }
 
+}  // namespace
+
+async::Task<Next> step_key_rotation(Pass& pass) {
+  const bool was_rotating = pass.workload.key_rotation.has_value();
+  const bool keys_in_place = co_await advance_rotation(pass);
+  if (!was_rotating && pass.workload.key_rotation) {
+    co_await step_data_records(pass);
+  }
+  if (!keys_in_place) {
+    pass.poll_after(std::chrono::seconds{1});
+  }
+  co_return continue_if(keys_in_place);
+}
+
 void note_key_rotation(Pass& pass) {
   auto& rotation = pass.workload.key_rotation;
-  const bool rolled = rotation && pass.settings_in_place && all_serve_with_newest(pass.observe());
+  const bool rolled =
+      rotation && pass.objects.settings_in_place && all_serve_with_newest(pass.observe());
   if (!rolled || rotation->stage == Stage::Over ||
-      (rotation->stage == Stage::Alone && !pass.memory.key_replaced)) {
+      (rotation->stage == Stage::Alone && !pass.memory.seal.key_replaced)) {
     return;
   }
   if (rotation->stage == Stage::Used) {
@@ -242,7 +256,7 @@ void note_key_rotation(Pass& pass) {
     pass.workload.seal_key_id = rotation->key_id;
   }
   rotation->stage = static_cast<Stage>(static_cast<int>(rotation->stage) + 1);
-  pass.wake_after(std::chrono::milliseconds{100});
+  pass.requeue_after(std::chrono::milliseconds{100});
 }
 
 }  // namespace baokeeper::workload

@@ -5,11 +5,11 @@
 // operator keeps, or by people who have one.
 #include "../health/active_server.hpp"
 #include "../health/decide_trouble.hpp"
-#include "../pass.hpp"
 #include "../raft/read_peers.hpp"
 #include "../raft/replace_volume.hpp"
 #include "../return/decide_return.hpp"
 #include "../secrets.hpp"
+#include "../steps.hpp"
 #include "decide_seal_change.hpp"
 #include "seal_credentials.hpp"
 
@@ -34,7 +34,7 @@ constexpr Reason kSealChanged = "SealChanged";
 
 /// spec.unseal as it was when the servers' configuration was made last.
 async::Task<bool> read_unseal_before(Pass& pass) {
-  if (pass.memory.unseal_before) {
+  if (pass.memory.seal.unseal_before) {
     co_return true;
   }
   const auto map = co_await pass.services.api.get(
@@ -44,26 +44,26 @@ async::Task<bool> read_unseal_before(Pass& pass) {
     pass.failed(map.error(), "The seal that the servers have could not be read");
     co_return false;
   }
-  pass.memory.unseal_before = object_at(resources::accepted_spec(*map), schema::kSpec.unseal);
+  pass.memory.seal.unseal_before = object_at(resources::accepted_spec(*map), schema::kSpec.unseal);
   co_return true;
 }
 
 /// The pass goes on with the seal that the servers have; what waits is told when it lasts.
 void go_on_with(Pass& pass, const kube::Object& unseal, const std::string& message) {
   pass.cluster = api::with_seal(pass.cluster, unseal);
-  if (pass.lasts(kSealChanged, message, kTroublePatience)) {
+  if (pass.debounce(kSealChanged, message, kTroublePatience)) {
     pass.problem(kSealChanged, message);
   }
-  pass.look_after(kLookAgain);
+  pass.poll_after(kLookAgain);
 }
 
 async::Task<void> begin_change(Pass& pass) {
-  const kube::Object before = *pass.memory.unseal_before;
+  const kube::Object before = *pass.memory.seal.unseal_before;
   const api::Cluster wanted = pass.cluster;
   const api::Cluster former = api::with_seal(pass.cluster, before);
   // Until status has both seals, the servers keep the one that they have.
   pass.cluster = former;
-  pass.look_after(kLookAgain);
+  pass.poll_after(kLookAgain);
   const auto overwrites = co_await overwrites_credentials(pass, former, wanted);
   if (overwrites == true) {
     go_on_with(pass, before, kNeedsOwnSecret);
@@ -97,7 +97,7 @@ async::Task<void> begin_change(Pass& pass) {
     co_return;
   }
   pass.cluster = api::with_seal(pass.cluster, after);
-  pass.memory.unseal_before.reset();
+  pass.memory.seal.unseal_before.reset();
   std::string from = api::seal_name(former);
   std::string to = api::seal_name(pass.cluster);
   if (from == to) {
@@ -282,21 +282,21 @@ void ask_people(Pass& pass, const PodView& pod, const bao::SealStatus& seal) {
 /// Whether this start of the server has refused the key for long enough. Any other answer in
 /// between starts the wait again.
 bool keeps_refusing(Pass& pass, const PodView& pod, bool refuses) {
-  return pass.lasts("SealHalfMoved " + pod.name, refuses ? pod.start() : "", kOldSealPatience);
+  return pass.timed_out("SealHalfMoved " + pod.name, refuses ? pod.start() : "", kOldSealPatience);
 }
 
 async::Task<void> help_half_moved(Pass& pass, PodView pod) {
   using Kind = MembershipDecision::Kind;
   const std::string unknown = co_await read_peers(pass);
   MembershipDecision decision = decide_half_moved(pass.observe(), pod);
-  pass.memory.peers.clear();
+  pass.memory.raft.peers.clear();
   if (decision.kind == Kind::ReplaceVolume) {
     co_await replace_volume(pass, std::move(decision));
     co_return;
   }
   const std::string why = unknown.empty() ? "" : " The operator cannot see them: " + unknown + ".";
   pass.problem(decision.reason, decision.message + why);
-  pass.look_after(decision.again);
+  pass.poll_after(decision.again);
 }
 
 async::Task<void> open_server(Pass& pass, PodView pod) {
@@ -321,9 +321,9 @@ async::Task<void> open_server(Pass& pass, PodView pod) {
     const bool unclear =
         !opened && (!opened.is(ErrorKind::Invalid) || seal_cannot_decrypt(opened.error().message));
     const bool stays_unclear =
-        pass.lasts("SealKeysAwaited " + pod.name, unclear ? pod.start() : "", kOldSealPatience);
+        pass.timed_out("SealKeysAwaited " + pod.name, unclear ? pod.start() : "", kOldSealPatience);
     if (opened && !opened->sealed) {
-      pass.wake_after(std::chrono::milliseconds{200});
+      pass.requeue_after(std::chrono::milliseconds{200});
       co_return;
     }
     if (for_long && !pod.deleting) {
@@ -331,17 +331,17 @@ async::Task<void> open_server(Pass& pass, PodView pod) {
       co_return;
     }
     if (refuses) {
-      pass.look_after(std::chrono::seconds{5});
+      pass.poll_after(std::chrono::seconds{5});
       co_return;
     }
     if (unclear && !stays_unclear) {
-      pass.look_after(kLookAgain);
+      pass.poll_after(kLookAgain);
       co_return;
     }
   }
   // A server that is joining does not know of any recovery key yet.
   if (seal->threshold == 0) {
-    pass.look_after(kLookAgain);
+    pass.poll_after(kLookAgain);
     co_return;
   }
   ask_people(pass, pod, *seal);
@@ -358,73 +358,77 @@ async::Task<std::optional<bool>> has_recovery_key(Pass& pass) {
   co_return seal ? std::optional(seal->threshold > 0) : std::nullopt;
 }
 
-async::Task<bool> step_seal_change(Pass& pass) {
+async::Task<Next> step_seal_change(Pass& pass) {
   using Kind = SealDecision::Kind;
   const bool learned = co_await learn_key_location(pass);
   if (!learned) {
-    co_return false;
+    co_return Next::Stop;
   }
   const auto endangers = co_await endangers_old_credentials(pass);
   if (!endangers) {
-    co_return false;
+    co_return Next::Stop;
   }
   if (*endangers) {
     go_on_with(pass, pass.workload.seal_change->after, kCredentialsWait);
-    co_return true;
+    co_return Next::Continue;
   }
   const SealDecision decision = decide_seal_change(pass.observe(), pass.workload);
   if (decision.kind == Kind::Keep) {
     if (const auto unseal = unseal_of_return(pass.cluster, pass.workload)) {
       pass.cluster = api::with_seal(pass.cluster, *unseal);
     }
-    pass.lasts(kSealChanged, {}, {});
-    pass.memory.unseal_before.reset();
+    pass.memory.timers.reset(kSealChanged);
+    pass.memory.seal.unseal_before.reset();
     report_failing_address(pass);
     report_dropped_seal(pass);
-    co_return true;
+    co_return Next::Continue;
   }
   if (decision.kind == Kind::TakeBack || decision.kind == Kind::Resume) {
-    co_return co_await reverse_change(pass, decision.kind == Kind::Resume);
+    const bool stored = co_await reverse_change(pass, decision.kind == Kind::Resume);
+    co_return continue_if(stored);
   }
   if (decision.kind == Kind::Correct) {
-    co_return co_await correct_change(pass);
+    const bool stored = co_await correct_change(pass);
+    co_return continue_if(stored);
   }
   if (decision.kind == Kind::SameKey) {
-    co_return co_await drop_change(pass);
+    const bool stored = co_await drop_change(pass);
+    co_return continue_if(stored);
   }
   const auto& change = pass.workload.seal_change;
   if (change &&
       api::seal_name(api::with_seal(pass.cluster, change->after)) != api::seal_name(pass.cluster)) {
     go_on_with(pass, change->after, decision.message);
-    co_return true;
+    co_return Next::Continue;
   }
   const bool known = co_await read_unseal_before(pass);
   if (!known) {
-    co_return false;
+    co_return Next::Stop;
   }
   // The servers have been given this seal already: as a new address of the same key, or by an
   // earlier release, which did not note in status what was corrected during a move.
-  if (is_same_seal(api::with_seal(pass.cluster, *pass.memory.unseal_before), pass.cluster)) {
-    pass.memory.unseal_before.reset();
+  if (is_same_seal(api::with_seal(pass.cluster, *pass.memory.seal.unseal_before), pass.cluster)) {
+    pass.memory.seal.unseal_before.reset();
     if (change) {
-      co_return co_await correct_change(pass);
+      const bool stored = co_await correct_change(pass);
+      co_return continue_if(stored);
     }
-    co_return true;
+    co_return Next::Continue;
   }
   if (decision.kind == Kind::Begin) {
     co_await begin_change(pass);
   } else if (change) {
-    pass.memory.unseal_before.reset();  // the move changes it
+    pass.memory.seal.unseal_before.reset();  // the move changes it
     go_on_with(pass, change->after, decision.message);
   } else {
-    go_on_with(pass, *pass.memory.unseal_before, decision.message);
+    go_on_with(pass, *pass.memory.seal.unseal_before, decision.message);
   }
-  co_return true;
+  co_return Next::Continue;
 }
 
-async::Task<void> step_unseal(Pass& pass) {
+async::Task<Next> step_unseal(Pass& pass) {
   if (!pass.workload.seal_change || !pass.workload.seal_change->both) {
-    co_return;
+    co_return Next::Continue;
   }
   const Observation seen = pass.observe();
   for (const auto& [ordinal, server] : seen.servers) {
@@ -433,11 +437,12 @@ async::Task<void> step_unseal(Pass& pass) {
       co_await open_server(pass, pod->second);
     }
   }
+  co_return Next::Continue;
 }
 
 void note_seal_of_data(Pass& pass) {
   const auto& change = pass.workload.seal_change;
-  if (!change || !pass.settings_in_place) {
+  if (!change || !pass.objects.settings_in_place) {
     return;
   }
   const Observation seen = pass.observe();
@@ -447,15 +452,15 @@ void note_seal_of_data(Pass& pass) {
     const bool is_static = name == "static";
     pass.workload.seal = is_static ? std::string() : name;
     pass.workload.seal_key_location = api::seal_key_location(next);
-    if (is_static && pass.memory.seal_key_known) {
-      pass.workload.seal_key = seal_key_fingerprint(pass.cluster, pass.memory.seal_key);
+    if (is_static && pass.memory.seal.key_known) {
+      pass.workload.seal_key = seal_key_fingerprint(pass.cluster, pass.memory.seal.key);
     }
   }
 }
 
 void note_seal_change(Pass& pass) {
   auto& change = pass.workload.seal_change;
-  if (!pass.settings_in_place) {
+  if (!pass.objects.settings_in_place) {
     return;
   }
   if (!change) {
@@ -470,7 +475,7 @@ void note_seal_change(Pass& pass) {
   }
   if (change->both) {
     change->both = false;
-    pass.wake_after(std::chrono::milliseconds{100});
+    pass.requeue_after(std::chrono::milliseconds{100});
     return;
   }
   change.reset();

@@ -4,6 +4,7 @@
 // Values are judged and forgotten; memory keeps the names of the keys, which the configuration
 // depends on.
 #include "../secrets.hpp"
+#include "../steps.hpp"
 #include "seal_credentials.hpp"
 #include "startup_secrets.hpp"
 
@@ -75,7 +76,7 @@ async::Task<bool> keep_written_credentials(Pass& pass, api::Cluster cluster) {
     hash = fnv1a(value.reveal(), fnv1a(key, hash));
     whole = whole && value.reveal() != api::kMovedToSecret;
   }
-  if (!whole || pass.memory.written_credentials == hash) {
+  if (!whole || pass.memory.seal.written_credentials == hash) {
     co_return true;
   }
   resources::Desired secret = resources::seal_credentials_secret(cluster, written);
@@ -94,7 +95,7 @@ async::Task<bool> keep_written_credentials(Pass& pass, api::Cluster cluster) {
     pass.failed(kept.error(), "The seal's credentials could not be kept in a Secret");
     co_return false;
   }
-  pass.memory.written_credentials = hash;
+  pass.memory.seal.written_credentials = hash;
   co_return true;
 }
 
@@ -154,7 +155,7 @@ async::Task<CredentialsLook> look_at_credentials(Pass& pass, api::Cluster cluste
   co_return look;
 }
 
-async::Task<void> step_seal_credentials(Pass& pass) {
+async::Task<void> check_seal_credentials(Pass& pass) {
   const std::string name = api::seal_secret_name(pass.cluster);
   Memory& memory = pass.memory;
   const auto& returning = pass.workload.returning;
@@ -163,9 +164,9 @@ async::Task<void> step_seal_credentials(Pass& pass) {
   }
   // An edit may restart servers, and those start with the Secret as it is now.
   const bool edited = memory.seen_generation != pass.cluster.generation;
-  const bool known = memory.seal_credentials && memory.seal_credentials->secret == name && !edited;
+  const bool known = memory.seal.credentials && memory.seal.credentials->secret == name && !edited;
   if (known && (name.empty() || !pass.reads_secrets)) {
-    pass.seal_ready = true;
+    pass.seal.ready = true;
     co_return;
   }
   CredentialsLook look = co_await look_at_credentials(pass, pass.cluster);
@@ -173,16 +174,16 @@ async::Task<void> step_seal_credentials(Pass& pass) {
     co_return;
   }
   if (!look.trouble.empty()) {
-    memory.seal_credentials.reset();
+    memory.seal.credentials.reset();
     pass.problem("SealCredentialsInvalid", look.trouble, true);
-    pass.look_after(kCredentialsPoll);
+    pass.poll_after(kCredentialsPoll);
     co_return;
   }
   if (!name.empty()) {
     note_startup_secret(pass, std::move(look.found));
   }
-  memory.seal_credentials = SealCredentials{name, std::move(look.keys)};
-  pass.seal_ready = true;
+  memory.seal.credentials = SealCredentials{name, std::move(look.keys)};
+  pass.seal.ready = true;
 }
 
 }  // namespace baokeeper::workload

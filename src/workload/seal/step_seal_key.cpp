@@ -7,8 +7,8 @@
 // Where it holds another key than the one that the data is sealed with, the StatefulSet is not
 // written, because a server that restarted would stay sealed. The right key is known from memory,
 // and after a restart of the operator by its fingerprint in status.
-#include "../pass.hpp"
 #include "../secrets.hpp"
+#include "../steps.hpp"
 #include "brought_keys.hpp"
 #include "seal_key_copy.hpp"
 
@@ -85,12 +85,12 @@ void note_missing(Pass& pass, const std::string& name) {
 
 void note_invalid(Pass& pass, const std::string& name) {
   // A key that is known is not lost for it: the Secret comes back when it is deleted.
-  pass.memory.seal_key_changed = pass.memory.seal_key_known;
+  pass.memory.seal.key_changed = pass.memory.seal.key_known;
   pass.problem("UnsealKeyInvalid",
                fmt::format("Secret {0} has no key \"key\" of {1} bytes; put the right one back{2}.",
                            name,
                            kSealKeyBytes,
-                           pass.memory.seal_key_known
+                           pass.memory.seal.key_known
                                ? ", or delete the Secret: the operator still knows the key"
                                : ""),
                true);
@@ -99,7 +99,7 @@ void note_invalid(Pass& pass, const std::string& name) {
 /// Secrets with a key of ours are immutable, so somebody deleted it and made another.
 void note_changed(Pass& pass, const std::string& name, const std::string& fingerprint) {
   const std::string way_back =
-      pass.memory.seal_key_known
+      pass.memory.seal.key_known
           ? fmt::format(
                 "The operator still has the key of before: delete the Secret (kubectl -n {} delete "
                 "secret {}), and it comes back with that key.",
@@ -125,7 +125,7 @@ void note_changed(Pass& pass, const std::string& name, const std::string& finger
                   api::kSealKeyAcceptedAnnotation,
                   fingerprint),
       true);
-  pass.look_after(std::chrono::seconds{30});
+  pass.poll_after(std::chrono::seconds{30});
 }
 
 /// The key in the Secret is the one that was there before, as far as memory or status know.
@@ -135,7 +135,7 @@ bool is_known_key(Pass& pass, const Sensitive<std::string>& key, const std::stri
     return true;
   }
   const bool as_in_memory =
-      !pass.memory.seal_key_known || key.reveal() == pass.memory.seal_key.reveal();
+      !pass.memory.seal.key_known || key.reveal() == pass.memory.seal.key.reveal();
   const bool as_in_status =
       pass.workload.seal_key.empty() || fits_seal_key(pass.cluster, key, pass.workload.seal_key);
   return as_in_memory && as_in_status;
@@ -156,7 +156,7 @@ std::string id_of_first_key(const Pass& pass, const Sensitive<std::string>& key)
 }
 
 void use_key_id(Pass& pass, std::string id) {
-  pass.workload.seal_key_id = pass.memory.seal_key_id = std::move(id);
+  pass.workload.seal_key_id = pass.memory.seal.key_id = std::move(id);
 }
 
 /// What the servers call the key in the Secret. One that a person put there may lack the name; one
@@ -175,7 +175,7 @@ std::string id_of(const Pass& pass, const kube::Object& secret) {
 /// A key that was made for this very cluster, which has sealed nothing with it yet: a person may
 /// still put another one in its place, as that of an earlier cluster's volumes.
 bool is_unused(const Pass& pass) {
-  return pass.cluster.has_uid(pass.memory.seal_key_owner) && pass.workload.seal_key.empty() &&
+  return pass.cluster.has_uid(pass.memory.seal.key_owner) && pass.workload.seal_key.empty() &&
          !pass.workload.initialized && !pass.cluster.self_init() && !seals_moved_data(pass);
 }
 
@@ -183,8 +183,8 @@ bool is_unused(const Pass& pass) {
 /// only in memory, which a restart loses. `news`: it was not so a moment ago.
 async::Task<void> keep_right_key(Pass& pass, bool news) {
   co_await recall_seal_key(pass);
-  if (pass.memory.seal_key_known) {
-    pass.memory.key_copied = pass.memory.key_copied && !news;
+  if (pass.memory.seal.key_known) {
+    pass.memory.seal.key_copied = pass.memory.seal.key_copied && !news;
     co_await keep_seal_key_copy(pass);
   }
 }
@@ -194,14 +194,14 @@ async::Task<void> make_secrets(Pass& pass) {
   const auto made = co_await create_secret(pass, known_seal_key(pass));
   if (made.state == SecretRead::State::Ours) {
     saw_secrets(pass);
-    pass.memory.seal_key_known = true;
-    pass.seal_ready = true;
-    pass.memory.key_copied = false;
+    pass.memory.seal.key_known = true;
+    pass.seal.ready = true;
+    pass.memory.seal.key_copied = false;
     co_await keep_seal_key_copy(pass);
   } else if (made.state == SecretRead::State::Missing) {
-    pass.again = pass.first_life;  // the name is taken: the next round reads it
+    pass.outdated = pass.first_life;  // the name is taken: the next round reads it
     pass.first_life = false;
-    pass.look_after(std::chrono::seconds{1});
+    pass.poll_after(std::chrono::seconds{1});
   }
 }
 
@@ -210,15 +210,15 @@ async::Task<void> make_new_key(Pass& pass) {
   if (!key) {
     co_return;
   }
-  pass.memory.seal_key = std::move(*key);
-  pass.memory.seal_key_owner = pass.cluster.uid;
-  use_key_id(pass, id_of_first_key(pass, pass.memory.seal_key));
-  pass.memory.seal_key_is_new = true;
+  pass.memory.seal.key = std::move(*key);
+  pass.memory.seal.key_owner = pass.cluster.uid;
+  use_key_id(pass, id_of_first_key(pass, pass.memory.seal.key));
+  pass.memory.seal.key_is_new = true;
   co_await make_secrets(pass);
-  if (!pass.seal_ready) {  // a key that is nowhere
-    pass.memory.seal_key = {};
-    pass.memory.seal_key_owner.clear();
-    pass.memory.seal_key_is_new = false;
+  if (!pass.seal.ready) {  // a key that is nowhere
+    pass.memory.seal.key = {};
+    pass.memory.seal.key_owner.clear();
+    pass.memory.seal.key_is_new = false;
     use_key_id(pass, {});
   }
 }
@@ -251,11 +251,11 @@ namespace {
 async::Task<void> keep_static_key(Pass& pass) {
   const std::string name = api::unseal_key_name(pass.cluster);
   const Memory& memory = pass.memory;
-  const bool settled = memory.seal_key_known && !memory.seal_key_changed &&
-                       (memory.key_copied || !wants_seal_key_copy(pass));
+  const bool settled = memory.seal.key_known && !memory.seal.key_changed &&
+                       (memory.seal.key_copied || !wants_seal_key_copy(pass));
   if (settled && !pass.reads_secrets) {
-    pass.seal_ready = true;
-    use_key_id(pass, pass.memory.seal_key_id);
+    pass.seal.ready = true;
+    use_key_id(pass, pass.memory.seal.key_id);
     co_return;
   }
   const bool begins = pass.first_life;
@@ -272,7 +272,7 @@ async::Task<void> keep_static_key(Pass& pass) {
   const Observation seen = pass.observe();
   const bool may_have_data = (pass.cluster.initialized() || !seen.claims.empty()) &&
                              pass.workload.seal.empty();  // else another seal has it
-  const bool news = !std::exchange(pass.memory.seal_key_changed, false);
+  const bool news = !std::exchange(pass.memory.seal.key_changed, false);
   if (read.state == SecretRead::State::Ours) {
     auto key = secret_value(read.object, "key");
     if (!key || key->reveal().size() != kSealKeyBytes) {
@@ -284,7 +284,7 @@ async::Task<void> keep_static_key(Pass& pass) {
     if (may_have_data && !is_unused(pass) && !is_known_key(pass, *key, fingerprint)) {
       // Not ready: a server that restarted now would stay sealed.
       co_await keep_right_key(pass, news);
-      pass.memory.seal_key_changed = true;
+      pass.memory.seal.key_changed = true;
       note_changed(pass, name, fingerprint);
       co_return;
     }
@@ -292,14 +292,14 @@ async::Task<void> keep_static_key(Pass& pass) {
       pass.workload.seal_key = fingerprint;
     }
     const std::string owner(kube::annotation_of(read.object, api::kOwnerUidAnnotation));
-    pass.memory.seal_key_owner = owner;
-    pass.memory.key_of_another =
+    pass.memory.seal.key_owner = owner;
+    pass.memory.seal.key_of_another =
         !owner.empty() && !pass.cluster.has_uid(owner);  // a person marks none
     use_key_id(pass, id_of(pass, read.object));
-    pass.memory.seal_key = std::move(*key);
-    pass.memory.seal_key_known = true;
+    pass.memory.seal.key = std::move(*key);
+    pass.memory.seal.key_known = true;
     const bool released = co_await keep_secret(pass, read.object);
-    pass.seal_ready = released;
+    pass.seal.ready = released;
     co_await keep_seal_key_copy(pass);
     co_return;
   }
@@ -310,10 +310,10 @@ async::Task<void> keep_static_key(Pass& pass) {
   if (!recalled) {
     co_return;
   }
-  if (pass.memory.seal_key_known) {
-    use_key_id(pass, pass.memory.seal_key_id);
+  if (pass.memory.seal.key_known) {
+    use_key_id(pass, pass.memory.seal.key_id);
     co_await make_secrets(pass);
-    if (pass.seal_ready) {
+    if (pass.seal.ready) {
       telemetry::audit("UnsealKeyRestored", pass.cluster.key.namespace_, pass.cluster.key.name);
       pass.event(true,
                  "UnsealKeyRestored",
@@ -329,22 +329,23 @@ async::Task<void> keep_static_key(Pass& pass) {
 
 }  // namespace
 
-async::Task<void> step_seal_key(Pass& pass) {
+async::Task<Next> step_seal_key(Pass& pass) {
   if (!api::may_have_servers(pass.cluster)) {
-    co_return;  // which seal the old servers have is looked at first
+    co_return Next::Continue;  // which seal the old servers have is looked at first
   }
   const bool has_key = api::has_static_seal(pass.cluster);
   const auto former = api::with_former_seal(pass.cluster);
   if (has_key || (former && api::has_static_seal(*former))) {
     co_await keep_static_key(pass);
     const bool has_previous = co_await has_named_previous(pass);
-    pass.seal_ready = pass.seal_ready && has_previous;
-    if (has_key || !pass.seal_ready) {
-      co_return;
+    pass.seal.ready = pass.seal.ready && has_previous;
+    if (has_key || !pass.seal.ready) {
+      co_return Next::Continue;
     }
   }
-  pass.seal_ready = false;
-  co_await step_seal_credentials(pass);
+  pass.seal.ready = false;
+  co_await check_seal_credentials(pass);
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

@@ -3,8 +3,8 @@
 // label by which Argo CD finds what belongs to an Application is taken from each of them, also from
 // those of earlier versions. Each is told by which names Raft knows its servers (old_names.hpp),
 // and gets the record of what its data needs (data_record.hpp). All that is one request.
-#include "../pass.hpp"
 #include "../return/data_record.hpp"
+#include "../steps.hpp"
 #include "data_claims.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
@@ -102,7 +102,7 @@ async::Task<void> patch_claims(Pass& pass, std::vector<kube::Object> patches) {
 
 }  // namespace
 
-async::Task<void> update_records(Pass& pass) {
+async::Task<Next> step_data_records(Pass& pass) {
   const std::vector<kube::Object> claims = unowned_claims(pass);
   const DueRecord record(pass, claims);
   std::vector<kube::Object> patches;
@@ -114,11 +114,12 @@ async::Task<void> update_records(Pass& pass) {
     }
   }
   co_await patch_claims(pass, std::move(patches));
+  co_return Next::Continue;
 }
 
-async::Task<void> step_claims(Pass& pass) {
+async::Task<Next> step_claims(Pass& pass) {
   if (begins(pass)) {
-    co_return;  // one write a claim is enough, once the cluster exists
+    co_return Next::Continue;  // one write a claim is enough, once the cluster exists
   }
   const std::string domain = api::raft_domain(pass.cluster);
   const std::vector<kube::Object> claims = unowned_claims(pass);
@@ -133,6 +134,7 @@ async::Task<void> step_claims(Pass& pass) {
     add_patch(patches, claim, std::move(metadata));
   }
   co_await patch_claims(pass, std::move(patches));
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

@@ -1,12 +1,13 @@
 // Room on data volumes, and whether the leader serves at all. Pods tell by an annotation when their
 // volume gets full; those that were made before they could are asked on the slow pass.
 #include "../health/active_server.hpp"
-#include "../pass.hpp"
 #include "../raft/read_peers.hpp"
+#include "../raft/step_down.hpp"
+#include "../steps.hpp"
 #include "decide_room.hpp"
 
 #include "baokeeper/async/deadline.hpp"
-#include "baokeeper/telemetry/log.hpp"
+#include "baokeeper/base/raft_timing.hpp"
 
 #include <fmt/format.h>
 
@@ -19,8 +20,6 @@ constexpr async::Duration kRoomPatience = std::chrono::seconds{2};
 /// An audit log on the data volume can fill it within minutes.
 constexpr async::Duration kBetweenLooks = std::chrono::minutes{1};
 constexpr async::Duration kDuringTrouble = std::chrono::seconds{20};
-/// Raft's favourite sits out ten seconds after it gave leadership up.
-constexpr std::chrono::seconds kBetweenHandOvers{12};
 constexpr async::Duration kLongestPause = std::chrono::minutes{5};
 
 bool logs_on_data_volume(const api::Cluster& cluster) {
@@ -45,8 +44,8 @@ bool some_are_silent(const Observation& seen) {
 /// How full the volumes are of servers whose pods do not tell. Only with the root token: a login
 /// is a write, and the roles of clusters that initialized themselves lack the right.
 async::Task<void> ask_room(Pass& pass, PodView leader) {
-  const bool starting = !pass.memory.new_root_token.empty();
-  if (pass.workload.self_initialized || pass.memory.root_token_gone || starting) {
+  const bool starting = !pass.memory.bootstrap.new_root_token.empty();
+  if (pass.workload.self_initialized || pass.memory.bootstrap.root_token_gone || starting) {
     co_return;
   }
   const auto token = co_await operator_token(pass, pass.endpoint(leader));
@@ -66,8 +65,8 @@ async::Task<void> ask_room(Pass& pass, PodView leader) {
         clock,
         clock.now() + kRoomPatience,
         pass.services.bao.file_systems(std::move(at), std::move(with)));
-    const auto server = pass.memory.servers.find(ordinal);
-    if (!found || server == pass.memory.servers.end()) {
+    const auto server = pass.memory.health.servers.find(ordinal);
+    if (!found || server == pass.memory.health.servers.end()) {
       continue;
     }
     VolumeRoom& room = server->second.view.room;
@@ -83,8 +82,8 @@ async::Task<void> ask_leader(Pass& pass, PodView leader) {
   async::Clock& clock = pass.services.clock;
   const auto answer = co_await async::with_deadline<Done>(
       clock, clock.now() + kRoomPatience, pass.services.bao.serves(pass.endpoint(leader)));
-  const auto server = pass.memory.servers.find(leader.ordinal);
-  if (server != pass.memory.servers.end()) {
+  const auto server = pass.memory.health.servers.find(leader.ordinal);
+  if (server != pass.memory.health.servers.end()) {
     server->second.view.fails_clients = answer.is(ErrorKind::ServerError);
   }
 }
@@ -94,45 +93,37 @@ async::Task<bool> leads_long_enough(Pass& pass, PodView leader) {
   const auto health = co_await pass.services.bao.health(pass.endpoint(leader));
   const auto status = co_await pass.services.bao.leader(pass.endpoint(leader));
   co_return health && health->active() && status && status->is_self && status->active_since &&
-      health->server_time - *status->active_since >= kBetweenHandOvers;
+      health->server_time - *status->active_since >= kBetweenStepDowns;
 }
 
 /// Asks the leader to step down. Why it leads on; "" when it does not, or when it may be asked
 /// soon.
 async::Task<std::string> hand_over(Pass& pass, PodView leader) {
-  const async::TimePoint now = pass.services.clock.now();
-  if (now < pass.memory.next_step_down) {
-    pass.wake_after(pass.memory.next_step_down - now);
+  if (!is_step_down_due(pass)) {
     co_return std::string();
   }
   const std::string unread = co_await read_peers(pass);
   HandOverDecision decision = decide_hand_over(pass.observe());
-  pass.memory.peers.clear();
+  pass.memory.raft.peers.clear();
   if (!decision.now) {
-    pass.wake_after(kDuringTrouble);
+    pass.requeue_after(kDuringTrouble);
     co_return unread.empty() ? decision.why_not
                              : fmt::format("{} goes on leading, because {}.", leader.name, unread);
   }
   auto token = co_await operator_token(pass, pass.endpoint(leader));
   const bool settled = co_await leads_long_enough(pass, leader);
   if (!token || !settled) {
-    pass.wake_after(std::chrono::seconds{2});
-    co_return std::string();
-  }
-  const auto done =
-      co_await pass.services.bao.step_down(pass.endpoint(leader), std::move(token).value());
-  if (done.is(ErrorKind::Cancelled)) {
+    pass.requeue_after(std::chrono::seconds{2});
     co_return std::string();
   }
   // Where Raft chose one without room, or nobody else, it is not asked all the time.
-  const auto pause = kBetweenHandOvers * (1 << std::min(pass.memory.hand_overs++, 5U));
-  pass.memory.next_step_down =
-      pass.services.clock.now() + std::min<async::Duration>(pause, kLongestPause);
-  pass.look_after(std::chrono::seconds{1});
-  telemetry::audit("StepDown",
-                   pass.cluster.key.namespace_,
-                   pass.cluster.key.name,
-                   {{"pod", leader.name}, {"reason", "VolumeFull"}});
+  const auto pause = std::min<async::Duration>(
+      kBetweenStepDowns * (1 << std::min(pass.memory.storage.hand_overs++, 5U)), kLongestPause);
+  const auto done =
+      co_await send_step_down(pass, leader, std::move(token).value(), "VolumeFull", pause);
+  if (done.is(ErrorKind::Cancelled)) {
+    co_return std::string();
+  }
   if (done) {
     pass.event(true,
                "LeadershipHandedOver",
@@ -148,19 +139,19 @@ async::Task<std::string> hand_over(Pass& pass, PodView leader) {
 
 }  // namespace
 
-async::Task<void> step_room(Pass& pass) {
+async::Task<Next> step_room(Pass& pass) {
   if (!pass.workload.initialized || is_frozen(pass.cluster)) {
-    co_return;
+    co_return Next::Continue;
   }
   const async::TimePoint now = pass.services.clock.now();
   const Observation before = pass.observe();
   const auto leader = active_pod(before);
   const bool trouble = !room_troubles(before, {}).empty() || (leader && !leader->ready);
   const bool on_volume = logs_on_data_volume(pass.cluster);
-  const bool due = now >= pass.memory.next_room_look && (trouble || on_volume);
+  const bool due = now >= pass.memory.storage.next_room_look && (trouble || on_volume);
   const bool audited = !array_at(pass.cluster.spec, schema::kSpec.audit).empty();
   if (leader && (due || (pass.full && audited))) {
-    pass.memory.next_room_look = now + (trouble ? kDuringTrouble : kBetweenLooks);
+    pass.memory.storage.next_room_look = now + (trouble ? kDuringTrouble : kBetweenLooks);
     co_await ask_leader(pass, *leader);
   }
   if (leader && (pass.full || (due && trouble)) && some_are_silent(before)) {
@@ -169,7 +160,7 @@ async::Task<void> step_room(Pass& pass) {
   const Observation seen = pass.observe();
   std::string why_not;
   if (!leader_lacks_room(seen)) {
-    pass.memory.hand_overs = 0;
+    pass.memory.storage.hand_overs = 0;
   } else if (!leader_fails_clients(seen) && !leadership_is_taken(pass.cluster)) {
     why_not = co_await hand_over(pass, *active_pod(seen));
   }
@@ -179,12 +170,13 @@ async::Task<void> step_room(Pass& pass) {
   }
   if (leader_fails_clients(pass.observe())) {
     pass.facts.unserved = troubles.front().message;
-    pass.wake_after(kDuringTrouble);
+    pass.requeue_after(kDuringTrouble);
   } else if (on_volume) {
-    pass.wake_after(kBetweenLooks);
+    pass.requeue_after(kBetweenLooks);
   } else if (!troubles.empty()) {
-    pass.look_after(kBetweenLooks);
+    pass.poll_after(kBetweenLooks);
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

@@ -3,9 +3,9 @@
 // cannot do is said with the API server's words.
 #include "../objects/live_set.hpp"
 #include "../objects/write_object.hpp"
-#include "../pass.hpp"
 #include "../read_again.hpp"
 #include "../rollout/restart_pod.hpp"
+#include "../steps.hpp"
 #include "decide_storage.hpp"
 
 #include "baokeeper/api/names.hpp"
@@ -51,7 +51,7 @@ void tell_refusal(Pass& pass,
                     claim.request),
         true);
   }
-  pass.look_after(std::chrono::minutes{5});
+  pass.poll_after(std::chrono::minutes{5});
 }
 
 async::Task<void> resize(Pass& pass, ClaimView claim, StorageDecision wanted, std::string field) {
@@ -112,7 +112,7 @@ async::Task<void> make_anew(Pass& pass, ClaimView claim) {
                entry.second.resource_version == claim.resource_version;
       });
   if (!as_before) {
-    pass.again = true;
+    pass.outdated = true;
     co_return;
   }
   if (seen.stateful_set && !claims_are_as_wanted(pass.cluster, *seen.stateful_set)) {
@@ -186,7 +186,7 @@ async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, s
 
 }  // namespace
 
-async::Task<void> step_storage(Pass& pass) {
+async::Task<Next> step_storage(Pass& pass) {
   Observation voters = pass.observe();
   api::Cluster asking = std::move(voters.cluster);
   ServerSet set = std::move(static_cast<ServerSet&>(voters));
@@ -199,6 +199,7 @@ async::Task<void> step_storage(Pass& pass) {
                           api::as_read_replicas(pass.cluster),
                           std::move(field));
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

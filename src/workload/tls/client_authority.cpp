@@ -9,7 +9,7 @@ async::Task<std::optional<std::string>> authority_for_clients(Pass& pass) {
   if (!pass.cluster.tls_enabled()) {
     co_return std::string();
   }
-  if (const auto& pem = pass.memory.certificates.ca_pem) {
+  if (const auto& pem = pass.memory.tls.certificates.ca_pem) {
     co_return pki::only_certificates(*pem);
   }
   if (!pass.workload.initialized) {

@@ -26,12 +26,12 @@ struct Found {
 
 /// A cluster whose certificate is awaited, or serves in spite of this, goes on.
 void say(Pass& pass, Reason reason, std::string message) {
-  CertificateMemory& memory = pass.memory.certificates;
+  CertificateMemory& memory = pass.memory.tls.certificates;
   if (memory.trouble_reason.empty()) {
     memory.trouble_reason = reason;
     memory.trouble_message = message;
   }
-  const bool stuck = !pass.tls_ready && reason != "TLSSecretMissing";
+  const bool stuck = !pass.tls.ready && reason != "TLSSecretMissing";
   pass.problem(std::move(reason), std::move(message), stuck);
 }
 
@@ -173,8 +173,8 @@ void note_validity(Pass& pass, const pki::Certificate& certificate) {
 }  // namespace
 
 async::Task<void> look_at_external(Pass& pass) {
-  CertificateMemory& memory = pass.memory.certificates;
-  pass.tls_ready = false;
+  CertificateMemory& memory = pass.memory.tls.certificates;
+  pass.tls.ready = false;
   const auto found = co_await read_both(pass);
   if (!found) {
     co_return;
@@ -215,7 +215,7 @@ async::Task<void> look_at_external(Pass& pass) {
   memory.checked_names = hash_names(wanted_names(pass));
   const WallTime notice = end - kRenewalNotice;
   memory.rotation_due = now < notice ? notice : end;
-  pass.tls_ready = now < end;
+  pass.tls.ready = now < end;
   const auto& key = pass.cluster.key;
   pass.services.metrics.set("openbao_tls_cert_expiry_timestamp",
                             {key.namespace_, key.name, "External"},
@@ -226,7 +226,7 @@ async::Task<void> look_at_external(Pass& pass) {
     }
     note_validity(pass, certificate.value());
   };
-  if (!pass.tls_ready) {
+  if (!pass.tls.ready) {
     note_ends();  // the first reason is that of condition TLSReady
     co_return;
   }

@@ -2,8 +2,8 @@
 // when somebody asks for the name. So this question also brings it, after each change of the
 // leader, before a client has to wait for it.
 #include "../health/active_server.hpp"
-#include "../pass.hpp"
 #include "../seal/startup_secrets.hpp"
+#include "../steps.hpp"
 
 #include "baokeeper/api/acme.hpp"
 #include "baokeeper/async/deadline.hpp"
@@ -34,19 +34,19 @@ async::Task<void> note_directory_authority(Pass& pass, std::string name) {
 
 }  // namespace
 
-async::Task<void> step_acme(Pass& pass) {
+async::Task<Next> step_acme(Pass& pass) {
   const auto acme = api::acme(pass.cluster);
   const auto leader = active_pod(pass.observe());
   if (!acme || !leader || !leader->serves_acme) {
-    pass.memory.acme_leader.clear();
-    pass.lasts(kMissing, {}, {});
-    co_return;
+    pass.memory.tls.acme_leader.clear();
+    pass.memory.timers.reset(kMissing);
+    co_return Next::Continue;
   }
   // Not at rest: only for a new leader, one without a certificate, or when a person asks.
-  if (!acme->ca_secret.empty() && (pass.memory.acme_leader != leader->start() || pass.asked)) {
+  if (!acme->ca_secret.empty() && (pass.memory.tls.acme_leader != leader->start() || pass.asked)) {
     co_await note_directory_authority(pass, acme->ca_secret);
   }
-  if (pass.memory.acme_leader != leader->start() || pass.full) {
+  if (pass.memory.tls.acme_leader != leader->start() || pass.full) {
     bao::Endpoint at = pass.endpoint(*leader);
     at.port = api::kAcmePort;
     at.server_name = acme->domains.front();
@@ -54,13 +54,13 @@ async::Task<void> step_acme(Pass& pass) {
     auto asking = pass.services.bao.health(std::move(at));
     const auto answer = co_await async::with_deadline<bao::Health>(
         pass.services.clock, deadline, std::move(asking));
-    pass.memory.acme_leader = has_certificate(answer) ? leader->start() : "";
+    pass.memory.tls.acme_leader = has_certificate(answer) ? leader->start() : "";
   }
-  const bool missing = pass.memory.acme_leader.empty();
+  const bool missing = pass.memory.tls.acme_leader.empty();
   if (missing) {
-    pass.look_after(kNextQuestion);
+    pass.poll_after(kNextQuestion);
   }
-  if (pass.lasts(kMissing, missing ? acme->domains.front() : "", kPatience)) {
+  if (pass.debounce(kMissing, missing ? acme->domains.front() : "", kPatience)) {
     pass.problem(
         kMissing,
         fmt::format("The ACME directory has issued no certificate for {0}, so clients cannot "
@@ -74,6 +74,7 @@ async::Task<void> step_acme(Pass& pass) {
                     leader->name),
         true);
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

@@ -2,9 +2,9 @@
 // is missing, the CA changed or the rotation period begins. A CA that we made is renewed a year
 // before its end, with its own key; one that somebody brought is theirs to renew. A Secret that
 // cannot be used is said and never crashes anything; what the pods have keeps working.
-#include "../pass.hpp"
 #include "../report/measure.hpp"
 #include "../secrets.hpp"
+#include "../steps.hpp"
 #include "certificate_names.hpp"
 #include "external_certificates.hpp"
 
@@ -25,8 +25,8 @@ constexpr std::chrono::hours kNotice{24 * 30};
 constexpr Reason kExpiring = "TLSAuthorityExpiring";
 
 void trouble(Pass& pass, Reason reason, std::string message) {
-  pass.memory.certificates.trouble_reason = reason;
-  pass.memory.certificates.trouble_message = message;
+  pass.memory.tls.certificates.trouble_reason = reason;
+  pass.memory.tls.certificates.trouble_message = message;
   pass.problem(std::move(reason), std::move(message), true);
 }
 
@@ -43,7 +43,7 @@ async::Task<std::optional<pki::KeyPair>> make_authority(Pass& pass) {
     co_return std::move(made).value();
   }
   if (created.state == SecretRead::State::Missing) {
-    pass.again = true;  // the name is taken: the next round reads it
+    pass.outdated = true;  // the name is taken: the next round reads it
   }
   co_return std::nullopt;
 }
@@ -221,7 +221,7 @@ void accept(Pass& pass,
   if (!parsed) {
     return;
   }
-  CertificateMemory& memory = pass.memory.certificates;
+  CertificateMemory& memory = pass.memory.tls.certificates;
   memory.checked_names = names;
   // Never more than two thirds of its life: a longer period would issue a new one on every pass
   // (pki::needs_reissue has the same rule).
@@ -234,7 +234,7 @@ void accept(Pass& pass,
           : parsed->not_after - std::chrono::duration_cast<WallTime::duration>(period);
   memory.serial = parsed->serial;
   memory.not_after = format_rfc3339(parsed->not_after);
-  pass.tls_ready = true;
+  pass.tls.ready = true;
   const auto& key = pass.cluster.key;
   pass.services.metrics.set(
       "openbao_tls_cert_expiry_timestamp",
@@ -260,7 +260,7 @@ async::Task<void> issue(
   const auto written =
       co_await pass.services.api.apply(desired.ref, std::move(desired.body), std::move(options));
   if (exclusive && pass.first_life && written.is(ErrorKind::Conflict)) {
-    pass.again = true;  // the name is taken: the next round reads it
+    pass.outdated = true;  // the name is taken: the next round reads it
     co_return;
   }
   if (!written) {
@@ -298,7 +298,7 @@ async::Task<void> look_at_server_certificate(Pass& pass, pki::KeyPair authority)
   const bool missing = read.state == SecretRead::State::Missing;
   std::string why;
   if (missing) {
-    const bool had_one = pass.workload.initialized || !pass.memory.certificates.serial.empty();
+    const bool had_one = pass.workload.initialized || !pass.memory.tls.certificates.serial.empty();
     why = had_one ? "its Secret was deleted." : "";
   } else {
     const auto certificate = secret_value(read.object, "tls.crt");
@@ -332,21 +332,21 @@ async::Task<void> look_at_server_certificate(Pass& pass, pki::KeyPair authority)
     // What is there may still serve.
     const auto certificate = secret_value(read.object, "tls.crt");
     const auto key = secret_value(read.object, "tls.key");
-    pass.tls_ready = certificate && key && pki::key_belongs_to(certificate->reveal(), *key);
+    pass.tls.ready = certificate && key && pki::key_belongs_to(certificate->reveal(), *key);
     co_return;
   }
   co_await issue(pass, std::move(authority), names, missing, std::move(why));
 }
 
 void wake_for_rotation(Pass& pass) {
-  const auto left = pass.memory.certificates.rotation_due - pass.services.clock.wall_now();
+  const auto left = pass.memory.tls.certificates.rotation_due - pass.services.clock.wall_now();
   if (left < std::chrono::hours{24}) {
-    pass.wake_after(std::max<async::Duration>(left, std::chrono::seconds{1}));
+    pass.requeue_after(std::max<async::Duration>(left, std::chrono::seconds{1}));
   }
 }
 
 async::Task<void> look_at_own(Pass& pass) {
-  CertificateMemory& memory = pass.memory.certificates;
+  CertificateMemory& memory = pass.memory.tls.certificates;
   auto authority = co_await find_authority(pass);
   if (!authority) {
     co_return;
@@ -367,21 +367,21 @@ bool is_notice(const Reason& reason) {
 
 bool certificate_names_all(const Pass& pass) {
   return !pass.cluster.tls_enabled() ||
-         pass.memory.certificates.checked_names == hash_names(wanted_names(pass));
+         pass.memory.tls.certificates.checked_names == hash_names(wanted_names(pass));
 }
 
-async::Task<void> step_certificates(Pass& pass) {
+async::Task<Next> step_certificates(Pass& pass) {
   if (!pass.cluster.tls_enabled()) {
-    pass.tls_ready = true;
+    pass.tls.ready = true;
     pass.facts.tls_reason = "Disabled";
     pass.facts.tls_message = "spec.tls.enabled is false: servers and clients talk in clear text.";
     const auto& key = pass.cluster.key;
     pass.services.metrics.drop("openbao_tls_cert_expiry_timestamp",
                                {key.namespace_, key.name, "OperatorManaged"});
     measure_certificates(pass);
-    co_return;
+    co_return Next::Continue;
   }
-  CertificateMemory& memory = pass.memory.certificates;
+  CertificateMemory& memory = pass.memory.tls.certificates;
   const bool known = memory.ca_pem != nullptr && memory.trouble_reason.empty() &&
                      memory.checked_names == hash_names(wanted_names(pass)) &&
                      pass.services.clock.wall_now() < memory.rotation_due;
@@ -389,10 +389,10 @@ async::Task<void> step_certificates(Pass& pass) {
   const bool edited = pass.cluster.tls_mode() == api::TlsMode::External &&
                       pass.memory.seen_generation != pass.cluster.generation;
   if (known && !edited && !pass.reads_secrets) {
-    pass.tls_ready = true;
+    pass.tls.ready = true;
     pass.facts.tls_valid_until = memory.not_after;
     wake_for_rotation(pass);
-    co_return;
+    co_return Next::Continue;
   }
   memory.trouble_reason.clear();
   if (pass.cluster.tls_mode() == api::TlsMode::External) {
@@ -403,7 +403,7 @@ async::Task<void> step_certificates(Pass& pass) {
   measure_certificates(pass);
   pass.facts.tls_valid_until = memory.not_after;
   if (is_notice(memory.trouble_reason)) {
-    pass.look_after(std::chrono::minutes{5});  // clients are served as before
+    pass.poll_after(std::chrono::minutes{5});  // clients are served as before
     if (pass.services.clock.wall_now() < memory.rotation_due) {
       wake_for_rotation(pass);
     }
@@ -413,15 +413,16 @@ async::Task<void> step_certificates(Pass& pass) {
     // Who brings a certificate often does so after the cluster.
     const bool awaited = memory.trouble_reason == "TLSSecretMissing" && !pass.workload.initialized;
     const bool serves = memory.trouble_reason == "TLSNamesMissing";
-    pass.look_after(awaited  ? std::chrono::seconds{5}
+    pass.poll_after(awaited  ? std::chrono::seconds{5}
                     : serves ? std::chrono::minutes{5}
                              : std::chrono::minutes{2});
-  } else if (!pass.tls_ready) {
+  } else if (!pass.tls.ready) {
     pass.facts.tls_reason = "TLSSecretMissing";
     pass.facts.tls_message = "The server certificate is not there yet.";
   } else {
     wake_for_rotation(pass);
   }
+  co_return Next::Continue;
 }
 
 }  // namespace baokeeper::workload

@@ -3,12 +3,12 @@
 // repaired as the last accepted one says.
 #include "../bootstrap/decide_initialization.hpp"
 #include "../objects/live_set.hpp"
-#include "../pass.hpp"
 #include "../report/restore_facts.hpp"
 #include "../return/decide_return.hpp"
 #include "../return/former_life.hpp"
 #include "../return/step_return.hpp"
 #include "../rollout/decide_rollout.hpp"
+#include "../steps.hpp"
 #include "decide_adopted_upgrade.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
@@ -213,6 +213,7 @@ void note_restore(Pass& pass) {
   pass.held = pass.facts.restoring.state != State::None;
   if (pass.held) {
     pass.workload.autopilot_hash.clear();
+    pass.workload.login_keys.clear();  // a snapshot brings the keys of its time
   }
   if (pass.facts.restoring.state == State::Unknown) {
     pass.problem("RestoreUnknown", pass.facts.restoring.message, true);
@@ -287,7 +288,7 @@ async::Task<std::vector<api::FieldProblem>> problems_of_spec(Pass& pass) {
 
 }  // namespace
 
-async::Task<bool> step_admission(Pass& pass) {
+async::Task<Next> step_validation(Pass& pass) {
   pass.facts.paused = pass.cluster.paused();
   const auto problems = co_await problems_of_spec(pass);
   if (!problems.empty()) {
@@ -296,56 +297,35 @@ async::Task<bool> step_admission(Pass& pass) {
       pass.problem(refused.reason, refused.message, true);
     }
     pass.as_accepted = co_await take_accepted_spec(pass, problems);
-    if (!pass.as_accepted) {
-      co_return false;
-    }
   }
-  if (pass.facts.paused || pass.error) {
-    co_return false;
+  co_return continue_if((problems.empty() || pass.as_accepted) && !pass.facts.paused);
+}
+
+async::Task<Next> step_images_and_plugins(Pass& pass) {
+  if (pass.as_accepted) {
+    co_return Next::Continue;
   }
-  const bool ours = co_await step_former_group(pass);
-  if (!ours) {
-    co_return false;
+  bool may_start = co_await check_images(pass);
+  if (may_start) {
+    may_start = co_await check_plugins(pass);
   }
-  if (!pass.as_accepted) {
-    bool may_start = co_await step_images(pass);
-    if (may_start) {
-      may_start = co_await step_plugins(pass);
-    }
-    pass.as_accepted = !may_start && !pass.error && co_await take_accepted_spec(pass, {});
-    if (!may_start && !pass.as_accepted) {
-      co_return false;
-    }
-  }
+  pass.as_accepted = !may_start && !pass.error && co_await take_accepted_spec(pass, {});
+  co_return continue_if(may_start || pass.as_accepted);
+}
+
+async::Task<Next> step_restore_hold(Pass& pass) {
   note_restore(pass);
-  if (pass.held) {
-    co_return true;
-  }
-  const bool finalizer = co_await ensure_finalizer(pass);
-  if (!finalizer) {
-    co_return false;
-  }
-  const bool release = co_await ensure_release(pass);
-  if (!release) {
-    co_return false;
-  }
-  const bool seal_known = co_await step_seal_change(pass);
-  if (!seal_known) {
-    co_return false;
-  }
-  co_await update_records(pass);
-  if (pass.error) {
-    co_return false;
-  }
-  const bool rotated = pass.workload.key_rotation.has_value();
-  const bool keys_in_place = co_await step_key_rotation(pass);
-  if (!rotated && pass.workload.key_rotation) {
-    co_await update_records(pass);
-  }
-  if (!keys_in_place) {
-    pass.look_after(std::chrono::seconds{1});
-  }
-  co_return !pass.error && keys_in_place;
+  co_return Next::Continue;
+}
+
+async::Task<Next> step_finalizer(Pass& pass) {
+  const bool is_set = co_await ensure_finalizer(pass);
+  co_return continue_if(is_set);
+}
+
+async::Task<Next> step_release(Pass& pass) {
+  const bool is_recorded = co_await ensure_release(pass);
+  co_return continue_if(is_recorded);
 }
 
 }  // namespace baokeeper::workload

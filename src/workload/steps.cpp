@@ -1,0 +1,146 @@
+// The table of all steps of a pass, and the loop that runs them.
+#include "steps.hpp"
+
+#include <span>
+#include <utility>
+
+namespace baokeeper::workload {
+
+namespace {
+
+constexpr int kRounds = 4;
+
+/// What ends the round after a step, whether it came from this step or from an earlier one.
+enum class Barrier { None, Error, ErrorOrAgain };
+
+struct Step {
+  async::Task<Next> (*run)(Pass&);
+  Barrier barrier = Barrier::None;
+  bool during_restore = false;  // it also runs while a restore holds the cluster
+};
+
+/// These run once, before anything is rendered.
+constexpr Step kPrepareSteps[] = {
+    {.run = step_validation, .barrier = Barrier::Error, .during_restore = true},
+    {.run = step_former_group, .during_restore = true},
+    {.run = step_images_and_plugins, .during_restore = true},
+    {.run = step_restore_hold, .during_restore = true},
+    {.run = step_finalizer},
+    {.run = step_release},
+    {.run = step_seal_change},
+    {.run = step_data_records, .barrier = Barrier::Error},
+    {.run = step_key_rotation, .barrier = Barrier::Error},
+};
+
+/// These run again when one of them asks for it.
+constexpr Step kReconcileSteps[] = {
+    {.run = step_certificates, .barrier = Barrier::Error, .during_restore = true},
+    {.run = step_seal_key, .barrier = Barrier::ErrorOrAgain},
+    {.run = step_audit},
+    {.run = step_objects, .barrier = Barrier::Error},
+    {.run = step_cilium_policy},
+    {.run = step_green},
+    {.run = step_restored_servers, .barrier = Barrier::Error},
+    {.run = step_named},
+    {.run = step_servers, .during_restore = true},
+    {.run = step_active_label},
+    {.run = step_unseal},
+    {.run = step_missing_pods},
+    {.run = step_empty_volumes, .barrier = Barrier::ErrorOrAgain},
+    {.run = step_room},
+    {.run = step_initialization, .barrier = Barrier::ErrorOrAgain},
+    {.run = step_membership},
+    {.run = step_shrink, .barrier = Barrier::ErrorOrAgain},
+    {.run = step_autopilot},
+    {.run = step_login_keys},
+    {.run = step_sign_in},
+    {.run = step_rollout},
+    {.run = step_stale_cache},
+    {.run = step_read_replicas, .during_restore = true},
+    {.run = step_storage},
+    {.run = step_claims},
+    {.run = step_maintenance},
+    {.run = step_gateway},
+    {.run = step_service_monitor},
+    {.run = step_acme},
+    {.run = step_startup_secrets},
+};
+
+/// These run however the others ended.
+constexpr Step kReportSteps[] = {
+    {.run = step_status, .during_restore = true},
+};
+
+/// A cluster that is being deleted gets only these.
+constexpr Step kDeletionSteps[] = {
+    {.run = step_deletion},
+    {.run = step_deletion_status},
+};
+
+async::Task<Next> run_round(Pass& pass, std::span<const Step> steps) {
+  bool again = false;
+  for (const Step& step : steps) {
+    if (pass.held && !step.during_restore) {
+      continue;
+    }
+    const Next next = co_await step.run(pass);
+    again = std::exchange(pass.outdated, false) || next == Next::Again || again;
+    if (next == Next::Stop || (pass.error && step.barrier != Barrier::None)) {
+      co_return Next::Stop;
+    }
+    if (again && step.barrier == Barrier::ErrorOrAgain) {
+      break;
+    }
+  }
+  co_return again ? Next::Again : Next::Continue;
+}
+
+async::Task<void> run_rounds(Pass& pass) {
+  const status::Facts prepared = pass.facts;
+  const std::size_t problems = pass.problems.current().size();
+  for (int round = 0; round < kRounds; ++round) {
+    pass.facts = prepared;
+    pass.problems.repeat_from(problems);
+    pass.read_replicas.reconciled = false;
+    const Next next = co_await run_round(pass, kReconcileSteps);
+    pass.first_life = false;
+    if (next != Next::Again || pass.error) {
+      co_return;
+    }
+  }
+  pass.poll_after(std::chrono::seconds{1});
+}
+
+std::optional<api::Problem> stored_problem(const Pass& pass) {
+  const auto& error = pass.workload.last_error;
+  if (!error) {
+    return std::nullopt;
+  }
+  const auto conditions = api::parse_conditions(kube::at(pass.cluster.status, {"conditions"}));
+  const auto* stalled = api::find(conditions, api::condition::kStalled);
+  return api::Problem{
+      error->reason, error->message, stalled != nullptr && stalled->reason == error->reason};
+}
+
+}  // namespace
+
+async::Task<void> run_steps(Pass& pass) {
+  pass.problems.begin_pass(stored_problem(pass));
+  if (pass.cluster.deleting) {
+    co_await run_round(pass, kDeletionSteps);
+    co_return;
+  }
+  const bool knew_servers = pass.memory.health.asked_servers;
+  const Next next = co_await run_round(pass, kPrepareSteps);
+  if (next != Next::Stop) {
+    co_await run_rounds(pass);
+  }
+  if (!knew_servers && pass.memory.health.asked_servers && pass.workload.last_error) {
+    // The steps before step_servers had no answers yet, so they may have missed the problem.
+    pass.problems.mark_incomplete();
+    pass.requeue_after(std::chrono::milliseconds{100});
+  }
+  co_await run_round(pass, kReportSteps);
+}
+
+}  // namespace baokeeper::workload
