@@ -4,6 +4,7 @@
 #include "baokeeper/api/status_tables.hpp"
 
 #include "golden/golden.hpp"
+#include "sim/kube/schema/custom_schemas.hpp"
 
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/api/blue_green.hpp"
