@@ -17,6 +17,7 @@ class Generator(unittest.TestCase):
     def setUp(self):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.reset_schema()
+        shutil.copytree(ROOT / "config/reasons", self.root / "config/reasons")
         for name, text in GENERATED.items():
             (self.root / name).parent.mkdir(parents=True, exist_ok=True)
             (self.root / name).write_text(text)

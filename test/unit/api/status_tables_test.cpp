@@ -14,11 +14,11 @@
 #include "baokeeper/status/workload_status.hpp"
 
 #include <boost/core/type_name.hpp>
-#include <boost/pfr/core.hpp>
 #include <gtest/gtest.h>
 
 #include <map>
 #include <set>
+#include <tuple>
 
 namespace baokeeper::api {
 namespace status_tables_test {
@@ -81,15 +81,26 @@ Leaves leaves_of(const value& json, const std::string& path = "") {
   return leaves;
 }
 
-/// Records for each member, by the struct's name and its position, whether it has ever been set.
+/// Records for each member, as "Struct::member", whether it has ever been set.
 template <class Value>
 void note_members(const Value& read, std::map<std::string, bool>& was_set) {
   if constexpr (std::is_aggregate_v<Value>) {
-    boost::pfr::for_each_field(read, [&]<class Member>(const Member& member, std::size_t index) {
-      was_set[boost::core::type_name<Value>() + " member " + std::to_string(index + 1)] |=
-          member != Member{};
-      note_members(member, was_set);
-    });
+    // Clang calls this like printf, also for inherited members, which Boost.PFR cannot list. A
+    // member comes as format, indent, type, name and value, or a pointer to a value that printf
+    // cannot print.
+    const auto visit = [&was_set](auto... arguments) {
+      if constexpr (sizeof...(arguments) == 5) {
+        const auto [format, indent, type, name, member] = std::tuple(arguments...);
+        bool& set = was_set[boost::core::type_name<Value>() + "::" + name];
+        if constexpr (std::is_pointer_v<decltype(member)>) {
+          set |= *member != std::remove_cvref_t<decltype(*member)>{};
+          note_members(*member, was_set);
+        } else {
+          set |= member != decltype(member){};
+        }
+      }
+    };
+    __builtin_dump_struct(&read, visit);
   } else if constexpr (requires { read.has_value(); }) {
     note_members(read.value_or(typename Value::value_type{}), was_set);
   } else if constexpr (requires { read.front(); }) {
@@ -145,6 +156,8 @@ void expect_match(const value& schema,
       note_members(status, was_set);  // some members are set only where another one is absent
     }
   }
+  EXPECT_FALSE(was_set.empty());
+  was_set.erase("baokeeper::api::UpgradeStatus::waiting_reason");  // inherited; the CRD lacks it
   for (const auto& [member, set] : was_set) {
     EXPECT_TRUE(set) << member << " has no row in the member table";
   }
