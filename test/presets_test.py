@@ -53,7 +53,7 @@ class Clone:
 def options(entry):
     """Without the files, and without what makes no difference to a precompiled header."""
     words = shlex.split(entry["command"])
-    return tuple(word for word in words[: words.index("-o")] if not word.startswith("-I"))
+    return tuple(word for word in words[: words.index("-o")] if not word.startswith(("-I", "--include=")))
 
 
 def output(entry):

@@ -1,5 +1,7 @@
 #include "baokeeper/base/reason.hpp"
 
+#include "reason_matchers.hpp"
+
 #include <gtest/gtest.h>
 
 namespace baokeeper::reason_test {
