@@ -35,7 +35,7 @@ class Status(enum.StrEnum):
     PASSED = "passed"
     FAILED = "failed"
     SKIPPED = "skipped"  # this machine cannot run it
-    BLOCKED = "blocked"  # a job that it needs has not passed
+    BLOCKED = "not run"  # a job that it needs has not passed, or the run was interrupted
 
 
 @dataclass

@@ -28,6 +28,9 @@ class Processes:
     def log(self, name: str) -> Path:
         return self._logs / f"{name}.log"
 
+    def running(self) -> list[str]:
+        return list(self._running)
+
     def start(self, job: Job) -> None:
         command, reports = job.command(), self._logs / "cases" / job.name
         shutil.rmtree(reports, ignore_errors=True)

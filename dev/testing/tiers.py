@@ -44,6 +44,7 @@ from dev.testing.report import Report
 LOGS = ROOT / "build" / "test-logs"
 CORES = len(os.sched_getaffinity(0))
 END_OF_LOG_LINES = 40
+PROGRESS_SECONDS = 60
 INTERRUPTED = 130
 
 
@@ -154,7 +155,7 @@ def show(outcome: Outcome, progress: str, log: Path) -> None:
 
 
 def execute(jobs: list[Job], pools: dict[str, int], journal: Journal, stopwatch: Stopwatch) -> None:
-    processes, ended = Processes(LOGS), 0
+    processes, ended, shown = Processes(LOGS), 0, journal.seconds
     uses_node = any(job.tier == "e2e" for job in jobs)
     print(f"== {len(jobs)} tests and steps to run; logs: {LOGS.relative_to(ROOT)}", flush=True)
     try:
@@ -163,8 +164,12 @@ def execute(jobs: list[Job], pools: dict[str, int], journal: Journal, stopwatch:
         for outcome in scheduler.run(jobs, pools, processes):
             journal.record(outcome, *stopwatch.lap())
             ended += outcome is not None
+            progress = f"{journal.seconds / 60:5.1f} min {ended:4}/{len(jobs)}"
             if outcome and outcome.status != Status.BLOCKED:
-                show(outcome, f"{journal.seconds / 60:5.1f} min {ended:4}/{len(jobs)}", processes.log(outcome.name))
+                show(outcome, progress, processes.log(outcome.name))
+            if journal.seconds - shown >= PROGRESS_SECONDS:
+                shown = journal.seconds
+                print(f"{progress}  running: {', '.join(processes.running())}", flush=True)
     finally:
         processes.stop()
         if uses_node:
