@@ -80,7 +80,7 @@ class Processes:
             if not in_time:
                 outcome.why = f"timeout after {command.timeout:.0f} s"
             elif code == command.skip_code:
-                reasons = re.findall(r"(?im)^.*skip.*$", output)
+                reasons = re.findall(r"(?im)^.*skip.*$", output) or output.strip().splitlines()
                 outcome.status, outcome.why = Status.SKIPPED, reasons[-1].strip() if reasons else "no reason given"
             elif code or unreadable:
                 outcome.why = f"exit code {code}" if code else ", ".join(unreadable)
