@@ -28,6 +28,9 @@ class Processes:
     def log(self, name: str) -> Path:
         return self._logs / f"{name}.log"
 
+    def running(self) -> list[str]:
+        return list(self._running)
+
     def start(self, job: Job) -> None:
         command, reports = job.command(), self._logs / "cases" / job.name
         shutil.rmtree(reports, ignore_errors=True)
@@ -77,7 +80,7 @@ class Processes:
             if not in_time:
                 outcome.why = f"timeout after {command.timeout:.0f} s"
             elif code == command.skip_code:
-                reasons = re.findall(r"(?im)^.*skip.*$", output)
+                reasons = re.findall(r"(?im)^.*skip.*$", output) or output.strip().splitlines()
                 outcome.status, outcome.why = Status.SKIPPED, reasons[-1].strip() if reasons else "no reason given"
             elif code or unreadable:
                 outcome.why = f"exit code {code}" if code else ", ".join(unreadable)
