@@ -14,7 +14,9 @@ def measure(table):
         name = entry["name"].split("/")[0]
         if name in NAMES:
             table.add(f"{NAMES[name]}: per second", entry["passes_per_second"])
-            table.add("... allocations", entry["allocations_per_pass"])
+            has_limits = name == "fixed_point"
+            table.add("... seconds for 10,000", 10_000 / entry["passes_per_second"], "s", 1 if has_limits else None)
+            table.add("... allocations", entry["allocations_per_pass"], "", 1000 if has_limits else None)
             table.add("... API requests", entry["requests_per_pass"])
         else:
             words = f"{entry['objects']:.0f} objects of 500 clusters"

@@ -139,8 +139,8 @@ def measure_in_place(table):
     seconds, words = statistics.median(times), ", ".join(f"{spent:.1f}" for spent in times)
     table.add("2.6.2 -> 2.7.2 in place, edit -> Running", seconds, "s", 12, words)
     for what, bare_times, limit in (
-        ("... times the bare servers of the same run", lower, 1.8),
-        ("... times bare servers that wait for the kubelet's Ready", reported, None),
+        ("... times the bare servers of the same run", lower, None),
+        ("... times bare servers that wait for the kubelet's Ready", reported, 1.5),
     ):
         words = "bare: " + ", ".join(f"{spent:.1f}" for spent in sorted(bare_times))
         table.add(what, seconds / statistics.median(bare_times), "", limit, words)

@@ -156,6 +156,7 @@ void Store::leave_cluster(Cached& cached) {
 }
 
 void Store::remove(Table& table, Cached& cached) {
+  ++revision_;
   const ClusterKey left = cached.cluster();
   leave_cluster(cached);
   table.objects.erase(table.objects.find(Name{cached.namespace_name(), cached.name()}));
@@ -199,6 +200,7 @@ bool Store::take(Table& table, const Object& object, bool from_our_write) {
     cached->pack({text_at(object, {"metadata", "namespace"}), name});
     table.objects.insert(std::move(fresh));
   }
+  ++revision_;
   return rewrite(*cached, object, *cluster);
 }
 

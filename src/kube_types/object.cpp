@@ -178,10 +178,13 @@ std::string canonical_text(const Object& object) {
 }
 
 bool same(const Object& a, const Object& b) {
-  return a.size() == b.size() && std::all_of(a.begin(), a.end(), [&b](const auto& member) {
-           const auto* counterpart = b.if_contains(member.key());
-           return counterpart != nullptr && same(member.value(), *counterpart);
-         });
+  const auto is_in_b = [&b](const auto& member, const auto& at_same_place) {
+    // A copy has its members in the same order, which saves the search.
+    const auto* counterpart =
+        member.key() == at_same_place.key() ? &at_same_place.value() : b.if_contains(member.key());
+    return counterpart != nullptr && same(member.value(), *counterpart);
+  };
+  return std::equal(a.begin(), a.end(), b.begin(), b.end(), is_in_b);
 }
 
 bool same(const json::value& a, const json::value& b) {

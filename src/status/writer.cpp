@@ -54,7 +54,8 @@ bool already_so(const kube::Object& status, const kube::Object& fields, std::str
     const auto* has = status.if_contains(member);
     return wanted == nullptr || has == nullptr
                ? wanted == has
-               : kube::canonical_text(*wanted) == kube::canonical_text(*has);
+               : kube::same(*wanted, *has) ||
+                     kube::canonical_text(*wanted) == kube::canonical_text(*has);
   });
 }
 

@@ -65,8 +65,9 @@ std::optional<async::Duration> first_look(Services& services, api::Cluster clust
     return std::nullopt;
   }
   Memory forgotten;  // the pass that follows must not believe that this one has done anything
-  Pass pass{services, forgotten, std::move(cluster), {}, {}};
-  const Observation seen = pass.observe();
+  PassCache cache;
+  Pass pass{services, forgotten, cache, std::move(cluster), {}, {}};
+  const Observation& seen = pass.observe();
   if (!servers_are_as_told(seen) || !surroundings_are_as_rendered(pass, seen)) {
     return std::nullopt;
   }

@@ -139,10 +139,54 @@ std::map<int, ServerView> answers_of(const std::map<int, ServerMemory>& servers,
   return answers;
 }
 
+bool has_same_answers(const ServerSet& set, const std::map<int, ServerMemory>& servers) {
+  std::size_t current = 0;
+  for (const auto& [ordinal, server] : servers) {
+    const auto pod = set.pods.find(ordinal);
+    if (pod != set.pods.end() && pod->second.has_start(server.start)) {
+      const auto answer = set.servers.find(ordinal);
+      if (answer == set.servers.end() || answer->second != server.view) {
+        return false;
+      }
+      ++current;
+    }
+  }
+  return current == set.servers.size();
+}
+
+bool has_lived_before(const Pass& pass, const Observation& seen) {
+  // Who accepted the loss of what was there begins anew among the same volumes. A restore that
+  // makes its own cluster has looked that nothing is there, and brings the key of the snapshot.
+  const bool begins_anew = pass.workload.initialized || !pass.workload.accepted_loss.empty() ||
+                           !pass.cluster.annotation(api::kRestoreTargetAnnotation).empty();
+  const auto is_of_another = [&pass](const auto& entry) {
+    return !pass.cluster.has_uid(entry.second.owner_uid);
+  };
+  return pass.workload.returning ||
+         (!begins_anew &&
+          (pass.memory.seal.key_of_another || std::ranges::any_of(seen.claims, is_of_another)));
+}
+
+/// Compares everything that Pass::observe takes from memory or from the pass.
+bool is_up_to_date(const Derived& derived, const Pass& pass) {
+  const Observation& seen = derived.observations.back();
+  const Memory& memory = pass.memory;
+  return seen.peers == memory.raft.peers && derived.observed_members == memory.objects.members &&
+         seen.lived_before == has_lived_before(pass, seen) &&
+         has_same_answers(seen, memory.health.servers) &&
+         has_same_answers(seen.green, memory.health.green_servers);
+}
+
 }  // namespace
 
-Observation Pass::observe() const {
-  Observation seen;
+const Observation& Pass::observe() const {
+  Derived& known = derived();
+  if (!known.observations.empty() && is_up_to_date(known, *this)) {
+    known.observations.back().now = services.clock.wall_now();
+    return known.observations.back();
+  }
+  known.observed_members = memory.objects.members;
+  Observation& seen = known.observations.emplace_back();
   seen.cluster = cluster;
   seen.now = services.clock.wall_now();
   seen.peers = memory.raft.peers;
@@ -164,16 +208,7 @@ Observation Pass::observe() const {
   } else if (const auto* map = store.find(members.resource, members.key)) {
     seen.named = known_members.of(*map, names_of_map).value();
   }
-  // Who accepted the loss of what was there begins anew among the same volumes. A restore that
-  // makes its own cluster has looked that nothing is there, and brings the key of the snapshot.
-  const bool begins_anew = workload.initialized || !workload.accepted_loss.empty() ||
-                           !cluster.annotation(api::kRestoreTargetAnnotation).empty();
-  seen.lived_before =
-      !begins_anew && (memory.seal.key_of_another ||
-                       std::any_of(seen.claims.begin(), seen.claims.end(), [&](const auto& entry) {
-                         return !cluster.has_uid(entry.second.owner_uid);
-                       }));
-  seen.lived_before = seen.lived_before || workload.returning.has_value();
+  seen.lived_before = has_lived_before(*this, seen);
   seen.servers = answers_of(memory.health.servers, seen.pods);
   if (const auto green = api::green_colour(cluster)) {
     const std::string beside = api::stateful_set_name(cluster, green->revision);

@@ -5,6 +5,7 @@
 
 #include "known_views.hpp"
 #include "memory.hpp"
+#include "pass_cache.hpp"
 
 #include "baokeeper/base/reason.hpp"
 #include "baokeeper/status/summary.hpp"
@@ -21,6 +22,7 @@ namespace baokeeper::workload {
 struct Pass {
   Services& services;
   Memory& memory;
+  PassCache& cache;
   api::Cluster cluster;
   status::WorkloadStatus workload;  // what this pass will have written at its end
   status::Facts facts;
@@ -84,8 +86,9 @@ struct Pass {
   void take(api::Cluster written);
   /// An Event on the cluster.
   void event(bool warning, Reason reason, std::string action, std::string note);
-  /// What decisions read: stores, memory and spec, of one moment.
-  Observation observe() const;
+  /// What decisions read: stores, memory and spec, of one moment. It is valid until the pass ends.
+  const Observation& observe() const;
+  Derived& derived() const { return cache.derived(cluster, services.store); }
   /// Where server `pod` answers.
   bao::Endpoint endpoint(const PodView& pod) const;
   kube::Ref ref(const kube::Resource& resource, std::string name) const {

@@ -15,6 +15,8 @@
 namespace baokeeper::workload {
 namespace {
 
+constexpr std::size_t kKeptCaches = 4;
+
 std::uint64_t hash_annotations(const api::Cluster& cluster) {
   std::uint64_t hash = fnv1a("annotations");
   for (const auto& [name, value] : cluster.annotations) {
@@ -59,6 +61,17 @@ void space_out(Pass& pass) {
 Reconciler::Reconciler(Services services) : services_(std::move(services)) {}
 Reconciler::~Reconciler() = default;
 
+std::unique_ptr<PassCache> Reconciler::take_cache(const kube::Cached& cluster) {
+  const auto kept = std::ranges::find_if(
+      caches_, [&cluster](const auto& cache) { return cache->is_of(cluster); });
+  if (kept == caches_.end()) {
+    return std::make_unique<PassCache>();
+  }
+  std::unique_ptr<PassCache> cache = std::move(*kept);
+  caches_.erase(kept);
+  return cache;
+}
+
 async::Task<Result<NextPass>> Reconciler::reconcile(ClusterKey key) {
   const auto* cached = services_.store.find(kube::kOpenBaoClusters, key);
   if (cached == nullptr) {
@@ -67,7 +80,8 @@ async::Task<Result<NextPass>> Reconciler::reconcile(ClusterKey key) {
     services_.metrics.drop_cluster(key.namespace_, key.name);
     co_return NextPass{std::chrono::hours{24 * 365}};
   }
-  auto cluster = api::parse_cluster(kube::Store::parse(*cached));
+  std::unique_ptr<PassCache> cache = take_cache(*cached);
+  auto cluster = cache->begin_pass(*cached);
   CO_RETURN_IF_ERROR(cluster);
   auto& slot = memories_[key];
   if (slot == nullptr || slot->uid != cluster->uid) {
@@ -87,7 +101,10 @@ async::Task<Result<NextPass>> Reconciler::reconcile(ClusterKey key) {
   const std::uint64_t annotations = hash_annotations(*cluster);
   const std::int64_t generation = cluster->generation;
   const bool full = wants_full_pass(memory, *cluster, now);
-  Pass pass{services_, memory, std::move(cluster).value(), {}, {}};
+  if (full) {
+    *cache = PassCache();
+  }
+  Pass pass{services_, memory, *cache, std::move(cluster).value(), {}, {}};
   pass.workload = status::parse_workload_status(pass.cluster.status);
   pass.full = full;
   pass.raft.compares_indexes = memory.raft.next_index_look && now >= *memory.raft.next_index_look;
@@ -113,6 +130,13 @@ async::Task<Result<NextPass>> Reconciler::reconcile(ClusterKey key) {
                            static_cast<std::uint64_t>(now.time_since_epoch().count()));
   }
   pass.requeue_after(memory.next_full_pass - services_.clock.now());
+  if (!full) {
+    cache->end_pass(std::move(pass.cluster));
+    if (caches_.size() == kKeptCaches) {
+      caches_.erase(caches_.begin());
+    }
+    caches_.push_back(std::move(cache));
+  }
   co_return NextPass{std::max<async::Duration>(*pass.requeue, async::Duration::zero())};
 }
 

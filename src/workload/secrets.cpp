@@ -27,7 +27,7 @@ bool starts_silently(const PodView& pod) {
 }  // namespace
 
 bool pods_await_files(Pass& pass) {
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   bool waiting = false;
   for (const auto* pods : {&seen.pods, &seen.green.pods}) {
     for (const auto& [ordinal, pod] : *pods) {

@@ -116,10 +116,8 @@ std::optional<api::Problem> stored_problem(const Pass& pass) {
   if (!error) {
     return std::nullopt;
   }
-  const auto conditions = api::parse_conditions(kube::at(pass.cluster.status, {"conditions"}));
-  const auto* stalled = api::find(conditions, api::condition::kStalled);
-  return api::Problem{
-      error->reason, error->message, stalled != nullptr && stalled->reason == error->reason};
+  const auto stalled = api::read_condition(pass.cluster.status, api::condition::kStalled);
+  return api::Problem{error->reason, error->message, stalled && stalled->reason == error->reason};
 }
 
 }  // namespace

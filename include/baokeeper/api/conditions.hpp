@@ -7,6 +7,7 @@
 #include "baokeeper/kube/object.hpp"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -69,6 +70,8 @@ const Condition* find(const std::vector<Condition>& list, std::string_view type)
 
 /// Reads status.conditions of any shape: elements without a type are left out.
 std::vector<Condition> parse_conditions(const kube::json::value& list);
+/// The first condition of this type in `status`, without reading the others.
+std::optional<Condition> read_condition(const kube::Object& status, std::string_view type);
 kube::json::array to_json(const std::vector<Condition>& list);
 
 }  // namespace baokeeper::api

@@ -86,6 +86,8 @@ class Store {
   /// Number of objects of one kind, and of all kinds.
   std::size_t size(const Resource& resource) const;
   std::size_t size() const;
+  /// Grows whenever an object is added, changed or removed.
+  std::uint64_t revision() const { return revision_; }
 
  private:
   struct Table;
@@ -102,6 +104,7 @@ class Store {
 
   async::Changes& changes_;
   OnChange on_change_;
+  std::uint64_t revision_ = 0;
   std::map<Resource, std::unique_ptr<Table>> tables_;
   std::map<ClusterKey, std::vector<const Cached*>> by_cluster_;  // sorted by resource, name
 };

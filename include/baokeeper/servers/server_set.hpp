@@ -97,6 +97,15 @@ struct PodView {
 
   /// Names one start of the container: what a server answered proves nothing after the next start.
   std::string start() const { return uid + "/" + std::to_string(restarts) + "/" + started_at; }
+  /// The same as start() == name, without an allocation.
+  bool has_start(std::string_view name) const {
+    const auto skip = [&name](std::string_view part) {
+      const bool found = name.starts_with(part) && name.substr(part.size()).starts_with('/');
+      name.remove_prefix(found ? part.size() + 1 : 0);
+      return found;
+    };
+    return skip(uid) && skip(std::to_string(restarts)) && name == started_at;
+  }
 };
 
 /// The data volume of one server.
@@ -143,6 +152,8 @@ struct ServerView {
   bool changes_seal = false;  // opened with both seals, and none has led with the new one yet
   bool leads_between_seals = false;  // only sys/leader says so, because health fails
   bool lacks_setup = false;  // a standby that has not completed its setup, where it was asked
+
+  bool operator==(const ServerView&) const = default;
 };
 
 /// A server as the leader's Raft configuration lists it.
@@ -152,6 +163,8 @@ struct Peer {
   bool leader = false;
   /// What autopilot will make of it (node_type); nothing where it did not say, or was not asked.
   std::optional<bool> wished{};
+
+  bool operator==(const Peer&) const = default;
 };
 
 /// The Raft configuration, read from a server that it names as leader.

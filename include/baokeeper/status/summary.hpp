@@ -24,6 +24,8 @@ struct Upgrade {
   Reason lock_reason;      // HeldByBackup, ...: who has the lock that it needs; "" when nobody has
   std::string lock_message;  // who, and since when
   bool begins = false;       // asked for a moment ago, and nothing stands in its way
+
+  bool operator==(const Upgrade&) const = default;
 };
 
 /// Backups, from status.backup.
@@ -31,6 +33,8 @@ struct Backup {
   enum class State { Idle, Running, Blocked, Failed };
   State state = State::Idle;
   std::string message;
+
+  bool operator==(const Backup&) const = default;
 };
 
 /// A restore that holds the cluster.
@@ -38,6 +42,8 @@ struct Restoring {
   enum class State { None, Running, Unknown, Orphaned };
   State state = State::None;
   std::string message;
+
+  bool operator==(const Restoring&) const = default;
 };
 
 /// The move from servers elsewhere, where spec.moveFrom asks for one or did.
@@ -47,6 +53,8 @@ struct MovingIn {
   Reason reason;  // of the condition, CamelCase
   std::string message;
   bool serves = false;  // the new servers have taken over; a person lets the old ones go
+
+  bool operator==(const MovingIn&) const = default;
 };
 
 /// Signatures of images, where spec wants them checked.
@@ -54,6 +62,8 @@ struct Images {
   bool wanted = false;
   bool asking = false;  // a registry is asked for the first time
   std::string trouble;  // sentences: which image lacks what
+
+  bool operator==(const Images&) const = default;
 };
 
 /// The Ingress of spec.ingress. Awaited: it has no address yet, and spec says to wait for one.
@@ -69,6 +79,8 @@ struct ReadReplicas {
   int bound = 0;              // their claims that have a volume
   std::string storage_class;
   std::string work;  // a sentence while the operator changes them, or waits to
+
+  bool operator==(const ReadReplicas&) const = default;
 };
 
 struct Facts {
@@ -112,6 +124,8 @@ struct Facts {
   Images images;
   ReadReplicas read_replicas;
   Ingress ingress = Ingress::Unwanted;
+
+  bool operator==(const Facts&) const = default;
 };
 
 /// Fewer servers are ready than should be; a restart that the operator paces takes none away.

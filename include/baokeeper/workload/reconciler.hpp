@@ -15,6 +15,7 @@
 namespace baokeeper::workload {
 
 struct Memory;
+class PassCache;
 
 /// When the cluster wants to be looked at again although nothing changed.
 struct NextPass {
@@ -38,8 +39,12 @@ class Reconciler {
   std::size_t clusters() const { return memories_.size(); }
 
  private:
+  /// The cache of an earlier pass over this version of the cluster, or an empty one.
+  std::unique_ptr<PassCache> take_cache(const kube::Cached& cluster);
+
   Services services_;
   std::map<ClusterKey, std::unique_ptr<Memory>> memories_;
+  std::vector<std::unique_ptr<PassCache>> caches_;  // the oldest first
 };
 
 }  // namespace baokeeper::workload

@@ -24,6 +24,15 @@ ConditionStatus parse_status(std::string_view text) {
                            : ConditionStatus::Unknown;
 }
 
+Condition parse_condition(const kube::Object& object) {
+  return {std::string(kube::text_at(object, {"type"})),
+          parse_status(kube::text_at(object, {"status"})),
+          Reason::from_text(kube::text_at(object, {"reason"})),
+          std::string(kube::text_at(object, {"message"})),
+          kube::number_at(object, {"observedGeneration"}),
+          std::string(kube::text_at(object, {"lastTransitionTime"}))};
+}
+
 }  // namespace
 
 void set_condition(std::vector<Condition>& list,
@@ -74,17 +83,21 @@ std::vector<Condition> parse_conditions(const kube::json::value& list) {
     if (find(conditions, kube::text_at(*object, {"type"})) != nullptr) {
       continue;
     }
-    conditions.push_back({std::string(kube::text_at(*object, {"type"})),
-                          parse_status(kube::text_at(*object, {"status"})),
-                          Reason::from_text(kube::text_at(*object, {"reason"})),
-                          std::string(kube::text_at(*object, {"message"})),
-                          kube::number_at(*object, {"observedGeneration"}),
-                          std::string(kube::text_at(*object, {"lastTransitionTime"}))});
+    conditions.push_back(parse_condition(*object));
   }
   std::sort(conditions.begin(), conditions.end(), [](const Condition& a, const Condition& b) {
     return a.type < b.type;
   });
   return conditions;
+}
+
+std::optional<Condition> read_condition(const kube::Object& status, std::string_view type) {
+  for (const auto& element : kube::array_at(status, {"conditions"})) {
+    if (element.is_object() && kube::text_at(element.get_object(), {"type"}) == type) {
+      return parse_condition(element.get_object());
+    }
+  }
+  return std::nullopt;
 }
 
 kube::json::array to_json(const std::vector<Condition>& list) {

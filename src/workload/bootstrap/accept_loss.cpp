@@ -112,7 +112,7 @@ async::Task<void> begin_anew(Pass& pass) {
 /// A server reads its requests for the self-initialization only when its pod starts. One that
 /// already ran when the loss was accepted has none.
 async::Task<void> restart_for_self_init(Pass& pass) {
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const auto pod = seen.pods.find(0);
   const auto server = seen.servers.find(0);
   const bool idle = wants_initialize_block(seen) && pod != seen.pods.end() &&

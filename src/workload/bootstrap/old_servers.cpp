@@ -91,7 +91,7 @@ async::Task<void> receive_data(Pass& pass) {
     co_return;
   }
   const auto from = api::move_from(pass.cluster);
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const auto leader = active_pod(seen);
   if (!leader || !from) {
     pass.poll_after(std::chrono::seconds{1});

@@ -103,7 +103,7 @@ void token_seen(Pass& pass, bool there) {
 
 /// The UID of the volume that server 0 is initialised on.
 std::string volume_of_first(const Pass& pass) {
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const auto claim = seen.claims.find(0);
   return claim == seen.claims.end() ? std::string() : claim->second.uid;
 }
@@ -425,7 +425,7 @@ async::Task<Next> step_initialization(Pass& pass) {
   TokenSecret secret = TokenSecret::Unread;
   kube::Object token;
   for (int round = 0; round < 5; ++round) {
-    const Observation seen = pass.observe();
+    const Observation& seen = pass.observe();
     const InitializationDecision decision = decide_initialization(seen, secret);
     if (decision.kind == InitializationDecisionKind::ReadSecret) {
       const auto found = co_await look_for_token(pass, token);

@@ -82,7 +82,7 @@ async::Task<std::optional<bool>> prove_no_data(Pass& pass) {
   if (!claims) {
     co_return std::nullopt;
   }
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   for (const kube::Object& claim : *claims) {
     const bool own = pass.cluster.has_uid(kube::annotation_of(claim, api::kOwnerUidAnnotation));
     if (record_on(claim) || (own && !is_proven_empty(seen, claim))) {

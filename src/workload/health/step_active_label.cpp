@@ -73,7 +73,7 @@ async::Task<void> set_active_label(Pass& pass, PodView pod, bool leads) {
 }  // namespace
 
 async::Task<Next> step_active_label(Pass& pass) {
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const auto leader = pass.facts.servers_known ? active_pod(seen) : std::nullopt;
   const auto wrong =
       leader && !leader->deleting ? mislabelled_pods(seen, *leader) : std::vector<PodView>();

@@ -19,7 +19,7 @@ constexpr const char* kLasting = "PodAwaited";
 }  // namespace
 
 async::Task<Next> step_missing_pods(Pass& pass) {
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const bool tried = seen.stateful_set && seen.stateful_set->status_is_current;
   const std::string missing = tried ? listed(missing_pods(seen)) : std::string();
   const bool lasts = pass.timed_out(kLasting, missing, kTimeToMake);

@@ -119,7 +119,7 @@ bool opened_by_move(const api::Cluster& cluster) {
 
 /// Only what lasts is told; what is over starts anew the next time.
 std::vector<api::Problem> lasting_trouble(Pass& pass) {
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   // That every volume is empty says more than that nobody leads.
   std::vector<api::Problem> found =
       is_everything_lost(seen) ? std::vector<api::Problem>() : find_trouble(seen);
@@ -145,7 +145,7 @@ std::vector<api::Problem> lasting_trouble(Pass& pass) {
 /// A pod whose last change the watch did not tell would have people look for the wrong fault, and
 /// an operator wait for hours.
 async::Task<void> read_pods_again(Pass& pass) {
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   for (const auto& [ordinal, pod] : seen.pods) {
     if (!pod.ready) {
       co_await read_again(pass, pass.ref(kube::kPods, pod.name));
@@ -196,7 +196,7 @@ bool may_open(Pass& pass, const std::map<int, PodView>& pods, int ordinal, WallT
 
 async::Task<Next> step_servers(Pass& pass) {
   const bool tls_unknown = pass.cluster.tls_enabled() && !pass.memory.tls.certificates.ca_pem;
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   std::erase_if(pass.memory.health.servers,
                 [&](const auto& entry) { return !seen.pods.contains(entry.first); });
   std::erase_if(pass.memory.health.green_servers,
@@ -228,7 +228,7 @@ async::Task<Next> step_servers(Pass& pass) {
   }
   pass.memory.health.asked_servers = true;
   pass.facts.servers_known = true;
-  const Observation now = pass.observe();
+  const Observation& now = pass.observe();
   const bool moved =
       api::traffic_colour(pass.cluster).revision != api::serving_revision(pass.cluster);
   const std::map<int, PodView>& pods = moved ? now.green.pods : now.pods;

@@ -212,7 +212,7 @@ async::Task<bool> follow(Pass& pass, bool keys_in_doubt) {
   if (issuer->hash() == pass.workload.login_keys) {
     co_return true;
   }
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const auto active = active_pod(seen);
   if (!active) {
     pass.poll_after(std::chrono::seconds{1});

@@ -20,7 +20,7 @@ bool is_first_login(const bao::Mount& mount) {
 
 /// Looks for auth methods that came later. What cannot be read changes nothing.
 async::Task<void> look_for_others(Pass& pass) {
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const auto active = active_pod(seen);
   if (!active) {
     co_return;
@@ -64,7 +64,7 @@ async::Task<Next> step_sign_in(Pass& pass) {
   }
   const std::string audience =
       api::executor_audience(pass.cluster, pass.services.settings.jwt_audience);
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   if (!pass.workload.initialized && !seen.stateful_set && seen.claims.empty()) {
     pass.problem(
         "NobodyCanSignIn",

@@ -3,10 +3,14 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/servers/read.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 
 namespace baokeeper::workload {
-LiveSet live_set(const Pass& pass, const std::string& name) {
+namespace {
+
+LiveSet read_live_set(const Pass& pass, const std::string& name) {
   const auto* cached =
       pass.services.store.find(kube::kStatefulSets, {pass.cluster.key.namespace_, name});
   if (cached == nullptr) {
@@ -17,6 +21,96 @@ LiveSet live_set(const Pass& pass, const std::string& name) {
     live.view = servers::view_stateful_set(live.object);
   }
   return live;
+}
+
+/// Everything in `inputs` that does not follow from the cluster and its objects. The binding stops
+/// compiling when Inputs gets another member.
+std::string fingerprint_of(const resources::Inputs& inputs) {
+  const auto& [cluster,
+               release,
+               image,
+               platform,
+               api_server,
+               oidc,
+               operator_namespace,
+               account,
+               replicas,
+               partition,
+               on_delete,
+               self_init,
+               key_id,
+               credentials,
+               members,
+               labelled,
+               revision,
+               traffic,
+               live,
+               accepted,
+               serve_acme,
+               join,
+               read_replicas,
+               domain,
+               authority] = inputs;
+  std::string text;
+  const auto add = [&text](const auto&... part) { ((text.append(part) += '\0'), ...); };
+  add(authority,
+      release.version,
+      release.image,
+      image,
+      api_server.cidr,
+      oidc.issuer,
+      oidc.default_audience,
+      operator_namespace,
+      account,
+      key_id,
+      members,
+      revision,
+      traffic.first,
+      traffic.second,
+      join,
+      domain);
+  add(fmt::format("{} {} {}",
+                  fmt::join(oidc.jwks_pems, ","),
+                  fmt::join(credentials, ","),
+                  fmt::join(std::initializer_list<std::int64_t>{release.fast_raft_timings,
+                                                                static_cast<int>(platform),
+                                                                replicas,
+                                                                partition,
+                                                                on_delete,
+                                                                self_init,
+                                                                labelled,
+                                                                live != nullptr,
+                                                                serve_acme,
+                                                                read_replicas},
+                            ",")));
+  for (const auto& endpoint : api_server.endpoints) {
+    add(endpoint.address, std::to_string(endpoint.port));
+  }
+  return text;
+}
+
+}  // namespace
+
+const LiveSet& live_set(const Pass& pass, const std::string& name) {
+  auto& known = pass.derived().live_sets;
+  const auto found = known.find(name);
+  return (found != known.end() ? found : known.emplace(name, read_live_set(pass, name)).first)
+      ->second;
+}
+
+Rendering render_objects(const Pass& pass, const resources::Inputs& inputs, Derived& basis) {
+  const auto render = [&inputs] {
+    return std::make_shared<const std::vector<resources::Desired>>(resources::render(inputs));
+  };
+  if (pass.full || inputs.accepted != nullptr || &basis != &pass.derived()) {
+    return render();
+  }
+  std::string fingerprint = fingerprint_of(inputs);
+  if (basis.rendering == nullptr || basis.rendering_inputs != fingerprint) {
+    basis.rendering = render();
+    basis.rendering_inputs = std::move(fingerprint);
+  }
+  return basis.rendering;
 }
 
 bool is_new_to_us(const LiveSet& live) {

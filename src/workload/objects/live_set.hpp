@@ -13,12 +13,12 @@
 
 namespace baokeeper::workload {
 
-struct LiveSet {
-  std::optional<StatefulSetView> view;  // nothing: not there, or being deleted
-  kube::Object object;
-};
+/// It is valid until the pass ends.
+const LiveSet& live_set(const Pass& pass, const std::string& name);
 
-LiveSet live_set(const Pass& pass, const std::string& name);
+/// resources::render(), or its last result. `basis` is pass.derived() from when `inputs` got their
+/// live StatefulSet.
+Rendering render_objects(const Pass& pass, const resources::Inputs& inputs, Derived& basis);
 
 /// Nothing in it is ours yet: another operator made it, and this one has just come to it.
 bool is_new_to_us(const LiveSet& live);

@@ -30,7 +30,7 @@ bool has_log_volume(const LiveSet& live) {
 /// The history of a cluster whose status has none: it is new, an earlier release or another
 /// operator made it, or status was lost. What its servers are configured with is in their data.
 async::Task<AuditHistory> first_audit_history(Pass& pass) {
-  const LiveSet live = live_set(pass, api::stateful_set_name(pass.cluster));
+  const LiveSet& live = live_set(pass, api::stateful_set_name(pass.cluster));
   const bool begins = !live.view && !pass.workload.initialized;
   if (begins && !pass.cluster.annotation(api::kRestoreTargetAnnotation).empty()) {
     co_return resources::unknown_audit_history();
@@ -39,7 +39,7 @@ async::Task<AuditHistory> first_audit_history(Pass& pass) {
       resources::declared_audit(pass.cluster).empty() && !has_log_volume(live)) {
     co_return AuditHistory{};
   }
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const bool has_data = pass.workload.initialized || seen.lived_before || !seen.claims.empty();
   const resources::Inputs inputs = rendering_inputs(pass, api::serving_colour(pass.cluster), live);
   std::optional<resources::Accepted> running;

@@ -52,7 +52,7 @@ async::Task<Next> step_green(Pass& pass) {
     pass.memory.timers.reset(kHeld);
     co_return Next::Continue;
   }
-  const LiveSet live = live_set(pass, api::stateful_set_name(pass.cluster, green->revision));
+  const LiveSet& live = live_set(pass, api::stateful_set_name(pass.cluster, green->revision));
   const std::string why = live.view ? std::string() : why_held(pass, pass.observe());
   if (pass.debounce("PrerequisitesMissing", why, kTroublePatience, kHeld)) {
     pass.problem(

@@ -10,6 +10,9 @@
 namespace baokeeper::workload {
 
 async::Task<Next> step_maintenance(Pass& pass) {
+  if (pass.derived().maintenance_in_place) {
+    co_return Next::Continue;
+  }
   const bool wanted = pass.cluster.maintenance();
   std::vector<std::pair<std::string, std::string>> marked_wrong;  // name, uid
   const std::string set = api::stateful_set_name(pass.cluster);
@@ -22,6 +25,7 @@ async::Task<Next> step_maintenance(Pass& pass) {
       marked_wrong.emplace_back(cached->name(), cached->uid());
     }
   }
+  pass.derived().maintenance_in_place = marked_wrong.empty();
   for (auto& [name, uid] : marked_wrong) {
     kube::Object patch;
     kube::Object& metadata = kube::make_at(patch, {"metadata"});

@@ -163,9 +163,10 @@ void forget_following(Pass& pass) {
 }  // namespace
 
 async::Task<Next> step_objects(Pass& pass) {
-  const LiveSet live = live_set(pass, api::stateful_set_name(pass.cluster));
+  Derived& basis = pass.derived();
+  const LiveSet& live = live_set(pass, api::stateful_set_name(pass.cluster));
   pass.objects.held_back = false;
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const Traffic traffic = decide_traffic(seen);
   resources::Inputs inputs = rendering_inputs(pass, api::serving_colour(pass.cluster), live);
   inputs.replicas = replicas_to_run(pass, live, seen);
@@ -207,15 +208,15 @@ async::Task<Next> step_objects(Pass& pass) {
     inputs.oidc.jwks_pems = facts->jwks_pems;
   }
 
-  std::vector<resources::Desired> desired = resources::render(inputs);
+  Rendering desired = render_objects(pass, inputs, basis);
   const auto settings = [](const kube::Object& set) {
     return kube::annotation_of(set, api::kSettingsHashAnnotation);
   };
   pass.objects.settings_in_place =
-      live.view && settings(live.object) == settings(stateful_set_in(desired));
+      live.view && settings(live.object) == settings(stateful_set_in(*desired));
   std::optional<resources::Accepted> accepted;
   const std::string live_hash = live.view ? live.view->template_hash : std::string();
-  if (keeps_template(pass.cluster, live, stateful_set_in(desired), inputs.release.image)) {
+  if (keeps_template(pass.cluster, live, stateful_set_in(*desired), inputs.release.image)) {
     accepted = is_new_to_us(live) ? co_await accept_running(pass, inputs)
                                   : co_await read_accepted(pass, inputs.revision, live_hash);
     if (pass.error) {
@@ -229,7 +230,7 @@ async::Task<Next> step_objects(Pass& pass) {
             .empty();
   }
   pass.objects.as_spec_says =
-      live.view && !accepted && live_hash == template_hash(stateful_set_in(desired));
+      live.view && !accepted && live_hash == template_hash(stateful_set_in(*desired));
   if (pass.objects.as_spec_says && pass.objects.settings_in_place &&
       api::upgrade_status(pass.cluster)) {
     // The upgrade is about to put its image into this template, which then need not be read back.
@@ -238,9 +239,9 @@ async::Task<Next> step_objects(Pass& pass) {
   if (accepted) {
     resources::use_server_image(*accepted, inputs.release.image);
     inputs.accepted = &*accepted;
-    desired = resources::render(inputs);
+    desired = render_objects(pass, inputs, basis);
   }
-  if (live.view && live_hash != template_hash(stateful_set_in(desired))) {
+  if (live.view && live_hash != template_hash(stateful_set_in(*desired))) {
     // A new template reaches no pod by itself: the rollout step lets it through server by server,
     // or the upgrade that asks for it.
     const auto upgrade = accepted_upgrade(pass);
@@ -250,12 +251,12 @@ async::Task<Next> step_objects(Pass& pass) {
     inputs.on_delete = inputs.on_delete || electing;
     pass.rollout.partition.reset();
     forget_following(pass);
-    desired = resources::render(inputs);
+    desired = render_objects(pass, inputs, basis);
   }
 
   std::optional<std::pair<kube::Ref, std::uint64_t>> for_clients;  // and its hash
   std::set<std::string> maps;
-  for (auto& object : desired) {
+  for (const auto& object : *desired) {
     if (object.ref.resource == kube::kConfigMaps) {
       maps.insert(object.ref.key.name);
     }
@@ -278,9 +279,10 @@ async::Task<Next> step_objects(Pass& pass) {
       pass.objects.held_back = true;
       continue;
     }
+    resources::Desired request = object;
     if (is_set && (pass.rollout.partition || pass.raft.scale_to) && live.view) {
       // The restart or end of a server was decided on exactly this StatefulSet.
-      kube::Object& metadata = kube::make_at(object.body, {"metadata"});
+      kube::Object& metadata = kube::make_at(request.body, {"metadata"});
       metadata["uid"] = live.view->uid;
       metadata["resourceVersion"] = live.view->resource_version;
     }
@@ -288,9 +290,9 @@ async::Task<Next> step_objects(Pass& pass) {
     if (needed == NeededWrite::Apply && known != nullptr &&
         object.ref.key.name == api::members_map_name(pass.cluster)) {
       // From an old list it would name servers again that have joined since.
-      kube::make_at(object.body, {"metadata"})["resourceVersion"] = known->resource_version();
+      kube::make_at(request.body, {"metadata"})["resourceVersion"] = known->resource_version();
     }
-    co_await write_object(pass, std::move(object), needed);
+    co_await write_object(pass, std::move(request), needed);
     if (pass.error) {
       co_return Next::Continue;  // the API server is in trouble: the pass runs again with backoff
     }

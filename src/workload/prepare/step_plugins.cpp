@@ -40,7 +40,7 @@ bool may_change_plugins(const Pass& pass) {
       std::ranges::count(skipped, kube::json::value(servers::kPluginsMatch)) > 0) {
     return false;
   }
-  const LiveSet live = live_set(pass, api::stateful_set_name(pass.cluster));
+  const LiveSet& live = live_set(pass, api::stateful_set_name(pass.cluster));
   if (!live.view || is_new_to_us(live) ||
       (!api::plugin_set(pass.cluster, release->version).has_catalog_plugin() &&
        !pods_may_have_plugins(live))) {
@@ -86,7 +86,7 @@ async::Task<std::optional<bao::Endpoint>> find_plugins_leader(Pass& pass) {
   servers::Access access;
   co_await servers::read_authority(sources, cluster, access);
   servers::Endpoints endpoints;
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   for (const auto* pods : {&seen.pods, &seen.green.pods}) {
     for (const auto& [ordinal, pod] : *pods) {
       if (servers::may_answer(pod)) {

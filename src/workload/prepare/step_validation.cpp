@@ -110,7 +110,7 @@ bool may_choose_again(const Pass& pass, const api::Release& running, const api::
   if (!differs || is_paced(pass.cluster) || joined || unchecked) {
     return false;
   }
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const bool lives = std::any_of(seen.servers.begin(),
                                  seen.servers.end(),
                                  [](const auto& entry) {
@@ -263,7 +263,11 @@ async::Task<bool> take_accepted_spec(Pass& pass, std::vector<api::FieldProblem> 
 /// What spec is refused for. Fields that only a rule of this release refuses are noted in status
 /// first, because the next edit takes away the proof that they were accepted.
 async::Task<std::vector<api::FieldProblem>> problems_of_spec(Pass& pass) {
-  const auto broken = api::broken_rules(pass.cluster);
+  auto& known = pass.derived().broken_rules;
+  if (!known) {
+    known = api::broken_rules(pass.cluster);
+  }
+  const auto broken = *known;
   std::vector<std::string> kept = api::fields_to_keep(pass.cluster, broken);
   auto refused = api::without_kept(pass.cluster, broken, kept);
   const auto news = api::without_kept(pass.cluster, broken, pass.workload.kept_fields);

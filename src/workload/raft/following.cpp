@@ -52,7 +52,7 @@ bool awaits_commit(const Observation& seen, int ordinal, const ServerMemory& ser
 }  // namespace
 
 async::Task<void> confirm_following(Pass& pass) {
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const auto leader = active_pod(seen);
   if (!leader) {
     co_return;

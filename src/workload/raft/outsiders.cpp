@@ -43,7 +43,7 @@ async::Task<void> check_unjudged_servers(Pass& pass) {
     co_return;
   }
   const std::string unknown = co_await read_peers(pass);
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   if (!active_pod(seen)) {
     pass.problems.unknown(kNotInCluster);  // step_servers looks again until somebody leads
     co_return;
@@ -93,7 +93,7 @@ async::Task<void> look_for_outsiders(Pass& pass) {
   if (pass.memory.raft.next_index_look) {
     pass.requeue_after(*pass.memory.raft.next_index_look - pass.services.clock.now());
   }
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   for (const auto& [ordinal, server] : pass.memory.health.servers) {
     const auto pod = seen.pods.find(ordinal);
     if (server.outsider == true && pod != seen.pods.end()) {

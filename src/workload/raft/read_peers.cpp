@@ -8,7 +8,7 @@ namespace baokeeper::workload {
 
 async::Task<std::string> read_peers(Pass& pass) {
   pass.memory.raft.peers.clear();
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const auto active = active_pod(seen);
   if (!active) {
     co_return "no server says that it is active";

@@ -21,7 +21,7 @@ async::Task<PeerRemoval> remove_peer(Pass& pass, std::string id, Reason reason) 
   const auto removed =
       co_await pass.services.bao.remove_peer(pass.endpoint(*leader), std::move(token).value(), id);
   const std::string unknown = co_await read_peers(pass);
-  const Observation now = pass.observe();
+  const Observation& now = pass.observe();
   PeerRemoval result;
   result.gone = unknown.empty() &&
                 std::none_of(now.peers.begin(), now.peers.end(), [&](const servers::Peer& peer) {

@@ -48,7 +48,7 @@ async::Task<bool> remove_claim(Pass& pass, ClaimView claim, MembershipDecision d
 }  // namespace
 
 async::Task<void> replace_volume(Pass& pass, MembershipDecision decision) {
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const auto pod = seen.pods.find(decision.ordinal);
   const auto claim = seen.claims.find(decision.ordinal);
   if (pod == seen.pods.end() || claim == seen.claims.end()) {

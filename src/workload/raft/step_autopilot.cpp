@@ -125,8 +125,11 @@ async::Task<Next> step_autopilot(Pass& pass) {
     co_return Next::Continue;  // what an upgrade counts on stays as it is
   }
   const api::Autopilot settings = api::autopilot(pass.cluster);
-  const std::string hash =
-      sha256_hex(kube::canonical_text(kube::json::value(api::to_json(settings)))).substr(0, 16);
+  std::string& known = pass.derived().autopilot_hash;
+  if (known.empty()) {
+    known = sha256_hex(kube::canonical_text(api::to_json(settings))).substr(0, 16);
+  }
+  const std::string hash = known;
   if (pass.workload.autopilot_hash == hash) {
     co_return Next::Continue;
   }
@@ -146,7 +149,7 @@ async::Task<Next> step_autopilot(Pass& pass) {
     ask_to_send(pass, settings, hash, why);
     co_return Next::Continue;
   }
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const auto active = active_pod(seen);
   if (!active) {
     pass.poll_after(std::chrono::seconds{1});

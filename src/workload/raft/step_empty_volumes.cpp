@@ -109,7 +109,7 @@ async::Task<void> let_in(Pass& pass, int ordinal) {
 }  // namespace
 
 async::Task<Next> step_named(Pass& pass) {
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const std::set<std::string> called = std::exchange(pass.memory.raft.called, {});
   std::vector<PodView> waiting;
   for (const auto* pods : {&seen.pods, &seen.green.pods}) {
@@ -129,7 +129,7 @@ async::Task<Next> step_named(Pass& pass) {
 }
 
 async::Task<Next> step_empty_volumes(Pass& pass) {
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   std::erase_if(pass.memory.raft.admitted, [&](const std::string& name) {
     return std::any_of(seen.pods.begin(), seen.pods.end(), [&](const auto& entry) {
       return entry.second.name == name && entry.second.ready;

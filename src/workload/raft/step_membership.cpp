@@ -89,7 +89,7 @@ bool has_never_served(const Observation& seen, const PodView& pod) {
 /// A server that initialised itself, and whose seal took no keys, leaves a volume that nobody can
 /// ever open. True: that is so, and nothing else is to be done in this pass.
 async::Task<bool> look_at_refusal(Pass& pass) {
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const auto pod = seen.pods.find(0);
   const auto claim = seen.claims.find(0);
   const bool known = !pass.workload.seal_refusal.empty();
@@ -138,7 +138,7 @@ async::Task<void> look_at_self_init(Pass& pass) {
   const std::string hash =
       sha256_hex(kube::canonical_text(schema::at(pass.cluster.spec, schema::kSpec.selfInit)))
           .substr(0, 16);
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const auto pod = seen.pods.find(0);
   MembershipDecision decision;
   if (pod != seen.pods.end()) {

@@ -74,7 +74,8 @@ async::Task<Next> leave_raft(Pass& pass, std::string name) {
 }
 
 /// A pod that has left and is still shown: its end may have been missed.
-async::Task<void> forget_ended(Pass& pass, Observation seen) {
+async::Task<void> forget_ended(Pass& pass) {
+  const Observation& seen = pass.observe();
   std::string names;
   for (const auto& [ordinal, pod] : seen.pods) {
     const bool left = seen.stateful_set && ordinal >= seen.stateful_set->replicas;
@@ -92,7 +93,7 @@ async::Task<void> forget_ended(Pass& pass, Observation seen) {
 }
 
 async::Task<Next> perform(Pass& pass, ShrinkDecision decision) {
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   std::string name =
       api::pod_name(pass.cluster, api::serving_revision(pass.cluster), decision.ordinal);
   const auto pod = seen.pods.find(decision.ordinal);
@@ -127,9 +128,9 @@ async::Task<Next> perform(Pass& pass, ShrinkDecision decision) {
 }  // namespace
 
 async::Task<Next> step_shrink(Pass& pass) {
-  Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const bool pending = shrink_pending(seen);
-  co_await forget_ended(pass, std::move(seen));
+  co_await forget_ended(pass);
   if (!pass.workload.initialized || is_occupied(pass.cluster) || !pending) {
     pass.memory.raft.left_services.clear();
     pass.memory.timers.reset("ShrinkBlocked");

@@ -57,7 +57,7 @@ async::Task<bool> leave_to_run(Pass& pass, LiveSet live, std::string asked) {
 
 async::Task<ReadTemplate> write_read_replicas(Pass& pass, int replicas) {
   const std::string name = api::read_set_name(pass.cluster);
-  const LiveSet live = live_set(pass, name);
+  const LiveSet& live = live_set(pass, name);
   resources::Inputs inputs = rendering_inputs(pass, api::serving_colour(pass.cluster), live);
   inputs.replicas = replicas;
   std::string settings = resources::read_settings(inputs);
@@ -128,7 +128,7 @@ async::Task<void> write_read_service(Pass& pass, bool by_voters) {
     co_await remove_if_ours(pass, pass.ref(kube::kServices, api::read_set_name(pass.cluster)));
     co_return;
   }
-  const Observation voters = pass.observe();
+  const Observation& voters = pass.observe();
   const Traffic traffic = decide_traffic(voters);
   if (by_voters && !traffic.known) {
     co_return;

@@ -165,7 +165,7 @@ async::Task<Next> step_read_replicas(Pass& pass) {
     seen = see_read_replicas(pass);
   }
   seen.pods_get = pods_get;
-  const Observation voters = pass.observe();
+  const Observation& voters = pass.observe();
   if (const auto leaders = servers::active_servers({&voters, &voters.green}); leaders.size() == 1) {
     seen.leader = leaders.front().view();
   }

@@ -206,9 +206,8 @@ void tell_transitions(Pass& pass, const kube::Object& before, const kube::Object
                    : fmt::format("The cluster went from {} to {}.", phase_before, phase_now));
   }
   const auto find = [](const kube::Object& status, std::string_view type) {
-    const auto list = api::parse_conditions(kube::at(status, {"conditions"}));
-    const auto* found = api::find(list, type);
-    return found == nullptr ? api::Condition{} : *found;
+    const auto found = api::read_condition(status, type);
+    return !found ? api::Condition{} : *found;
   };
   const auto degraded_before = find(before, api::condition::kDegraded);
   const auto degraded = find(after, api::condition::kDegraded);
@@ -278,11 +277,10 @@ bool more_are_coming(Pass& pass, const kube::Object& before, const kube::Object&
 /// The edit that is being looked at is not carried out yet: this pass came to nothing, the
 /// StatefulSet's controller has not seen what it changed, or pods lack it.
 bool rolls_out(const Pass& pass, const Observation& seen) {
-  const auto conditions = api::parse_conditions(kube::at(pass.cluster.status, {"conditions"}));
-  const auto* reconciling = api::find(conditions, api::condition::kReconciling);
+  const auto reconciling = api::read_condition(pass.cluster.status, api::condition::kReconciling);
   const bool is_news =
       kube::number_at(pass.cluster.status, {"observedGeneration"}) != pass.cluster.generation ||
-      (reconciling != nullptr && reconciling->status == api::ConditionStatus::True);
+      (reconciling && reconciling->status == api::ConditionStatus::True);
   const bool pending = seen.stateful_set && (!seen.stateful_set->status_is_current ||
                                              rollout_pending(seen) || pass.error.has_value());
   return is_news && pass.workload.initialized && pending;
@@ -291,12 +289,10 @@ bool rolls_out(const Pass& pass, const Observation& seen) {
 /// Operations and pods need a moment to answer an edit of a stalled cluster.
 bool edit_may_mend(Pass& pass) {
   constexpr std::chrono::seconds kMoment{15};
-  const auto conditions = api::parse_conditions(kube::at(pass.cluster.status, {"conditions"}));
-  const auto* stalled = api::find(conditions, api::condition::kStalled);
-  const bool edited =
-      stalled != nullptr && (stalled->status == api::ConditionStatus::True
-                                 ? stalled->observed_generation != pass.cluster.generation
-                                 : stalled->reason == "SpecChanged");
+  const auto stalled = api::read_condition(pass.cluster.status, api::condition::kStalled);
+  const bool edited = stalled && (stalled->status == api::ConditionStatus::True
+                                      ? stalled->observed_generation != pass.cluster.generation
+                                      : stalled->reason == "SpecChanged");
   const std::string edit = edited ? std::to_string(pass.cluster.generation) : "";
   return !pass.timed_out("EditedWhileStalled", edit, kMoment) && edited;
 }
@@ -323,7 +319,7 @@ void note_seal_plugin(Pass& pass) {
     pass.workload.seal_plugin.clear();
     return;
   }
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   if (pass.objects.as_spec_says && seen.stateful_set && seen.stateful_set->status_is_current &&
       !rollout_pending(seen)) {
     pass.workload.seal_plugin = api::seal_name(pass.cluster);
@@ -337,7 +333,7 @@ void note_audit_devices(Pass& pass) {
   if (!pass.objects.rendered || wanted == pass.workload.audit_devices) {
     return;
   }
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const bool settled = pass.objects.settings_in_place && seen.stateful_set &&
                        seen.stateful_set->status_is_current && !rollout_pending(seen);
   // Devices that are taken back also have to leave the servers that got them.
@@ -368,9 +364,8 @@ bool is_upgrade_at_work(Pass& pass, const kube::Object& after) {
 /// Whether the cluster stops being Degraded or becomes Ready. Only a conclusive pass may say so.
 bool improves(const kube::Object& before, const kube::Object& after) {
   const auto is_true = [](const kube::Object& status, std::string_view type) {
-    const auto list = api::parse_conditions(kube::at(status, {"conditions"}));
-    const auto* found = api::find(list, type);
-    return found != nullptr && found->status == api::ConditionStatus::True;
+    const auto found = api::read_condition(status, type);
+    return found && found->status == api::ConditionStatus::True;
   };
   using api::condition::kDegraded;
   using api::condition::kReady;
@@ -402,7 +397,7 @@ bool note_unwritten(Pass& pass, const Error& why) {
 }  // namespace
 
 async::Task<Next> step_status(Pass& pass) {
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   count_ready(pass, seen);
   count_read_replicas(pass);
   const bool idle = (pass.facts.refused && !pass.as_accepted) || pass.facts.paused;
@@ -442,6 +437,13 @@ async::Task<Next> step_status(Pass& pass) {
   pass.facts.rolls_out = rolls_out(pass, seen);
   pass.facts.shrinks =
       seen.stateful_set && seen.stateful_set->replicas > api::serving_colour(pass.cluster).replicas;
+  const bool workload_stored = status::already_so(
+      pass.cluster.status, status::to_json(pass.workload), status::kWorkloadManager);
+  if (workload_stored && pass.derived().summary_in_place == pass.facts && pass.may_write()) {
+    measure(pass, seen, pass.cluster.status);
+    co_return Next::Continue;
+  }
+  pass.derived().summary_in_place.reset();
   const kube::Object before = pass.cluster.status;
   kube::Object fields =
       status::summarize(pass.cluster, pass.facts, format_rfc3339(pass.services.clock.wall_now()));
@@ -485,6 +487,9 @@ async::Task<Next> step_status(Pass& pass) {
   }
   tell_transitions(pass, before, after);
   tell_notices(pass, before);
+  if (workload_stored && written->resource_version == pass.cluster.resource_version) {
+    pass.derived().summary_in_place = pass.facts;
+  }
   co_return Next::Continue;
 }
 

@@ -180,7 +180,7 @@ async::Task<std::optional<Remains>> find_remains(Pass& pass, std::vector<kube::O
     co_return std::nullopt;
   }
   remains.revision = *revision;
-  const LiveSet live = live_set(pass, api::stateful_set_name(pass.cluster, remains.revision));
+  const LiveSet& live = live_set(pass, api::stateful_set_name(pass.cluster, remains.revision));
   const std::string_view controller = kube::controller_uid_of(live.object);
   const bool owned = live.view && controller == pass.cluster.uid;
   // Another operator may have made all this for the same object, and not have initialized it yet.

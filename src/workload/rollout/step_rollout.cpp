@@ -122,7 +122,7 @@ async::Task<Next> step_rollout(Pass& pass) {
     pass.facts.restarting = progress_of(pass, pass.observe());
     co_await confirm_following(pass);
   }
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   RolloutDecision decision = decide_rollout(seen);
   if (waits_for_shrink(pass, seen) && (decision.kind == RolloutDecisionKind::Lower ||
                                        decision.kind == RolloutDecisionKind::HandOver)) {

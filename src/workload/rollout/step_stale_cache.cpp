@@ -42,11 +42,12 @@ bool is_about_to_restart(const ServerSet& set, const PodView& pod) {
 
 /// Who votes, as far as status tells.
 StaleCaches list_servers(const Pass& pass) {
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const bool moves_in = api::awaits_data(pass.cluster) && !api::are_votes_moving(pass.cluster);
   const bool green_votes = !votes_as_ever(pass.cluster);
   StaleCaches found;
   found.now = seen.now;
+  found.servers.reserve(seen.pods.size() + seen.green.pods.size());
   const auto add = [&found](const ServerSet& set, bool votes) {
     for (const auto& [ordinal, pod] : set.pods) {
       found.servers.push_back({pod, {}, votes});

@@ -78,7 +78,7 @@ async::Task<bool> is_still_refused(Pass& pass, std::string pod_uid) {
 
 async::Task<void> end_seal_refusal(Pass& pass) {
   forget_seal_refusal(pass);
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   for (const auto& [ordinal, pod] : seen.pods) {
     if (ordinal > 0 && !pod.deleting) {
       co_await restart_pod(

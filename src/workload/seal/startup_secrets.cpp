@@ -101,7 +101,7 @@ async::Task<Next> step_startup_secrets(Pass& pass) {
   }
   const auto secrets = startup_secrets_of(pass.cluster);
   std::erase_if(known, [&secrets](const auto& secret) { return !secrets.contains(secret.name); });
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const bool restarting = rollout_pending(seen) || !pass.facts.read_replicas.work.empty() ||
                           (seen.stateful_set && !seen.stateful_set->status_is_current);
   if (!pass.workload.initialized || restarting) {

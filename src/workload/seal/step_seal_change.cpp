@@ -183,7 +183,7 @@ void report_failing_address(Pass& pass) {
     return;
   }
   const std::string advice = same_key_advice(pass.cluster, pass.workload.seal_key_location);
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const bool fails = std::ranges::any_of(seen.pods, [](const auto& entry) {
     return !entry.second.ready && cannot_unseal(entry.second);
   });
@@ -217,7 +217,7 @@ async::Task<bool> learn_key_location(Pass& pass) {
       !pass.workload.seal_key_location.empty() || api::seal_key_location(pass.cluster).empty()) {
     co_return true;
   }
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   if (!newest_template_unseals(seen)) {
     co_return true;
   }
@@ -430,7 +430,7 @@ async::Task<Next> step_unseal(Pass& pass) {
   if (!pass.workload.seal_change || !pass.workload.seal_change->both) {
     co_return Next::Continue;
   }
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   for (const auto& [ordinal, server] : seen.servers) {
     const auto pod = seen.pods.find(ordinal);
     if (server.answered && server.initialized && server.sealed && pod != seen.pods.end()) {
@@ -445,7 +445,7 @@ void note_seal_of_data(Pass& pass) {
   if (!change || !pass.objects.settings_in_place) {
     return;
   }
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const api::Cluster next = api::with_seal(pass.cluster, change->after);
   const std::string name = api::seal_name(next);
   if (change->both && data_has_new_seal(seen)) {
@@ -467,7 +467,7 @@ void note_seal_change(Pass& pass) {
     note_proven_seal(pass);
     return;
   }
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const std::string name = api::seal_name(api::with_seal(pass.cluster, change->after));
   note_seal_of_data(pass);
   if (!all_serve_with_newest(seen)) {

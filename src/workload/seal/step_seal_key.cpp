@@ -269,7 +269,7 @@ async::Task<void> keep_static_key(Pass& pass) {
     note_foreign(pass, "Secret", name);
     co_return;
   }
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const bool may_have_data = (pass.cluster.initialized() || !seen.claims.empty()) &&
                              pass.workload.seal.empty();  // else another seal has it
   const bool news = !std::exchange(pass.memory.seal.key_changed, false);

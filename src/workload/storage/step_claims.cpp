@@ -103,6 +103,10 @@ async::Task<void> patch_claims(Pass& pass, std::vector<kube::Object> patches) {
 }  // namespace
 
 async::Task<Next> step_data_records(Pass& pass) {
+  auto& in_place = pass.derived().records_in_place;
+  if (in_place == pass.workload) {
+    co_return Next::Continue;
+  }
   const std::vector<kube::Object> claims = unowned_claims(pass);
   const DueRecord record(pass, claims);
   std::vector<kube::Object> patches;
@@ -113,6 +117,9 @@ async::Task<Next> step_data_records(Pass& pass) {
       add_patch(patches, claim, std::move(metadata));
     }
   }
+  if (patches.empty()) {
+    in_place = pass.workload;
+  }
   co_await patch_claims(pass, std::move(patches));
   co_return Next::Continue;
 }
@@ -122,6 +129,10 @@ async::Task<Next> step_claims(Pass& pass) {
     co_return Next::Continue;  // one write a claim is enough, once the cluster exists
   }
   const std::string domain = api::raft_domain(pass.cluster);
+  auto& in_place = pass.derived().claims_in_place;
+  if (in_place == std::pair(pass.workload, proves_names(pass))) {
+    co_return Next::Continue;
+  }
   const std::vector<kube::Object> claims = unowned_claims(pass);
   const DueRecord record(pass, claims);
   std::vector<kube::Object> patches;
@@ -132,6 +143,9 @@ async::Task<Next> step_claims(Pass& pass) {
     }
     record.add(claim, metadata);
     add_patch(patches, claim, std::move(metadata));
+  }
+  if (patches.empty()) {
+    in_place = std::pair(pass.workload, proves_names(pass));
   }
   co_await patch_claims(pass, std::move(patches));
   co_return Next::Continue;

@@ -52,7 +52,7 @@ async::Task<void> ask_room(Pass& pass, PodView leader) {
   if (!token) {
     co_return;
   }
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   for (const auto& [ordinal, pod] : seen.pods) {
     const auto known = seen.servers.find(ordinal);
     if (known == seen.servers.end() || !known->second.answered || known->second.sealed) {
@@ -144,7 +144,7 @@ async::Task<Next> step_room(Pass& pass) {
     co_return Next::Continue;
   }
   const async::TimePoint now = pass.services.clock.now();
-  const Observation before = pass.observe();
+  const Observation& before = pass.observe();
   const auto leader = active_pod(before);
   const bool trouble = !room_troubles(before, {}).empty() || (leader && !leader->ready);
   const bool on_volume = logs_on_data_volume(pass.cluster);
@@ -157,14 +157,18 @@ async::Task<Next> step_room(Pass& pass) {
   if (leader && (pass.full || (due && trouble)) && some_are_silent(before)) {
     co_await ask_room(pass, *leader);
   }
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   std::string why_not;
   if (!leader_lacks_room(seen)) {
     pass.memory.storage.hand_overs = 0;
   } else if (!leader_fails_clients(seen) && !leadership_is_taken(pass.cluster)) {
     why_not = co_await hand_over(pass, *active_pod(seen));
   }
-  const auto troubles = room_troubles(pass.observe(), why_not);
+  const Observation& after = pass.observe();
+  if (&after == &before && !trouble && !on_volume) {
+    co_return Next::Continue;  // nothing was wrong, and nothing has changed
+  }
+  const auto troubles = room_troubles(after, why_not);
   for (const api::Problem& found : troubles) {
     pass.problem(found.reason, found.message);
   }

@@ -105,7 +105,7 @@ async::Task<void> make_anew(Pass& pass, ClaimView claim) {
   // The StatefulSet goes first, and an old list shows no volume where there is one by now.
   kube::Ref again = pass.ref(kube::kPersistentVolumeClaims, claim.name);
   co_await read_again(pass, std::move(again));
-  const Observation seen = pass.observe();
+  const Observation& seen = pass.observe();
   const bool as_before =
       std::any_of(seen.claims.begin(), seen.claims.end(), [&claim](const auto& entry) {
         return entry.second.uid == claim.uid &&
@@ -187,10 +187,9 @@ async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, s
 }  // namespace
 
 async::Task<Next> step_storage(Pass& pass) {
-  Observation voters = pass.observe();
-  api::Cluster asking = std::move(voters.cluster);
-  ServerSet set = std::move(static_cast<ServerSet&>(voters));
-  co_await keep_volumes(pass, std::move(set), std::move(asking), "spec.storage");
+  // Only spec is read, and status is most of a cluster.
+  api::Cluster asking{.key = pass.cluster.key, .spec = pass.cluster.spec};
+  co_await keep_volumes(pass, pass.observe(), std::move(asking), "spec.storage");
   if (api::read_replicas(pass.cluster) > 0) {
     const bool own = !object_at(pass.cluster.spec, schema::kSpec.readReplicas.storage).empty();
     std::string field = own ? "spec.readReplicas.storage" : "spec.storage";

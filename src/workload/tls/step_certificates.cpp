@@ -382,8 +382,12 @@ async::Task<Next> step_certificates(Pass& pass) {
     co_return Next::Continue;
   }
   CertificateMemory& memory = pass.memory.tls.certificates;
+  auto& names = pass.derived().certificate_names;
+  if (!names) {
+    names = hash_names(wanted_names(pass));
+  }
   const bool known = memory.ca_pem != nullptr && memory.trouble_reason.empty() &&
-                     memory.checked_names == hash_names(wanted_names(pass)) &&
+                     memory.checked_names == *names &&
                      pass.services.clock.wall_now() < memory.rotation_due;
   // An edit may restart servers, and those start with what people have put there by now.
   const bool edited = pass.cluster.tls_mode() == api::TlsMode::External &&
