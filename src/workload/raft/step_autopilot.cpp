@@ -15,6 +15,13 @@
 namespace baokeeper::workload {
 namespace {
 
+/// Without a leader's answer, nothing shows that the last problem is over.
+void keep_autopilot_problem(Pass& pass) {
+  pass.problems.unchanged("AutopilotNotSent");
+  pass.problems.unchanged("AutopilotRefused");
+  pass.problems.unchanged("AutopilotConfigJWTPrerequisitesMissing");
+}
+
 bao::AutopilotConfiguration wanted(const api::Autopilot& settings) {
   bao::AutopilotConfiguration configuration;
   configuration.cleanup_dead_servers = settings.cleanup_dead_servers;
@@ -69,6 +76,7 @@ void note_no_login(Pass& pass,
                    const std::string& hash,
                    const Error& error) {
   if (is_transient(error.kind)) {
+    keep_autopilot_problem(pass);
     pass.poll_after(std::chrono::seconds{2});
     return;
   }
@@ -93,6 +101,7 @@ void note_refusal(Pass& pass,
                   const std::string& hash,
                   const Error& error) {
   if (is_transient(error.kind)) {
+    keep_autopilot_problem(pass);
     pass.poll_after(std::chrono::seconds{2});
     return;
   }
@@ -152,6 +161,7 @@ async::Task<Next> step_autopilot(Pass& pass) {
   const Observation& seen = pass.observe();
   const auto active = active_pod(seen);
   if (!active) {
+    keep_autopilot_problem(pass);
     pass.poll_after(std::chrono::seconds{1});
     co_return Next::Continue;
   }

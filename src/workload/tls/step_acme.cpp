@@ -37,6 +37,9 @@ async::Task<void> note_directory_authority(Pass& pass, std::string name) {
 async::Task<Next> step_acme(Pass& pass) {
   const auto acme = api::acme(pass.cluster);
   const auto leader = active_pod(pass.observe());
+  if (acme && !leader) {
+    pass.problems.unchanged(kMissing);
+  }
   if (!acme || !leader || !leader->serves_acme) {
     pass.memory.tls.acme_leader.clear();
     pass.memory.timers.reset(kMissing);
