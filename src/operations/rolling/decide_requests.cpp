@@ -85,6 +85,17 @@ std::optional<api::Release> release_that_overtook(const Record& record, const Ob
       return api::Release{server.version, pod->second.image, record.release->fast_raft_timings};
     }
   }
+  // If no server of that version answers, only the tag of an image that has run names it.
+  for (const auto& [ordinal, pod] : seen.pods) {
+    const std::string tag(image_tag(pod.image));
+    const auto server = seen.servers.find(ordinal);
+    const bool answers = server != seen.servers.end() && server->second.answered;
+    const bool has_run = pod.runs_spec_image || (!pod.running && pod.last_exit && !pod.lacks_image);
+    if (!answers && has_run && is_newer(tag, record.release->version) &&
+        !may_stand_for(pod.image, record.release->image)) {
+      return api::Release{tag, pod.image, record.release->fast_raft_timings};
+    }
+  }
   return std::nullopt;
 }
 
