@@ -2,7 +2,9 @@
 
 namespace baokeeper {
 
-std::string_view to_string(ErrorKind kind) {
+namespace {
+
+Reason reason_of(ErrorKind kind) {
   switch (kind) {
     case ErrorKind::Invalid:
       return "Invalid";
@@ -44,9 +46,12 @@ std::string_view to_string(ErrorKind kind) {
   return "InternalError";
 }
 
-Reason Error::shown_reason() const {
-  return reason.empty() ? Reason::from_text(to_string(kind)) : reason;
-}
+}  // namespace
+
+// The text of a reason of the table is static.
+std::string_view to_string(ErrorKind kind) { return reason_of(kind).text(); }
+
+Reason Error::shown_reason() const { return reason.empty() ? reason_of(kind) : reason; }
 
 Error make_error(ErrorKind kind, std::string message, Reason reason) {
   return Error{kind, std::move(reason), std::move(message)};

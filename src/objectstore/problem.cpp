@@ -7,7 +7,7 @@ namespace {
 
 struct Row {
   Problem problem;
-  std::string_view name;
+  Reason name;
   ErrorKind kind;
 };
 
@@ -56,7 +56,7 @@ std::string_view to_string(Problem problem) { return row(problem).name; }
 ErrorKind kind_of(Problem problem) { return row(problem).kind; }
 
 Error make_problem(Problem problem, std::string message) {
-  return make_error(kind_of(problem), std::move(message), Reason::from_text(to_string(problem)));
+  return make_error(kind_of(problem), std::move(message), row(problem).name);
 }
 
 std::optional<Problem> problem_of(const Error& error) {

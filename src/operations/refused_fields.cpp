@@ -10,22 +10,20 @@ namespace baokeeper::operations {
 namespace {
 
 /// Where a backup goes, how its Job reaches the servers and logs in, and what its pod is made of.
-constexpr auto kFieldsOfBackups = std::to_array<std::string_view>({
-    "metadata",
-    "spec.backup",
-    "spec.controllerJWTMode",
-    "spec.imagePullSecrets",
-    "spec.jobResources",
-    "spec.network.egressRules",
-    "spec.operatorImageVerification",
-    "spec.profile",
-    "spec.selfInit.oidc",
-    "spec.tls.enabled",
-    "spec.tls.mode",
-    "spec.tls.acme",
-    "spec.workloadHardening",
+constexpr auto kFieldsOfBackups = std::to_array<const schema::Field*>({
+    &schema::kOpenBaoCluster.spec.backup,
+    &schema::kOpenBaoCluster.spec.controllerJWTMode,
+    &schema::kOpenBaoCluster.spec.imagePullSecrets,
+    &schema::kOpenBaoCluster.spec.jobResources,
+    &schema::kOpenBaoCluster.spec.network.egressRules,
+    &schema::kOpenBaoCluster.spec.operatorImageVerification,
+    &schema::kOpenBaoCluster.spec.profile,
+    &schema::kOpenBaoCluster.spec.selfInit.oidc,
+    &schema::kOpenBaoCluster.spec.tls.enabled,
+    &schema::kOpenBaoCluster.spec.tls.mode,
+    &schema::kOpenBaoCluster.spec.tls.acme,
+    &schema::kOpenBaoCluster.spec.workloadHardening,
 });
-constexpr std::string_view kFieldOfRestoreTests = "spec.backup.restoreTest";
 
 /// Whether `path` is `field`, or a member or an element of it.
 bool is_within_field(std::string_view path, std::string_view field) {
@@ -34,9 +32,11 @@ bool is_within_field(std::string_view path, std::string_view field) {
 }
 
 bool is_field_of_backups(std::string_view path) {
-  return std::ranges::any_of(kFieldsOfBackups, [path](std::string_view field) {
-    return is_within_field(path, field) || is_within_field(field, path);
-  });
+  return is_within_field(path, "metadata") ||
+         std::ranges::any_of(kFieldsOfBackups, [path](const schema::Field* listed) {
+           const std::string field = path_of(*listed);
+           return is_within_field(path, field) || is_within_field(field, path);
+         });
 }
 
 }  // namespace
@@ -44,7 +44,7 @@ bool is_field_of_backups(std::string_view path) {
 std::string refusal_of_backups(const std::vector<api::FieldProblem>& refused) {
   const auto found = std::ranges::find_if(refused, [](const api::FieldProblem& problem) {
     return is_field_of_backups(problem.path) &&
-           !is_within_field(problem.path, kFieldOfRestoreTests);
+           !is_within_field(problem.path, path_of(schema::kOpenBaoCluster.spec.backup.restoreTest));
   });
   return found == refused.end() ? std::string() : as_sentence(found->message);
 }
@@ -52,7 +52,8 @@ std::string refusal_of_backups(const std::vector<api::FieldProblem>& refused) {
 std::string refusal_of_restore_tests(const std::vector<api::FieldProblem>& refused) {
   // The copy gets the key that spec.unseal names.
   const auto found = std::ranges::find_if(refused, [](const api::FieldProblem& problem) {
-    return is_field_of_backups(problem.path) || is_within_field(problem.path, "spec.unseal");
+    return is_field_of_backups(problem.path) ||
+           is_within_field(problem.path, path_of(schema::kOpenBaoCluster.spec.unseal));
   });
   return found == refused.end() ? std::string() : as_sentence(found->message);
 }

@@ -20,6 +20,20 @@ class Reasons(unittest.TestCase):
                 for place in set(reason["under"]) - set(reasons_reference.PLACES):
                     self.assertRegex(place, r"^[A-Z]\w+=(True|False|Unknown)$")
 
+    def test_what_the_stories_show_is_listed_in_its_place(self):
+        """The compiler checks names, but neither their places nor the reasons that Kubernetes supplies."""
+        table, shown = dict(reasons_reference.entries()), set()
+        for story in (reasons_reference.ROOT / "test/scenario/stories").rglob("*.txt"):
+            shown |= set(re.findall(r"^(\w+=(?:True|False|Unknown)) (\w+):", story.read_text(encoding="utf-8"), re.MULTILINE))
+        self.assertGreater(len(shown), 100)
+
+        def is_listed(place, name):
+            places = {place, "OpenBaoRestore", "status.backup.restoreTest"}
+            repeats = place in ("Ready=False", "Stalled=True")
+            return name in table and (repeats or not places.isdisjoint(table[name]["under"]))
+
+        self.assertEqual(sorted(pair for pair in shown if not is_listed(*pair)), [])
+
 
 if __name__ == "__main__":
     unittest.main()
