@@ -27,7 +27,8 @@ alive() {
 start() {
   local name=$1
   shift
-  setsid nsenter --net="/run/netns/$(network_namespace)" "$@" \
+  # With Go's default, the API server spends half of its CPU time on garbage collection.
+  GOGC=${GOGC:-400} setsid nsenter --net="/run/netns/$(network_namespace)" "$@" \
     >"$CLUSTER_DIR/log/$name.log" 2>&1 </dev/null 9>&- &
   echo $! >"$CLUSTER_DIR/$name.pid"
 }
