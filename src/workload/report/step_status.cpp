@@ -361,16 +361,19 @@ bool is_upgrade_at_work(Pass& pass, const kube::Object& after) {
   return away && !lasts;
 }
 
-/// Whether the cluster stops being Degraded or becomes Ready. Only a conclusive pass may say so.
+/// Whether the cluster stops being Degraded or becomes Ready or Available. Only a conclusive pass
+/// may say so.
 bool improves(const kube::Object& before, const kube::Object& after) {
   const auto is_true = [](const kube::Object& status, std::string_view type) {
     const auto found = api::read_condition(status, type);
     return found && found->status == api::ConditionStatus::True;
   };
+  using api::condition::kAvailable;
   using api::condition::kDegraded;
   using api::condition::kReady;
   return (is_true(before, kDegraded) && !is_true(after, kDegraded)) ||
-         (!is_true(before, kReady) && is_true(after, kReady));
+         (!is_true(before, kReady) && is_true(after, kReady)) ||
+         (!is_true(before, kAvailable) && is_true(after, kAvailable));
 }
 
 /// Trouble that passes is told by whoever tries again. Other trouble a status that cannot be
@@ -423,7 +426,6 @@ async::Task<Next> step_status(Pass& pass) {
     pass.problem(std::move(trouble->reason), std::move(trouble->message), true);
   }
   remember_error(pass);
-  pass.facts.problems = pass.problems.current();
   pass.memory.report.troubled = !pass.problems.current().empty() || pass.error.has_value();
   const bool undecided = pass.facts.images.asking && pass.as_accepted;
   pass.facts.observed =
@@ -437,6 +439,7 @@ async::Task<Next> step_status(Pass& pass) {
   pass.facts.rolls_out = rolls_out(pass, seen);
   pass.facts.shrinks =
       seen.stateful_set && seen.stateful_set->replicas > api::serving_colour(pass.cluster).replicas;
+  pass.facts.problems = pass.problems.current();
   const bool workload_stored = status::already_so(
       pass.cluster.status, status::to_json(pass.workload), status::kWorkloadManager);
   if (workload_stored && pass.derived().summary_in_place == pass.facts && pass.may_write()) {
