@@ -92,12 +92,7 @@ std::string certificate_until(const Object& cluster) {
 std::string_view to_string(State state) { return enum_name(state); }
 
 api::Condition condition_of(const Object& object, std::string_view type) {
-  for (const auto& condition : kube::array_at(object, {"status", "conditions"})) {
-    if (condition.is_object() && text_at(condition.get_object(), {"type"}) == type) {
-      return api::parse_conditions(kube::json::array(1, condition)).at(0);
-    }
-  }
-  return {};
+  return api::read_condition(kube::object_at(object, {"status"}), type).value_or(api::Condition{});
 }
 
 bool holds(const Object& object, std::string_view type) {

@@ -5,7 +5,6 @@
 #include <boost/describe/enum.hpp>
 #include <boost/describe/enumerators.hpp>
 
-#include <optional>
 #include <string_view>
 
 namespace baokeeper {
@@ -17,15 +16,6 @@ constexpr std::string_view enum_name(Enum value) {
     std::string_view name;
     (void)((Row::value == value && (name = Row::name, true)) || ...);
     return name;
-  }(boost::describe::describe_enumerators<Enum>());
-}
-
-template <class Enum>
-constexpr std::optional<Enum> enum_value(std::string_view name) {
-  return [name]<template <class...> class List, class... Row>(List<Row...>) {
-    std::optional<Enum> value;
-    (void)((name == Row::name && (value = Row::value, true)) || ...);
-    return value;
   }(boost::describe::describe_enumerators<Enum>());
 }
 

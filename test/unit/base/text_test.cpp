@@ -30,11 +30,9 @@ TEST(Yaml, WritesBothStyles) {
 
 BOOST_DEFINE_ENUM_CLASS(Light, Red, Green)
 
-TEST(EnumNames, ConvertsBothWays) {
+TEST(EnumNames, NameOnlyEnumerators) {
   EXPECT_EQ(enum_name(Light::Green), "Green");
   EXPECT_EQ(enum_name(static_cast<Light>(7)), "");
-  EXPECT_EQ(enum_value<Light>("Red"), Light::Red);
-  EXPECT_EQ(enum_value<Light>("red"), std::nullopt);
 }
 
 }  // namespace baokeeper::text_test
