@@ -90,11 +90,17 @@ class Edits(LiveStory):
 
     def elect(self):
         was = self.vault.leader()
-        status, _answer = self.vault.servers()[was].call(
-            "PUT", "sys/step-down", token=self.vault.token()
-        )
-        self.assertEqual(status, 204)
-        until("another leader", lambda: self.vault.leader() not in (None, was), 60, 0.2)
+
+        def another_leads():
+            # A server that has stepped down can win the next election, so it is asked again.
+            leader = self.vault.leader()
+            if leader == was:
+                status, _answer = self.vault.servers()[was].call("PUT", "sys/step-down", token=self.vault.token())
+                self.assertEqual(status, 204)
+                until("the leader to step down", lambda: self.vault.leader() != was, 60, 0.2)
+            return leader not in (None, was)
+
+        until("another leader", another_leads, 90, 0.2)
         self.vault.wait_following()
 
     def backup_login(self):

@@ -60,7 +60,7 @@ void fail(Record& next, Reason reason, std::string message, WallTime now) {
   auto& backup = next.backup;
   end(next);
   ++backup.consecutive_failures;
-  backup.last_failure_reason = std::move(reason);
+  backup.last_failure_reason = reason.text();
   backup.last_failure_message = std::move(message);
   backup.last_failure = whole_seconds(now);
 }

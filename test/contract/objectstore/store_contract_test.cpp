@@ -1,5 +1,6 @@
 // What objectstore::Store promises, asked of a real server. The runner (run.py) starts it, says
 // where it is, and afterwards looks for what was left behind.
+#include "reason_matchers.hpp"
 #include "surroundings.hpp"
 
 #include "baokeeper/async/task_group.hpp"
