@@ -52,7 +52,7 @@ def number(version):
 
 
 def read(path):
-    directory, name = path.split("/")
+    directory, _, name = path.rpartition("/")
     return next((GOLDEN / directory).rglob(name)).read_text()
 
 
