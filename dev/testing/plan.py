@@ -38,6 +38,8 @@ NEEDS = {
 NEED_ROOT = {"kubernetes", "helm4"}
 # TIMEOUT is meant for a test that has a core to itself. At low priority it gets only what the servers leave.
 TIMEOUT_FACTOR, LOW_PRIORITY_TIMEOUT_FACTOR = 2, 10
+# Clients that write every 20 ms would take a quarter of the CPU from the tests beside them.
+LIGHT_CLIENTS = {"E2E_WRITE_SECONDS": "0.1"}
 # kube-apiserver refuses to start without a default route. This one leads to a bridge without ports.
 OWN_NETWORK = """ip link set lo up; ip link add node0 type bridge; ip addr add 172.30.0.1/24 dev node0
 ip link set node0 up; ip route add default dev node0; exec "$@" """
@@ -162,6 +164,8 @@ def _command(request: Request, tier: str, plain: Command, low_priority: bool) ->
     command = dataclasses.replace(plain, timeout=plain.timeout and plain.timeout * factor)
     if tier == "contract" and not request.lacking:
         command.words = ["unshare", "--net", "sh", "-ec", OWN_NETWORK, "sh", *plain.words]
+    elif tier in ("live", "e2e"):
+        command.environment = {**LIGHT_CLIENTS, **plain.environment}
     elif tier in FAST:
         # Stories spend much of their time in malloc and free, and a larger cache there shortens that.
         command.environment = {"GLIBC_TUNABLES": "glibc.malloc.tcache_count=65535", **plain.environment}

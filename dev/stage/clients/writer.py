@@ -1,9 +1,11 @@
 """A client that writes every 20 ms, each time over a new connection, as many clients do."""
 
+import os
 import threading
 import time
 
-PERIOD_SECONDS = 0.02
+# Each write costs a TLS handshake. Tests that run side by side write less often.
+PERIOD_SECONDS = float(os.environ.get("E2E_WRITE_SECONDS", "0.02"))
 PATIENCE_SECONDS = 1
 KEYS = 50
 
