@@ -9,7 +9,6 @@ import threading
 import time
 from pathlib import Path
 
-from dev import ROOT
 from dev.stage import node
 from dev.stage.clients import api
 from dev.stage.services import sandbox
@@ -17,6 +16,7 @@ from dev.stage.waiting import until
 
 from . import picture, scale
 from .crowd import Crowd, Operator, place
+from .table import DIRECTORY
 
 SIZES = [int(size) for size in os.environ.get("LOAD_SIZES", "100 300 1000 3000 10000").split()]
 REPAIRS = 200
@@ -83,7 +83,8 @@ def report(table, costs):
         table.add(f"... each cluster's {words}", costs[-1][key])
         table.add(f"... the most of any size, times that of {SIZES[0]} clusters", most, "", 1.25)
     lines = {words: [(cost["clusters"], cost[key]) for cost in costs] for key, words in panels.items()}
-    (ROOT / "bench" / "load.svg").write_text(picture.svg("Cost of each cluster", "clusters", lines))
+    DIRECTORY.mkdir(parents=True, exist_ok=True)
+    (DIRECTORY / "load.svg").write_text(picture.svg("Cost of each cluster", "clusters", lines))
 
 
 def disturb(table, crowd, operator):

@@ -19,6 +19,9 @@ def measure_image(table):
     binary = ROOT / "build" / "release" / "baokeeper"
     table.add("image", archive.stat().st_size / MIB, "MiB", 8)
     table.add("... the program in it", binary.stat().st_size / MIB, "MiB")
+    subprocess.run(["dev/plugin", "linux-amd64"], cwd=ROOT, check=True, stdout=subprocess.DEVNULL)
+    plugin = ROOT / "build" / "plugin" / "kubectl-baokeeper-linux-amd64"
+    table.add("kubectl plugin for linux-amd64", plugin.stat().st_size / MIB, "MiB", 6)
 
 
 def copy_tree(target):
@@ -46,11 +49,11 @@ def build(tree, preset, *targets):
     return time.monotonic() - began
 
 
-def build_changed(tree, preset):
-    """Seconds to rebuild all after one more change of the same file."""
+def build_changed(tree, preset, *targets):
+    """Seconds to rebuild after one more change of the same file."""
     with open(tree / CHANGED, "a", encoding="utf-8") as file:
-        file.write("\nnamespace baokeeper { int changed_again() { return 2; } }\n")
-    return build(tree, preset)
+        file.write(f"\nnamespace baokeeper {{ int changed_{file.tell()}() {{ return 1; }} }}\n")
+    return build(tree, preset, *targets)
 
 
 def measure_build(table):
@@ -62,9 +65,7 @@ def measure_build(table):
             ("dev", [], "everything with all tests", EVERYDAY_WORDS, EVERYDAY),
         ):
             clean = build(tree, preset, *targets)
-            with open(tree / CHANGED, "a", encoding="utf-8") as file:
-                file.write("\nnamespace baokeeper { int changed() { return 1; } }\n")
-            again = build(tree, preset, *again_targets)
+            again = build_changed(tree, preset, *again_targets)
             table.add(f"clean build without a compiler cache: {what}", clean / 60, "min", 6)
             table.add(f"one changed .cpp rebuilt: {again_what}", again, "s", 15, CHANGED)
             if not targets:

@@ -5,6 +5,7 @@ import json
 
 from dev import ROOT
 from dev.stage import results
+from dev.testing.journal import clean_commit
 
 DIRECTORY = ROOT / "bench" / "results"
 # As in the table of what is promised; what is measured in one process comes last.
@@ -66,6 +67,7 @@ class Table:
         content = {
             "name": self.name,
             "at": results.now(),
+            "commit": clean_commit(ROOT),
             "machine": results.machine(),
             "rows": [{**dataclasses.asdict(row), "verdict": row.verdict()} for row in self.rows],
             "details": self.details,
@@ -96,6 +98,11 @@ def is_saved(name):
     return _path(name).exists()
 
 
+def is_of_this_commit(name):
+    commit = clean_commit(ROOT)
+    return bool(commit) and is_saved(name) and json.loads(_path(name).read_text()).get("commit") == commit
+
+
 def load():
     """Every saved table, in the order of ORDER."""
     return [json.loads(_path(name).read_text()) for name in ORDER if is_saved(name)]
@@ -107,29 +114,3 @@ def show_all(tables):
         for row in content["rows"]:
             row.pop("verdict", None)
             print("  " + line(Row(**row)))
-
-
-def as_markdown(tables):
-    """One table over all, with a line in front that says when and where it was measured."""
-    lines = [_circumstances(tables), "", "| Work | At most | Measured | |", "|---|---|---|---|"]
-    for content in tables:
-        for stored in content["rows"]:
-            verdict = stored.pop("verdict", "")
-            row = Row(**stored)
-            target = "" if row.at_most is None else number(row.at_most, row.unit)
-            words = f"{row.what}{' (' + row.note + ')' if row.note else ''}"
-            verdict = f"**{verdict.lower()}**" if verdict == "MISSES" else verdict
-            measured = number(row.measured, row.unit)
-            lines.append(f"| {words} | {target or '–'} | {measured} | {verdict} |")
-    return "\n".join(lines)
-
-
-def _circumstances(tables):
-    if not tables:
-        return "Nothing was measured."
-    days = sorted({content["at"][:10] for content in tables})
-    machine = tables[-1]["machine"]
-    return (
-        f"{' to '.join(days[:1] + days[1:][-1:])}, {machine['cores']} cores ({machine['cpu']}), "
-        f"{machine['memory_gib']} GiB, one-node cluster of `dev/cluster`, real OpenBao."
-    )
