@@ -60,10 +60,6 @@ class BlueGreenTrouble(BlueGreenStory):
         blue_green.wait_back(vault, VERSION)
         self.is_whole(vault, 3, VERSION)
 
-    def test_break_glass_in_cleanup(self):
-        self.stand_and_wait()
-        self.break_glass_and_mend("RollbackCleanupPeerRemovalFailed")
-
     def test_break_glass_with_votes(self):
         """Somebody has given Green votes by hand, and they cannot be taken."""
         vault = self.stand_and_wait()

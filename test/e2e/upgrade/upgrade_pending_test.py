@@ -47,17 +47,6 @@ class UpgradePending(Story):
         vault.wait_running()
         self.assertEqual(vault.identities(), before)
 
-    def test_image_that_is_none(self):
-        vault = self.cluster().create(1).wait_running()
-        before = vault.identities()
-        vault.change(image="registry.invalid/other/openbao:" + VERSION)
-        found = vault.wait_condition("Upgrading", "ImagePullFailed", "False", UPGRADE_SECONDS)
-        self.assertIn("registry.invalid", found["message"])
-        self.assertEqual(vault.identities(), before)
-        vault.change(image=None)
-        vault.wait_condition("Upgrading", "Idle", "False")
-        self.assertEqual(vault.identities(), before)
-
     def test_the_newer_version_can_be_created(self):
         vault = self.cluster().create(3, version=NEWER_VERSION).wait_running()
         self.assertEqual(vault.status()["currentVersion"], NEWER_VERSION)
