@@ -7,6 +7,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <utility>
+
 namespace baokeeper::scenario {
 namespace blue_green_test {
 
@@ -72,6 +74,41 @@ TEST(BlueGreen, TakenBackBeforeItsJobWasAskedForWaitsForNone) {
   stage.perform("ask c rollback 1");
   stage.perform("run 20s");
   EXPECT_THAT(stage.perform("colours c"), testing::HasSubstr("no upgrade; version 2.6.2"));
+}
+
+/// A rollback begins and ends while a workload pass waits for its first write of `slow`.
+void overtake_a_pass(Stage& stage, const kube::Resource& slow) {
+  ASSERT_EQ(stage.perform(kCluster), "");
+  bool waits = false;
+  const auto is_slow = [&](const sim::Call& call) {
+    const bool found =
+        call.write != 0 && call.request.ref.resource == slow && call.request.ref.key.name != "c";
+    waits = waits || found;
+    return found;
+  };
+  auto& faults = stage.world().life().api.faults;
+  const auto before = std::exchange(
+      faults, sim::when(is_slow, sim::Fault::arrive_late(std::chrono::seconds(5)), 1));
+  stage.perform("version c 2.7.2");
+  EXPECT_TRUE(stage.wait([&] { return waits; }, std::chrono::minutes(1)));
+  faults = before;
+  stage.perform("ask c rollback 1");
+  stage.perform("run 1m");
+  EXPECT_THAT(stage.perform("colours c"), testing::HasSubstr("no upgrade; version 2.6.2"));
+  EXPECT_EQ(stage.perform("objects StatefulSet"), "StatefulSet c\n");
+}
+
+TEST(BlueGreen, OvertakenPassDoesNotCreateGreen) {
+  Stage stage;
+  overtake_a_pass(stage, kube::kSecrets);
+  stage.perform("ask c retry 1");
+  stage.perform("run 3m");
+  EXPECT_THAT(stage.perform("colours c"), testing::HasSubstr("no upgrade; version 2.7.2"));
+}
+
+TEST(BlueGreen, OvertakenCreationOfGreenIsUndone) {
+  Stage stage;
+  overtake_a_pass(stage, kube::kStatefulSets);
 }
 
 }  // namespace blue_green_test

@@ -4,6 +4,8 @@
 #include "../secrets.hpp"
 #include "decide_objects.hpp"
 
+#include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/other_operator.hpp"
 #include "baokeeper/base/hash.hpp"
@@ -187,6 +189,35 @@ async::Task<std::string> take_fields(Pass& pass, resources::Desired desired) {
   co_return std::string(kube::resource_version_of(*both));
 }
 
+bool renders_set(const api::Cluster& cluster, const std::string& name) {
+  return !api::are_servers_removed(cluster) &&
+         std::ranges::any_of(api::rendered_colours(cluster), [&](const api::Colour& colour) {
+           return api::stateful_set_name(cluster, colour.revision) == name;
+         });
+}
+
+enum class SetRemoval { None, Near, Begun };
+
+/// Operations run beside this pass, so one may have come to remove a StatefulSet since the pass
+/// read the cluster. It removes only what it sees, and would not come back for a late one.
+SetRemoval removal_of_set(const Pass& pass, const std::string& name) {
+  const auto* cached = pass.services.store.find(kube::kOpenBaoClusters, pass.cluster.key);
+  if (cached == nullptr || !renders_set(pass.cluster, name)) {
+    return SetRemoval::None;
+  }
+  const auto now = api::parse_cluster(kube::Store::parse(*cached));
+  if (!now || now->uid != pass.cluster.uid || now->phase().empty()) {
+    return SetRemoval::None;  // a lost status asks for nothing
+  }
+  if (!renders_set(*now, name)) {
+    return SetRemoval::Begun;
+  }
+  const auto upgrade = api::blue_green_colours(*now);
+  const bool near = upgrade && upgrade->phase == api::BlueGreenPhase::RollbackCleanup &&
+                    api::stateful_set_name(*now, upgrade->green.revision) == name;
+  return near ? SetRemoval::Near : SetRemoval::None;
+}
+
 }  // namespace
 
 async::Task<void> write_object(Pass& pass, resources::Desired desired, NeededWrite how) {
@@ -217,6 +248,10 @@ async::Task<void> write_object(Pass& pass, resources::Desired desired, NeededWri
       metadata["resourceVersion"] = version;
     }
   }
+  const bool creates_set = exclusive && desired.ref.resource == kube::kStatefulSets;
+  if (creates_set && removal_of_set(pass, desired.ref.key.name) != SetRemoval::None) {
+    co_return;
+  }
   const std::string_view done = done_by_somebody(pass, desired, how);
   auto written = co_await send(pass, desired.ref, desired.body, exclusive);
   if (exclusive && written.is(ErrorKind::Conflict)) {
@@ -241,6 +276,11 @@ async::Task<void> write_object(Pass& pass, resources::Desired desired, NeededWri
     co_return;
   }
   pass.services.store.write_through(desired.ref.resource, written.value(), desired.hash);
+  if (creates_set && removal_of_set(pass, desired.ref.key.name) == SetRemoval::Begun) {
+    std::string uid(kube::uid_of(*written));
+    co_await remove_object(pass, desired.ref, std::move(uid));
+    co_return;
+  }
   pass.memory.objects.made.insert(mark_of(desired.ref));
   tell_undone(pass, desired.ref, done);
 }
