@@ -50,6 +50,7 @@ void read_waiting(const kube::Object& pod, const kube::Object* server, PodView& 
     return;
   }
   if (server != nullptr && take(*server)) {
+    view.waiting_image = view.image;  // status names the image of the container that ran last
     return;
   }
   for (const auto& entry : kube::array_at(pod, {"status", "initContainerStatuses"})) {

@@ -42,6 +42,16 @@ TEST(PodView, CrashesOfTheImageBeforeDoNotCountAgainstAChangedOne) {
   EXPECT_EQ(waits_for(""), "CrashLoopBackOff");
 }
 
+TEST(PodView, TheImageThatCannotBePulledIsThatOfSpec) {
+  // The kubelet goes on naming the image of the container that ran last.
+  const auto pod = parse(R"({
+    "metadata": {"name": "c-0", "uid": "u"},
+    "spec": {"containers": [{"name": "openbao", "image": "new:1"}]},
+    "status": {"containerStatuses": [{"name": "openbao", "image": "old:1",
+                                      "state": {"waiting": {"reason": "ErrImagePull"}}}]}})");
+  EXPECT_EQ(view_pod(pod, "c").value_or(PodView{}).waiting_image, "new:1");
+}
+
 TEST(PodView, AStartThatTheNodeBrokeOffIsNoCrash) {
   const auto is_of_node = [](const std::string& words) {
     const auto pod = parse(R"({"metadata": {"name": "c-0"}, "status": {"containerStatuses": [
