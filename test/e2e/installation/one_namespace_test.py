@@ -39,7 +39,8 @@ class OneNamespace(Story):
         vault.wait_running()
         api.delete("Service", self.namespace, "vault")
         until("it to be repaired", lambda: api.get("Service", self.namespace, "vault"), 60)
-        stays("the other one is left alone", lambda: not other.status(), 5)
+        untouched = {"observedGeneration": -1}  # the default of the CRD
+        stays("the other one is left alone", lambda: other.status() == untouched, 5)
         self.assertTrue(may_read_secrets(self.namespace))
         self.assertFalse(may_read_secrets(self.elsewhere))
 

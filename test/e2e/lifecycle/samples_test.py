@@ -58,6 +58,7 @@ class Samples(Story):
                 "production",
                 self.namespace,
                 storage={"storageClassName": None},
+                resources={"requests": {"cpu": "50m"}},  # other stories share the node
                 unseal={"awskms": None, **keys.unseal()},
                 plugins=None,
                 serviceAccount=None,

@@ -62,7 +62,7 @@ class LoginKeys(Story):
         until("the operator to send a setting", sent, 60)
         self.assertEqual(self.vault.condition("Degraded")["status"], "False")
         # Its pod could not come back while the API server restarts with another key.
-        restarted = lambda: self.vault.is_running() and not self.vault.condition("Restarting")
+        restarted = lambda: self.vault.is_running() and self.vault.condition("Restarting")["status"] == "False"
         until("the server to have restarted with it", restarted, 120, last=self.vault.describe)
 
     def run_advice(self, message):

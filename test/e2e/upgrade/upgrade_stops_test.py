@@ -1,5 +1,6 @@
 """Upgrades that must not begin, or not go on: nothing is touched, and the words say what to do."""
 
+from dev.stage import node
 from dev.stage.cases.story import Story, main
 from dev.stage.clients import api, upgrading
 from dev.stage.clients.cluster import NEWER_VERSION, VERSION
@@ -43,12 +44,14 @@ class UpgradeStops(Story):
         where = api.path("Pod", self.namespace, "vault-0")
         api.must("PATCH", where, {"spec": {"containers": [gone]}}, "application/strategic-merge-patch+json")
         vault.wait_condition("Degraded", "ImagePullBackOff", "True", 120)
-        vault.change(image=f"openbao/openbao:{VERSION}")  # the same one by another name
+        moved = f"moved.example/openbao:{VERSION}"
+        node.tag_image(f"docker.io/openbao/openbao:{VERSION}", moved)
+        vault.change(image=moved)
         vault.wait_running()
 
         def have_it():
             found = {pod["spec"]["containers"][0]["image"] for pod in vault.pods()}
-            return found == {f"openbao/openbao:{VERSION}"}
+            return found == {moved}
 
         until("every server to have the image that spec names", have_it, 300)
         vault.wait_running()
