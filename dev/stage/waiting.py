@@ -4,8 +4,8 @@ import os
 import time
 
 GENEROUS_SECONDS = 180
-# Stories that share a node poll less often: the API server would need a core for them. The quickest polls stay
-# as they are, because they have to catch a short phase.
+# Stories that share a node poll less often: the API server would need a core for them. The quickest polls slow
+# down less, because they have to catch a short phase.
 LEAST_POLL_SECONDS = float(os.environ.get("E2E_POLL_SECONDS", "0"))
 QUICKEST_POLL_SECONDS = 0.01
 
@@ -24,7 +24,7 @@ def until(what, condition, seconds=GENEROUS_SECONDS, every=0.05, last=None):
         if time.monotonic() >= end:
             more = f": {last()}" if last else ""
             raise TimedOut(f"waited {seconds} s in vain for {what}{more}")
-        time.sleep(every if every <= QUICKEST_POLL_SECONDS else max(every, LEAST_POLL_SECONDS))
+        time.sleep(max(every, LEAST_POLL_SECONDS / (4 if every <= QUICKEST_POLL_SECONDS else 1)))
 
 
 def stays(what, condition, seconds, every=0.25):

@@ -60,7 +60,7 @@ def arguments() -> argparse.Namespace:
     parser.add_argument("--fast", action="store_true", help=f"only {', '.join(plan.FAST)}")
     parser.add_argument("--tier", action="append", choices=plan.TIERS, metavar="NAME", help="only this tier; repeatable")
     parser.add_argument("--filter", metavar="REGEX", default="", help="only tests whose name matches")
-    parser.add_argument("--servers", type=int, default=min(2 * CORES, 8), metavar="N",
+    parser.add_argument("--servers", type=int, default=min(CORES + 1, 8), metavar="N",
                         help="tests with real servers at a time (default: %(default)s)")
     parser.add_argument("--list", action="store_true", help="name the tests and end")
     wanted = parser.parse_args()
