@@ -4,7 +4,7 @@ import os
 import time
 
 GENEROUS_SECONDS = 180
-# Stories that share a node poll less often: the API server would need a core for them. The quickest polls slow
+# Stories that run side by side poll less often: the API server would need a core for them. The quickest polls slow
 # down less, because they have to catch a short phase.
 LEAST_POLL_SECONDS = float(os.environ.get("E2E_POLL_SECONDS", "0"))
 QUICKEST_POLL_SECONDS = 0.01

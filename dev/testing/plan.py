@@ -38,8 +38,8 @@ NEEDS = {
 NEED_ROOT = {"kubernetes", "helm4"}
 # TIMEOUT is meant for a test that has a core to itself. At low priority it gets only what the servers leave.
 TIMEOUT_FACTOR, LOW_PRIORITY_TIMEOUT_FACTOR = 2, 10
-# Clients that write every 20 ms would take a quarter of the CPU from the tests beside them.
-LIGHT_CLIENTS = {"E2E_WRITE_SECONDS": "0.1"}
+# Clients that write and poll at full speed would take the CPU from the tests beside them.
+LIGHT_CLIENTS = {"E2E_WRITE_SECONDS": "0.1", "E2E_POLL_SECONDS": "0.2"}
 # kube-apiserver refuses to start without a default route. This one leads to a bridge without ports.
 OWN_NETWORK = """ip link set lo up; ip link add node0 type bridge; ip addr add 172.30.0.1/24 dev node0
 ip link set node0 up; ip route add default dev node0; exec "$@" """
@@ -56,7 +56,7 @@ class Samples:
 SMALL = Samples(
     {"fault": 3, "sanitizer": 16},
     600,
-    {"BAOKEEPER_FAULT_STRIDE": "800", "OPERATIONS": "500", "BAOKEEPER_RECOMPILE": "one"},
+    {"BAOKEEPER_FAULT_STRIDE": "800", "OPERATIONS": "500", "BAOKEEPER_RECOMPILE": "one", "BAOKEEPER_SEEDED_STRIDE": "4"},
 )
 LARGE = Samples({"sanitizer": 2}, 150, {"BAOKEEPER_FAULT_STRIDE": "800"})
 
