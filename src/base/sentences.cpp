@@ -8,7 +8,8 @@ namespace {
 
 /// A command that somebody copies: a full stop behind it would be a part of it.
 bool ends_with_command(std::string_view text) {
-  for (const char* command : {": kubectl ", ": bao ", ": printf ", ": (bao ", ": for "}) {
+  for (const char* command :
+       {": kubectl ", ": bao ", ": printf ", ": (bao ", ": for ", ": echo '", ": helm "}) {
     const auto at = text.rfind(command);
     if (at != std::string_view::npos && text.find(". ", at) == std::string_view::npos) {
       return true;

@@ -43,7 +43,7 @@ Finding about_state(const Object& cluster, const std::string& flags, bool everyw
                                                   : first_sentence(view.warnings.front().message);
   return {Grade::Broken,
           subject,
-          words + (why.empty() ? "" : ". " + as_sentence(why)),
+          words + (why.empty() ? "" : ". " + sentences({why})),
           "All of it, and what to do: " + command_for("status", view.name, here)};
 }
 

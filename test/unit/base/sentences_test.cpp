@@ -40,6 +40,9 @@ TEST(Sentences, LeaveACommandAsItIsTyped) {
             "Run it: kubectl delete pod c-0. Then it goes on.");
   EXPECT_EQ(sentences({"Give it the keys: printf x | bao write auth/a/config -", "More is wrong"}),
             "Give it the keys: printf x | bao write auth/a/config -\nMore is wrong.");
+  EXPECT_EQ(sentences({"Run this: echo 'path' | bao policy write a -"}),
+            "Run this: echo 'path' | bao policy write a -");
+  EXPECT_EQ(sentences({"The way back: helm uninstall a"}), "The way back: helm uninstall a");
 }
 
 }  // namespace sentences_test
