@@ -54,7 +54,7 @@ class Samples:
 
 # The fault tier's one_in shares no factor with the stride, so that every point has its day.
 SMALL = Samples(
-    {"fault": 3, "sanitizer": 16},
+    {"fault": 3, "sanitizer": 16, "scenario": 4},
     600,
     {"BAOKEEPER_FAULT_STRIDE": "800", "OPERATIONS": "500", "BAOKEEPER_RECOMPILE": "one", "BAOKEEPER_SEEDED_STRIDE": "4"},
 )

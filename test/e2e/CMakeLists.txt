@@ -38,6 +38,11 @@ baokeeper_label(needs=argocd e2e_argocd)
 baokeeper_label(needs=helm4 e2e_waiting_tools e2e_take_over)
 baokeeper_label(needs=next_version e2e_operator_rollback)
 baokeeper_label(needs=shipped_files e2e_release_files)
+# The sandbox plays the same files with real servers, at a fifth of the CPU time. The stories of a whole life
+# still have read replicas and a restore test on the node.
+foreach(story backup_load backup_trouble blue_green_trouble drill quorum_lost read_replicas)
+  baokeeper_label(covered_by=live_${story} e2e_${story})
+endforeach()
 foreach(story ${alone})
   set_tests_properties(e2e_${story} PROPERTIES RUN_SERIAL ON)
 endforeach()

@@ -37,10 +37,10 @@ if(NOT BAOKEEPER_SANITIZE)
   baokeeper_in_gate(fault_test people_sample)
 endif()
 
-# It plays every story whole and has no sample, so it runs with the stories; in halves, side by side.
+# It plays each story whole, so it belongs to the scenario tier. A run with small samples plays one of these shards.
 if(NOT BAOKEEPER_SANITIZE)
-  foreach(half 0 1)
-    add_test(NAME successor_${half} COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/Successor.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
-    set_tests_properties(successor_${half} PROPERTIES LABELS scenario TIMEOUT 1800 ENVIRONMENT "GTEST_TOTAL_SHARDS=2;GTEST_SHARD_INDEX=${half}")
+  foreach(shard RANGE 3)
+    add_test(NAME successor_${shard} COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/Successor.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+    set_tests_properties(successor_${shard} PROPERTIES LABELS "scenario;sampled" TIMEOUT 1800 ENVIRONMENT "GTEST_TOTAL_SHARDS=4;GTEST_SHARD_INDEX=${shard}")
   endforeach()
 endif()

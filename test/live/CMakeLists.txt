@@ -19,7 +19,6 @@ foreach(story sick_pods backup backup_load backup_trouble restore drill quorum_l
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/story_test.py ${story})
   set_tests_properties(live_${story} PROPERTIES
     LABELS live TIMEOUT 900 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
-  baokeeper_label(covered_by=e2e_${story} live_${story})
 endforeach()
 
 # An image without a shell, and the check that a restored copy is isolated.
@@ -58,6 +57,7 @@ foreach(story can_lead stale_cache)
 endforeach()
 
 baokeeper_label(needs=kubernetes live_take_over)  # for Helm
-foreach(story distroless read_replicas)
+# Of the stories that both tiers have, a run with both plays these on the node, and the others here.
+foreach(story distroless sick_pods backup restore blue_green blue_green_rollback)
   baokeeper_label(covered_by=e2e_${story} live_${story})
 endforeach()

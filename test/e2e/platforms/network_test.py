@@ -19,7 +19,10 @@ def families(addresses):
 class Network(WholeLifeStory):
     def test_whole_life(self):
         vault = self.begin(service={"type": "ClusterIP", "ipFamilyPolicy": "PreferDualStack"})
-        self.live(vault)
+        if (IP_FAMILIES, DOMAIN) == (["IPv4"], "cluster.local"):
+            self.wait_ready(vault)  # the other stories of this folder play the whole life on such a node
+        else:
+            self.live(vault)
         for pod in vault.pods():
             self.assertCountEqual(families(one["ip"] for one in pod["status"]["podIPs"]), IP_FAMILIES)
 
