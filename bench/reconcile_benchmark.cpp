@@ -32,7 +32,7 @@ void fixed_point(benchmark::State& state) {
   }
   report(state, allocations() - before, operators.requests() - requests);
 }
-BENCHMARK(fixed_point);
+BENCHMARK(fixed_point)->MinTime(10);  // on a shared machine, one second can be off by a third
 
 void safety_pass(benchmark::State& state) {
   OperatorBench& operators = bench();

@@ -14,7 +14,7 @@ HERE = Path(__file__).resolve().parent
 def once(program):
     """The numbers that a program of this directory prints, run in a space of its own."""
     command = [sys.executable, "-B", HERE / "live.py", program]
-    done = subprocess.run(command, capture_output=True, text=True, check=True)
+    done = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True)
     return [float(word) for word in done.stdout.splitlines()[-1].split()]
 
 

@@ -13,6 +13,7 @@ import time
 from dev.sandbox import DATA, HOSTS, images, network, world
 from dev.sandbox.container import Container
 from dev.stage.clients.cluster import VERSION
+from dev.stage.waiting import until
 
 CONFIG = """
 api_addr = "https://{name}:8200"
@@ -63,8 +64,8 @@ def start(name, attachment, common):
     join = "".join(JOIN.format(other=other) for other in NAMES if other != name)
     (home / "config.hcl").write_text(CONFIG.format(name=name, join=join))
     spec = {"command": ["bao", "server", "-config=/etc/bao/config.hcl"]}
-    root = images.Images(None).root_of(f"{images.OPENBAO}:{VERSION}")
-    mounts = [(home, "/etc/bao", False), (data, "/bao/data", True)]
+    root = images.Images(None).root_of(f"{images.OPENBAO[0]}:{VERSION}")
+    mounts = [(home, "/etc/bao", False), (data, "/bao/data", True), (HOSTS, "/etc/hosts", False)]
     log, message = DATA / f"{name}.log", DATA / f"{name}.message"
     return Container(spec, (100, 1000), root, mounts, attachment, {}, log, message)
 
@@ -89,11 +90,6 @@ class Server:
             connection.close()
 
 
-def until(condition):
-    while not condition():
-        time.sleep(0.05)
-
-
 def main():
     world.open_data()
     common = DATA / "common"
@@ -104,7 +100,7 @@ def main():
     began = time.monotonic()
     servers = [start(name, attachment, common) for name, attachment in attachments.items()]
     first = Server(attachments[NAMES[0]].address, common / "tls.crt")
-    until(lambda: first.call("GET", "sys/health")[0] == 501)
+    until("the first server to listen", lambda: first.call("GET", "sys/health")[0] == 501, 60, 0.05)
     keys = first.call("PUT", "sys/init", {"recovery_shares": 1, "recovery_threshold": 1})[1]
 
     def all_vote():
@@ -114,7 +110,7 @@ def main():
         peers = answer.get("data", {}).get("config", {}).get("servers", [])
         return sum(peer["voter"] for peer in peers) == len(NAMES)
 
-    until(all_vote)
+    until("all servers to vote", all_vote, 60, 0.05)
     print(f"{time.monotonic() - began:.2f}", flush=True)
     for server in servers:
         server.close()

@@ -116,6 +116,7 @@ def api_server(directory, programs=PROGRAMS, more=()):
     with running("sandbox", [*sandbox, "--kubeconfig", kubeconfig, *more], words) as process:
         url = _url(words, process)
         api.connect = lambda: PlainConnection(url)
+        api.disconnect()  # from an earlier API server of this process
         for name in (NAMESPACE, OPERATOR_NAMESPACE):
             api.create({"kind": "Namespace", "metadata": {"name": name}})
         # What the operator logs in to OpenBao as.
