@@ -44,10 +44,11 @@ class Plan(unittest.TestCase):
         self.assertIn("e2e (this machine lacks root)", plan.make(request(lacking="root"), ENTRIES, []).left_out)
 
     def test_successive_seeds_play_each_sampled_test_once(self):
-        seeds = range(plan.SMALL.one_in["fault"])
-        played = Counter(name for seed in seeds for name in planned(samples=plan.SMALL, seed=seed))
-        self.assertEqual({played[entry.name] for entry in ENTRIES if "sampled" in entry.labels}, {1})
-        self.assertEqual(played["people_in_restore"], len(seeds))
+        for tier in ("fault", "scenario"):
+            seeds = range(plan.SMALL.one_in[tier])
+            played = Counter(name for seed in seeds for name in planned(samples=plan.SMALL, seed=seed))
+            self.assertEqual({played[entry.name] for entry in ENTRIES if {"sampled", tier} <= set(entry.labels)}, {1})
+            self.assertEqual(played["people_in_restore"], len(seeds))
 
     def test_a_sanitized_test_has_its_own_name_and_build(self):
         jobs = plan.make(request(pattern="^base_test$"), ENTRIES, ENTRIES).jobs
@@ -61,7 +62,7 @@ class Plan(unittest.TestCase):
 
     def test_every_story_runs_and_those_that_disturb_have_the_node_alone(self):
         executor = Simulated()
-        list(scheduler.run(list(planned().values()), request().pools(), executor))
+        list(scheduler.run(list(planned(tiers=["e2e", "contract"]).values()), request().pools(), executor))
         began = {name: executor.started[f"e2e_{name}"] for name in stories()}
         together = Counter(began.values())
         self.assertEqual(max(together.values()), request().servers)
