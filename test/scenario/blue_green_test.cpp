@@ -62,6 +62,24 @@ TEST(BlueGreen, CostsFewRequests) {
   EXPECT_LE(stage.world().life().api.requests() - before, 120U);
 }
 
+TEST(BlueGreen, ReadsTheTemplateOfBlueOnceWhileItsPodsEnd) {
+  int reads = 0;
+  Stage stage;
+  ASSERT_EQ(stage.perform(kCluster), "");
+  stage.perform("version c 2.7.2");
+  const auto is_in_cleanup = [&] {
+    const auto cluster = stage.world().object(kube::kOpenBaoClusters, "c");
+    return kube::text_at(cluster, {"status", "blueGreen", "phase"}) == "Cleanup";
+  };
+  ASSERT_TRUE(stage.wait(is_in_cleanup, std::chrono::minutes(5)));
+  stage.world().life().api.faults = [&reads](const sim::Call& call) {
+    reads += call.write == 0 && call.request.ref.key.name == "c-accepted" ? 1 : 0;
+    return std::optional<sim::Fault>();
+  };
+  EXPECT_THAT(stage.perform("until c colours over"), testing::HasSubstr("UpgradeComplete"));
+  EXPECT_LE(reads, 1);
+}
+
 TEST(BlueGreen, TakenBackBeforeItsJobWasAskedForWaitsForNone) {
   Stage stage;
   ASSERT_EQ(stage.perform(kCluster), "");

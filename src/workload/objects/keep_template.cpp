@@ -2,10 +2,13 @@
 
 #include "../rollout/decide_rollout.hpp"
 
+#include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/other_operator.hpp"
 #include "baokeeper/servers/judge.hpp"
+
+#include <algorithm>
 
 namespace baokeeper::workload {
 namespace {
@@ -14,6 +17,10 @@ using resources::Accepted;
 
 std::string settings_hash(const kube::Object& stateful_set) {
   return std::string(kube::annotation_of(stateful_set, api::kSettingsHashAnnotation));
+}
+
+bool is_colour_removed(const api::Cluster& cluster, const std::string& revision) {
+  return std::ranges::count(api::rendered_colours(cluster), revision, &api::Colour::revision) == 0;
 }
 
 /// Nothing where it is not there or the call failed, which is noted.
@@ -132,7 +139,9 @@ async::Task<std::optional<Accepted>> read_accepted(Pass& pass,
     return template_hash.empty() || resources::template_hash(accepted.pods) == template_hash;
   };
   auto& known = pass.memory.objects.accepted[revision];
-  if (known && !template_hash.empty() && is_live(*known)) {
+  // Nothing is written for a StatefulSet that is being removed, so what is remembered will do.
+  if (known &&
+      (template_hash.empty() ? is_colour_removed(pass.cluster, revision) : is_live(*known))) {
     co_return *known;
   }
   const auto map = co_await get(
