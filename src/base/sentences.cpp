@@ -1,6 +1,7 @@
 #include "baokeeper/base/sentences.hpp"
 
 #include <algorithm>
+#include <array>
 #include <string_view>
 
 namespace baokeeper {
@@ -8,10 +9,8 @@ namespace {
 
 /// A command that somebody copies: a full stop behind it would be a part of it.
 bool ends_with_command(std::string_view text) {
-  for (const char* command :
-       {": kubectl ", ": bao ", ": printf ", ": (bao ", ": for ", ": echo '", ": helm "}) {
-    const auto at = text.rfind(command);
-    if (at != std::string_view::npos && text.find(". ", at) == std::string_view::npos) {
+  for (auto at = text.find(": "); at != std::string_view::npos; at = text.find(": ", at + 1)) {
+    if (begins_command(text.substr(at + 2)) && text.find(". ", at) == std::string_view::npos) {
       return true;
     }
   }
@@ -60,6 +59,11 @@ std::string sentences(const std::vector<std::string>& messages, std::size_t limi
     between = command ? "\n" : " ";
   }
   return left_out == 0 ? text : text + between + "And " + std::to_string(left_out) + " more.";
+}
+
+bool begins_command(std::string_view text) {
+  constexpr std::array kStarts{"kubectl ", "bao ", "printf ", "(bao ", "for ", "echo '", "helm "};
+  return std::ranges::any_of(kStarts, [&](const char* start) { return text.starts_with(start); });
 }
 
 std::string as_sentence(std::string_view words) {

@@ -11,6 +11,9 @@ namespace baokeeper {
 /// In their order. What would make the text longer than `limit` bytes is only counted.
 std::string sentences(const std::vector<std::string>& messages, std::size_t limit = 8000);
 
+/// Whether the text starts like one of the commands that messages offer after a colon.
+bool begins_command(std::string_view text);
+
 /// With a full stop where the words, which are somebody else's, have none.
 std::string as_sentence(std::string_view words);
 

@@ -1,6 +1,7 @@
 #include "text.hpp"
 
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/sentences.hpp"
 
 #include <algorithm>
 
@@ -31,12 +32,6 @@ std::string cut(std::string_view words, std::size_t room) {
 /// The end of a sentence, and not a dot in "2.6.2" or "spec.version".
 bool ends_sentence(std::string_view text, std::size_t at) {
   return text[at] == '.' && (at + 1 == text.size() || text[at + 1] == ' ' || text[at + 1] == '\n');
-}
-
-/// How commands begin that messages hand out.
-bool begins_command(std::string_view text) {
-  return text.starts_with("kubectl ") || text.starts_with("echo '") ||
-         text.starts_with("printf %s '") || text.starts_with("bao ");
 }
 
 struct Piece {

@@ -18,6 +18,8 @@ TEST(PluginText, SpansAreInOneUnit) {
 TEST(PluginText, ACommandStaysWholeAndHasNoDotBehindIt) {
   EXPECT_EQ(paragraph("", "Ask for it: kubectl baokeeper backup vault -n team. Then wait.", 2, 40),
             "  Ask for it:\n  kubectl baokeeper backup vault -n team\n  Then wait.\n");
+  EXPECT_EQ(paragraph("", "Look at them with: helm get values operator -n system.", 2, 30),
+            "  Look at them with:\n  helm get values operator -n system\n");
   EXPECT_EQ(paragraph("next:", "one two three", 0, 12), "next: one\ntwo three\n");
 }
 
