@@ -1,6 +1,7 @@
 """The same commit gives the same release, byte for byte, in two folders and with nothing from the compiler cache.
 
-With BAOKEEPER_RECOMPILE=one, only one architecture is compiled without the cache; BAOKEEPER_FAULT_SEED chooses which.
+With BAOKEEPER_RECOMPILE=one, only one architecture of the operator and one system of the plugin are compiled without
+the cache; BAOKEEPER_FAULT_SEED chooses which.
 """
 
 import os
@@ -10,7 +11,7 @@ import unittest
 from pathlib import Path
 
 from dev import ROOT
-from dev.releasing import sysroot
+from dev.releasing import plugin, sysroot
 from test.release import shipped
 
 
@@ -24,7 +25,9 @@ def release_again(clone):
     environment = {**os.environ, "TZ": "Asia/Tokyo", "CCACHE_RECACHE": "1"}
     if os.environ.get("BAOKEEPER_RECOMPILE") == "one":
         # These objects replace the first ones in the cache, from where dev/release takes them.
-        architecture = ("amd64", "arm64")[int(os.environ.get("BAOKEEPER_FAULT_SEED", "0")) % 2]
+        seed = int(os.environ.get("BAOKEEPER_FAULT_SEED", "0"))
+        architecture, system = ("amd64", "arm64")[seed % 2], sorted(plugin.SYSTEMS)[seed % len(plugin.SYSTEMS)]
+        subprocess.run([clone / "dev/plugin", system], env=environment, check=True)
         build = [clone / "dev/build", "--preset", f"release-{architecture}", "baokeeper"]
         subprocess.run(build, env={**environment, "BAOKEEPER_SYSROOT": str(sysroot.sysroot(architecture))}, check=True)
         del environment["CCACHE_RECACHE"]
