@@ -38,10 +38,12 @@ target_compile_options(baokeeper_flags INTERFACE -Wall -Wextra -Werror -Wno-miss
   # __FILE__ is the same in every folder: the compiler cache then serves clones, and no path of the machine is in the binary.
   -ffile-prefix-map=${CMAKE_SOURCE_DIR}/=)
 target_link_options(baokeeper_flags INTERFACE -fuse-ld=lld-19 -Wl,--gc-sections)
-# Every preset has the target, so that clang-tidy knows how the file is compiled.
-add_library(optimised_strings OBJECT EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/cmake/optimised_strings.cpp)
-target_compile_options(optimised_strings PRIVATE -O2 -Wall -Wextra -Werror)
-if(CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_CXX_FLAGS_DEBUG STREQUAL "-O0")
+# Every preset but a release has the target, so that clang-tidy knows how the file is compiled.
+if(NOT BAOKEEPER_STATIC)
+  add_library(optimised_strings OBJECT EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/cmake/optimised_strings.cpp)
+  target_compile_options(optimised_strings PRIVATE -O2 -Wall -Wextra -Werror)
+endif()
+if(TARGET optimised_strings AND CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_CXX_FLAGS_DEBUG STREQUAL "-O0")
   # The stories of the gate take a seventh less time with it. A link option stands before the program's own objects.
   target_link_options(baokeeper_flags INTERFACE $<TARGET_OBJECTS:optimised_strings>)
   add_dependencies(baokeeper_flags optimised_strings)
