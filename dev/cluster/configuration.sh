@@ -48,6 +48,21 @@ rules:
 EOT
 }
 
+# Each probe of a pod starts the container runtime, and crun takes a fraction of runc's CPU time for that. It creates no
+# container on a machine that has controllers in both versions of cgroups, so there it gets a view without version 2.
+write_runtime() {
+  if mountpoint -q /sys/fs/cgroup/unified; then
+    cat >runtime <<'EOT'
+#!/bin/sh
+case " $* " in *" create "*) ;; *) exec crun "$@" ;; esac
+exec unshare --mount sh -c 'umount --no-mtab --no-canonicalize /sys/fs/cgroup/unified && exec crun "$@"' crun "$@"
+EOT
+    chmod +x runtime
+  else
+    ln -s "$(command -v crun)" runtime
+  fi
+}
+
 write_containerd() {
   cat >containerd.toml <<EOT
 version = 2
@@ -65,6 +80,7 @@ state = "$CLUSTER_DIR/containerd/state"
     config_path = "$CLUSTER_DIR/registries"
   [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc]
     runtime_type = "io.containerd.runc.v2"
+    options = {BinaryName = "$CLUSTER_DIR/runtime"}
 EOT
 }
 
@@ -106,6 +122,7 @@ write_configuration() {
   write_certificates 2>log/openssl.log || { cat log/openssl.log >&2; return 1; }
   write_users
   write_audit_policy
+  write_runtime
   write_containerd
   write_pod_network
   write_kubelet
