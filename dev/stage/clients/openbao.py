@@ -1,5 +1,6 @@
 """One OpenBao server, or a Service in front of several, over verified TLS."""
 
+import functools
 import http.client
 import json
 import socket
@@ -8,13 +9,19 @@ import ssl
 PORT = 8200
 
 
+@functools.lru_cache(maxsize=32)
+def _trusting(ca_pem: str) -> ssl.SSLContext:
+    """Stories make new endpoints in each poll, and a context costs more CPU time than a request."""
+    return ssl.create_default_context(cadata=ca_pem)
+
+
 class Endpoint:
     """An address whose certificate must be signed by ca_pem and carry server_name; without TLS where
     ca_pem is None."""
 
     def __init__(self, address, ca_pem, server_name):
         self.address, self.server_name = address, server_name
-        self._context = ssl.create_default_context(cadata=ca_pem) if ca_pem else None
+        self._context = _trusting(ca_pem) if ca_pem else None
 
     def open(self, timeout):
         raw = socket.create_connection((self.address, PORT), timeout)
