@@ -14,3 +14,6 @@ target_link_libraries(snapshot_benchmark PRIVATE baokeeper_snapshot benchmark::b
 
 add_executable(store_copy store_copy.cpp)
 target_link_libraries(store_copy PRIVATE baokeeper_objectstore)
+
+# The preset `bench` optimises everything.
+set_target_properties(reconcile_benchmark snapshot_benchmark store_copy PROPERTIES UNOPTIMISED ON)

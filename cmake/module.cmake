@@ -47,9 +47,10 @@ endfunction()
 
 # baokeeper_test(NAME SOURCES... [LIBS ...]): a GoogleTest executable, one ctest entry per executable, with the tier as its label.
 # Every unit test is in the gate. SLOW marks a search that takes minutes: the gate runs a smaller one under another name.
+# SLOW and OPTIMISED tests spend their time in their own code, so only they are optimised.
 # Each test file has a namespace of its own, so that many fit into one unit.
 function(baokeeper_test name)
-  cmake_parse_arguments(T "SLOW" "TIER;TIMEOUT" "SOURCES;LIBS" ${ARGN})
+  cmake_parse_arguments(T "SLOW;OPTIMISED" "TIER;TIMEOUT" "SOURCES;LIBS" ${ARGN})
   if(NOT T_SOURCES)
     return()
   endif()
@@ -68,9 +69,8 @@ function(baokeeper_test name)
   set_tests_properties(${name} PROPERTIES LABELS ${T_TIER} TIMEOUT ${T_TIMEOUT})
   if(T_TIER STREQUAL unit AND NOT T_SLOW)
     baokeeper_in_gate(${name} ${name})
-    # The optimiser would take minutes for tests that run for a second. A precompiled header fits only the preset's options.
-    if(NOT BAOKEEPER_PRECOMPILED AND NOT CMAKE_CXX_FLAGS_DEBUG STREQUAL "-O0")
-      target_compile_options(${name} PRIVATE $<$<CONFIG:Debug>:-O0>)
-    endif()
+  endif()
+  if(NOT T_SLOW AND NOT T_OPTIMISED)
+    set_target_properties(${name} PROPERTIES UNOPTIMISED ON)
   endif()
 endfunction()

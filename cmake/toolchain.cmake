@@ -12,8 +12,13 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
 option(BAOKEEPER_TESTS "Build tests and benchmarks" ON)
 option(BAOKEEPER_SANITIZE "AddressSanitizer and UBSan" OFF)
-option(BAOKEEPER_FUZZ "Tell libFuzzer and llvm-cov which branches an input takes" OFF)
+option(BAOKEEPER_FUZZ "Tell libFuzzer which values the code compares, and llvm-cov which lines it reaches" OFF)
 option(BAOKEEPER_STATIC "Link one static binary" OFF)
+
+# The optimiser would take minutes for tests that run for seconds, so they have the property UNOPTIMISED. In the preset
+# deep they then compile as in the gate, and the compiler cache serves them.
+set(BAOKEEPER_OPTIMISE "" CACHE STRING "Compiler options for each target without the property UNOPTIMISED")
+add_compile_options("$<$<NOT:$<BOOL:$<TARGET_PROPERTY:UNOPTIMISED>>>:${BAOKEEPER_OPTIMISE}>")
 
 if(BAOKEEPER_STATIC)
   set(OPENSSL_USE_STATIC_LIBS ON)
@@ -43,7 +48,7 @@ if(NOT BAOKEEPER_STATIC)
   add_library(optimised_strings OBJECT EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/cmake/optimised_strings.cpp)
   target_compile_options(optimised_strings PRIVATE -O2 -Wall -Wextra -Werror)
 endif()
-if(TARGET optimised_strings AND CMAKE_BUILD_TYPE STREQUAL "Debug" AND CMAKE_CXX_FLAGS_DEBUG STREQUAL "-O0")
+if(TARGET optimised_strings AND CMAKE_BUILD_TYPE STREQUAL "Debug" AND NOT BAOKEEPER_OPTIMISE)
   # The stories of the gate take a seventh less time with it. A link option stands before the program's own objects.
   target_link_options(baokeeper_flags INTERFACE $<TARGET_OBJECTS:optimised_strings>)
   add_dependencies(baokeeper_flags optimised_strings)
@@ -53,12 +58,14 @@ if(BAOKEEPER_SANITIZE)
   target_link_options(baokeeper_flags INTERFACE -fsanitize=address,undefined)
   # Frame recycling hides leaks and use-after-free of coroutine frames.
   target_compile_definitions(baokeeper_flags INTERFACE BOOST_ASIO_DISABLE_AWAITABLE_FRAME_RECYCLING)
+  # An index past the end of a string_view is often still inside some allocation, where ASan sees nothing.
+  target_compile_definitions(baokeeper_flags INTERFACE _GLIBCXX_ASSERTIONS)
+  # libFuzzer needs these counters of branches. With them, a short run of it needs no build of its own.
+  target_compile_options(baokeeper_flags INTERFACE -fsanitize-coverage=inline-8bit-counters,pc-table)
 endif()
 if(BAOKEEPER_FUZZ)
   target_compile_options(baokeeper_flags INTERFACE -fsanitize=fuzzer-no-link -fprofile-instr-generate -fcoverage-mapping)
   target_link_options(baokeeper_flags INTERFACE -fprofile-instr-generate)
-  # An index past the end of a string_view is often still inside some allocation, where ASan sees nothing.
-  target_compile_definitions(baokeeper_flags INTERFACE _GLIBCXX_ASSERTIONS)
 endif()
 if(BAOKEEPER_STATIC)
   # Small: what is mapped of it is most of an idle operator's memory. Symbols would be a fifth of the image.

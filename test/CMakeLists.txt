@@ -109,7 +109,7 @@ set_tests_properties(manifests_test argocd_test completion_test PROPERTIES
 
 add_test(NAME seeded_patches_apply COMMAND ${CMAKE_SOURCE_DIR}/dev/seeded --check)
 set_tests_properties(seeded_patches_apply PROPERTIES LABELS "unit;gate" TIMEOUT 60)
-foreach(tier fuzz seeded)  # each has a build of its own
+foreach(tier fuzz seeded)  # each builds what it needs
   add_test(NAME ${tier}_command COMMAND ${CMAKE_SOURCE_DIR}/dev/${tier})
   set_tests_properties(${tier}_command PROPERTIES LABELS ${tier} TIMEOUT 5400)
 endforeach()

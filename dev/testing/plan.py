@@ -56,7 +56,13 @@ class Samples:
 SMALL = Samples(
     {"fault": 3, "sanitizer": 16, "scenario": 4},
     600,
-    {"BAOKEEPER_FAULT_STRIDE": "800", "OPERATIONS": "500", "BAOKEEPER_RECOMPILE": "one", "BAOKEEPER_SEEDED_STRIDE": "4"},
+    {
+        "BAOKEEPER_FAULT_STRIDE": "800",
+        "OPERATIONS": "500",
+        "BAOKEEPER_RECOMPILE": "one",
+        "BAOKEEPER_SEEDED_STRIDE": "4",
+        "BAOKEEPER_FUZZ_PRESET": "sanitizer",
+    },
 )
 LARGE = Samples({"sanitizer": 2}, 150, {"BAOKEEPER_FAULT_STRIDE": "800"})
 
@@ -150,6 +156,8 @@ def _job(request: Request, tier: str, entry: Entry) -> Job:
     needs = {*NEEDS.get(tier, []), *entry.values("needs")}
     if request.lacking:
         needs -= NEED_ROOT
+    if tier == "fuzz" and "sanitizer" in request.tiers:
+        needs.add("sanitized_programs")  # it may use that build, and would hold a core while it waits for it
     if request.prebuilt and tier == "live":
         needs.discard("programs")
     # The gate's tests are short, and several of them use sockets with deadlines.

@@ -3,6 +3,7 @@ file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/signer\\.cpp$")
 add_executable(objectstore_contract_test ${sources})
 target_link_libraries(objectstore_contract_test PRIVATE sim_objectstore gtest gmock gtest_main)
+set_target_properties(objectstore_contract_test PROPERTIES UNOPTIMISED ON)
 foreach(server memory versitygw versitygw-tls versitygw-proxy minio minio-locked seaweedfs moto azurite gcs)
   add_test(NAME objectstore_${server}_contract_test
            COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${server} $<TARGET_FILE:objectstore_contract_test>
