@@ -73,3 +73,10 @@ reasons:
   OIDCDiscoveryIncomplete:
     under: [Request]
     means: The API server publishes no issuer or key for ServiceAccount tokens.
+  LoginCreated:
+    under: [Event]
+    means: The operator and its Jobs got [logins of their own](../operations/login.md) on request.
+  LoginNotCreated:
+    under: [Event]
+    means: These logins could not be created; `status.workload.login.error` says why.
+    do: Correct that, and run `kubectl baokeeper create-login`.

@@ -57,3 +57,28 @@ reasons:
     under: [Event]
     means: *MetricsNeedToken
     do: *MetricsNeedToken-do
+  ClientsNotAdmitted:
+    under: [Degraded=True, Event]
+    means: A load balancer, a node port or an extra listener exists, and the network policy lets no client reach it.
+    do: Add the lines from the message. See [the network](../operations/network.md).
+  MountUnreachable:
+    under: [Degraded=True, Event]
+    means: The network policy keeps the servers from the identity provider or database of a mount. A move does not begin.
+    do: Add the rule from the message to `spec.network.egressRules`, or set `spec.network.policy`.
+  MountsNotChecked:
+    under: [Event]
+    means: The operator may not read a mount's configuration, so it cannot tell whether the servers reach what it names.
+    do: Add the paths from the message to policy `openbao-operator`, or check the egress rules yourself.
+  TokenReviewNotAllowed:
+    under: [Degraded=True, Event]
+    blocks_ready: true
+    means: The servers may not create TokenReviews, so Kubernetes logins fail with 403. A move does not begin.
+    do: Set `spec.serviceAccount.tokenReview`, or run the command from the message.
+  IngressSecretMissing:
+    under: [Event]
+    means: The Ingress names the servers' TLS Secret, which does not exist without TLS.
+    do: Set `spec.ingress.certificate` or `spec.ingress.tlsSecretName`.
+  ClientConfigNotCopied:
+    under: [Degraded=True, Event]
+    means: A namespace of `spec.clientConfig.namespaceSelector` did not get the ConfigMap with the CA.
+    do: Give the operator the right from the message, remove the ConfigMap that is in the way, or narrow the selector.

@@ -158,3 +158,14 @@ reasons:
     under: [Degraded=True]
     from: Kubernetes
     means: *ContainerCreating
+  ReferenceNotUsable:
+    under: [Degraded=True, Event]
+    blocks_ready: true
+    means: >-
+      A Secret, ConfigMap or PVC that `spec.trust`, `env`, `volumes` or `tls.publicSecretName` names is missing or cannot be used.
+      Running servers are not restarted for an edit meanwhile.
+    do: Create or correct it, or remove the reference.
+  AntiAffinityTooWide:
+    under: [Event]
+    means: A required pod anti-affinity of `spec.scheduling` may also keep Jobs and the new servers of an upgrade off the servers' nodes.
+    do: "Use `spec.scheduling.spread` instead."

@@ -76,3 +76,8 @@ reasons:
     under: [Degraded=True, Stalled=True, Event]
     means: Nobody leads on an earlier cluster's volumes. The servers may be too old for the data.
     do: Set `spec.version` to [the version that led last](../operations/return.md#when-no-server-leads).
+  AuditVolumeMissing:
+    under: [Degraded=True, Event]
+    blocks_ready: true
+    means: "`spec.auditFileStorage.mode` became `PerServer` after the StatefulSet was created. The servers keep their settings."
+    do: Take the edit back, or bring it with a blue-green upgrade.

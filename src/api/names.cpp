@@ -183,4 +183,8 @@ std::string unseal_key_next_copy_name(const Cluster& cluster) {
 
 std::string root_token_name(const Cluster& cluster) { return cluster.key.name + "-root-token"; }
 
+std::string login_token_name(const Cluster& cluster) { return cluster.key.name + "-login-token"; }
+
+std::string connection_map_name(const Cluster& cluster) { return cluster.key.name + "-connection"; }
+
 }  // namespace baokeeper::api

@@ -103,6 +103,7 @@ Result<Done> choose_clusters(const OperatorFlags& flags, OperatorOptions& option
   options.tenants = flags.tenants == "all"      ? tenants::TenantWork::All
                     : flags.tenants == "limits" ? tenants::TenantWork::Limits
                                                 : tenants::TenantWork::None;
+  options.settings.token_review_binding = flags.token_review_binding;
   options.settings.tenant_role = flags.tenant_role;
   if (options.tenants == tenants::TenantWork::None && !flags.tenant_role.empty()) {
     return make_error(ErrorKind::Misconfigured,
@@ -190,6 +191,12 @@ std::shared_ptr<OperatorFlags> declare(CLI::App& command) {
   command.add_option("--tenant-role",
                      flags->tenant_role,
                      "ClusterRole that the operator binds to itself in each tenant's namespace");
+  command
+      .add_option("--token-review-binding",
+                  flags->token_review_binding,
+                  "ClusterRoleBinding to which the operator adds the ServiceAccounts of clusters "
+                  "with spec.serviceAccount.tokenReview")
+      ->envname("TOKEN_REVIEW_BINDING");
   command
       .add_option("--cluster-domain",
                   flags->cluster_domain,

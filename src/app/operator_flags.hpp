@@ -44,6 +44,7 @@ struct OperatorFlags {
   std::string leader_lease = kLeaderLease;
   std::string tenants = "off";
   std::string tenant_role;
+  std::string token_review_binding;
   std::string cluster_domain;  // "" = as this pod's resolver was told
 };
 

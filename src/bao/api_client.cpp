@@ -302,6 +302,17 @@ async::Task<Result<std::vector<Capabilities>>> ApiClient::capabilities(
   co_return decode_capabilities(*answer, paths);
 }
 
+async::Task<Result<boost::json::object>> ApiClient::read_at(Endpoint at,
+                                                            Token token,
+                                                            std::string path,
+                                                            std::string ns) {
+  auto request = read(std::move(at), std::move(path), std::move(token));
+  request.ns = std::move(ns);
+  const auto answer = co_await transport_.send(std::move(request));
+  CO_RETURN_IF_ERROR(answer);
+  co_return decode_data(*answer);
+}
+
 async::Task<Result<Done>> ApiClient::write_at(Endpoint at,
                                               Token token,
                                               std::string path,

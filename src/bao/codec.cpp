@@ -160,6 +160,7 @@ Result<LeaderStatus> decode_leader(const Answer& answer) {
     LeaderStatus leader;
     leader.is_self = flag(body, "is_self");  // 2.6 leaves it out when false
     leader.leader_address = text(body, "leader_address");
+    leader.cluster_address = text(body, "leader_cluster_address");
     leader.committed_index = index(body, "raft_committed_index");
     leader.applied_index = index(body, "raft_applied_index");
     if (const auto since = parse_rfc3339(text(body, "active_time")); since.ok() && leader.is_self) {
@@ -322,6 +323,14 @@ Result<std::vector<std::string>> decode_namespaces(const Answer& answer) {
     std::ranges::sort(paths);
     return paths;
   });
+}
+
+Result<json::object> decode_data(const Answer& answer) {
+  if (answer.status == 204) {
+    return json::object();
+  }
+  return decode_body<json::object>(answer,
+                                   [](const json::object& body) { return object(body, "data"); });
 }
 
 Result<PluginCatalog> decode_plugin_catalog(const Answer& answer) {

@@ -199,6 +199,13 @@ async::Task<Result<std::vector<Capabilities>>> FencedClient::capabilities(
   return inner_.capabilities(std::move(at), std::move(token), std::move(paths));
 }
 
+async::Task<Result<boost::json::object>> FencedClient::read_at(Endpoint at,
+                                                               Token token,
+                                                               std::string path,
+                                                               std::string ns) {
+  return inner_.read_at(std::move(at), std::move(token), std::move(path), std::move(ns));
+}
+
 async::Task<Result<Done>> FencedClient::write_at(Endpoint at,
                                                  Token token,
                                                  std::string path,

@@ -40,6 +40,7 @@ const std::vector<Resource>& all_resources() {
       kNamespaces,
       kRoles,
       kRoleBindings,
+      kClusterRoleBindings,
       kNetworkPolicies,
       kEndpointSlices,
       kIngresses,

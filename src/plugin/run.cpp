@@ -67,6 +67,7 @@ int run(World& world, const Result<Request>& request) {
                                                               {"resume", run_resume},
                                                               {"restart", run_restart},
                                                               {"exec", run_exec},
+                                                              {"create-login", run_create_login},
                                                               {"takeover", run_takeover},
                                                               {"convert", run_convert},
                                                               {"completion", run_completion}};

@@ -34,6 +34,21 @@ Object spec_to_keep(const api::Cluster& cluster) {
   return spec;
 }
 
+/// Fields inside blocks that pods depend on. An edit of these alone restarts no server.
+void erase_what_no_pod_has(Object& spec) {
+  if (!at(spec, schema::kSpec.serviceAccount.tokenReview).is_null()) {
+    erase_at(spec, schema::kSpec.serviceAccount.tokenReview);
+    if (object_at(spec, schema::kSpec.serviceAccount).empty()) {
+      erase_at(spec, schema::kSpec.serviceAccount);
+    }
+  }
+  if (at(spec, schema::kSpec.configuration.extraListeners).is_array()) {
+    for (auto& listener : put_at(spec, schema::kSpec.configuration.extraListeners).get_array()) {
+      erase_at(listener.as_object(), schema::kExtraListener.from);
+    }
+  }
+}
+
 Object parse_object(std::string_view text) {
   boost::system::error_code error;
   auto value = kube::json::parse(text, error);
@@ -61,6 +76,7 @@ std::string settings_hash(const Inputs& inputs) {
   }
   erase_at(spec, schema::kSpec.tls.rotationPeriod);
   erase_at(spec, schema::kSpec.tls.extraSANs);
+  erase_what_no_pod_has(spec);
   if (const auto* unseal = at(spec, schema::kSpec.unseal).if_object()) {
     put_at(spec, schema::kSpec.unseal) =
         api::without_credentials(*unseal);  // a PIN could be guessed from a hash
@@ -70,6 +86,9 @@ std::string settings_hash(const Inputs& inputs) {
                   {"sealKey", inputs.seal_key_id}};
   if (auto proxy = proxy_variables(inputs); !proxy.empty()) {
     settings["proxy"] = std::move(proxy);  // all that pods have of spec.network
+  }
+  if (!inputs.trust_hash.empty()) {
+    settings["trust"] = inputs.trust_hash;
   }
   if (!inputs.seal_credentials.empty()) {
     settings["sealCredentials"] = kube::json::value_from(inputs.seal_credentials);

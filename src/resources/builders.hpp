@@ -17,6 +17,8 @@ Object role_binding(const api::Cluster& cluster);
 Object config_map(const api::Cluster& cluster, const Accepted& accepted);
 Object self_init_map(const api::Cluster& cluster, const std::string& text);
 Object members_map(const Inputs& inputs);
+/// The address and the CA, for clients.
+Object connection_map(const Inputs& inputs);
 
 Object headless_service(const Inputs& inputs);
 Object public_service(const Inputs& inputs);

@@ -10,6 +10,7 @@
 
 #include "baokeeper/api/acme.hpp"
 #include "baokeeper/api/audit_storage.hpp"
+#include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/resources/accepted.hpp"
 #include "baokeeper/resources/self_init.hpp"
@@ -53,6 +54,10 @@ bool budget_wanted(const Inputs& inputs) {
 }
 
 bool public_wanted(const Inputs& inputs) { return inputs.cluster.public_service_wanted(); }
+
+bool policies_wanted(const Inputs& inputs) {
+  return api::policy_mode(inputs.cluster) != api::PolicyMode::Disabled;
+}
 
 bool acme_wanted(const Inputs& inputs) { return api::acme(inputs.cluster).has_value(); }
 
@@ -106,11 +111,14 @@ constexpr Row kRows[] = {
     {kube::kServices, api::headless_service_name, from_inputs<headless_service>, always},
     {kube::kServices, api::public_service_name, from_inputs<public_service>, public_wanted},
     {kube::kServices, api::acme_service_name, from_inputs<acme_service>, acme_wanted},
-    {kube::kNetworkPolicies, api::network_policy_name, from_inputs<network_policy>, always},
+    {kube::kNetworkPolicies,
+     api::network_policy_name,
+     from_inputs<network_policy>,
+     policies_wanted},
     {kube::kNetworkPolicies,
      api::jobs_network_policy_name,
      from_inputs<jobs_network_policy>,
-     always,
+     policies_wanted,
      true},
     {kube::kStatefulSets, api::stateful_set_name, build_stateful_set, always},
     {kube::kPodDisruptionBudgets,
@@ -120,6 +128,7 @@ constexpr Row kRows[] = {
      true},
     {kube::kIngresses, api::ingress_name, from_cluster<ingress>, ingress_wanted},
     {kube::kServices, api::active_service_name, from_inputs<active_service>, always},
+    {kube::kConfigMaps, api::connection_map_name, from_inputs<connection_map>, always, true},
 };
 
 /// Services of other modes of operation, left behind by them.

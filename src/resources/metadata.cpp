@@ -54,6 +54,35 @@ Desired sealed(const kube::Resource& resource, Object object) {
   return {std::move(ref), std::move(object), number_of(hash)};
 }
 
+Object as_stored(const Object& written) {
+  Object stored;
+  for (const auto& member : written) {
+    const auto& value = member.value();
+    const bool is_map = member.key() == "matchLabels" || member.key() == "volumeAttributes";
+    if (value.is_null() || value == false || value == "" || value == kube::json::array() ||
+        (is_map && value == Object())) {
+      continue;
+    }
+    auto& kept = stored[member.key()] = value;
+    if (value.is_object() && !is_map) {
+      kept = as_stored(value.get_object());
+    } else if (value.is_array()) {
+      for (auto& element : kept.get_array()) {
+        if (element.is_object()) {
+          element = as_stored(element.get_object());
+        }
+      }
+    }
+  }
+  return stored;
+}
+
+void add_labels(Object& object, const Object& labels) {
+  for (const auto& label : labels) {
+    kube::make_at(object, {"metadata", "labels"}).emplace(label.key(), label.value());
+  }
+}
+
 kube::json::array texts(const std::vector<std::string>& list) {
   kube::json::array array;
   for (const auto& text : list) {

@@ -18,6 +18,13 @@ Object new_object(const kube::Resource& resource,
 /// a Secret.
 Desired sealed(const kube::Resource& resource, Object object);
 
+/// A part of a pod that a person wrote, without the empty texts, empty lists, nulls and false flags
+/// that the API server would drop. Maps of labels and attributes keep all their values.
+Object as_stored(const Object& written);
+
+/// Adds `labels` of a person to an object's; those that it has win.
+void add_labels(Object& object, const Object& labels);
+
 /// A list of texts as JSON.
 kube::json::array texts(const std::vector<std::string>& list);
 

@@ -37,6 +37,7 @@ async::Task<Result<OperatorLogin>> root_login(kube::Api& api, api::Cluster clust
   }
   OperatorLogin login;
   login.token = bao::Token(std::move(token).value());
+  login.root_token_kept = true;
   co_return login;
 }
 
@@ -65,7 +66,19 @@ async::Task<Result<OperatorLogin>> operator_login(kube::Api& api,
                                                   api::Cluster cluster,
                                                   OperatorIdentity identity,
                                                   bao::Endpoint at) {
-  if (!cluster.self_initialized() || !cluster.oidc()) {
+  bool root_token_kept = false;
+  if (cluster.has_login_beside_root()) {
+    auto kept = co_await root_login(api, cluster);
+    root_token_kept = kept.ok();
+    bool usable = !kept.is(ErrorKind::NotFound);
+    if (kept) {
+      const auto alive = co_await bao.lookup_self(at, kept->token);
+      usable = !alive.is(ErrorKind::Forbidden);
+    }
+    if (usable) {
+      co_return kept;
+    }
+  } else if (!cluster.self_initialized() || !cluster.oidc()) {
     const bool without_oidc = cluster.self_initialized();
     auto kept = co_await root_login(api, std::move(cluster));
     if (without_oidc && kept.is(ErrorKind::NotFound)) {
@@ -95,6 +108,7 @@ async::Task<Result<OperatorLogin>> operator_login(kube::Api& api,
   CO_RETURN_IF_ERROR(answer);
   OperatorLogin login;
   login.keys_outdated = refused;
+  login.root_token_kept = root_token_kept;
   login.token = std::move(answer->token);
   login.lease = answer->lease;
   co_return login;

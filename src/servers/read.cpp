@@ -1,6 +1,7 @@
 #include "baokeeper/servers/read.hpp"
 
 #include "baokeeper/api/acme.hpp"
+#include "baokeeper/api/audit_storage.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/read_replicas.hpp"
@@ -179,7 +180,9 @@ StatefulSetView view_stateful_set(const kube::Object& object) {
       kube::number_at(object, {"spec", "updateStrategy", "rollingUpdate", "partition"}, 0));
   view.on_delete = kube::text_at(object, {"spec", "updateStrategy", "type"}) == "OnDelete";
   for (const auto& entry : kube::array_at(object, {"spec", "volumeClaimTemplates"})) {
-    if (const auto* claim = entry.if_object()) {
+    const auto* claim = entry.if_object();
+    if (claim != nullptr &&
+        kube::text_at(*claim, {"metadata", "name"}) != api::kAuditClaimTemplate) {
       view.claim_size = kube::text_at(*claim, {"spec", "resources", "requests", "storage"});
       view.claim_class = kube::text_at(*claim, {"spec", "storageClassName"});
     }

@@ -45,11 +45,22 @@ void describe_self_init(MemberTable& table, WorkloadStatus& status) {
   table.add(key.applied, status.self_init_applied);
 }
 
+void describe_login(MemberTable& table, LoginStatus& login) {
+  const auto& key = schema::kWorkloadStatus.login;
+  table.add(key.pending, login.pending);
+  table.add(key.request, login.request);
+  table.add(key.error, login.error);
+}
+
 void describe_workload(MemberTable& table, WorkloadStatus& status) {
   const auto& key = schema::kWorkloadStatus;
   const bool begun = !status.initialization_started_at.empty();
   table.add(key.autopilotHash, status.autopilot_hash);
   table.add(key.loginKeysHash, status.login_keys);
+  table.add_group(key.login, status.login, describe_login);
+  table.add(key.tokenReviewAccounts, status.token_review_accounts);
+  table.add(key.trustHash, status.trust_hash);
+  table.add(key.clientConfigCopied, status.client_config_copied);
   table.add(key.seal, status.seal);
   table.add(key.sealKeyLocation, status.seal_key_location);
   table.add(key.startupSecrets, status.startup_secrets);

@@ -3,6 +3,7 @@
 // in status.
 #pragma once
 
+#include "access/state.hpp"
 #include "bootstrap/state.hpp"
 #include "debounce.hpp"
 #include "deletion/state.hpp"
@@ -45,6 +46,7 @@ struct Memory {
   HealthMemory health;
   BootstrapMemory bootstrap;
   LoginMemory login;
+  AccessMemory access;
   RaftMemory raft;
   RolloutMemory rollout;
   StorageMemory storage;

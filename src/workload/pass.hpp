@@ -8,6 +8,7 @@
 #include "pass_cache.hpp"
 
 #include "baokeeper/base/reason.hpp"
+#include "baokeeper/servers/operator_login.hpp"
 #include "baokeeper/status/summary.hpp"
 #include "baokeeper/status/workload_status.hpp"
 #include "baokeeper/workload/services.hpp"
@@ -138,8 +139,10 @@ bool fits_seal_key(const api::Cluster& cluster,
                    std::string_view kept);
 
 /// A token that may write to the cluster's Raft log: from <c>-root-token, or a login of the
-/// operator where self-init made its role.
+/// operator where it has a role.
 async::Task<Result<bao::Token>> operator_token(Pass& pass, bao::Endpoint at);
+/// The same with how it was obtained. A failure is not noted on the pass.
+async::Task<Result<servers::OperatorLogin>> operator_login(Pass& pass, bao::Endpoint at);
 
 /// At the end of a pass: how far the move to another seal is.
 void note_seal_change(Pass& pass);

@@ -36,6 +36,7 @@ constexpr Step kPrepareSteps[] = {
 constexpr Step kReconcileSteps[] = {
     {.run = step_certificates, .barrier = Barrier::Error, .during_restore = true},
     {.run = step_seal_key, .barrier = Barrier::ErrorOrAgain},
+    {.run = step_references, .barrier = Barrier::Error},
     {.run = step_audit},
     {.run = step_objects, .barrier = Barrier::Error},
     {.run = step_cilium_policy},
@@ -51,6 +52,7 @@ constexpr Step kReconcileSteps[] = {
     {.run = step_initialization, .barrier = Barrier::ErrorOrAgain},
     {.run = step_membership},
     {.run = step_shrink, .barrier = Barrier::ErrorOrAgain},
+    {.run = step_create_login},
     {.run = step_autopilot},
     {.run = step_login_keys},
     {.run = step_sign_in},
@@ -58,12 +60,17 @@ constexpr Step kReconcileSteps[] = {
     {.run = step_stale_cache},
     {.run = step_read_replicas, .during_restore = true},
     {.run = step_storage},
+    {.run = step_audit_claims},
     {.run = step_claims},
     {.run = step_maintenance},
     {.run = step_gateway},
     {.run = step_service_monitor},
     {.run = step_acme},
     {.run = step_startup_secrets},
+    {.run = step_token_review},
+    {.run = step_clients_admitted},
+    {.run = step_mounts},
+    {.run = step_connection_copies},
 };
 
 /// These run however the others ended.

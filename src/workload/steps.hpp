@@ -44,6 +44,8 @@ async::Task<Next> step_certificates(Pass& pass);
 async::Task<Next> step_seal_key(Pass& pass);
 /// Records audit devices before a pod gets them. It stops if that fails.
 async::Task<Next> step_audit(Pass& pass);
+/// Checks the objects that spec names for the pods, and holds the template back without them.
+async::Task<Next> step_references(Pass& pass);
 /// Applies every rendered object, and deletes those that must not exist.
 async::Task<Next> step_objects(Pass& pass);
 /// Opens the way to the API server where Cilium enforces network policies.
@@ -72,9 +74,11 @@ async::Task<Next> step_initialization(Pass& pass);
 async::Task<Next> step_membership(Pass& pass);
 /// Removes the servers that spec no longer asks for.
 async::Task<Next> step_shrink(Pass& pass);
+/// Creates the logins of the operator and its Jobs where no self-initialisation did.
+async::Task<Next> step_create_login(Pass& pass);
 /// Sends the Raft autopilot settings.
 async::Task<Next> step_autopilot(Pass& pass);
-/// Sends the API server's signing keys to a cluster that initialized itself.
+/// Sends the API server's signing keys to the operator's login.
 async::Task<Next> step_login_keys(Pass& pass);
 /// Reports a cluster to which nobody can ever log in.
 async::Task<Next> step_sign_in(Pass& pass);
@@ -86,12 +90,22 @@ async::Task<Next> step_stale_cache(Pass& pass);
 async::Task<Next> step_read_replicas(Pass& pass);
 /// Expands PVCs that are smaller than spec asks for.
 async::Task<Next> step_storage(Pass& pass);
+/// Expands the PVCs that each server has for audit files.
+async::Task<Next> step_audit_claims(Pass& pass);
 /// Removes Argo CD's tracking label from the data PVCs, and writes their records.
 async::Task<Next> step_claims(Pass& pass);
 /// Sets the maintenance annotation on pods.
 async::Task<Next> step_maintenance(Pass& pass);
 /// Applies the routes of the Gateway API.
 async::Task<Next> step_gateway(Pass& pass);
+/// Lets the servers review tokens.
+async::Task<Next> step_token_review(Pass& pass);
+/// Reports a load balancer or node port that the network policy admits nobody from.
+async::Task<Next> step_clients_admitted(Pass& pass);
+/// Reports mounts that cannot reach their identity provider or database, or review tokens.
+async::Task<Next> step_mounts(Pass& pass);
+/// Copies the ConfigMap with the CA into the namespaces of clients.
+async::Task<Next> step_connection_copies(Pass& pass);
 /// Applies the ServiceMonitor.
 async::Task<Next> step_service_monitor(Pass& pass);
 /// Checks that the leader has a certificate from the ACME directory.

@@ -50,6 +50,26 @@ Scheduling:
         podAntiAffinity:
           $ref: PodAffinity
           description: Rules about pods to keep away from.
+    priorityClassName:
+      description: PriorityClass of these pods, for example platform-critical; absent means the default class.
+      type: string
+      maxLength: 253
+    spread:
+      description: >-
+        How the servers keep away from each other. The operator writes the selectors, so that the new servers of a
+        blue-green upgrade can start beside the old ones.
+      type: object
+      properties:
+        nodes:
+          description: Required never puts two servers on one node; Preferred (as if absent) avoids it.
+          type: string
+          enum: [Preferred, Required]
+        zones:
+          description: >-
+            Required spreads the servers evenly over the zones, and uses only nodes that have a zone label; Preferred
+            (as if absent) tries to.
+          type: string
+          enum: [Preferred, Required]
     topologySpreadConstraints:
       description: How these pods spread over zones and nodes.
       type: array

@@ -168,7 +168,7 @@ AuditSyslog:
       type: string
 
 AuditFileStorage:
-  description: ReadWriteMany volume for audit files, so that something else can collect them.
+  description: Volumes for audit files, so that they outlast the pods.
   type: object
   required: [mode]
   x-kubernetes-validations:
@@ -202,13 +202,19 @@ AuditFileStorage:
     optionalOldSelf: true
     message: only mode ManagedPVC takes storageClassName; an existing claim keeps its own
     fieldPath: .storageClassName
+  - rule: >-
+      self.mode != 'PerServer' || (has(self.size) && !has(self.existingClaimName))
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: mode PerServer needs size, for example 5Gi, and takes no existingClaimName
+    fieldPath: .size
   properties:
     mode:
       description: >-
-        ManagedPVC lets the operator create the claim (size is needed), ExistingPVC uses the claim that
-        existingClaimName names.
+        ManagedPVC creates one ReadWriteMany claim for all servers, ExistingPVC uses the one that existingClaimName
+        names. PerServer gives each server a claim of its own, in a new cluster or with a blue-green upgrade.
       type: string
-      enum: [ManagedPVC, ExistingPVC]
+      enum: [ManagedPVC, ExistingPVC, PerServer]
     existingClaimName:
       description: Name of a ReadWriteMany claim in the same namespace; only with mode ExistingPVC.
       type: string
@@ -217,12 +223,12 @@ AuditFileStorage:
     size:
       $ref: ClaimSize
       description: >-
-        Size of the created claim for audit files, for example 1Gi, which may grow but never shrink;
-        only with mode ManagedPVC.
+        Size of each created claim, for example 1Gi, which may grow but never shrink; needed with the modes
+        ManagedPVC and PerServer.
     storageClassName:
       description: >-
-        StorageClass of the created claim, which must allow ReadWriteMany; absent means the default
-        class; only with mode ManagedPVC.
+        StorageClass of the created claims, which with mode ManagedPVC must allow ReadWriteMany; absent means
+        the default class.
       type: string
       maxLength: 253
     mountPath:

@@ -130,6 +130,21 @@ Spec:
             true gives pods and Jobs the AppArmor profile RuntimeDefault; absent leaves AppArmor to the
             node.
           type: boolean
+    scheduling:
+      $ref: Scheduling
+      $inPodHash: true
+      description: >-
+        Where the servers run, and the default for read replicas. Jobs and restore tests take nodeSelector,
+        tolerations and node affinity from it. A change restarts the servers one by one.
+    trust:
+      $ref: Trust
+      $inPodHash: true
+    env:
+      $ref: Variables
+      $inPodHash: true
+    volumes:
+      $ref: Volumes
+      $inPodHash: true
     jobPodMetadata:
       $ref: PodMetadata
       $inPodHash: false
@@ -245,6 +260,9 @@ Spec:
       $inPodHash: false
     network:
       $ref: Network
+      $inPodHash: false
+    clientConfig:
+      $ref: ClientConfig
       $inPodHash: false
     observability:
       $ref: Observability

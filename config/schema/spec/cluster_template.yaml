@@ -65,6 +65,17 @@ ClusterTemplate:
             enum: [IPv4, IPv6]
     podMetadata:
       $ref: PodMetadata
+    scheduling:
+      $ref: Scheduling
+      description: >-
+        Where the new cluster and its Jobs run. Without it a restore test takes nodeSelector, tolerations and node
+        affinity from the cluster that it tests.
+    trust:
+      $ref: Trust
+    env:
+      $ref: Variables
+    volumes:
+      $ref: Volumes
     configuration:
       description: Settings of the server that a seal plugin needs.
       type: object

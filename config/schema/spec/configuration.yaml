@@ -18,6 +18,20 @@ Configuration:
       $ref: Logging
     listener:
       $ref: Listener
+    extraListeners:
+      $ref: ExtraListeners
+    apiAddress:
+      description: >-
+        Address that the servers give out as their own, in redirects and as the issuer of identity tokens, for example
+        https://bao.example.com; absent means each pod's DNS name.
+      type: string
+      maxLength: 512
+    userLockout:
+      $ref: UserLockouts
+    logRequestsLevel:
+      description: Level at which every request is logged, for example debug; absent means off.
+      type: string
+      enum: [trace, debug, info, warn, error, 'off']
     raft:
       $ref: Raft
     plugin:
@@ -67,84 +81,6 @@ Configuration:
         File with the CA of the ACME directory; pki-ca.crt in the same directory is the CA that the
         servers trust among themselves. Only with tls.mode ACME.
       type: string
-
-Listener:
-  description: The TCP listener on port 8200; its addresses belong to the operator.
-  type: object
-  x-kubernetes-validations:
-  - rule: >-
-      !(has(self.tlsMinVersion) && has(self.tlsMaxVersion) && self.tlsMinVersion == 'tls13' &&
-      self.tlsMaxVersion == 'tls12')
-      || (oldSelf.hasValue() && self == oldSelf.value())
-    optionalOldSelf: true
-    message: must not be older than tlsMinVersion
-    fieldPath: .tlsMaxVersion
-  - rule: >-
-      !has(self.tlsDisable) || !self.tlsDisable || !(has(self.tlsMinVersion) ||
-      has(self.tlsMaxVersion) || has(self.tlsKeyExchangePreferences))
-      || (oldSelf.hasValue() && self == oldSelf.value())
-    optionalOldSelf: true
-    message: >-
-      true leaves no TLS to configure; remove tlsMinVersion, tlsMaxVersion and
-      tlsKeyExchangePreferences
-    fieldPath: .tlsDisable
-  - rule: >-
-      !has(self.tlsKeyExchangePreferences) || self.tlsKeyExchangePreferences.exists(g, g in
-      ['X25519', 'CurveP256', 'CurveP384', 'CurveP521']) || (has(self.tlsMinVersion) &&
-      self.tlsMinVersion == 'tls13')
-      || (oldSelf.hasValue() && self == oldSelf.value())
-    optionalOldSelf: true
-    message: >-
-      a list of post-quantum groups only needs tlsMinVersion tls13, because TLS 1.2 has none of them
-    fieldPath: .tlsKeyExchangePreferences
-  properties:
-    proxyProtocolBehavior:
-      description: >-
-        Whose PROXY protocol headers are believed; absent means that the protocol is not spoken.
-      type: string
-      enum: [use_always, allow_any, allow_authorized, deny_unauthorized]
-    proxyProtocolAuthorizedAddrs:
-      description: >-
-        Addresses or networks of the proxies whose headers are believed, for example [10.0.0.0/8];
-        needed for allow_authorized.
-      type: array
-      minItems: 1
-      maxItems: 64
-      items:
-        description: IP address or CIDR.
-        type: string
-        minLength: 1
-        maxLength: 64
-    tlsDisable:
-      description: true serves plain HTTP; refused for Hardened clusters.
-      type: boolean
-    tlsMinVersion:
-      description: Oldest TLS version that is accepted; absent means tls12.
-      type: string
-      enum: [tls12, tls13]
-    tlsMaxVersion:
-      description: Newest TLS version that is accepted; absent means tls13.
-      type: string
-      enum: [tls12, tls13]
-    tlsKeyExchangePreferences:
-      description: >-
-        Key exchange groups that are accepted, from OpenBao 2.7.0 on, for example [X25519MLKEM768,
-        X25519]; absent leaves the choice to the server.
-      type: array
-      minItems: 1
-      maxItems: 7
-      x-kubernetes-list-type: set
-      items:
-        description: One group.
-        type: string
-        enum:
-        - X25519MLKEM768
-        - SecP256r1MLKEM768
-        - SecP384r1MLKEM1024
-        - X25519
-        - CurveP256
-        - CurveP384
-        - CurveP521
 
 Logging:
   description: Form and place of the server log.
@@ -198,6 +134,21 @@ Raft:
       format: int64
       minimum: 1048576
       maximum: 67108864
+    snapshotThreshold:
+      description: Log entries after which a server may take a Raft snapshot; absent means 8192.
+      type: integer
+      format: int64
+      minimum: 1
+    snapshotInterval:
+      $ref: ServerDuration
+      description: How often a server looks whether a Raft snapshot is due, at least 1s; absent means 120s.
+    trailingLogs:
+      description: >-
+        Log entries that stay after a Raft snapshot; absent means 10000. Raise it when servers that join under load
+        never catch up.
+      type: integer
+      format: int64
+      minimum: 1
     autopilot:
       $ref: Autopilot
 
@@ -244,3 +195,36 @@ Autopilot:
     serverStabilizationTime:
       $ref: ServerDuration
       description: Time a new server must be healthy before it votes; absent means 10s.
+
+UserLockouts:
+  description: When failed logins lock a user out; absent means after 5 failures, for 15 minutes.
+  type: array
+  maxItems: 4
+  x-kubernetes-list-type: map
+  x-kubernetes-list-map-keys: [type]
+  items:
+    $ref: UserLockout
+
+UserLockout:
+  description: The settings of one auth method.
+  type: object
+  required: [type]
+  properties:
+    type:
+      description: The auth method; all gives the defaults of the others.
+      type: string
+      enum: [all, approle, ldap, userpass]
+    threshold:
+      description: Failed logins that lock a user out, for example 10.
+      type: integer
+      format: int32
+      minimum: 1
+    duration:
+      $ref: ServerDuration
+      description: How long the user stays locked out, for example 5m.
+    counterReset:
+      $ref: ServerDuration
+      description: Time without a failure after which the count starts again, for example 10m.
+    disabled:
+      description: true never locks anybody out.
+      type: boolean

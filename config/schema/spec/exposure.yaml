@@ -2,13 +2,61 @@
 
 Service:
   description: >-
-    Service <cluster>-public for clients; absent means that it exists only for ingress or gateway.
+    Service <cluster>-public for clients; absent means that it exists only for ingress, gateway or
+    tls.publicSecretName.
   type: object
   properties:
     type:
       description: Type of the Service; absent means ClusterIP.
       type: string
       enum: [ClusterIP, NodePort, LoadBalancer]
+    target:
+      description: >-
+        All (as if absent) leads to every ready server, whose reads may lag a moment; Active to the leader alone.
+      type: string
+      enum: [All, Active]
+    port:
+      description: Port of the Service, for example 443; absent means 8200.
+      type: integer
+      format: int32
+      minimum: 1
+      maximum: 65535
+    nodePort:
+      description: >-
+        Port on the nodes, for example 30820, with type NodePort or LoadBalancer; absent lets Kubernetes choose.
+      type: integer
+      format: int32
+      minimum: 1
+      maximum: 65535
+    loadBalancerIP:
+      description: Address that the load balancer is asked for, for example 192.0.2.20; absent lets it choose.
+      type: string
+      maxLength: 64
+    loadBalancerClass:
+      description: >-
+        Implementation of the load balancer, for example service.k8s.aws/nlb; Kubernetes does not let it change later.
+      type: string
+      maxLength: 253
+    loadBalancerSourceRanges:
+      description: >-
+        Networks that may use the load balancer, for example [198.51.100.0/24]; the network policy admits them, too.
+      type: array
+      maxItems: 256
+      items:
+        description: One range in CIDR form.
+        type: string
+        maxLength: 64
+    externalTrafficPolicy:
+      description: >-
+        Local keeps the addresses of clients; with Cluster (as if absent) the servers see those of nodes.
+      type: string
+      enum: [Cluster, Local]
+    labels:
+      description: Labels of the Service; those of the operator are refused.
+      type: object
+      additionalProperties:
+        description: Value of this key.
+        type: string
     ipFamilyPolicy:
       description: >-
         Whether the Service has addresses of one IP family or of both; absent means the cluster's default.
@@ -62,13 +110,26 @@ Ingress:
       description: IngressClass, for example nginx; absent means the default class.
       type: string
       maxLength: 253
+    certificate:
+      description: >-
+        What the Ingress serves: Secret (as if absent) the one in tlsSecretName, ControllerDefault the controller's own
+        certificate, None no TLS.
+      type: string
+      enum: [Secret, ControllerDefault, None]
     tlsSecretName:
       description: >-
-        Secret with the certificate that the Ingress serves; absent means <cluster>-tls-server.
+        Secret with the certificate that the Ingress serves; absent means tls.publicSecretName, or else
+        <cluster>-tls-server.
       type: string
       maxLength: 253
     annotations:
       description: Annotations of the Ingress.
+      type: object
+      additionalProperties:
+        description: Value of this key.
+        type: string
+    labels:
+      description: Labels of the Ingress; those of the operator are refused.
       type: object
       additionalProperties:
         description: Value of this key.
@@ -148,6 +209,17 @@ Gateway:
           default: true
         hostname:
           description: >-
-            Name to expect in the server certificate; absent means <cluster>-public.<namespace>.svc.
+            Name to expect in the server certificate; absent means <cluster>-public.<namespace>.svc, or with
+            tls.publicSecretName the route's hostname.
           type: string
           maxLength: 253
+
+ClientConfig:
+  description: ConfigMap <cluster>-connection, which always exists and has the keys ca.crt and address for clients.
+  type: object
+  properties:
+    namespaceSelector:
+      $ref: LabelSelector
+      description: >-
+        Namespaces that get a copy of it, named <cluster>-connection.<namespace of the cluster>; an empty selector means all,
+        absent none. It opens no network policy.

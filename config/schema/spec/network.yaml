@@ -4,6 +4,12 @@ Network:
   description: What the NetworkPolicies need to know.
   type: object
   properties:
+    policy:
+      description: >-
+        Enabled (as if absent) refuses what these fields do not allow, in both directions. IngressOnly leaves egress
+        open or to your own policies, and Disabled creates no NetworkPolicy. Restored copies always have Enabled.
+      type: string
+      enum: [Enabled, IngressOnly, Disabled]
     apiServerEgress:
       description: A further policy that lets the pods reach the Kubernetes API; absent means none.
       type: object

@@ -201,6 +201,18 @@ Telemetry:
       items:
         description: One tag.
         type: string
+    prefixFilter:
+      description: >-
+        Prefixes of metrics that are sent (+) or left out (-), for example ["-vault.route"]; absent leaves none out.
+      type: array
+      maxItems: 64
+      items:
+        description: One prefix, with + or - before it.
+        type: string
+        maxLength: 256
+    filterDefault:
+      description: false sends only the metrics that prefixFilter names with +; absent means true.
+      type: boolean
     circonusAPIKey:
       description: API token of Circonus, in clear text.
       type: string

@@ -80,6 +80,12 @@ PluginLoader:
         true makes each new leader register spec.plugins in the catalog, as OpenBao 2.7 does by
         default; from OpenBao 2.5.0 on.
       type: boolean
+    directory:
+      description: >-
+        Directory in which the servers look for plugins, for example /opt/plugins of your image or /mnt/NAME of a
+        volume; absent means /openbao/plugins.
+      type: string
+      maxLength: 1024
     downloadBehavior:
       description: >-
         What a failed download means: fail stops the start, continue goes on; standard and direct

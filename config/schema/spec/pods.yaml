@@ -47,6 +47,14 @@ Storage:
         Kubernetes cluster. It can be changed until the cluster is initialized.
       type: string
       maxLength: 253
+    metadata:
+      $ref: PodMetadata
+      description: Further labels and annotations of the servers' PVCs; a change reaches those that exist.
+      properties:
+        labels:
+          description: Labels added to the PVCs; those of the operator are refused.
+        annotations:
+          description: Annotations added to the PVCs; those under openbao.org are refused.
 
 PodMetadata:
   description: Further labels and annotations of the pods.
@@ -136,6 +144,10 @@ ServiceAccount:
       additionalProperties:
         description: Value of this key.
         type: string
+    tokenReview:
+      description: >-
+        true lets the servers create TokenReviews, which OpenBao's Kubernetes auth method needs; it restarts no server.
+      type: boolean
 
 InitContainer:
   description: >-

@@ -42,6 +42,8 @@ Upgrade:
         - RoomForGreen
         - AuditDevicesMatch
         - PluginsMatch
+        - TokenReviewAllowed
+        - MountsReachable
     preUpgradeSnapshot:
       description: >-
         true takes a snapshot with the settings of backup, which it needs, before an upgrade touches

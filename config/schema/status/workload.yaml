@@ -108,6 +108,32 @@ WorkloadStatus:
     autopilotHash:
       description: Hash of the autopilot settings that the servers were given last.
       type: string
+    login:
+      description: The logins that the operator creates for itself and its Jobs where no self-initialisation did.
+      type: object
+      nullable: true
+      properties:
+        pending:
+          description: true while those of a new cluster are still to be created.
+          type: boolean
+        request:
+          description: Value of annotation openbao.org/create-login that was handled last.
+          type: string
+        error:
+          description: Why they could not be created then; empty when they were.
+          type: string
+    tokenReviewAccounts:
+      description: ServiceAccounts that the operator has added to its binding for spec.serviceAccount.tokenReview.
+      type: array
+      items:
+        description: Name of one ServiceAccount.
+        type: string
+    trustHash:
+      description: Hash of the certificates that spec.trust names.
+      type: string
+    clientConfigCopied:
+      description: true while other namespaces may have copies of ConfigMap <cluster>-connection.
+      type: boolean
     loginKeysHash:
       description: Hash of the API server's signing keys that the operator's login was given last.
       type: string

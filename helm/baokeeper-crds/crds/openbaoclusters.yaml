@@ -224,6 +224,23 @@ spec:
                       cluster. It can be changed until the cluster is initialized.
                     type: string
                     maxLength: 253
+                  metadata:
+                    description: Further labels and annotations of the servers' PVCs; a change reaches those that
+                      exist.
+                    type: object
+                    properties:
+                      labels:
+                        description: Labels added to the PVCs; those of the operator are refused.
+                        type: object
+                        additionalProperties:
+                          description: Value of this key.
+                          type: string
+                      annotations:
+                        description: Annotations added to the PVCs; those under openbao.org are refused.
+                        type: object
+                        additionalProperties:
+                          description: Value of this key.
+                          type: string
               tls:
                 description: TLS of the OpenBao API.
                 type: object
@@ -283,6 +300,13 @@ spec:
                       type: string
                       minLength: 1
                       maxLength: 253
+                  publicSecretName:
+                    description: >-
+                      Secret with tls.crt and tls.key of a public CA, for example from cert-manager. Service <cluster>-public
+                      shows that certificate; among themselves the servers keep the one that mode names. Not with
+                      mode ACME.
+                    type: string
+                    maxLength: 253
                   acme:
                     description: Settings of mode ACME.
                     type: object
@@ -494,6 +518,11 @@ spec:
                     additionalProperties:
                       description: Value of this key.
                       type: string
+                  tokenReview:
+                    description: >-
+                      true lets the servers create TokenReviews, which OpenBao's Kubernetes auth method needs; it
+                      restarts no server.
+                    type: boolean
               securityContext:
                 description: Pod security context; each member that is set replaces that of the operator.
                 type: object
@@ -613,6 +642,1059 @@ spec:
                       true gives pods and Jobs the AppArmor profile RuntimeDefault; absent leaves AppArmor to the
                       node.
                     type: boolean
+              scheduling:
+                description: >-
+                  Where the servers run, and the default for read replicas. Jobs and restore tests take nodeSelector,
+                  tolerations and node affinity from it. A change restarts the servers one by one.
+                type: object
+                properties:
+                  nodeSelector:
+                    description: Labels a node must have.
+                    type: object
+                    additionalProperties:
+                      description: Value of this key.
+                      type: string
+                  tolerations:
+                    description: Taints that these pods tolerate.
+                    type: array
+                    items:
+                      description: One toleration.
+                      type: object
+                      properties:
+                        key:
+                          description: Key of the taint; empty together with operator Exists tolerates every taint.
+                          type: string
+                        operator:
+                          description: Exists ignores the value, Equal compares it; absent means Equal.
+                          type: string
+                        value:
+                          description: Value of the taint when operator is Equal.
+                          type: string
+                        effect:
+                          description: >-
+                            Effect of the taint (NoSchedule, PreferNoSchedule or NoExecute); absent matches all effects.
+                          type: string
+                        tolerationSeconds:
+                          description: >-
+                            Seconds a running pod stays after a NoExecute taint appears, for example 300; absent means
+                            for ever.
+                          type: integer
+                          format: int64
+                  affinity:
+                    description: Nodes and pods to be near to or away from.
+                    type: object
+                    properties:
+                      nodeAffinity:
+                        description: Rules about nodes.
+                        type: object
+                        properties:
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            description: Terms of which at least one must match the node.
+                            type: object
+                            x-kubernetes-map-type: atomic
+                            required: [nodeSelectorTerms]
+                            properties:
+                              nodeSelectorTerms:
+                                description: The terms.
+                                type: array
+                                items:
+                                  description: One term.
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                  properties:
+                                    matchExpressions:
+                                      description: Conditions on node labels that must all hold.
+                                      type: array
+                                      items:
+                                        description: One condition.
+                                        type: object
+                                        required: [key, operator]
+                                        properties:
+                                          key:
+                                            description: Label or field key.
+                                            type: string
+                                          operator:
+                                            description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
+                                            type: string
+                                          values:
+                                            description: Values to compare with; empty for Exists and DoesNotExist,
+                                              one number for Gt and Lt.
+                                            type: array
+                                            items:
+                                              description: One value.
+                                              type: string
+                                    matchFields:
+                                      description: Conditions on node fields such as metadata.name that must all hold.
+                                      type: array
+                                      items:
+                                        description: One condition.
+                                        type: object
+                                        required: [key, operator]
+                                        properties:
+                                          key:
+                                            description: Label or field key.
+                                            type: string
+                                          operator:
+                                            description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
+                                            type: string
+                                          values:
+                                            description: Values to compare with; empty for Exists and DoesNotExist,
+                                              one number for Gt and Lt.
+                                            type: array
+                                            items:
+                                              description: One value.
+                                              type: string
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            description: Terms that make a node more welcome.
+                            type: array
+                            items:
+                              description: One weighted term.
+                              type: object
+                              required: [preference, weight]
+                              properties:
+                                weight:
+                                  description: Weight of the term, from 1 to 100.
+                                  type: integer
+                                  format: int32
+                                preference:
+                                  description: The term.
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                  properties:
+                                    matchExpressions:
+                                      description: Conditions on node labels that must all hold.
+                                      type: array
+                                      items:
+                                        description: One condition.
+                                        type: object
+                                        required: [key, operator]
+                                        properties:
+                                          key:
+                                            description: Label or field key.
+                                            type: string
+                                          operator:
+                                            description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
+                                            type: string
+                                          values:
+                                            description: Values to compare with; empty for Exists and DoesNotExist,
+                                              one number for Gt and Lt.
+                                            type: array
+                                            items:
+                                              description: One value.
+                                              type: string
+                                    matchFields:
+                                      description: Conditions on node fields such as metadata.name that must all hold.
+                                      type: array
+                                      items:
+                                        description: One condition.
+                                        type: object
+                                        required: [key, operator]
+                                        properties:
+                                          key:
+                                            description: Label or field key.
+                                            type: string
+                                          operator:
+                                            description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
+                                            type: string
+                                          values:
+                                            description: Values to compare with; empty for Exists and DoesNotExist,
+                                              one number for Gt and Lt.
+                                            type: array
+                                            items:
+                                              description: One value.
+                                              type: string
+                      podAffinity:
+                        description: Rules about pods to be near.
+                        type: object
+                        properties:
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            description: Rules that must all hold for a node to be used.
+                            type: array
+                            items:
+                              description: One rule.
+                              type: object
+                              required: [topologyKey]
+                              properties:
+                                topologyKey:
+                                  description: >-
+                                    Node label that names the domain in which pods count as being together, for example
+                                    kubernetes.io/hostname.
+                                  type: string
+                                labelSelector:
+                                  description: Pods the rule is about; absent matches none.
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                  properties:
+                                    matchLabels:
+                                      description: Labels that must all be present with exactly these values.
+                                      type: object
+                                      additionalProperties:
+                                        description: Required value of this label.
+                                        type: string
+                                    matchExpressions:
+                                      description: Conditions on labels that must all hold.
+                                      type: array
+                                      items:
+                                        description: One condition on a label.
+                                        type: object
+                                        required: [key, operator]
+                                        properties:
+                                          key:
+                                            description: Label key the condition is about.
+                                            type: string
+                                          operator:
+                                            description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                            type: string
+                                          values:
+                                            description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                            type: array
+                                            items:
+                                              description: One label value.
+                                              type: string
+                                namespaceSelector:
+                                  description: Namespaces whose pods are looked at, besides those listed in namespaces.
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                  properties:
+                                    matchLabels:
+                                      description: Labels that must all be present with exactly these values.
+                                      type: object
+                                      additionalProperties:
+                                        description: Required value of this label.
+                                        type: string
+                                    matchExpressions:
+                                      description: Conditions on labels that must all hold.
+                                      type: array
+                                      items:
+                                        description: One condition on a label.
+                                        type: object
+                                        required: [key, operator]
+                                        properties:
+                                          key:
+                                            description: Label key the condition is about.
+                                            type: string
+                                          operator:
+                                            description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                            type: string
+                                          values:
+                                            description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                            type: array
+                                            items:
+                                              description: One label value.
+                                              type: string
+                                namespaces:
+                                  description: Names of namespaces whose pods are looked at; absent means the namespace
+                                    of the pod.
+                                  type: array
+                                  items:
+                                    description: One namespace.
+                                    type: string
+                                matchLabelKeys:
+                                  description: Label keys whose values must equal those of the new pod.
+                                  type: array
+                                  items:
+                                    description: One label key.
+                                    type: string
+                                mismatchLabelKeys:
+                                  description: Label keys whose values must differ from those of the new pod.
+                                  type: array
+                                  items:
+                                    description: One label key.
+                                    type: string
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            description: Rules that make a node more welcome.
+                            type: array
+                            items:
+                              description: One weighted rule.
+                              type: object
+                              required: [podAffinityTerm, weight]
+                              properties:
+                                weight:
+                                  description: Weight of the rule, from 1 to 100.
+                                  type: integer
+                                  format: int32
+                                podAffinityTerm:
+                                  description: The rule.
+                                  type: object
+                                  required: [topologyKey]
+                                  properties:
+                                    topologyKey:
+                                      description: >-
+                                        Node label that names the domain in which pods count as being together, for
+                                        example kubernetes.io/hostname.
+                                      type: string
+                                    labelSelector:
+                                      description: Pods the rule is about; absent matches none.
+                                      type: object
+                                      x-kubernetes-map-type: atomic
+                                      properties:
+                                        matchLabels:
+                                          description: Labels that must all be present with exactly these values.
+                                          type: object
+                                          additionalProperties:
+                                            description: Required value of this label.
+                                            type: string
+                                        matchExpressions:
+                                          description: Conditions on labels that must all hold.
+                                          type: array
+                                          items:
+                                            description: One condition on a label.
+                                            type: object
+                                            required: [key, operator]
+                                            properties:
+                                              key:
+                                                description: Label key the condition is about.
+                                                type: string
+                                              operator:
+                                                description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                                type: string
+                                              values:
+                                                description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                                type: array
+                                                items:
+                                                  description: One label value.
+                                                  type: string
+                                    namespaceSelector:
+                                      description: Namespaces whose pods are looked at, besides those listed in namespaces.
+                                      type: object
+                                      x-kubernetes-map-type: atomic
+                                      properties:
+                                        matchLabels:
+                                          description: Labels that must all be present with exactly these values.
+                                          type: object
+                                          additionalProperties:
+                                            description: Required value of this label.
+                                            type: string
+                                        matchExpressions:
+                                          description: Conditions on labels that must all hold.
+                                          type: array
+                                          items:
+                                            description: One condition on a label.
+                                            type: object
+                                            required: [key, operator]
+                                            properties:
+                                              key:
+                                                description: Label key the condition is about.
+                                                type: string
+                                              operator:
+                                                description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                                type: string
+                                              values:
+                                                description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                                type: array
+                                                items:
+                                                  description: One label value.
+                                                  type: string
+                                    namespaces:
+                                      description: Names of namespaces whose pods are looked at; absent means the
+                                        namespace of the pod.
+                                      type: array
+                                      items:
+                                        description: One namespace.
+                                        type: string
+                                    matchLabelKeys:
+                                      description: Label keys whose values must equal those of the new pod.
+                                      type: array
+                                      items:
+                                        description: One label key.
+                                        type: string
+                                    mismatchLabelKeys:
+                                      description: Label keys whose values must differ from those of the new pod.
+                                      type: array
+                                      items:
+                                        description: One label key.
+                                        type: string
+                      podAntiAffinity:
+                        description: Rules about pods to keep away from.
+                        type: object
+                        properties:
+                          requiredDuringSchedulingIgnoredDuringExecution:
+                            description: Rules that must all hold for a node to be used.
+                            type: array
+                            items:
+                              description: One rule.
+                              type: object
+                              required: [topologyKey]
+                              properties:
+                                topologyKey:
+                                  description: >-
+                                    Node label that names the domain in which pods count as being together, for example
+                                    kubernetes.io/hostname.
+                                  type: string
+                                labelSelector:
+                                  description: Pods the rule is about; absent matches none.
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                  properties:
+                                    matchLabels:
+                                      description: Labels that must all be present with exactly these values.
+                                      type: object
+                                      additionalProperties:
+                                        description: Required value of this label.
+                                        type: string
+                                    matchExpressions:
+                                      description: Conditions on labels that must all hold.
+                                      type: array
+                                      items:
+                                        description: One condition on a label.
+                                        type: object
+                                        required: [key, operator]
+                                        properties:
+                                          key:
+                                            description: Label key the condition is about.
+                                            type: string
+                                          operator:
+                                            description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                            type: string
+                                          values:
+                                            description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                            type: array
+                                            items:
+                                              description: One label value.
+                                              type: string
+                                namespaceSelector:
+                                  description: Namespaces whose pods are looked at, besides those listed in namespaces.
+                                  type: object
+                                  x-kubernetes-map-type: atomic
+                                  properties:
+                                    matchLabels:
+                                      description: Labels that must all be present with exactly these values.
+                                      type: object
+                                      additionalProperties:
+                                        description: Required value of this label.
+                                        type: string
+                                    matchExpressions:
+                                      description: Conditions on labels that must all hold.
+                                      type: array
+                                      items:
+                                        description: One condition on a label.
+                                        type: object
+                                        required: [key, operator]
+                                        properties:
+                                          key:
+                                            description: Label key the condition is about.
+                                            type: string
+                                          operator:
+                                            description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                            type: string
+                                          values:
+                                            description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                            type: array
+                                            items:
+                                              description: One label value.
+                                              type: string
+                                namespaces:
+                                  description: Names of namespaces whose pods are looked at; absent means the namespace
+                                    of the pod.
+                                  type: array
+                                  items:
+                                    description: One namespace.
+                                    type: string
+                                matchLabelKeys:
+                                  description: Label keys whose values must equal those of the new pod.
+                                  type: array
+                                  items:
+                                    description: One label key.
+                                    type: string
+                                mismatchLabelKeys:
+                                  description: Label keys whose values must differ from those of the new pod.
+                                  type: array
+                                  items:
+                                    description: One label key.
+                                    type: string
+                          preferredDuringSchedulingIgnoredDuringExecution:
+                            description: Rules that make a node more welcome.
+                            type: array
+                            items:
+                              description: One weighted rule.
+                              type: object
+                              required: [podAffinityTerm, weight]
+                              properties:
+                                weight:
+                                  description: Weight of the rule, from 1 to 100.
+                                  type: integer
+                                  format: int32
+                                podAffinityTerm:
+                                  description: The rule.
+                                  type: object
+                                  required: [topologyKey]
+                                  properties:
+                                    topologyKey:
+                                      description: >-
+                                        Node label that names the domain in which pods count as being together, for
+                                        example kubernetes.io/hostname.
+                                      type: string
+                                    labelSelector:
+                                      description: Pods the rule is about; absent matches none.
+                                      type: object
+                                      x-kubernetes-map-type: atomic
+                                      properties:
+                                        matchLabels:
+                                          description: Labels that must all be present with exactly these values.
+                                          type: object
+                                          additionalProperties:
+                                            description: Required value of this label.
+                                            type: string
+                                        matchExpressions:
+                                          description: Conditions on labels that must all hold.
+                                          type: array
+                                          items:
+                                            description: One condition on a label.
+                                            type: object
+                                            required: [key, operator]
+                                            properties:
+                                              key:
+                                                description: Label key the condition is about.
+                                                type: string
+                                              operator:
+                                                description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                                type: string
+                                              values:
+                                                description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                                type: array
+                                                items:
+                                                  description: One label value.
+                                                  type: string
+                                    namespaceSelector:
+                                      description: Namespaces whose pods are looked at, besides those listed in namespaces.
+                                      type: object
+                                      x-kubernetes-map-type: atomic
+                                      properties:
+                                        matchLabels:
+                                          description: Labels that must all be present with exactly these values.
+                                          type: object
+                                          additionalProperties:
+                                            description: Required value of this label.
+                                            type: string
+                                        matchExpressions:
+                                          description: Conditions on labels that must all hold.
+                                          type: array
+                                          items:
+                                            description: One condition on a label.
+                                            type: object
+                                            required: [key, operator]
+                                            properties:
+                                              key:
+                                                description: Label key the condition is about.
+                                                type: string
+                                              operator:
+                                                description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                                type: string
+                                              values:
+                                                description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                                type: array
+                                                items:
+                                                  description: One label value.
+                                                  type: string
+                                    namespaces:
+                                      description: Names of namespaces whose pods are looked at; absent means the
+                                        namespace of the pod.
+                                      type: array
+                                      items:
+                                        description: One namespace.
+                                        type: string
+                                    matchLabelKeys:
+                                      description: Label keys whose values must equal those of the new pod.
+                                      type: array
+                                      items:
+                                        description: One label key.
+                                        type: string
+                                    mismatchLabelKeys:
+                                      description: Label keys whose values must differ from those of the new pod.
+                                      type: array
+                                      items:
+                                        description: One label key.
+                                        type: string
+                  priorityClassName:
+                    description: >-
+                      PriorityClass of these pods, for example platform-critical; absent means the default class.
+                    type: string
+                    maxLength: 253
+                  spread:
+                    description: >-
+                      How the servers keep away from each other. The operator writes the selectors, so that the new
+                      servers of a blue-green upgrade can start beside the old ones.
+                    type: object
+                    properties:
+                      nodes:
+                        description: Required never puts two servers on one node; Preferred (as if absent) avoids
+                          it.
+                        type: string
+                        enum: [Preferred, Required]
+                      zones:
+                        description: >-
+                          Required spreads the servers evenly over the zones, and uses only nodes that have a zone
+                          label; Preferred (as if absent) tries to.
+                        type: string
+                        enum: [Preferred, Required]
+                  topologySpreadConstraints:
+                    description: How these pods spread over zones and nodes.
+                    type: array
+                    items:
+                      description: One spread constraint.
+                      type: object
+                      required: [maxSkew, topologyKey, whenUnsatisfiable]
+                      properties:
+                        topologyKey:
+                          description: Node label that names the domain, for example topology.kubernetes.io/zone.
+                          type: string
+                        maxSkew:
+                          description: Largest allowed difference of pod counts between two domains, at least 1.
+                          type: integer
+                          format: int32
+                        whenUnsatisfiable:
+                          description: DoNotSchedule keeps a pod pending, ScheduleAnyway only prefers the better node.
+                          type: string
+                        labelSelector:
+                          description: Pods that are counted; absent counts none.
+                          type: object
+                          x-kubernetes-map-type: atomic
+                          properties:
+                            matchLabels:
+                              description: Labels that must all be present with exactly these values.
+                              type: object
+                              additionalProperties:
+                                description: Required value of this label.
+                                type: string
+                            matchExpressions:
+                              description: Conditions on labels that must all hold.
+                              type: array
+                              items:
+                                description: One condition on a label.
+                                type: object
+                                required: [key, operator]
+                                properties:
+                                  key:
+                                    description: Label key the condition is about.
+                                    type: string
+                                  operator:
+                                    description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                    type: string
+                                  values:
+                                    description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                    type: array
+                                    items:
+                                      description: One label value.
+                                      type: string
+                        matchLabelKeys:
+                          description: Label keys whose values on the new pod also select the counted pods.
+                          type: array
+                          items:
+                            description: One label key.
+                            type: string
+                        minDomains:
+                          description: Least number of domains that must exist, for example 3; only with DoNotSchedule.
+                          type: integer
+                          format: int32
+                        nodeAffinityPolicy:
+                          description: >-
+                            Honor counts only nodes that match the affinity of the pod (the default), Ignore counts
+                            all.
+                          type: string
+                        nodeTaintsPolicy:
+                          description: >-
+                            Honor leaves out nodes whose taints the pod does not tolerate, Ignore (the default) counts
+                            all.
+                          type: string
+              trust:
+                description: What the servers trust besides the CA certificates of their image.
+                type: object
+                properties:
+                  caBundles:
+                    description: >-
+                      CA certificates in PEM form, at most 16 keys, for example of an OIDC provider or an LDAP server.
+                      When their content changes, the servers restart one by one.
+                    type: array
+                    maxItems: 16
+                    items:
+                      description: One key of a ConfigMap or of a Secret.
+                      type: object
+                      properties:
+                        configMapKeyRef:
+                          description: Key of a ConfigMap in the same namespace.
+                          type: object
+                          required: [name, key]
+                          properties:
+                            name:
+                              description: Name of the object.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            key:
+                              description: Key in that object, for example ca.crt.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            optional:
+                              description: true lets the pods start without it.
+                              type: boolean
+                        secretKeyRef:
+                          description: Key of a Secret in the same namespace.
+                          type: object
+                          required: [name, key]
+                          properties:
+                            name:
+                              description: Name of the object.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            key:
+                              description: Key in that object, for example ca.crt.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            optional:
+                              description: true lets the pods start without it.
+                              type: boolean
+              env:
+                description: >-
+                  Further environment variables of the OpenBao container, at most 64. Those that would override the
+                  operator's configuration are refused.
+                type: array
+                maxItems: 64
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys: [name]
+                items:
+                  description: One variable.
+                  type: object
+                  required: [name]
+                  properties:
+                    name:
+                      description: Its name, for example GOMEMLIMIT.
+                      type: string
+                      minLength: 1
+                      maxLength: 253
+                    value:
+                      description: Its value; everybody who may read the cluster sees it.
+                      type: string
+                    valueFrom:
+                      description: Where its value comes from instead; servers read it when they start.
+                      type: object
+                      properties:
+                        secretKeyRef:
+                          description: Key of a Secret in the same namespace.
+                          type: object
+                          required: [name, key]
+                          properties:
+                            name:
+                              description: Name of the object.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            key:
+                              description: Key in that object, for example ca.crt.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            optional:
+                              description: true lets the pods start without it.
+                              type: boolean
+                        configMapKeyRef:
+                          description: Key of a ConfigMap in the same namespace.
+                          type: object
+                          required: [name, key]
+                          properties:
+                            name:
+                              description: Name of the object.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            key:
+                              description: Key in that object, for example ca.crt.
+                              type: string
+                              minLength: 1
+                              maxLength: 253
+                            optional:
+                              description: true lets the pods start without it.
+                              type: boolean
+                        fieldRef:
+                          description: A field of the pod.
+                          type: object
+                          required: [fieldPath]
+                          properties:
+                            fieldPath:
+                              description: Its path, for example status.hostIP.
+                              type: string
+                            apiVersion:
+                              description: Version of that path; absent means v1.
+                              type: string
+                        resourceFieldRef:
+                          description: A request or limit of the container.
+                          type: object
+                          required: [resource]
+                          properties:
+                            resource:
+                              description: Which one, for example limits.memory.
+                              type: string
+                            divisor:
+                              description: Unit of the value, for example 1Mi; absent means 1.
+                              pattern: >-
+                                ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              x-kubernetes-preserve-unknown-fields: true
+              volumes:
+                description: Further volumes of the OpenBao container, at most 16; each is mounted at /mnt/NAME.
+                type: array
+                maxItems: 16
+                x-kubernetes-list-type: map
+                x-kubernetes-list-map-keys: [name]
+                items:
+                  description: One volume, with exactly one source as in a pod.
+                  type: object
+                  required: [name]
+                  x-kubernetes-validations:
+                  - rule: '!has(self.hostPath) || (oldSelf.hasValue() && self == oldSelf.value())'
+                    optionalOldSelf: true
+                    message: >-
+                      is refused, because restricted pods may not mount a node's files; use a PVC, a Secret or a ConfigMap
+                    fieldPath: .hostPath
+                  properties:
+                    name:
+                      description: Its name, for example queue for /mnt/queue.
+                      type: string
+                      minLength: 1
+                      maxLength: 59
+                    secret:
+                      description: A Secret in the same namespace.
+                      type: object
+                      required: [secretName]
+                      properties:
+                        secretName:
+                          description: Name of the Secret.
+                          type: string
+                        items:
+                          description: Keys that become files; absent means all, under their own names.
+                          type: array
+                          maxItems: 64
+                          items:
+                            description: One file.
+                            type: object
+                            required: [key, path]
+                            properties:
+                              key:
+                                description: The key.
+                                type: string
+                              path:
+                                description: Path of the file in the volume.
+                                type: string
+                              mode:
+                                description: Mode of the file; absent means defaultMode.
+                                type: integer
+                                format: int32
+                        defaultMode:
+                          description: Mode of the files, for example 0440; absent means 0644.
+                          type: integer
+                          format: int32
+                        optional:
+                          description: true lets the pods start without it.
+                          type: boolean
+                    configMap:
+                      description: A ConfigMap in the same namespace.
+                      type: object
+                      required: [name]
+                      properties:
+                        name:
+                          description: Name of the object.
+                          type: string
+                        items:
+                          description: Keys that become files; absent means all, under their own names.
+                          type: array
+                          maxItems: 64
+                          items:
+                            description: One file.
+                            type: object
+                            required: [key, path]
+                            properties:
+                              key:
+                                description: The key.
+                                type: string
+                              path:
+                                description: Path of the file in the volume.
+                                type: string
+                              mode:
+                                description: Mode of the file; absent means defaultMode.
+                                type: integer
+                                format: int32
+                        defaultMode:
+                          description: Mode of the files, for example 0755; absent means 0644. Not inside projected.
+                          type: integer
+                          format: int32
+                        optional:
+                          description: true lets the pods start without it.
+                          type: boolean
+                    projected:
+                      description: Several sources in one directory.
+                      type: object
+                      required: [sources]
+                      properties:
+                        defaultMode:
+                          description: Mode of the files, for example 0440; absent means 0644.
+                          type: integer
+                          format: int32
+                        sources:
+                          description: The sources, at most 16.
+                          type: array
+                          maxItems: 16
+                          items:
+                            description: One source.
+                            type: object
+                            properties:
+                              secret:
+                                description: A Secret in the same namespace.
+                                type: object
+                                required: [name]
+                                properties:
+                                  name:
+                                    description: Name of the object.
+                                    type: string
+                                  items:
+                                    description: Keys that become files; absent means all, under their own names.
+                                    type: array
+                                    maxItems: 64
+                                    items:
+                                      description: One file.
+                                      type: object
+                                      required: [key, path]
+                                      properties:
+                                        key:
+                                          description: The key.
+                                          type: string
+                                        path:
+                                          description: Path of the file in the volume.
+                                          type: string
+                                        mode:
+                                          description: Mode of the file; absent means defaultMode.
+                                          type: integer
+                                          format: int32
+                                  defaultMode:
+                                    description: Mode of the files, for example 0755; absent means 0644. Not inside
+                                      projected.
+                                    type: integer
+                                    format: int32
+                                  optional:
+                                    description: true lets the pods start without it.
+                                    type: boolean
+                              configMap:
+                                description: A ConfigMap in the same namespace.
+                                type: object
+                                required: [name]
+                                properties:
+                                  name:
+                                    description: Name of the object.
+                                    type: string
+                                  items:
+                                    description: Keys that become files; absent means all, under their own names.
+                                    type: array
+                                    maxItems: 64
+                                    items:
+                                      description: One file.
+                                      type: object
+                                      required: [key, path]
+                                      properties:
+                                        key:
+                                          description: The key.
+                                          type: string
+                                        path:
+                                          description: Path of the file in the volume.
+                                          type: string
+                                        mode:
+                                          description: Mode of the file; absent means defaultMode.
+                                          type: integer
+                                          format: int32
+                                  defaultMode:
+                                    description: Mode of the files, for example 0755; absent means 0644. Not inside
+                                      projected.
+                                    type: integer
+                                    format: int32
+                                  optional:
+                                    description: true lets the pods start without it.
+                                    type: boolean
+                              serviceAccountToken:
+                                description: A token of the servers' ServiceAccount.
+                                type: object
+                                required: [path]
+                                properties:
+                                  path:
+                                    description: Path of the file in the volume.
+                                    type: string
+                                  audience:
+                                    description: Audience of the token; absent means the API server.
+                                    type: string
+                                  expirationSeconds:
+                                    description: Its lifetime, at least 600; absent means 3600.
+                                    type: integer
+                                    format: int64
+                    emptyDir:
+                      description: A directory that is gone with the pod.
+                      type: object
+                      properties:
+                        medium:
+                          description: Memory keeps it there; absent means the node's disk.
+                          type: string
+                        sizeLimit:
+                          description: Most that it may hold, for example 64Mi.
+                          pattern: >-
+                            ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                          x-kubernetes-preserve-unknown-fields: true
+                    persistentVolumeClaim:
+                      description: A PVC that all servers mount.
+                      type: object
+                      required: [claimName]
+                      properties:
+                        claimName:
+                          description: Name of the PVC.
+                          type: string
+                        readOnly:
+                          description: true mounts it read-only.
+                          type: boolean
+                    csi:
+                      description: An ephemeral volume of a CSI driver.
+                      type: object
+                      required: [driver]
+                      properties:
+                        driver:
+                          description: Name of the driver, for example csi.spiffe.io.
+                          type: string
+                        readOnly:
+                          description: true mounts it read-only.
+                          type: boolean
+                        fsType:
+                          description: File system, for example ext4; absent lets the driver choose.
+                          type: string
+                        volumeAttributes:
+                          description: Settings of the driver.
+                          type: object
+                          additionalProperties:
+                            description: Value of this key.
+                            type: string
+                        nodePublishSecretRef:
+                          description: Secret in the same namespace that the driver gets.
+                          type: object
+                          required: [name]
+                          properties:
+                            name:
+                              description: Name of the Secret.
+                              type: string
+                    image:
+                      description: The files of an OCI image, where Kubernetes has image volumes.
+                      type: object
+                      required: [reference]
+                      properties:
+                        reference:
+                          description: The image, for example registry.example.com/plugins:1.0.
+                          type: string
+                        pullPolicy:
+                          description: Always, IfNotPresent or Never, as for a container.
+                          type: string
+                    hostPath:
+                      description: Refused. The field exists so that it is not dropped in silence.
+                      type: object
+                      properties:
+                        path:
+                          description: Refused.
+                          type: string
+                        type:
+                          description: Refused.
+                          type: string
               jobPodMetadata:
                 description: >-
                   Further labels and annotations of the short-lived pods: backups, restores, upgrades and hooks. They
@@ -730,7 +1812,7 @@ spec:
                         format: int32
                         minimum: 0
                   listener:
-                    description: The TCP listener on port 8200; its addresses belong to the operator.
+                    description: Settings of the listeners for clients; their addresses belong to the operator.
                     type: object
                     x-kubernetes-validations:
                     - rule: >-
@@ -803,6 +1885,255 @@ spec:
                           - CurveP256
                           - CurveP384
                           - CurveP521
+                      maxRequestSize:
+                        description: Largest request in bytes, at least 1048576; absent means 33554432. Snapshots
+                          are exempt.
+                        type: integer
+                        format: int64
+                        minimum: 1048576
+                      maxRequestDuration:
+                        description: Time after which a request is cancelled, at least 30s; absent means 90s.
+                        type: string
+                        pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
+                        maxLength: 64
+                        x-kubernetes-validations:
+                        - rule: >-
+                            self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                            && self == oldSelf.value())
+                          optionalOldSelf: true
+                          message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
+                      maxRequestJSONMemory:
+                        description: >-
+                          Memory in bytes that the JSON of one request may take once it is parsed, at least 1048576;
+                          absent leaves the default of OpenBao.
+                        type: integer
+                        format: int64
+                        minimum: 1048576
+                      maxRequestJSONStrings:
+                        description: >-
+                          Strings that the JSON of one request may have, at least 1000; absent leaves the default
+                          of OpenBao.
+                        type: integer
+                        format: int64
+                        minimum: 1000
+                      responseHeaders:
+                        description: 'Headers of every answer, for example Strict-Transport-Security: max-age=63072000.'
+                        type: object
+                        additionalProperties:
+                          description: Value of this header.
+                          type: string
+                      xForwardedFor:
+                        description: Proxies whose X-Forwarded-For header names the client, for audit logs and address
+                          rules.
+                        type: object
+                        required: [authorizedAddrs]
+                        properties:
+                          authorizedAddrs:
+                            description: Addresses or networks of these proxies, for example [10.0.0.0/8].
+                            type: array
+                            minItems: 1
+                            maxItems: 64
+                            items:
+                              description: IP address or CIDR.
+                              type: string
+                              minLength: 1
+                              maxLength: 64
+                          hopSkips:
+                            description: Addresses at the end of the header that are further proxies; absent means
+                              0.
+                            type: integer
+                            format: int32
+                            minimum: 0
+                          rejectNotPresent:
+                            description: >-
+                              true refuses requests without the header, on extraListeners and the listener of tls.publicSecretName.
+                              Port 8200 never does, because probes and Jobs send none.
+                            type: boolean
+                          rejectNotAuthorized:
+                            description: >-
+                              true refuses a request that has the header and comes from elsewhere; absent ignores
+                              the header then.
+                            type: boolean
+                  extraListeners:
+                    description: >-
+                      Further listeners, at most 8. Service <cluster>-active has a port for each that is not on loopback.
+                    type: array
+                    maxItems: 8
+                    x-kubernetes-list-type: map
+                    x-kubernetes-list-map-keys: [name]
+                    items:
+                      description: One listener.
+                      type: object
+                      required: [name, port]
+                      properties:
+                        name:
+                          description: Name of its port in pods and Services, for example router.
+                          type: string
+                          minLength: 1
+                          maxLength: 15
+                        port:
+                          description: >-
+                            Its port, for example 8300. OpenBao also takes the next one; 8199 to 8204 are the operator's.
+                          type: integer
+                          format: int32
+                          minimum: 1024
+                          maximum: 65534
+                        tls:
+                          description: TLS of this listener; absent means as on port 8200.
+                          type: object
+                          properties:
+                            disabled:
+                              description: true serves plain HTTP; a Hardened cluster allows that only with loopback.
+                              type: boolean
+                        from:
+                          description: Peers of NetworkPolicy that may reach this port; absent means nobody.
+                          type: array
+                          maxItems: 32
+                          items:
+                            description: One peer.
+                            type: object
+                            properties:
+                              podSelector:
+                                description: >-
+                                  Pods; in the namespaces of namespaceSelector, or in the own namespace without it.
+                                  An empty selector means all pods.
+                                type: object
+                                x-kubernetes-map-type: atomic
+                                properties:
+                                  matchLabels:
+                                    description: Labels that must all be present with exactly these values.
+                                    type: object
+                                    additionalProperties:
+                                      description: Required value of this label.
+                                      type: string
+                                  matchExpressions:
+                                    description: Conditions on labels that must all hold.
+                                    type: array
+                                    items:
+                                      description: One condition on a label.
+                                      type: object
+                                      required: [key, operator]
+                                      properties:
+                                        key:
+                                          description: Label key the condition is about.
+                                          type: string
+                                        operator:
+                                          description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                          type: string
+                                        values:
+                                          description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                          type: array
+                                          items:
+                                            description: One label value.
+                                            type: string
+                              namespaceSelector:
+                                description: Namespaces whose pods are meant; an empty selector means all namespaces.
+                                type: object
+                                x-kubernetes-map-type: atomic
+                                properties:
+                                  matchLabels:
+                                    description: Labels that must all be present with exactly these values.
+                                    type: object
+                                    additionalProperties:
+                                      description: Required value of this label.
+                                      type: string
+                                  matchExpressions:
+                                    description: Conditions on labels that must all hold.
+                                    type: array
+                                    items:
+                                      description: One condition on a label.
+                                      type: object
+                                      required: [key, operator]
+                                      properties:
+                                        key:
+                                          description: Label key the condition is about.
+                                          type: string
+                                        operator:
+                                          description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                          type: string
+                                        values:
+                                          description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                          type: array
+                                          items:
+                                            description: One label value.
+                                            type: string
+                              ipBlock:
+                                description: Address range; excludes both selectors.
+                                type: object
+                                required: [cidr]
+                                properties:
+                                  cidr:
+                                    description: Range in CIDR form, for example 192.0.2.0/24 or 2001:db8::/64.
+                                    type: string
+                                  except:
+                                    description: Ranges inside cidr that are left out.
+                                    type: array
+                                    items:
+                                      description: One range in CIDR form.
+                                      type: string
+                        loopback:
+                          description: true listens on 127.0.0.1 alone, for kubectl exec and port-forward.
+                          type: boolean
+                        allowGenerateRoot:
+                          description: >-
+                            true serves sys/generate-root without a token here; a Hardened cluster allows that only
+                            with loopback.
+                          type: boolean
+                  apiAddress:
+                    description: >-
+                      Address that the servers give out as their own, in redirects and as the issuer of identity tokens,
+                      for example https://bao.example.com; absent means each pod's DNS name.
+                    type: string
+                    maxLength: 512
+                  userLockout:
+                    description: When failed logins lock a user out; absent means after 5 failures, for 15 minutes.
+                    type: array
+                    maxItems: 4
+                    x-kubernetes-list-type: map
+                    x-kubernetes-list-map-keys: [type]
+                    items:
+                      description: The settings of one auth method.
+                      type: object
+                      required: [type]
+                      properties:
+                        type:
+                          description: The auth method; all gives the defaults of the others.
+                          type: string
+                          enum: [all, approle, ldap, userpass]
+                        threshold:
+                          description: Failed logins that lock a user out, for example 10.
+                          type: integer
+                          format: int32
+                          minimum: 1
+                        duration:
+                          description: How long the user stays locked out, for example 5m.
+                          type: string
+                          pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
+                          maxLength: 64
+                          x-kubernetes-validations:
+                          - rule: >-
+                              self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                              && self == oldSelf.value())
+                            optionalOldSelf: true
+                            message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
+                        counterReset:
+                          description: Time without a failure after which the count starts again, for example 10m.
+                          type: string
+                          pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
+                          maxLength: 64
+                          x-kubernetes-validations:
+                          - rule: >-
+                              self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                              && self == oldSelf.value())
+                            optionalOldSelf: true
+                            message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
+                        disabled:
+                          description: true never locks anybody out.
+                          type: boolean
+                  logRequestsLevel:
+                    description: Level at which every request is logged, for example debug; absent means off.
+                    type: string
+                    enum: [trace, debug, info, warn, error, 'off']
                   raft:
                     description: Raft storage.
                     type: object
@@ -822,6 +2153,30 @@ spec:
                         format: int64
                         minimum: 1048576
                         maximum: 67108864
+                      snapshotThreshold:
+                        description: Log entries after which a server may take a Raft snapshot; absent means 8192.
+                        type: integer
+                        format: int64
+                        minimum: 1
+                      snapshotInterval:
+                        description: How often a server looks whether a Raft snapshot is due, at least 1s; absent
+                          means 120s.
+                        type: string
+                        pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
+                        maxLength: 64
+                        x-kubernetes-validations:
+                        - rule: >-
+                            self.matches('^([0-9]+|([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$') || (oldSelf.hasValue()
+                            && self == oldSelf.value())
+                          optionalOldSelf: true
+                          message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
+                      trailingLogs:
+                        description: >-
+                          Log entries that stay after a Raft snapshot; absent means 10000. Raise it when servers that
+                          join under load never catch up.
+                        type: integer
+                        format: int64
+                        minimum: 1
                       autopilot:
                         description: Autopilot, which watches the servers and removes dead ones.
                         type: object
@@ -895,6 +2250,12 @@ spec:
                           true makes each new leader register spec.plugins in the catalog, as OpenBao 2.7 does by
                           default; from OpenBao 2.5.0 on.
                         type: boolean
+                      directory:
+                        description: >-
+                          Directory in which the servers look for plugins, for example /opt/plugins of your image
+                          or /mnt/NAME of a volume; absent means /openbao/plugins.
+                        type: string
+                        maxLength: 1024
                       downloadBehavior:
                         description: >-
                           What a failed download means: fail stops the start, continue goes on; standard and direct
@@ -1968,6 +3329,8 @@ spec:
                       - RoomForGreen
                       - AuditDevicesMatch
                       - PluginsMatch
+                      - TokenReviewAllowed
+                      - MountsReachable
                   preUpgradeSnapshot:
                     description: >-
                       true takes a snapshot with the settings of backup, which it needs, before an upgrade touches
@@ -2520,6 +3883,23 @@ spec:
                                   of the Kubernetes cluster. Fixed at creation.
                                 type: string
                                 maxLength: 253
+                              metadata:
+                                description: Further labels and annotations of the servers' PVCs; a change reaches
+                                  those that exist.
+                                type: object
+                                properties:
+                                  labels:
+                                    description: Labels added to the PVCs; those of the operator are refused.
+                                    type: object
+                                    additionalProperties:
+                                      description: Value of this key.
+                                      type: string
+                                  annotations:
+                                    description: Annotations added to the PVCs; those under openbao.org are refused.
+                                    type: object
+                                    additionalProperties:
+                                      description: Value of this key.
+                                      type: string
                           tls:
                             description: 'TLS of the new cluster: OperatorManaged or External.'
                             type: object
@@ -2583,6 +3963,13 @@ spec:
                                   type: string
                                   minLength: 1
                                   maxLength: 253
+                              publicSecretName:
+                                description: >-
+                                  Secret with tls.crt and tls.key of a public CA, for example from cert-manager. Service
+                                  <cluster>-public shows that certificate; among themselves the servers keep the one
+                                  that mode names. Not with mode ACME.
+                                type: string
+                                maxLength: 253
                               acme:
                                 description: Settings of mode ACME.
                                 type: object
@@ -3281,6 +4668,11 @@ spec:
                                 additionalProperties:
                                   description: Value of this key.
                                   type: string
+                              tokenReview:
+                                description: >-
+                                  true lets the servers create TokenReviews, which OpenBao's Kubernetes auth method
+                                  needs; it restarts no server.
+                                type: boolean
                           probes:
                             description: How patient Kubernetes is with the servers.
                             type: object
@@ -3331,6 +4723,1107 @@ spec:
                                 additionalProperties:
                                   description: Value of this key.
                                   type: string
+                          scheduling:
+                            description: >-
+                              Where the new cluster and its Jobs run. Without it a restore test takes nodeSelector,
+                              tolerations and node affinity from the cluster that it tests.
+                            type: object
+                            properties:
+                              nodeSelector:
+                                description: Labels a node must have.
+                                type: object
+                                additionalProperties:
+                                  description: Value of this key.
+                                  type: string
+                              tolerations:
+                                description: Taints that these pods tolerate.
+                                type: array
+                                items:
+                                  description: One toleration.
+                                  type: object
+                                  properties:
+                                    key:
+                                      description: Key of the taint; empty together with operator Exists tolerates
+                                        every taint.
+                                      type: string
+                                    operator:
+                                      description: Exists ignores the value, Equal compares it; absent means Equal.
+                                      type: string
+                                    value:
+                                      description: Value of the taint when operator is Equal.
+                                      type: string
+                                    effect:
+                                      description: >-
+                                        Effect of the taint (NoSchedule, PreferNoSchedule or NoExecute); absent matches
+                                        all effects.
+                                      type: string
+                                    tolerationSeconds:
+                                      description: >-
+                                        Seconds a running pod stays after a NoExecute taint appears, for example 300;
+                                        absent means for ever.
+                                      type: integer
+                                      format: int64
+                              affinity:
+                                description: Nodes and pods to be near to or away from.
+                                type: object
+                                properties:
+                                  nodeAffinity:
+                                    description: Rules about nodes.
+                                    type: object
+                                    properties:
+                                      requiredDuringSchedulingIgnoredDuringExecution:
+                                        description: Terms of which at least one must match the node.
+                                        type: object
+                                        x-kubernetes-map-type: atomic
+                                        required: [nodeSelectorTerms]
+                                        properties:
+                                          nodeSelectorTerms:
+                                            description: The terms.
+                                            type: array
+                                            items:
+                                              description: One term.
+                                              type: object
+                                              x-kubernetes-map-type: atomic
+                                              properties:
+                                                matchExpressions:
+                                                  description: Conditions on node labels that must all hold.
+                                                  type: array
+                                                  items:
+                                                    description: One condition.
+                                                    type: object
+                                                    required: [key, operator]
+                                                    properties:
+                                                      key:
+                                                        description: Label or field key.
+                                                        type: string
+                                                      operator:
+                                                        description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
+                                                        type: string
+                                                      values:
+                                                        description: Values to compare with; empty for Exists and
+                                                          DoesNotExist, one number for Gt and Lt.
+                                                        type: array
+                                                        items:
+                                                          description: One value.
+                                                          type: string
+                                                matchFields:
+                                                  description: Conditions on node fields such as metadata.name that
+                                                    must all hold.
+                                                  type: array
+                                                  items:
+                                                    description: One condition.
+                                                    type: object
+                                                    required: [key, operator]
+                                                    properties:
+                                                      key:
+                                                        description: Label or field key.
+                                                        type: string
+                                                      operator:
+                                                        description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
+                                                        type: string
+                                                      values:
+                                                        description: Values to compare with; empty for Exists and
+                                                          DoesNotExist, one number for Gt and Lt.
+                                                        type: array
+                                                        items:
+                                                          description: One value.
+                                                          type: string
+                                      preferredDuringSchedulingIgnoredDuringExecution:
+                                        description: Terms that make a node more welcome.
+                                        type: array
+                                        items:
+                                          description: One weighted term.
+                                          type: object
+                                          required: [preference, weight]
+                                          properties:
+                                            weight:
+                                              description: Weight of the term, from 1 to 100.
+                                              type: integer
+                                              format: int32
+                                            preference:
+                                              description: The term.
+                                              type: object
+                                              x-kubernetes-map-type: atomic
+                                              properties:
+                                                matchExpressions:
+                                                  description: Conditions on node labels that must all hold.
+                                                  type: array
+                                                  items:
+                                                    description: One condition.
+                                                    type: object
+                                                    required: [key, operator]
+                                                    properties:
+                                                      key:
+                                                        description: Label or field key.
+                                                        type: string
+                                                      operator:
+                                                        description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
+                                                        type: string
+                                                      values:
+                                                        description: Values to compare with; empty for Exists and
+                                                          DoesNotExist, one number for Gt and Lt.
+                                                        type: array
+                                                        items:
+                                                          description: One value.
+                                                          type: string
+                                                matchFields:
+                                                  description: Conditions on node fields such as metadata.name that
+                                                    must all hold.
+                                                  type: array
+                                                  items:
+                                                    description: One condition.
+                                                    type: object
+                                                    required: [key, operator]
+                                                    properties:
+                                                      key:
+                                                        description: Label or field key.
+                                                        type: string
+                                                      operator:
+                                                        description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
+                                                        type: string
+                                                      values:
+                                                        description: Values to compare with; empty for Exists and
+                                                          DoesNotExist, one number for Gt and Lt.
+                                                        type: array
+                                                        items:
+                                                          description: One value.
+                                                          type: string
+                                  podAffinity:
+                                    description: Rules about pods to be near.
+                                    type: object
+                                    properties:
+                                      requiredDuringSchedulingIgnoredDuringExecution:
+                                        description: Rules that must all hold for a node to be used.
+                                        type: array
+                                        items:
+                                          description: One rule.
+                                          type: object
+                                          required: [topologyKey]
+                                          properties:
+                                            topologyKey:
+                                              description: >-
+                                                Node label that names the domain in which pods count as being together,
+                                                for example kubernetes.io/hostname.
+                                              type: string
+                                            labelSelector:
+                                              description: Pods the rule is about; absent matches none.
+                                              type: object
+                                              x-kubernetes-map-type: atomic
+                                              properties:
+                                                matchLabels:
+                                                  description: Labels that must all be present with exactly these
+                                                    values.
+                                                  type: object
+                                                  additionalProperties:
+                                                    description: Required value of this label.
+                                                    type: string
+                                                matchExpressions:
+                                                  description: Conditions on labels that must all hold.
+                                                  type: array
+                                                  items:
+                                                    description: One condition on a label.
+                                                    type: object
+                                                    required: [key, operator]
+                                                    properties:
+                                                      key:
+                                                        description: Label key the condition is about.
+                                                        type: string
+                                                      operator:
+                                                        description: 'How the label is compared: In, NotIn, Exists
+                                                          or DoesNotExist.'
+                                                        type: string
+                                                      values:
+                                                        description: Values for In and NotIn; leave empty for Exists
+                                                          and DoesNotExist.
+                                                        type: array
+                                                        items:
+                                                          description: One label value.
+                                                          type: string
+                                            namespaceSelector:
+                                              description: Namespaces whose pods are looked at, besides those listed
+                                                in namespaces.
+                                              type: object
+                                              x-kubernetes-map-type: atomic
+                                              properties:
+                                                matchLabels:
+                                                  description: Labels that must all be present with exactly these
+                                                    values.
+                                                  type: object
+                                                  additionalProperties:
+                                                    description: Required value of this label.
+                                                    type: string
+                                                matchExpressions:
+                                                  description: Conditions on labels that must all hold.
+                                                  type: array
+                                                  items:
+                                                    description: One condition on a label.
+                                                    type: object
+                                                    required: [key, operator]
+                                                    properties:
+                                                      key:
+                                                        description: Label key the condition is about.
+                                                        type: string
+                                                      operator:
+                                                        description: 'How the label is compared: In, NotIn, Exists
+                                                          or DoesNotExist.'
+                                                        type: string
+                                                      values:
+                                                        description: Values for In and NotIn; leave empty for Exists
+                                                          and DoesNotExist.
+                                                        type: array
+                                                        items:
+                                                          description: One label value.
+                                                          type: string
+                                            namespaces:
+                                              description: Names of namespaces whose pods are looked at; absent means
+                                                the namespace of the pod.
+                                              type: array
+                                              items:
+                                                description: One namespace.
+                                                type: string
+                                            matchLabelKeys:
+                                              description: Label keys whose values must equal those of the new pod.
+                                              type: array
+                                              items:
+                                                description: One label key.
+                                                type: string
+                                            mismatchLabelKeys:
+                                              description: Label keys whose values must differ from those of the new
+                                                pod.
+                                              type: array
+                                              items:
+                                                description: One label key.
+                                                type: string
+                                      preferredDuringSchedulingIgnoredDuringExecution:
+                                        description: Rules that make a node more welcome.
+                                        type: array
+                                        items:
+                                          description: One weighted rule.
+                                          type: object
+                                          required: [podAffinityTerm, weight]
+                                          properties:
+                                            weight:
+                                              description: Weight of the rule, from 1 to 100.
+                                              type: integer
+                                              format: int32
+                                            podAffinityTerm:
+                                              description: The rule.
+                                              type: object
+                                              required: [topologyKey]
+                                              properties:
+                                                topologyKey:
+                                                  description: >-
+                                                    Node label that names the domain in which pods count as being
+                                                    together, for example kubernetes.io/hostname.
+                                                  type: string
+                                                labelSelector:
+                                                  description: Pods the rule is about; absent matches none.
+                                                  type: object
+                                                  x-kubernetes-map-type: atomic
+                                                  properties:
+                                                    matchLabels:
+                                                      description: Labels that must all be present with exactly these
+                                                        values.
+                                                      type: object
+                                                      additionalProperties:
+                                                        description: Required value of this label.
+                                                        type: string
+                                                    matchExpressions:
+                                                      description: Conditions on labels that must all hold.
+                                                      type: array
+                                                      items:
+                                                        description: One condition on a label.
+                                                        type: object
+                                                        required: [key, operator]
+                                                        properties:
+                                                          key:
+                                                            description: Label key the condition is about.
+                                                            type: string
+                                                          operator:
+                                                            description: 'How the label is compared: In, NotIn, Exists
+                                                              or DoesNotExist.'
+                                                            type: string
+                                                          values:
+                                                            description: Values for In and NotIn; leave empty for
+                                                              Exists and DoesNotExist.
+                                                            type: array
+                                                            items:
+                                                              description: One label value.
+                                                              type: string
+                                                namespaceSelector:
+                                                  description: Namespaces whose pods are looked at, besides those
+                                                    listed in namespaces.
+                                                  type: object
+                                                  x-kubernetes-map-type: atomic
+                                                  properties:
+                                                    matchLabels:
+                                                      description: Labels that must all be present with exactly these
+                                                        values.
+                                                      type: object
+                                                      additionalProperties:
+                                                        description: Required value of this label.
+                                                        type: string
+                                                    matchExpressions:
+                                                      description: Conditions on labels that must all hold.
+                                                      type: array
+                                                      items:
+                                                        description: One condition on a label.
+                                                        type: object
+                                                        required: [key, operator]
+                                                        properties:
+                                                          key:
+                                                            description: Label key the condition is about.
+                                                            type: string
+                                                          operator:
+                                                            description: 'How the label is compared: In, NotIn, Exists
+                                                              or DoesNotExist.'
+                                                            type: string
+                                                          values:
+                                                            description: Values for In and NotIn; leave empty for
+                                                              Exists and DoesNotExist.
+                                                            type: array
+                                                            items:
+                                                              description: One label value.
+                                                              type: string
+                                                namespaces:
+                                                  description: Names of namespaces whose pods are looked at; absent
+                                                    means the namespace of the pod.
+                                                  type: array
+                                                  items:
+                                                    description: One namespace.
+                                                    type: string
+                                                matchLabelKeys:
+                                                  description: Label keys whose values must equal those of the new
+                                                    pod.
+                                                  type: array
+                                                  items:
+                                                    description: One label key.
+                                                    type: string
+                                                mismatchLabelKeys:
+                                                  description: Label keys whose values must differ from those of the
+                                                    new pod.
+                                                  type: array
+                                                  items:
+                                                    description: One label key.
+                                                    type: string
+                                  podAntiAffinity:
+                                    description: Rules about pods to keep away from.
+                                    type: object
+                                    properties:
+                                      requiredDuringSchedulingIgnoredDuringExecution:
+                                        description: Rules that must all hold for a node to be used.
+                                        type: array
+                                        items:
+                                          description: One rule.
+                                          type: object
+                                          required: [topologyKey]
+                                          properties:
+                                            topologyKey:
+                                              description: >-
+                                                Node label that names the domain in which pods count as being together,
+                                                for example kubernetes.io/hostname.
+                                              type: string
+                                            labelSelector:
+                                              description: Pods the rule is about; absent matches none.
+                                              type: object
+                                              x-kubernetes-map-type: atomic
+                                              properties:
+                                                matchLabels:
+                                                  description: Labels that must all be present with exactly these
+                                                    values.
+                                                  type: object
+                                                  additionalProperties:
+                                                    description: Required value of this label.
+                                                    type: string
+                                                matchExpressions:
+                                                  description: Conditions on labels that must all hold.
+                                                  type: array
+                                                  items:
+                                                    description: One condition on a label.
+                                                    type: object
+                                                    required: [key, operator]
+                                                    properties:
+                                                      key:
+                                                        description: Label key the condition is about.
+                                                        type: string
+                                                      operator:
+                                                        description: 'How the label is compared: In, NotIn, Exists
+                                                          or DoesNotExist.'
+                                                        type: string
+                                                      values:
+                                                        description: Values for In and NotIn; leave empty for Exists
+                                                          and DoesNotExist.
+                                                        type: array
+                                                        items:
+                                                          description: One label value.
+                                                          type: string
+                                            namespaceSelector:
+                                              description: Namespaces whose pods are looked at, besides those listed
+                                                in namespaces.
+                                              type: object
+                                              x-kubernetes-map-type: atomic
+                                              properties:
+                                                matchLabels:
+                                                  description: Labels that must all be present with exactly these
+                                                    values.
+                                                  type: object
+                                                  additionalProperties:
+                                                    description: Required value of this label.
+                                                    type: string
+                                                matchExpressions:
+                                                  description: Conditions on labels that must all hold.
+                                                  type: array
+                                                  items:
+                                                    description: One condition on a label.
+                                                    type: object
+                                                    required: [key, operator]
+                                                    properties:
+                                                      key:
+                                                        description: Label key the condition is about.
+                                                        type: string
+                                                      operator:
+                                                        description: 'How the label is compared: In, NotIn, Exists
+                                                          or DoesNotExist.'
+                                                        type: string
+                                                      values:
+                                                        description: Values for In and NotIn; leave empty for Exists
+                                                          and DoesNotExist.
+                                                        type: array
+                                                        items:
+                                                          description: One label value.
+                                                          type: string
+                                            namespaces:
+                                              description: Names of namespaces whose pods are looked at; absent means
+                                                the namespace of the pod.
+                                              type: array
+                                              items:
+                                                description: One namespace.
+                                                type: string
+                                            matchLabelKeys:
+                                              description: Label keys whose values must equal those of the new pod.
+                                              type: array
+                                              items:
+                                                description: One label key.
+                                                type: string
+                                            mismatchLabelKeys:
+                                              description: Label keys whose values must differ from those of the new
+                                                pod.
+                                              type: array
+                                              items:
+                                                description: One label key.
+                                                type: string
+                                      preferredDuringSchedulingIgnoredDuringExecution:
+                                        description: Rules that make a node more welcome.
+                                        type: array
+                                        items:
+                                          description: One weighted rule.
+                                          type: object
+                                          required: [podAffinityTerm, weight]
+                                          properties:
+                                            weight:
+                                              description: Weight of the rule, from 1 to 100.
+                                              type: integer
+                                              format: int32
+                                            podAffinityTerm:
+                                              description: The rule.
+                                              type: object
+                                              required: [topologyKey]
+                                              properties:
+                                                topologyKey:
+                                                  description: >-
+                                                    Node label that names the domain in which pods count as being
+                                                    together, for example kubernetes.io/hostname.
+                                                  type: string
+                                                labelSelector:
+                                                  description: Pods the rule is about; absent matches none.
+                                                  type: object
+                                                  x-kubernetes-map-type: atomic
+                                                  properties:
+                                                    matchLabels:
+                                                      description: Labels that must all be present with exactly these
+                                                        values.
+                                                      type: object
+                                                      additionalProperties:
+                                                        description: Required value of this label.
+                                                        type: string
+                                                    matchExpressions:
+                                                      description: Conditions on labels that must all hold.
+                                                      type: array
+                                                      items:
+                                                        description: One condition on a label.
+                                                        type: object
+                                                        required: [key, operator]
+                                                        properties:
+                                                          key:
+                                                            description: Label key the condition is about.
+                                                            type: string
+                                                          operator:
+                                                            description: 'How the label is compared: In, NotIn, Exists
+                                                              or DoesNotExist.'
+                                                            type: string
+                                                          values:
+                                                            description: Values for In and NotIn; leave empty for
+                                                              Exists and DoesNotExist.
+                                                            type: array
+                                                            items:
+                                                              description: One label value.
+                                                              type: string
+                                                namespaceSelector:
+                                                  description: Namespaces whose pods are looked at, besides those
+                                                    listed in namespaces.
+                                                  type: object
+                                                  x-kubernetes-map-type: atomic
+                                                  properties:
+                                                    matchLabels:
+                                                      description: Labels that must all be present with exactly these
+                                                        values.
+                                                      type: object
+                                                      additionalProperties:
+                                                        description: Required value of this label.
+                                                        type: string
+                                                    matchExpressions:
+                                                      description: Conditions on labels that must all hold.
+                                                      type: array
+                                                      items:
+                                                        description: One condition on a label.
+                                                        type: object
+                                                        required: [key, operator]
+                                                        properties:
+                                                          key:
+                                                            description: Label key the condition is about.
+                                                            type: string
+                                                          operator:
+                                                            description: 'How the label is compared: In, NotIn, Exists
+                                                              or DoesNotExist.'
+                                                            type: string
+                                                          values:
+                                                            description: Values for In and NotIn; leave empty for
+                                                              Exists and DoesNotExist.
+                                                            type: array
+                                                            items:
+                                                              description: One label value.
+                                                              type: string
+                                                namespaces:
+                                                  description: Names of namespaces whose pods are looked at; absent
+                                                    means the namespace of the pod.
+                                                  type: array
+                                                  items:
+                                                    description: One namespace.
+                                                    type: string
+                                                matchLabelKeys:
+                                                  description: Label keys whose values must equal those of the new
+                                                    pod.
+                                                  type: array
+                                                  items:
+                                                    description: One label key.
+                                                    type: string
+                                                mismatchLabelKeys:
+                                                  description: Label keys whose values must differ from those of the
+                                                    new pod.
+                                                  type: array
+                                                  items:
+                                                    description: One label key.
+                                                    type: string
+                              priorityClassName:
+                                description: >-
+                                  PriorityClass of these pods, for example platform-critical; absent means the default
+                                  class.
+                                type: string
+                                maxLength: 253
+                              spread:
+                                description: >-
+                                  How the servers keep away from each other. The operator writes the selectors, so
+                                  that the new servers of a blue-green upgrade can start beside the old ones.
+                                type: object
+                                properties:
+                                  nodes:
+                                    description: Required never puts two servers on one node; Preferred (as if absent)
+                                      avoids it.
+                                    type: string
+                                    enum: [Preferred, Required]
+                                  zones:
+                                    description: >-
+                                      Required spreads the servers evenly over the zones, and uses only nodes that
+                                      have a zone label; Preferred (as if absent) tries to.
+                                    type: string
+                                    enum: [Preferred, Required]
+                              topologySpreadConstraints:
+                                description: How these pods spread over zones and nodes.
+                                type: array
+                                items:
+                                  description: One spread constraint.
+                                  type: object
+                                  required: [maxSkew, topologyKey, whenUnsatisfiable]
+                                  properties:
+                                    topologyKey:
+                                      description: Node label that names the domain, for example topology.kubernetes.io/zone.
+                                      type: string
+                                    maxSkew:
+                                      description: Largest allowed difference of pod counts between two domains, at
+                                        least 1.
+                                      type: integer
+                                      format: int32
+                                    whenUnsatisfiable:
+                                      description: DoNotSchedule keeps a pod pending, ScheduleAnyway only prefers
+                                        the better node.
+                                      type: string
+                                    labelSelector:
+                                      description: Pods that are counted; absent counts none.
+                                      type: object
+                                      x-kubernetes-map-type: atomic
+                                      properties:
+                                        matchLabels:
+                                          description: Labels that must all be present with exactly these values.
+                                          type: object
+                                          additionalProperties:
+                                            description: Required value of this label.
+                                            type: string
+                                        matchExpressions:
+                                          description: Conditions on labels that must all hold.
+                                          type: array
+                                          items:
+                                            description: One condition on a label.
+                                            type: object
+                                            required: [key, operator]
+                                            properties:
+                                              key:
+                                                description: Label key the condition is about.
+                                                type: string
+                                              operator:
+                                                description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                                type: string
+                                              values:
+                                                description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                                type: array
+                                                items:
+                                                  description: One label value.
+                                                  type: string
+                                    matchLabelKeys:
+                                      description: Label keys whose values on the new pod also select the counted
+                                        pods.
+                                      type: array
+                                      items:
+                                        description: One label key.
+                                        type: string
+                                    minDomains:
+                                      description: Least number of domains that must exist, for example 3; only with
+                                        DoNotSchedule.
+                                      type: integer
+                                      format: int32
+                                    nodeAffinityPolicy:
+                                      description: >-
+                                        Honor counts only nodes that match the affinity of the pod (the default),
+                                        Ignore counts all.
+                                      type: string
+                                    nodeTaintsPolicy:
+                                      description: >-
+                                        Honor leaves out nodes whose taints the pod does not tolerate, Ignore (the
+                                        default) counts all.
+                                      type: string
+                          trust:
+                            description: What the servers trust besides the CA certificates of their image.
+                            type: object
+                            properties:
+                              caBundles:
+                                description: >-
+                                  CA certificates in PEM form, at most 16 keys, for example of an OIDC provider or
+                                  an LDAP server. When their content changes, the servers restart one by one.
+                                type: array
+                                maxItems: 16
+                                items:
+                                  description: One key of a ConfigMap or of a Secret.
+                                  type: object
+                                  properties:
+                                    configMapKeyRef:
+                                      description: Key of a ConfigMap in the same namespace.
+                                      type: object
+                                      required: [name, key]
+                                      properties:
+                                        name:
+                                          description: Name of the object.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 253
+                                        key:
+                                          description: Key in that object, for example ca.crt.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 253
+                                        optional:
+                                          description: true lets the pods start without it.
+                                          type: boolean
+                                    secretKeyRef:
+                                      description: Key of a Secret in the same namespace.
+                                      type: object
+                                      required: [name, key]
+                                      properties:
+                                        name:
+                                          description: Name of the object.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 253
+                                        key:
+                                          description: Key in that object, for example ca.crt.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 253
+                                        optional:
+                                          description: true lets the pods start without it.
+                                          type: boolean
+                          env:
+                            description: >-
+                              Further environment variables of the OpenBao container, at most 64. Those that would
+                              override the operator's configuration are refused.
+                            type: array
+                            maxItems: 64
+                            x-kubernetes-list-type: map
+                            x-kubernetes-list-map-keys: [name]
+                            items:
+                              description: One variable.
+                              type: object
+                              required: [name]
+                              properties:
+                                name:
+                                  description: Its name, for example GOMEMLIMIT.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                                value:
+                                  description: Its value; everybody who may read the cluster sees it.
+                                  type: string
+                                valueFrom:
+                                  description: Where its value comes from instead; servers read it when they start.
+                                  type: object
+                                  properties:
+                                    secretKeyRef:
+                                      description: Key of a Secret in the same namespace.
+                                      type: object
+                                      required: [name, key]
+                                      properties:
+                                        name:
+                                          description: Name of the object.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 253
+                                        key:
+                                          description: Key in that object, for example ca.crt.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 253
+                                        optional:
+                                          description: true lets the pods start without it.
+                                          type: boolean
+                                    configMapKeyRef:
+                                      description: Key of a ConfigMap in the same namespace.
+                                      type: object
+                                      required: [name, key]
+                                      properties:
+                                        name:
+                                          description: Name of the object.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 253
+                                        key:
+                                          description: Key in that object, for example ca.crt.
+                                          type: string
+                                          minLength: 1
+                                          maxLength: 253
+                                        optional:
+                                          description: true lets the pods start without it.
+                                          type: boolean
+                                    fieldRef:
+                                      description: A field of the pod.
+                                      type: object
+                                      required: [fieldPath]
+                                      properties:
+                                        fieldPath:
+                                          description: Its path, for example status.hostIP.
+                                          type: string
+                                        apiVersion:
+                                          description: Version of that path; absent means v1.
+                                          type: string
+                                    resourceFieldRef:
+                                      description: A request or limit of the container.
+                                      type: object
+                                      required: [resource]
+                                      properties:
+                                        resource:
+                                          description: Which one, for example limits.memory.
+                                          type: string
+                                        divisor:
+                                          description: Unit of the value, for example 1Mi; absent means 1.
+                                          pattern: >-
+                                            ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                          x-kubernetes-preserve-unknown-fields: true
+                          volumes:
+                            description: Further volumes of the OpenBao container, at most 16; each is mounted at
+                              /mnt/NAME.
+                            type: array
+                            maxItems: 16
+                            x-kubernetes-list-type: map
+                            x-kubernetes-list-map-keys: [name]
+                            items:
+                              description: One volume, with exactly one source as in a pod.
+                              type: object
+                              required: [name]
+                              x-kubernetes-validations:
+                              - rule: '!has(self.hostPath) || (oldSelf.hasValue() && self == oldSelf.value())'
+                                optionalOldSelf: true
+                                message: >-
+                                  is refused, because restricted pods may not mount a node's files; use a PVC, a Secret
+                                  or a ConfigMap
+                                fieldPath: .hostPath
+                              properties:
+                                name:
+                                  description: Its name, for example queue for /mnt/queue.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 59
+                                secret:
+                                  description: A Secret in the same namespace.
+                                  type: object
+                                  required: [secretName]
+                                  properties:
+                                    secretName:
+                                      description: Name of the Secret.
+                                      type: string
+                                    items:
+                                      description: Keys that become files; absent means all, under their own names.
+                                      type: array
+                                      maxItems: 64
+                                      items:
+                                        description: One file.
+                                        type: object
+                                        required: [key, path]
+                                        properties:
+                                          key:
+                                            description: The key.
+                                            type: string
+                                          path:
+                                            description: Path of the file in the volume.
+                                            type: string
+                                          mode:
+                                            description: Mode of the file; absent means defaultMode.
+                                            type: integer
+                                            format: int32
+                                    defaultMode:
+                                      description: Mode of the files, for example 0440; absent means 0644.
+                                      type: integer
+                                      format: int32
+                                    optional:
+                                      description: true lets the pods start without it.
+                                      type: boolean
+                                configMap:
+                                  description: A ConfigMap in the same namespace.
+                                  type: object
+                                  required: [name]
+                                  properties:
+                                    name:
+                                      description: Name of the object.
+                                      type: string
+                                    items:
+                                      description: Keys that become files; absent means all, under their own names.
+                                      type: array
+                                      maxItems: 64
+                                      items:
+                                        description: One file.
+                                        type: object
+                                        required: [key, path]
+                                        properties:
+                                          key:
+                                            description: The key.
+                                            type: string
+                                          path:
+                                            description: Path of the file in the volume.
+                                            type: string
+                                          mode:
+                                            description: Mode of the file; absent means defaultMode.
+                                            type: integer
+                                            format: int32
+                                    defaultMode:
+                                      description: Mode of the files, for example 0755; absent means 0644. Not inside
+                                        projected.
+                                      type: integer
+                                      format: int32
+                                    optional:
+                                      description: true lets the pods start without it.
+                                      type: boolean
+                                projected:
+                                  description: Several sources in one directory.
+                                  type: object
+                                  required: [sources]
+                                  properties:
+                                    defaultMode:
+                                      description: Mode of the files, for example 0440; absent means 0644.
+                                      type: integer
+                                      format: int32
+                                    sources:
+                                      description: The sources, at most 16.
+                                      type: array
+                                      maxItems: 16
+                                      items:
+                                        description: One source.
+                                        type: object
+                                        properties:
+                                          secret:
+                                            description: A Secret in the same namespace.
+                                            type: object
+                                            required: [name]
+                                            properties:
+                                              name:
+                                                description: Name of the object.
+                                                type: string
+                                              items:
+                                                description: Keys that become files; absent means all, under their
+                                                  own names.
+                                                type: array
+                                                maxItems: 64
+                                                items:
+                                                  description: One file.
+                                                  type: object
+                                                  required: [key, path]
+                                                  properties:
+                                                    key:
+                                                      description: The key.
+                                                      type: string
+                                                    path:
+                                                      description: Path of the file in the volume.
+                                                      type: string
+                                                    mode:
+                                                      description: Mode of the file; absent means defaultMode.
+                                                      type: integer
+                                                      format: int32
+                                              defaultMode:
+                                                description: Mode of the files, for example 0755; absent means 0644.
+                                                  Not inside projected.
+                                                type: integer
+                                                format: int32
+                                              optional:
+                                                description: true lets the pods start without it.
+                                                type: boolean
+                                          configMap:
+                                            description: A ConfigMap in the same namespace.
+                                            type: object
+                                            required: [name]
+                                            properties:
+                                              name:
+                                                description: Name of the object.
+                                                type: string
+                                              items:
+                                                description: Keys that become files; absent means all, under their
+                                                  own names.
+                                                type: array
+                                                maxItems: 64
+                                                items:
+                                                  description: One file.
+                                                  type: object
+                                                  required: [key, path]
+                                                  properties:
+                                                    key:
+                                                      description: The key.
+                                                      type: string
+                                                    path:
+                                                      description: Path of the file in the volume.
+                                                      type: string
+                                                    mode:
+                                                      description: Mode of the file; absent means defaultMode.
+                                                      type: integer
+                                                      format: int32
+                                              defaultMode:
+                                                description: Mode of the files, for example 0755; absent means 0644.
+                                                  Not inside projected.
+                                                type: integer
+                                                format: int32
+                                              optional:
+                                                description: true lets the pods start without it.
+                                                type: boolean
+                                          serviceAccountToken:
+                                            description: A token of the servers' ServiceAccount.
+                                            type: object
+                                            required: [path]
+                                            properties:
+                                              path:
+                                                description: Path of the file in the volume.
+                                                type: string
+                                              audience:
+                                                description: Audience of the token; absent means the API server.
+                                                type: string
+                                              expirationSeconds:
+                                                description: Its lifetime, at least 600; absent means 3600.
+                                                type: integer
+                                                format: int64
+                                emptyDir:
+                                  description: A directory that is gone with the pod.
+                                  type: object
+                                  properties:
+                                    medium:
+                                      description: Memory keeps it there; absent means the node's disk.
+                                      type: string
+                                    sizeLimit:
+                                      description: Most that it may hold, for example 64Mi.
+                                      pattern: >-
+                                        ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                      x-kubernetes-preserve-unknown-fields: true
+                                persistentVolumeClaim:
+                                  description: A PVC that all servers mount.
+                                  type: object
+                                  required: [claimName]
+                                  properties:
+                                    claimName:
+                                      description: Name of the PVC.
+                                      type: string
+                                    readOnly:
+                                      description: true mounts it read-only.
+                                      type: boolean
+                                csi:
+                                  description: An ephemeral volume of a CSI driver.
+                                  type: object
+                                  required: [driver]
+                                  properties:
+                                    driver:
+                                      description: Name of the driver, for example csi.spiffe.io.
+                                      type: string
+                                    readOnly:
+                                      description: true mounts it read-only.
+                                      type: boolean
+                                    fsType:
+                                      description: File system, for example ext4; absent lets the driver choose.
+                                      type: string
+                                    volumeAttributes:
+                                      description: Settings of the driver.
+                                      type: object
+                                      additionalProperties:
+                                        description: Value of this key.
+                                        type: string
+                                    nodePublishSecretRef:
+                                      description: Secret in the same namespace that the driver gets.
+                                      type: object
+                                      required: [name]
+                                      properties:
+                                        name:
+                                          description: Name of the Secret.
+                                          type: string
+                                image:
+                                  description: The files of an OCI image, where Kubernetes has image volumes.
+                                  type: object
+                                  required: [reference]
+                                  properties:
+                                    reference:
+                                      description: The image, for example registry.example.com/plugins:1.0.
+                                      type: string
+                                    pullPolicy:
+                                      description: Always, IfNotPresent or Never, as for a container.
+                                      type: string
+                                hostPath:
+                                  description: Refused. The field exists so that it is not dropped in silence.
+                                  type: object
+                                  properties:
+                                    path:
+                                      description: Refused.
+                                      type: string
+                                    type:
+                                      description: Refused.
+                                      type: string
                           configuration:
                             description: Settings of the server that a seal plugin needs.
                             type: object
@@ -3349,6 +5842,12 @@ spec:
                                       true makes each new leader register spec.plugins in the catalog, as OpenBao
                                       2.7 does by default; from OpenBao 2.5.0 on.
                                     type: boolean
+                                  directory:
+                                    description: >-
+                                      Directory in which the servers look for plugins, for example /opt/plugins of
+                                      your image or /mnt/NAME of a volume; absent means /openbao/plugins.
+                                    type: string
+                                    maxLength: 1024
                                   downloadBehavior:
                                     description: >-
                                       What a failed download means: fail stops the start, continue goes on; standard
@@ -3906,13 +6405,65 @@ spec:
                 enum: [Retain, DeletePVCs, DeleteAll]
               service:
                 description: >-
-                  Service <cluster>-public for clients; absent means that it exists only for ingress or gateway.
+                  Service <cluster>-public for clients; absent means that it exists only for ingress, gateway or tls.publicSecretName.
                 type: object
                 properties:
                   type:
                     description: Type of the Service; absent means ClusterIP.
                     type: string
                     enum: [ClusterIP, NodePort, LoadBalancer]
+                  target:
+                    description: >-
+                      All (as if absent) leads to every ready server, whose reads may lag a moment; Active to the
+                      leader alone.
+                    type: string
+                    enum: [All, Active]
+                  port:
+                    description: Port of the Service, for example 443; absent means 8200.
+                    type: integer
+                    format: int32
+                    minimum: 1
+                    maximum: 65535
+                  nodePort:
+                    description: >-
+                      Port on the nodes, for example 30820, with type NodePort or LoadBalancer; absent lets Kubernetes
+                      choose.
+                    type: integer
+                    format: int32
+                    minimum: 1
+                    maximum: 65535
+                  loadBalancerIP:
+                    description: >-
+                      Address that the load balancer is asked for, for example 192.0.2.20; absent lets it choose.
+                    type: string
+                    maxLength: 64
+                  loadBalancerClass:
+                    description: >-
+                      Implementation of the load balancer, for example service.k8s.aws/nlb; Kubernetes does not let
+                      it change later.
+                    type: string
+                    maxLength: 253
+                  loadBalancerSourceRanges:
+                    description: >-
+                      Networks that may use the load balancer, for example [198.51.100.0/24]; the network policy admits
+                      them, too.
+                    type: array
+                    maxItems: 256
+                    items:
+                      description: One range in CIDR form.
+                      type: string
+                      maxLength: 64
+                  externalTrafficPolicy:
+                    description: >-
+                      Local keeps the addresses of clients; with Cluster (as if absent) the servers see those of nodes.
+                    type: string
+                    enum: [Cluster, Local]
+                  labels:
+                    description: Labels of the Service; those of the operator are refused.
+                    type: object
+                    additionalProperties:
+                      description: Value of this key.
+                      type: string
                   ipFamilyPolicy:
                     description: >-
                       Whether the Service has addresses of one IP family or of both; absent means the cluster's default.
@@ -3965,12 +6516,26 @@ spec:
                     description: IngressClass, for example nginx; absent means the default class.
                     type: string
                     maxLength: 253
+                  certificate:
+                    description: >-
+                      What the Ingress serves: Secret (as if absent) the one in tlsSecretName, ControllerDefault the
+                      controller's own certificate, None no TLS.
+                    type: string
+                    enum: [Secret, ControllerDefault, None]
                   tlsSecretName:
-                    description: Secret with the certificate that the Ingress serves; absent means <cluster>-tls-server.
+                    description: >-
+                      Secret with the certificate that the Ingress serves; absent means tls.publicSecretName, or else
+                      <cluster>-tls-server.
                     type: string
                     maxLength: 253
                   annotations:
                     description: Annotations of the Ingress.
+                    type: object
+                    additionalProperties:
+                      description: Value of this key.
+                      type: string
+                  labels:
+                    description: Labels of the Ingress; those of the operator are refused.
                     type: object
                     additionalProperties:
                       description: Value of this key.
@@ -4047,13 +6612,22 @@ spec:
                         type: boolean
                         default: true
                       hostname:
-                        description: Name to expect in the server certificate; absent means <cluster>-public.<namespace>.svc.
+                        description: >-
+                          Name to expect in the server certificate; absent means <cluster>-public.<namespace>.svc,
+                          or with tls.publicSecretName the route's hostname.
                         type: string
                         maxLength: 253
               network:
                 description: What the NetworkPolicies need to know.
                 type: object
                 properties:
+                  policy:
+                    description: >-
+                      Enabled (as if absent) refuses what these fields do not allow, in both directions. IngressOnly
+                      leaves egress open or to your own policies, and Disabled creates no NetworkPolicy. Restored
+                      copies always have Enabled.
+                    type: string
+                    enum: [Enabled, IngressOnly, Disabled]
                   apiServerEgress:
                     description: A further policy that lets the pods reach the Kubernetes API; absent means none.
                     type: object
@@ -4433,6 +7007,44 @@ spec:
                               items:
                                 description: One range in CIDR form.
                                 type: string
+              clientConfig:
+                description: >-
+                  ConfigMap <cluster>-connection, which always exists and has the keys ca.crt and address for clients.
+                type: object
+                properties:
+                  namespaceSelector:
+                    description: >-
+                      Namespaces that get a copy of it, named <cluster>-connection.<namespace of the cluster>; an
+                      empty selector means all, absent none. It opens no network policy.
+                    type: object
+                    x-kubernetes-map-type: atomic
+                    properties:
+                      matchLabels:
+                        description: Labels that must all be present with exactly these values.
+                        type: object
+                        additionalProperties:
+                          description: Required value of this label.
+                          type: string
+                      matchExpressions:
+                        description: Conditions on labels that must all hold.
+                        type: array
+                        items:
+                          description: One condition on a label.
+                          type: object
+                          required: [key, operator]
+                          properties:
+                            key:
+                              description: Label key the condition is about.
+                              type: string
+                            operator:
+                              description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                              type: string
+                            values:
+                              description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                              type: array
+                              items:
+                                description: One label value.
+                                type: string
               observability:
                 description: Metrics.
                 type: object
@@ -4659,6 +7271,19 @@ spec:
                     items:
                       description: One tag.
                       type: string
+                  prefixFilter:
+                    description: >-
+                      Prefixes of metrics that are sent (+) or left out (-), for example ["-vault.route"]; absent
+                      leaves none out.
+                    type: array
+                    maxItems: 64
+                    items:
+                      description: One prefix, with + or - before it.
+                      type: string
+                      maxLength: 256
+                  filterDefault:
+                    description: false sends only the metrics that prefixFilter names with +; absent means true.
+                    type: boolean
                   circonusAPIKey:
                     description: API token of Circonus, in clear text.
                     type: string
@@ -4866,7 +7491,7 @@ spec:
                   description: One file, for example /vault/audit/audit.log.
                   type: string
               auditFileStorage:
-                description: ReadWriteMany volume for audit files, so that something else can collect them.
+                description: Volumes for audit files, so that they outlast the pods.
                 type: object
                 required: [mode]
                 x-kubernetes-validations:
@@ -4896,13 +7521,20 @@ spec:
                   optionalOldSelf: true
                   message: only mode ManagedPVC takes storageClassName; an existing claim keeps its own
                   fieldPath: .storageClassName
+                - rule: >-
+                    self.mode != 'PerServer' || (has(self.size) && !has(self.existingClaimName)) || (oldSelf.hasValue()
+                    && self == oldSelf.value())
+                  optionalOldSelf: true
+                  message: mode PerServer needs size, for example 5Gi, and takes no existingClaimName
+                  fieldPath: .size
                 properties:
                   mode:
                     description: >-
-                      ManagedPVC lets the operator create the claim (size is needed), ExistingPVC uses the claim that
-                      existingClaimName names.
+                      ManagedPVC creates one ReadWriteMany claim for all servers, ExistingPVC uses the one that existingClaimName
+                      names. PerServer gives each server a claim of its own, in a new cluster or with a blue-green
+                      upgrade.
                     type: string
-                    enum: [ManagedPVC, ExistingPVC]
+                    enum: [ManagedPVC, ExistingPVC, PerServer]
                   existingClaimName:
                     description: Name of a ReadWriteMany claim in the same namespace; only with mode ExistingPVC.
                     type: string
@@ -4910,8 +7542,8 @@ spec:
                     maxLength: 253
                   size:
                     description: >-
-                      Size of the created claim for audit files, for example 1Gi, which may grow but never shrink;
-                      only with mode ManagedPVC.
+                      Size of each created claim, for example 1Gi, which may grow but never shrink; needed with the
+                      modes ManagedPVC and PerServer.
                     anyOf:
                     - type: integer
                     - type: string
@@ -4931,8 +7563,8 @@ spec:
                       message: 'volumes cannot shrink: keep the present size or ask for more'
                   storageClassName:
                     description: >-
-                      StorageClass of the created claim, which must allow ReadWriteMany; absent means the default
-                      class; only with mode ManagedPVC.
+                      StorageClass of the created claims, which with mode ManagedPVC must allow ReadWriteMany; absent
+                      means the default class.
                     type: string
                     maxLength: 253
                   mountPath:
@@ -5900,6 +8532,29 @@ spec:
                                               items:
                                                 description: One label key.
                                                 type: string
+                          priorityClassName:
+                            description: >-
+                              PriorityClass of these pods, for example platform-critical; absent means the default
+                              class.
+                            type: string
+                            maxLength: 253
+                          spread:
+                            description: >-
+                              How the servers keep away from each other. The operator writes the selectors, so that
+                              the new servers of a blue-green upgrade can start beside the old ones.
+                            type: object
+                            properties:
+                              nodes:
+                                description: Required never puts two servers on one node; Preferred (as if absent)
+                                  avoids it.
+                                type: string
+                                enum: [Preferred, Required]
+                              zones:
+                                description: >-
+                                  Required spreads the servers evenly over the zones, and uses only nodes that have
+                                  a zone label; Preferred (as if absent) tries to.
+                                type: string
+                                enum: [Preferred, Required]
                           topologySpreadConstraints:
                             description: How these pods spread over zones and nodes.
                             type: array
@@ -7270,6 +9925,34 @@ spec:
                   autopilotHash:
                     description: Hash of the autopilot settings that the servers were given last.
                     type: string
+                  login:
+                    description: >-
+                      The logins that the operator creates for itself and its Jobs where no self-initialisation did.
+                    type: object
+                    nullable: true
+                    properties:
+                      pending:
+                        description: true while those of a new cluster are still to be created.
+                        type: boolean
+                      request:
+                        description: Value of annotation openbao.org/create-login that was handled last.
+                        type: string
+                      error:
+                        description: Why they could not be created then; empty when they were.
+                        type: string
+                  tokenReviewAccounts:
+                    description: >-
+                      ServiceAccounts that the operator has added to its binding for spec.serviceAccount.tokenReview.
+                    type: array
+                    items:
+                      description: Name of one ServiceAccount.
+                      type: string
+                  trustHash:
+                    description: Hash of the certificates that spec.trust names.
+                    type: string
+                  clientConfigCopied:
+                    description: true while other namespaces may have copies of ConfigMap <cluster>-connection.
+                    type: boolean
                   loginKeysHash:
                     description: Hash of the API server's signing keys that the operator's login was given last.
                     type: string

@@ -485,6 +485,23 @@ spec:
                           Kubernetes cluster. Fixed at creation.
                         type: string
                         maxLength: 253
+                      metadata:
+                        description: Further labels and annotations of the servers' PVCs; a change reaches those that
+                          exist.
+                        type: object
+                        properties:
+                          labels:
+                            description: Labels added to the PVCs; those of the operator are refused.
+                            type: object
+                            additionalProperties:
+                              description: Value of this key.
+                              type: string
+                          annotations:
+                            description: Annotations added to the PVCs; those under openbao.org are refused.
+                            type: object
+                            additionalProperties:
+                              description: Value of this key.
+                              type: string
                   tls:
                     description: 'TLS of the new cluster: OperatorManaged or External.'
                     type: object
@@ -545,6 +562,13 @@ spec:
                           type: string
                           minLength: 1
                           maxLength: 253
+                      publicSecretName:
+                        description: >-
+                          Secret with tls.crt and tls.key of a public CA, for example from cert-manager. Service <cluster>-public
+                          shows that certificate; among themselves the servers keep the one that mode names. Not with
+                          mode ACME.
+                        type: string
+                        maxLength: 253
                       acme:
                         description: Settings of mode ACME.
                         type: object
@@ -1217,6 +1241,11 @@ spec:
                         additionalProperties:
                           description: Value of this key.
                           type: string
+                      tokenReview:
+                        description: >-
+                          true lets the servers create TokenReviews, which OpenBao's Kubernetes auth method needs;
+                          it restarts no server.
+                        type: boolean
                   probes:
                     description: How patient Kubernetes is with the servers.
                     type: object
@@ -1267,6 +1296,1075 @@ spec:
                         additionalProperties:
                           description: Value of this key.
                           type: string
+                  scheduling:
+                    description: >-
+                      Where the new cluster and its Jobs run. Without it a restore test takes nodeSelector, tolerations
+                      and node affinity from the cluster that it tests.
+                    type: object
+                    properties:
+                      nodeSelector:
+                        description: Labels a node must have.
+                        type: object
+                        additionalProperties:
+                          description: Value of this key.
+                          type: string
+                      tolerations:
+                        description: Taints that these pods tolerate.
+                        type: array
+                        items:
+                          description: One toleration.
+                          type: object
+                          properties:
+                            key:
+                              description: Key of the taint; empty together with operator Exists tolerates every taint.
+                              type: string
+                            operator:
+                              description: Exists ignores the value, Equal compares it; absent means Equal.
+                              type: string
+                            value:
+                              description: Value of the taint when operator is Equal.
+                              type: string
+                            effect:
+                              description: >-
+                                Effect of the taint (NoSchedule, PreferNoSchedule or NoExecute); absent matches all
+                                effects.
+                              type: string
+                            tolerationSeconds:
+                              description: >-
+                                Seconds a running pod stays after a NoExecute taint appears, for example 300; absent
+                                means for ever.
+                              type: integer
+                              format: int64
+                      affinity:
+                        description: Nodes and pods to be near to or away from.
+                        type: object
+                        properties:
+                          nodeAffinity:
+                            description: Rules about nodes.
+                            type: object
+                            properties:
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                description: Terms of which at least one must match the node.
+                                type: object
+                                x-kubernetes-map-type: atomic
+                                required: [nodeSelectorTerms]
+                                properties:
+                                  nodeSelectorTerms:
+                                    description: The terms.
+                                    type: array
+                                    items:
+                                      description: One term.
+                                      type: object
+                                      x-kubernetes-map-type: atomic
+                                      properties:
+                                        matchExpressions:
+                                          description: Conditions on node labels that must all hold.
+                                          type: array
+                                          items:
+                                            description: One condition.
+                                            type: object
+                                            required: [key, operator]
+                                            properties:
+                                              key:
+                                                description: Label or field key.
+                                                type: string
+                                              operator:
+                                                description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
+                                                type: string
+                                              values:
+                                                description: Values to compare with; empty for Exists and DoesNotExist,
+                                                  one number for Gt and Lt.
+                                                type: array
+                                                items:
+                                                  description: One value.
+                                                  type: string
+                                        matchFields:
+                                          description: Conditions on node fields such as metadata.name that must all
+                                            hold.
+                                          type: array
+                                          items:
+                                            description: One condition.
+                                            type: object
+                                            required: [key, operator]
+                                            properties:
+                                              key:
+                                                description: Label or field key.
+                                                type: string
+                                              operator:
+                                                description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
+                                                type: string
+                                              values:
+                                                description: Values to compare with; empty for Exists and DoesNotExist,
+                                                  one number for Gt and Lt.
+                                                type: array
+                                                items:
+                                                  description: One value.
+                                                  type: string
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                description: Terms that make a node more welcome.
+                                type: array
+                                items:
+                                  description: One weighted term.
+                                  type: object
+                                  required: [preference, weight]
+                                  properties:
+                                    weight:
+                                      description: Weight of the term, from 1 to 100.
+                                      type: integer
+                                      format: int32
+                                    preference:
+                                      description: The term.
+                                      type: object
+                                      x-kubernetes-map-type: atomic
+                                      properties:
+                                        matchExpressions:
+                                          description: Conditions on node labels that must all hold.
+                                          type: array
+                                          items:
+                                            description: One condition.
+                                            type: object
+                                            required: [key, operator]
+                                            properties:
+                                              key:
+                                                description: Label or field key.
+                                                type: string
+                                              operator:
+                                                description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
+                                                type: string
+                                              values:
+                                                description: Values to compare with; empty for Exists and DoesNotExist,
+                                                  one number for Gt and Lt.
+                                                type: array
+                                                items:
+                                                  description: One value.
+                                                  type: string
+                                        matchFields:
+                                          description: Conditions on node fields such as metadata.name that must all
+                                            hold.
+                                          type: array
+                                          items:
+                                            description: One condition.
+                                            type: object
+                                            required: [key, operator]
+                                            properties:
+                                              key:
+                                                description: Label or field key.
+                                                type: string
+                                              operator:
+                                                description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
+                                                type: string
+                                              values:
+                                                description: Values to compare with; empty for Exists and DoesNotExist,
+                                                  one number for Gt and Lt.
+                                                type: array
+                                                items:
+                                                  description: One value.
+                                                  type: string
+                          podAffinity:
+                            description: Rules about pods to be near.
+                            type: object
+                            properties:
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                description: Rules that must all hold for a node to be used.
+                                type: array
+                                items:
+                                  description: One rule.
+                                  type: object
+                                  required: [topologyKey]
+                                  properties:
+                                    topologyKey:
+                                      description: >-
+                                        Node label that names the domain in which pods count as being together, for
+                                        example kubernetes.io/hostname.
+                                      type: string
+                                    labelSelector:
+                                      description: Pods the rule is about; absent matches none.
+                                      type: object
+                                      x-kubernetes-map-type: atomic
+                                      properties:
+                                        matchLabels:
+                                          description: Labels that must all be present with exactly these values.
+                                          type: object
+                                          additionalProperties:
+                                            description: Required value of this label.
+                                            type: string
+                                        matchExpressions:
+                                          description: Conditions on labels that must all hold.
+                                          type: array
+                                          items:
+                                            description: One condition on a label.
+                                            type: object
+                                            required: [key, operator]
+                                            properties:
+                                              key:
+                                                description: Label key the condition is about.
+                                                type: string
+                                              operator:
+                                                description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                                type: string
+                                              values:
+                                                description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                                type: array
+                                                items:
+                                                  description: One label value.
+                                                  type: string
+                                    namespaceSelector:
+                                      description: Namespaces whose pods are looked at, besides those listed in namespaces.
+                                      type: object
+                                      x-kubernetes-map-type: atomic
+                                      properties:
+                                        matchLabels:
+                                          description: Labels that must all be present with exactly these values.
+                                          type: object
+                                          additionalProperties:
+                                            description: Required value of this label.
+                                            type: string
+                                        matchExpressions:
+                                          description: Conditions on labels that must all hold.
+                                          type: array
+                                          items:
+                                            description: One condition on a label.
+                                            type: object
+                                            required: [key, operator]
+                                            properties:
+                                              key:
+                                                description: Label key the condition is about.
+                                                type: string
+                                              operator:
+                                                description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                                type: string
+                                              values:
+                                                description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                                type: array
+                                                items:
+                                                  description: One label value.
+                                                  type: string
+                                    namespaces:
+                                      description: Names of namespaces whose pods are looked at; absent means the
+                                        namespace of the pod.
+                                      type: array
+                                      items:
+                                        description: One namespace.
+                                        type: string
+                                    matchLabelKeys:
+                                      description: Label keys whose values must equal those of the new pod.
+                                      type: array
+                                      items:
+                                        description: One label key.
+                                        type: string
+                                    mismatchLabelKeys:
+                                      description: Label keys whose values must differ from those of the new pod.
+                                      type: array
+                                      items:
+                                        description: One label key.
+                                        type: string
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                description: Rules that make a node more welcome.
+                                type: array
+                                items:
+                                  description: One weighted rule.
+                                  type: object
+                                  required: [podAffinityTerm, weight]
+                                  properties:
+                                    weight:
+                                      description: Weight of the rule, from 1 to 100.
+                                      type: integer
+                                      format: int32
+                                    podAffinityTerm:
+                                      description: The rule.
+                                      type: object
+                                      required: [topologyKey]
+                                      properties:
+                                        topologyKey:
+                                          description: >-
+                                            Node label that names the domain in which pods count as being together,
+                                            for example kubernetes.io/hostname.
+                                          type: string
+                                        labelSelector:
+                                          description: Pods the rule is about; absent matches none.
+                                          type: object
+                                          x-kubernetes-map-type: atomic
+                                          properties:
+                                            matchLabels:
+                                              description: Labels that must all be present with exactly these values.
+                                              type: object
+                                              additionalProperties:
+                                                description: Required value of this label.
+                                                type: string
+                                            matchExpressions:
+                                              description: Conditions on labels that must all hold.
+                                              type: array
+                                              items:
+                                                description: One condition on a label.
+                                                type: object
+                                                required: [key, operator]
+                                                properties:
+                                                  key:
+                                                    description: Label key the condition is about.
+                                                    type: string
+                                                  operator:
+                                                    description: 'How the label is compared: In, NotIn, Exists or
+                                                      DoesNotExist.'
+                                                    type: string
+                                                  values:
+                                                    description: Values for In and NotIn; leave empty for Exists and
+                                                      DoesNotExist.
+                                                    type: array
+                                                    items:
+                                                      description: One label value.
+                                                      type: string
+                                        namespaceSelector:
+                                          description: Namespaces whose pods are looked at, besides those listed in
+                                            namespaces.
+                                          type: object
+                                          x-kubernetes-map-type: atomic
+                                          properties:
+                                            matchLabels:
+                                              description: Labels that must all be present with exactly these values.
+                                              type: object
+                                              additionalProperties:
+                                                description: Required value of this label.
+                                                type: string
+                                            matchExpressions:
+                                              description: Conditions on labels that must all hold.
+                                              type: array
+                                              items:
+                                                description: One condition on a label.
+                                                type: object
+                                                required: [key, operator]
+                                                properties:
+                                                  key:
+                                                    description: Label key the condition is about.
+                                                    type: string
+                                                  operator:
+                                                    description: 'How the label is compared: In, NotIn, Exists or
+                                                      DoesNotExist.'
+                                                    type: string
+                                                  values:
+                                                    description: Values for In and NotIn; leave empty for Exists and
+                                                      DoesNotExist.
+                                                    type: array
+                                                    items:
+                                                      description: One label value.
+                                                      type: string
+                                        namespaces:
+                                          description: Names of namespaces whose pods are looked at; absent means
+                                            the namespace of the pod.
+                                          type: array
+                                          items:
+                                            description: One namespace.
+                                            type: string
+                                        matchLabelKeys:
+                                          description: Label keys whose values must equal those of the new pod.
+                                          type: array
+                                          items:
+                                            description: One label key.
+                                            type: string
+                                        mismatchLabelKeys:
+                                          description: Label keys whose values must differ from those of the new pod.
+                                          type: array
+                                          items:
+                                            description: One label key.
+                                            type: string
+                          podAntiAffinity:
+                            description: Rules about pods to keep away from.
+                            type: object
+                            properties:
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                description: Rules that must all hold for a node to be used.
+                                type: array
+                                items:
+                                  description: One rule.
+                                  type: object
+                                  required: [topologyKey]
+                                  properties:
+                                    topologyKey:
+                                      description: >-
+                                        Node label that names the domain in which pods count as being together, for
+                                        example kubernetes.io/hostname.
+                                      type: string
+                                    labelSelector:
+                                      description: Pods the rule is about; absent matches none.
+                                      type: object
+                                      x-kubernetes-map-type: atomic
+                                      properties:
+                                        matchLabels:
+                                          description: Labels that must all be present with exactly these values.
+                                          type: object
+                                          additionalProperties:
+                                            description: Required value of this label.
+                                            type: string
+                                        matchExpressions:
+                                          description: Conditions on labels that must all hold.
+                                          type: array
+                                          items:
+                                            description: One condition on a label.
+                                            type: object
+                                            required: [key, operator]
+                                            properties:
+                                              key:
+                                                description: Label key the condition is about.
+                                                type: string
+                                              operator:
+                                                description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                                type: string
+                                              values:
+                                                description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                                type: array
+                                                items:
+                                                  description: One label value.
+                                                  type: string
+                                    namespaceSelector:
+                                      description: Namespaces whose pods are looked at, besides those listed in namespaces.
+                                      type: object
+                                      x-kubernetes-map-type: atomic
+                                      properties:
+                                        matchLabels:
+                                          description: Labels that must all be present with exactly these values.
+                                          type: object
+                                          additionalProperties:
+                                            description: Required value of this label.
+                                            type: string
+                                        matchExpressions:
+                                          description: Conditions on labels that must all hold.
+                                          type: array
+                                          items:
+                                            description: One condition on a label.
+                                            type: object
+                                            required: [key, operator]
+                                            properties:
+                                              key:
+                                                description: Label key the condition is about.
+                                                type: string
+                                              operator:
+                                                description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                                type: string
+                                              values:
+                                                description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                                type: array
+                                                items:
+                                                  description: One label value.
+                                                  type: string
+                                    namespaces:
+                                      description: Names of namespaces whose pods are looked at; absent means the
+                                        namespace of the pod.
+                                      type: array
+                                      items:
+                                        description: One namespace.
+                                        type: string
+                                    matchLabelKeys:
+                                      description: Label keys whose values must equal those of the new pod.
+                                      type: array
+                                      items:
+                                        description: One label key.
+                                        type: string
+                                    mismatchLabelKeys:
+                                      description: Label keys whose values must differ from those of the new pod.
+                                      type: array
+                                      items:
+                                        description: One label key.
+                                        type: string
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                description: Rules that make a node more welcome.
+                                type: array
+                                items:
+                                  description: One weighted rule.
+                                  type: object
+                                  required: [podAffinityTerm, weight]
+                                  properties:
+                                    weight:
+                                      description: Weight of the rule, from 1 to 100.
+                                      type: integer
+                                      format: int32
+                                    podAffinityTerm:
+                                      description: The rule.
+                                      type: object
+                                      required: [topologyKey]
+                                      properties:
+                                        topologyKey:
+                                          description: >-
+                                            Node label that names the domain in which pods count as being together,
+                                            for example kubernetes.io/hostname.
+                                          type: string
+                                        labelSelector:
+                                          description: Pods the rule is about; absent matches none.
+                                          type: object
+                                          x-kubernetes-map-type: atomic
+                                          properties:
+                                            matchLabels:
+                                              description: Labels that must all be present with exactly these values.
+                                              type: object
+                                              additionalProperties:
+                                                description: Required value of this label.
+                                                type: string
+                                            matchExpressions:
+                                              description: Conditions on labels that must all hold.
+                                              type: array
+                                              items:
+                                                description: One condition on a label.
+                                                type: object
+                                                required: [key, operator]
+                                                properties:
+                                                  key:
+                                                    description: Label key the condition is about.
+                                                    type: string
+                                                  operator:
+                                                    description: 'How the label is compared: In, NotIn, Exists or
+                                                      DoesNotExist.'
+                                                    type: string
+                                                  values:
+                                                    description: Values for In and NotIn; leave empty for Exists and
+                                                      DoesNotExist.
+                                                    type: array
+                                                    items:
+                                                      description: One label value.
+                                                      type: string
+                                        namespaceSelector:
+                                          description: Namespaces whose pods are looked at, besides those listed in
+                                            namespaces.
+                                          type: object
+                                          x-kubernetes-map-type: atomic
+                                          properties:
+                                            matchLabels:
+                                              description: Labels that must all be present with exactly these values.
+                                              type: object
+                                              additionalProperties:
+                                                description: Required value of this label.
+                                                type: string
+                                            matchExpressions:
+                                              description: Conditions on labels that must all hold.
+                                              type: array
+                                              items:
+                                                description: One condition on a label.
+                                                type: object
+                                                required: [key, operator]
+                                                properties:
+                                                  key:
+                                                    description: Label key the condition is about.
+                                                    type: string
+                                                  operator:
+                                                    description: 'How the label is compared: In, NotIn, Exists or
+                                                      DoesNotExist.'
+                                                    type: string
+                                                  values:
+                                                    description: Values for In and NotIn; leave empty for Exists and
+                                                      DoesNotExist.
+                                                    type: array
+                                                    items:
+                                                      description: One label value.
+                                                      type: string
+                                        namespaces:
+                                          description: Names of namespaces whose pods are looked at; absent means
+                                            the namespace of the pod.
+                                          type: array
+                                          items:
+                                            description: One namespace.
+                                            type: string
+                                        matchLabelKeys:
+                                          description: Label keys whose values must equal those of the new pod.
+                                          type: array
+                                          items:
+                                            description: One label key.
+                                            type: string
+                                        mismatchLabelKeys:
+                                          description: Label keys whose values must differ from those of the new pod.
+                                          type: array
+                                          items:
+                                            description: One label key.
+                                            type: string
+                      priorityClassName:
+                        description: >-
+                          PriorityClass of these pods, for example platform-critical; absent means the default class.
+                        type: string
+                        maxLength: 253
+                      spread:
+                        description: >-
+                          How the servers keep away from each other. The operator writes the selectors, so that the
+                          new servers of a blue-green upgrade can start beside the old ones.
+                        type: object
+                        properties:
+                          nodes:
+                            description: Required never puts two servers on one node; Preferred (as if absent) avoids
+                              it.
+                            type: string
+                            enum: [Preferred, Required]
+                          zones:
+                            description: >-
+                              Required spreads the servers evenly over the zones, and uses only nodes that have a
+                              zone label; Preferred (as if absent) tries to.
+                            type: string
+                            enum: [Preferred, Required]
+                      topologySpreadConstraints:
+                        description: How these pods spread over zones and nodes.
+                        type: array
+                        items:
+                          description: One spread constraint.
+                          type: object
+                          required: [maxSkew, topologyKey, whenUnsatisfiable]
+                          properties:
+                            topologyKey:
+                              description: Node label that names the domain, for example topology.kubernetes.io/zone.
+                              type: string
+                            maxSkew:
+                              description: Largest allowed difference of pod counts between two domains, at least
+                                1.
+                              type: integer
+                              format: int32
+                            whenUnsatisfiable:
+                              description: DoNotSchedule keeps a pod pending, ScheduleAnyway only prefers the better
+                                node.
+                              type: string
+                            labelSelector:
+                              description: Pods that are counted; absent counts none.
+                              type: object
+                              x-kubernetes-map-type: atomic
+                              properties:
+                                matchLabels:
+                                  description: Labels that must all be present with exactly these values.
+                                  type: object
+                                  additionalProperties:
+                                    description: Required value of this label.
+                                    type: string
+                                matchExpressions:
+                                  description: Conditions on labels that must all hold.
+                                  type: array
+                                  items:
+                                    description: One condition on a label.
+                                    type: object
+                                    required: [key, operator]
+                                    properties:
+                                      key:
+                                        description: Label key the condition is about.
+                                        type: string
+                                      operator:
+                                        description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
+                                        type: string
+                                      values:
+                                        description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
+                                        type: array
+                                        items:
+                                          description: One label value.
+                                          type: string
+                            matchLabelKeys:
+                              description: Label keys whose values on the new pod also select the counted pods.
+                              type: array
+                              items:
+                                description: One label key.
+                                type: string
+                            minDomains:
+                              description: Least number of domains that must exist, for example 3; only with DoNotSchedule.
+                              type: integer
+                              format: int32
+                            nodeAffinityPolicy:
+                              description: >-
+                                Honor counts only nodes that match the affinity of the pod (the default), Ignore counts
+                                all.
+                              type: string
+                            nodeTaintsPolicy:
+                              description: >-
+                                Honor leaves out nodes whose taints the pod does not tolerate, Ignore (the default)
+                                counts all.
+                              type: string
+                  trust:
+                    description: What the servers trust besides the CA certificates of their image.
+                    type: object
+                    properties:
+                      caBundles:
+                        description: >-
+                          CA certificates in PEM form, at most 16 keys, for example of an OIDC provider or an LDAP
+                          server. When their content changes, the servers restart one by one.
+                        type: array
+                        maxItems: 16
+                        items:
+                          description: One key of a ConfigMap or of a Secret.
+                          type: object
+                          properties:
+                            configMapKeyRef:
+                              description: Key of a ConfigMap in the same namespace.
+                              type: object
+                              required: [name, key]
+                              properties:
+                                name:
+                                  description: Name of the object.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                                key:
+                                  description: Key in that object, for example ca.crt.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                                optional:
+                                  description: true lets the pods start without it.
+                                  type: boolean
+                            secretKeyRef:
+                              description: Key of a Secret in the same namespace.
+                              type: object
+                              required: [name, key]
+                              properties:
+                                name:
+                                  description: Name of the object.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                                key:
+                                  description: Key in that object, for example ca.crt.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                                optional:
+                                  description: true lets the pods start without it.
+                                  type: boolean
+                  env:
+                    description: >-
+                      Further environment variables of the OpenBao container, at most 64. Those that would override
+                      the operator's configuration are refused.
+                    type: array
+                    maxItems: 64
+                    x-kubernetes-list-type: map
+                    x-kubernetes-list-map-keys: [name]
+                    items:
+                      description: One variable.
+                      type: object
+                      required: [name]
+                      properties:
+                        name:
+                          description: Its name, for example GOMEMLIMIT.
+                          type: string
+                          minLength: 1
+                          maxLength: 253
+                        value:
+                          description: Its value; everybody who may read the cluster sees it.
+                          type: string
+                        valueFrom:
+                          description: Where its value comes from instead; servers read it when they start.
+                          type: object
+                          properties:
+                            secretKeyRef:
+                              description: Key of a Secret in the same namespace.
+                              type: object
+                              required: [name, key]
+                              properties:
+                                name:
+                                  description: Name of the object.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                                key:
+                                  description: Key in that object, for example ca.crt.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                                optional:
+                                  description: true lets the pods start without it.
+                                  type: boolean
+                            configMapKeyRef:
+                              description: Key of a ConfigMap in the same namespace.
+                              type: object
+                              required: [name, key]
+                              properties:
+                                name:
+                                  description: Name of the object.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                                key:
+                                  description: Key in that object, for example ca.crt.
+                                  type: string
+                                  minLength: 1
+                                  maxLength: 253
+                                optional:
+                                  description: true lets the pods start without it.
+                                  type: boolean
+                            fieldRef:
+                              description: A field of the pod.
+                              type: object
+                              required: [fieldPath]
+                              properties:
+                                fieldPath:
+                                  description: Its path, for example status.hostIP.
+                                  type: string
+                                apiVersion:
+                                  description: Version of that path; absent means v1.
+                                  type: string
+                            resourceFieldRef:
+                              description: A request or limit of the container.
+                              type: object
+                              required: [resource]
+                              properties:
+                                resource:
+                                  description: Which one, for example limits.memory.
+                                  type: string
+                                divisor:
+                                  description: Unit of the value, for example 1Mi; absent means 1.
+                                  pattern: >-
+                                    ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                                  x-kubernetes-preserve-unknown-fields: true
+                  volumes:
+                    description: Further volumes of the OpenBao container, at most 16; each is mounted at /mnt/NAME.
+                    type: array
+                    maxItems: 16
+                    x-kubernetes-list-type: map
+                    x-kubernetes-list-map-keys: [name]
+                    items:
+                      description: One volume, with exactly one source as in a pod.
+                      type: object
+                      required: [name]
+                      x-kubernetes-validations:
+                      - rule: '!has(self.hostPath) || (oldSelf.hasValue() && self == oldSelf.value())'
+                        optionalOldSelf: true
+                        message: >-
+                          is refused, because restricted pods may not mount a node's files; use a PVC, a Secret or
+                          a ConfigMap
+                        fieldPath: .hostPath
+                      properties:
+                        name:
+                          description: Its name, for example queue for /mnt/queue.
+                          type: string
+                          minLength: 1
+                          maxLength: 59
+                        secret:
+                          description: A Secret in the same namespace.
+                          type: object
+                          required: [secretName]
+                          properties:
+                            secretName:
+                              description: Name of the Secret.
+                              type: string
+                            items:
+                              description: Keys that become files; absent means all, under their own names.
+                              type: array
+                              maxItems: 64
+                              items:
+                                description: One file.
+                                type: object
+                                required: [key, path]
+                                properties:
+                                  key:
+                                    description: The key.
+                                    type: string
+                                  path:
+                                    description: Path of the file in the volume.
+                                    type: string
+                                  mode:
+                                    description: Mode of the file; absent means defaultMode.
+                                    type: integer
+                                    format: int32
+                            defaultMode:
+                              description: Mode of the files, for example 0440; absent means 0644.
+                              type: integer
+                              format: int32
+                            optional:
+                              description: true lets the pods start without it.
+                              type: boolean
+                        configMap:
+                          description: A ConfigMap in the same namespace.
+                          type: object
+                          required: [name]
+                          properties:
+                            name:
+                              description: Name of the object.
+                              type: string
+                            items:
+                              description: Keys that become files; absent means all, under their own names.
+                              type: array
+                              maxItems: 64
+                              items:
+                                description: One file.
+                                type: object
+                                required: [key, path]
+                                properties:
+                                  key:
+                                    description: The key.
+                                    type: string
+                                  path:
+                                    description: Path of the file in the volume.
+                                    type: string
+                                  mode:
+                                    description: Mode of the file; absent means defaultMode.
+                                    type: integer
+                                    format: int32
+                            defaultMode:
+                              description: Mode of the files, for example 0755; absent means 0644. Not inside projected.
+                              type: integer
+                              format: int32
+                            optional:
+                              description: true lets the pods start without it.
+                              type: boolean
+                        projected:
+                          description: Several sources in one directory.
+                          type: object
+                          required: [sources]
+                          properties:
+                            defaultMode:
+                              description: Mode of the files, for example 0440; absent means 0644.
+                              type: integer
+                              format: int32
+                            sources:
+                              description: The sources, at most 16.
+                              type: array
+                              maxItems: 16
+                              items:
+                                description: One source.
+                                type: object
+                                properties:
+                                  secret:
+                                    description: A Secret in the same namespace.
+                                    type: object
+                                    required: [name]
+                                    properties:
+                                      name:
+                                        description: Name of the object.
+                                        type: string
+                                      items:
+                                        description: Keys that become files; absent means all, under their own names.
+                                        type: array
+                                        maxItems: 64
+                                        items:
+                                          description: One file.
+                                          type: object
+                                          required: [key, path]
+                                          properties:
+                                            key:
+                                              description: The key.
+                                              type: string
+                                            path:
+                                              description: Path of the file in the volume.
+                                              type: string
+                                            mode:
+                                              description: Mode of the file; absent means defaultMode.
+                                              type: integer
+                                              format: int32
+                                      defaultMode:
+                                        description: Mode of the files, for example 0755; absent means 0644. Not inside
+                                          projected.
+                                        type: integer
+                                        format: int32
+                                      optional:
+                                        description: true lets the pods start without it.
+                                        type: boolean
+                                  configMap:
+                                    description: A ConfigMap in the same namespace.
+                                    type: object
+                                    required: [name]
+                                    properties:
+                                      name:
+                                        description: Name of the object.
+                                        type: string
+                                      items:
+                                        description: Keys that become files; absent means all, under their own names.
+                                        type: array
+                                        maxItems: 64
+                                        items:
+                                          description: One file.
+                                          type: object
+                                          required: [key, path]
+                                          properties:
+                                            key:
+                                              description: The key.
+                                              type: string
+                                            path:
+                                              description: Path of the file in the volume.
+                                              type: string
+                                            mode:
+                                              description: Mode of the file; absent means defaultMode.
+                                              type: integer
+                                              format: int32
+                                      defaultMode:
+                                        description: Mode of the files, for example 0755; absent means 0644. Not inside
+                                          projected.
+                                        type: integer
+                                        format: int32
+                                      optional:
+                                        description: true lets the pods start without it.
+                                        type: boolean
+                                  serviceAccountToken:
+                                    description: A token of the servers' ServiceAccount.
+                                    type: object
+                                    required: [path]
+                                    properties:
+                                      path:
+                                        description: Path of the file in the volume.
+                                        type: string
+                                      audience:
+                                        description: Audience of the token; absent means the API server.
+                                        type: string
+                                      expirationSeconds:
+                                        description: Its lifetime, at least 600; absent means 3600.
+                                        type: integer
+                                        format: int64
+                        emptyDir:
+                          description: A directory that is gone with the pod.
+                          type: object
+                          properties:
+                            medium:
+                              description: Memory keeps it there; absent means the node's disk.
+                              type: string
+                            sizeLimit:
+                              description: Most that it may hold, for example 64Mi.
+                              pattern: >-
+                                ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
+                              x-kubernetes-preserve-unknown-fields: true
+                        persistentVolumeClaim:
+                          description: A PVC that all servers mount.
+                          type: object
+                          required: [claimName]
+                          properties:
+                            claimName:
+                              description: Name of the PVC.
+                              type: string
+                            readOnly:
+                              description: true mounts it read-only.
+                              type: boolean
+                        csi:
+                          description: An ephemeral volume of a CSI driver.
+                          type: object
+                          required: [driver]
+                          properties:
+                            driver:
+                              description: Name of the driver, for example csi.spiffe.io.
+                              type: string
+                            readOnly:
+                              description: true mounts it read-only.
+                              type: boolean
+                            fsType:
+                              description: File system, for example ext4; absent lets the driver choose.
+                              type: string
+                            volumeAttributes:
+                              description: Settings of the driver.
+                              type: object
+                              additionalProperties:
+                                description: Value of this key.
+                                type: string
+                            nodePublishSecretRef:
+                              description: Secret in the same namespace that the driver gets.
+                              type: object
+                              required: [name]
+                              properties:
+                                name:
+                                  description: Name of the Secret.
+                                  type: string
+                        image:
+                          description: The files of an OCI image, where Kubernetes has image volumes.
+                          type: object
+                          required: [reference]
+                          properties:
+                            reference:
+                              description: The image, for example registry.example.com/plugins:1.0.
+                              type: string
+                            pullPolicy:
+                              description: Always, IfNotPresent or Never, as for a container.
+                              type: string
+                        hostPath:
+                          description: Refused. The field exists so that it is not dropped in silence.
+                          type: object
+                          properties:
+                            path:
+                              description: Refused.
+                              type: string
+                            type:
+                              description: Refused.
+                              type: string
                   configuration:
                     description: Settings of the server that a seal plugin needs.
                     type: object
@@ -1285,6 +2383,12 @@ spec:
                               true makes each new leader register spec.plugins in the catalog, as OpenBao 2.7 does
                               by default; from OpenBao 2.5.0 on.
                             type: boolean
+                          directory:
+                            description: >-
+                              Directory in which the servers look for plugins, for example /opt/plugins of your image
+                              or /mnt/NAME of a volume; absent means /openbao/plugins.
+                            type: string
+                            maxLength: 1024
                           downloadBehavior:
                             description: >-
                               What a failed download means: fail stops the start, continue goes on; standard and direct

@@ -83,8 +83,10 @@ struct Cluster {
   std::optional<SelfInitRecord> self_init_applied() const;
   /// spec.selfInit.enabled, once the cluster is made as it was then: the field is read only once.
   bool self_init() const;
-  /// selfInit with the operator's own JWT login; likewise.
+  /// The operator and its Jobs have JWT logins: from selfInit.oidc, or created by the operator.
   bool oidc() const;
+  /// They have, and the cluster also had a root token, which the operator prefers while it works.
+  bool has_login_beside_root() const;
   DeletionPolicy deletion_policy() const;
   /// True when a client-facing Service `<c>-public` is asked for: spec.service is there, or an edge
   /// that needs it is on.
@@ -121,6 +123,9 @@ struct Cluster {
 /// operator and its Jobs can ever log in to the cluster.
 bool creates_login(const Cluster& cluster);
 
+/// Whether the cluster is new and the operator will create its logins right after initialisation.
+bool will_get_login(const Cluster& cluster);
+
 /// What spec.selfInit says now, in the form that is kept when the cluster is made.
 SelfInitRecord self_init_record(const Cluster& cluster);
 
@@ -149,6 +154,9 @@ std::string executor_image(const Cluster& cluster, std::string_view operator_ima
 /// The JWT role that executor Jobs log in with: spec.upgrade.jwtAuthRole, else the one that
 /// self-initialisation makes; "" when there is neither, and no Job can log in.
 std::string executor_role(const Cluster& cluster);
+/// Whether Jobs make leaders step down in a rolling upgrade. Clusters with a root token only get
+/// them by naming a role: the operator's own request is faster.
+bool has_step_down_jobs(const Cluster& cluster);
 /// The audience of the tokens that executor Jobs show: spec.selfInit.oidc.audience as it was when
 /// the cluster was made, else `otherwise`.
 std::string executor_audience(const Cluster& cluster, std::string_view otherwise);

@@ -61,6 +61,11 @@ inline constexpr std::string_view kHookHashAnnotation = "openbao.org/validation-
 inline constexpr std::string_view kLoginMount = "jwt-operator";
 inline constexpr std::string_view kDiscoveryMount = "jwt-operator-discovery";
 
+/// A new value asks the operator to create those logins, with the token in Secret <c>-login-token
+/// or else the root token. kNoLogin keeps it from creating or using them beside a root token.
+inline constexpr std::string_view kCreateLoginAnnotation = "openbao.org/create-login";
+inline constexpr std::string_view kNoLogin = "false";
+
 /// Key of the configuration in every ConfigMap that has one.
 inline constexpr std::string_view kConfigKey = "config.hcl";
 /// Key of the names in ConfigMap <c>-members, as base/members.hpp reads them.
@@ -157,5 +162,7 @@ std::string unseal_key_previous_name(const Cluster& cluster);   // <c>-unseal-ke
 std::string unseal_key_copy_name(const Cluster& cluster);       // <c>-unseal-key-copy
 std::string unseal_key_next_copy_name(const Cluster& cluster);  // <c>-unseal-key-copy-next
 std::string root_token_name(const Cluster& cluster);            // <c>-root-token
+std::string login_token_name(const Cluster& cluster);           // <c>-login-token
+std::string connection_map_name(const Cluster& cluster);        // <c>-connection: CA and address
 
 }  // namespace baokeeper::api

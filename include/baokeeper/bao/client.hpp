@@ -59,6 +59,7 @@ struct LeaderStatus {
   std::uint64_t applied_index = 0;  // the server's own
   /// Since when it leads, by its own clock. Nothing on a standby.
   std::optional<std::chrono::system_clock::time_point> active_since;
+  std::string cluster_address{};  // the leader's, on which Raft reaches it
 };
 
 struct InitRequest {
@@ -311,6 +312,12 @@ class Client {
                                              Token token,
                                              std::string path,
                                              boost::json::object body) = 0;
+  /// GET of any path below /v1/ in namespace `ns`; gives the answer's `data`. For the settings of
+  /// mounts, never for secrets.
+  virtual async::Task<Result<boost::json::object>> read_at(Endpoint at,
+                                                           Token token,
+                                                           std::string path,
+                                                           std::string ns) = 0;
   virtual async::Task<Result<PluginRegistration>> plugin_registration(Endpoint at,
                                                                       Token token,
                                                                       CatalogEntry entry) = 0;

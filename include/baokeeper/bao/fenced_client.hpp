@@ -70,6 +70,10 @@ class FencedClient final : public Client {
   async::Task<Result<std::vector<AuditDevice>>> audit_devices(Endpoint at, Token token) override;
   async::Task<Result<std::vector<Capabilities>>> capabilities(
       Endpoint at, Token token, std::vector<std::string> paths) override;
+  async::Task<Result<boost::json::object>> read_at(Endpoint at,
+                                                   Token token,
+                                                   std::string path,
+                                                   std::string ns) override;
   async::Task<Result<Done>> write_at(Endpoint at,
                                      Token token,
                                      std::string path,

@@ -61,6 +61,8 @@ inline constexpr Resource kNamespaces{"", "v1", "namespaces", "Namespace", false
 inline constexpr Resource kRoles{"rbac.authorization.k8s.io", "v1", "roles", "Role"};
 inline constexpr Resource kRoleBindings{
     "rbac.authorization.k8s.io", "v1", "rolebindings", "RoleBinding"};
+inline constexpr Resource kClusterRoleBindings{
+    "rbac.authorization.k8s.io", "v1", "clusterrolebindings", "ClusterRoleBinding", false};
 inline constexpr Resource kNetworkPolicies{
     "networking.k8s.io", "v1", "networkpolicies", "NetworkPolicy"};
 inline constexpr Resource kEndpointSlices{

@@ -81,7 +81,8 @@ struct Inputs {
   const Object* live_stateful_set = nullptr;
   /// What the pods keep instead of today's rendering, or nullptr.
   const Accepted* accepted = nullptr;
-  /// False while a running pod lacks the listener of tls.mode ACME: clients then stay at the other.
+  /// False while a running pod lacks the listener for a public certificate: clients then stay at
+  /// the other.
   bool pods_serve_acme = true;
   /// Whom servers join that come in without a vote, besides their own cluster: join_blocks().
   std::string join{};
@@ -90,6 +91,8 @@ struct Inputs {
   std::string cluster_domain{api::kUsualDomain};
   /// The certificates that clients are to trust, as PEM and without any key; "" without TLS.
   std::string authority{};
+  /// Of the certificates that spec.trust names; "" without any.
+  std::string trust_hash{};
 };
 
 }  // namespace baokeeper::resources

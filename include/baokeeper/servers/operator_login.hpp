@@ -1,5 +1,6 @@
 // The operator's own way into a cluster: its JWT login where the cluster initialised itself with
-// one, else the token in Secret <c>-root-token, which the operator or a person put there. Read when
+// one, else the token in Secret <c>-root-token, which the operator or a person put there. A cluster
+// that has both is entered with that token while it works, which costs no commit. Read when
 // needed; whoever keeps the token keeps it no longer than its lease. Lifetime: Api and Client
 // outlive the call. Reactor thread only.
 #pragma once
@@ -25,6 +26,7 @@ struct OperatorLogin {
   bao::Token token;
   std::chrono::seconds lease{0};  // 0: does not end (the root token)
   bool keys_outdated = false;     // only the second way in was open: Jobs, which lack it, fail
+  bool root_token_kept = false;   // its Secret has a token, whether or not that works
 };
 
 /// Logs in at `at`, which should be the active server: a JWT login is a commit. NotFound

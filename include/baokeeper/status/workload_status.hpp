@@ -38,6 +38,14 @@ struct StartupSecret {
   bool operator==(const StartupSecret&) const = default;
 };
 
+/// The logins that the operator creates (workload/login/step_create_login.cpp).
+struct LoginStatus {
+  bool pending = false;
+  std::string request;  // the value of the annotation that was handled last
+  std::string error;
+  bool operator==(const LoginStatus&) const = default;
+};
+
 struct WorkloadStatus {
   bool initialized = false;
   bool self_initialized = false;
@@ -66,9 +74,13 @@ struct WorkloadStatus {
   int replicas = 0;             // last accepted; 0: never recorded
   std::string autopilot_hash;   // of the settings that the servers accepted last
   std::string login_keys;       // of the API server's signing keys that the login was given last
-  std::vector<std::string> kept_fields;     // api/kept_fields.hpp
-  std::vector<std::string> former_uids;     // of earlier OpenBaoClusters that had this data
-  std::optional<api::Returning> returning;  // it found that data, and no server has led yet
+  LoginStatus login;
+  std::vector<std::string> token_review_accounts;  // that the operator has added to its binding
+  std::string trust_hash;                          // of the certificates that spec.trust names
+  bool client_config_copied = false;               // other namespaces may have <c>-connection
+  std::vector<std::string> kept_fields;            // api/kept_fields.hpp
+  std::vector<std::string> former_uids;            // of earlier OpenBaoClusters that had this data
+  std::optional<api::Returning> returning;         // it found that data, and no server has led yet
   std::optional<LastError> last_error;
   std::vector<api::VerifiedImage> images;
   kube::Object audit;  // resources/audit_history.hpp

@@ -31,6 +31,8 @@ struct Settings {
   std::string jwt_audience = "openbao-internal";
   /// The ClusterRole that OpenBaoTenants bind to the operator; "" = it has its rights without them.
   std::string tenant_role{};
+  /// The ClusterRoleBinding whose subjects may review tokens; "" = the operator has none.
+  std::string token_review_binding{};
   std::string cluster_domain{api::kUsualDomain};
   resources::Platform platform = resources::Platform::Kubernetes;
   resources::ApiServer api_server;

@@ -5,9 +5,16 @@
 
 namespace baokeeper::schema {
 
+constexpr PodMetadata::PodMetadata(const Field* up, const char* own_name) : Block(up, own_name)
+  , labels(this, "labels")
+  , annotations(this, "annotations")
+{}
+constinit const PodMetadata kPodMetadata(nullptr, "");
+
 constexpr Storage::Storage(const Field* up, const char* own_name) : Block(up, own_name)
   , size(this, "size")
   , storageClassName(this, "storageClassName")
+  , metadata(this, "metadata")
 {}
 constinit const Storage kStorage(nullptr, "");
 
@@ -39,6 +46,7 @@ constexpr Tls::Tls(const Field* up, const char* own_name) : Block(up, own_name)
   , mode(this, "mode")
   , rotationPeriod(this, "rotationPeriod")
   , extraSANs(this, "extraSANs")
+  , publicSecretName(this, "publicSecretName")
   , acme(this, "acme")
 {}
 constinit const Tls kTls(nullptr, "");
@@ -61,15 +69,10 @@ constexpr Resources::Resources(const Field* up, const char* own_name) : Block(up
 {}
 constinit const Resources kResources(nullptr, "");
 
-constexpr PodMetadata::PodMetadata(const Field* up, const char* own_name) : Block(up, own_name)
-  , labels(this, "labels")
-  , annotations(this, "annotations")
-{}
-constinit const PodMetadata kPodMetadata(nullptr, "");
-
 constexpr ServiceAccount::ServiceAccount(const Field* up, const char* own_name) : Block(up, own_name)
   , name(this, "name")
   , annotations(this, "annotations")
+  , tokenReview(this, "tokenReview")
 {}
 constinit const ServiceAccount kServiceAccount(nullptr, "");
 
@@ -123,6 +126,261 @@ constexpr SpecWorkloadHardening::SpecWorkloadHardening(const Field* up, const ch
 {}
 constinit const SpecWorkloadHardening kSpecWorkloadHardening(nullptr, "");
 
+constexpr SchedulingTolerationsItem::SchedulingTolerationsItem(const Field* up, const char* own_name) : Block(up, own_name)
+  , key(this, "key")
+  , operator_(this, "operator")
+  , value(this, "value")
+  , effect(this, "effect")
+  , tolerationSeconds(this, "tolerationSeconds")
+{}
+constinit const SchedulingTolerationsItem kSchedulingTolerationsItem(nullptr, "");
+
+constexpr NodeSelectorTermMatchExpressionsItem::NodeSelectorTermMatchExpressionsItem(const Field* up, const char* own_name) : Block(up, own_name)
+  , key(this, "key")
+  , operator_(this, "operator")
+  , values(this, "values")
+{}
+constinit const NodeSelectorTermMatchExpressionsItem kNodeSelectorTermMatchExpressionsItem(nullptr, "");
+
+constexpr NodeSelectorTermMatchFieldsItem::NodeSelectorTermMatchFieldsItem(const Field* up, const char* own_name) : Block(up, own_name)
+  , key(this, "key")
+  , operator_(this, "operator")
+  , values(this, "values")
+{}
+constinit const NodeSelectorTermMatchFieldsItem kNodeSelectorTermMatchFieldsItem(nullptr, "");
+
+constexpr NodeSelectorTerm::NodeSelectorTerm(const Field* up, const char* own_name) : Block(up, own_name)
+  , matchExpressions(this, "matchExpressions")
+  , matchFields(this, "matchFields")
+{}
+constinit const NodeSelectorTerm kNodeSelectorTerm(nullptr, "");
+
+constexpr NodeAffinityRequiredDuringSchedulingIgnoredDuringExecution::NodeAffinityRequiredDuringSchedulingIgnoredDuringExecution(const Field* up, const char* own_name) : Block(up, own_name)
+  , nodeSelectorTerms(this, "nodeSelectorTerms")
+{}
+constinit const NodeAffinityRequiredDuringSchedulingIgnoredDuringExecution kNodeAffinityRequiredDuringSchedulingIgnoredDuringExecution(nullptr, "");
+
+constexpr NodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem::NodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem(const Field* up, const char* own_name) : Block(up, own_name)
+  , weight(this, "weight")
+  , preference(this, "preference")
+{}
+constinit const NodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem kNodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem(nullptr, "");
+
+constexpr NodeAffinity::NodeAffinity(const Field* up, const char* own_name) : Block(up, own_name)
+  , requiredDuringSchedulingIgnoredDuringExecution(this, "requiredDuringSchedulingIgnoredDuringExecution")
+  , preferredDuringSchedulingIgnoredDuringExecution(this, "preferredDuringSchedulingIgnoredDuringExecution")
+{}
+constinit const NodeAffinity kNodeAffinity(nullptr, "");
+
+constexpr LabelSelectorMatchExpressionsItem::LabelSelectorMatchExpressionsItem(const Field* up, const char* own_name) : Block(up, own_name)
+  , key(this, "key")
+  , operator_(this, "operator")
+  , values(this, "values")
+{}
+constinit const LabelSelectorMatchExpressionsItem kLabelSelectorMatchExpressionsItem(nullptr, "");
+
+constexpr LabelSelector::LabelSelector(const Field* up, const char* own_name) : Block(up, own_name)
+  , matchLabels(this, "matchLabels")
+  , matchExpressions(this, "matchExpressions")
+{}
+constinit const LabelSelector kLabelSelector(nullptr, "");
+
+constexpr PodAffinityTerm::PodAffinityTerm(const Field* up, const char* own_name) : Block(up, own_name)
+  , topologyKey(this, "topologyKey")
+  , labelSelector(this, "labelSelector")
+  , namespaceSelector(this, "namespaceSelector")
+  , namespaces(this, "namespaces")
+  , matchLabelKeys(this, "matchLabelKeys")
+  , mismatchLabelKeys(this, "mismatchLabelKeys")
+{}
+constinit const PodAffinityTerm kPodAffinityTerm(nullptr, "");
+
+constexpr PodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem::PodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem(const Field* up, const char* own_name) : Block(up, own_name)
+  , weight(this, "weight")
+  , podAffinityTerm(this, "podAffinityTerm")
+{}
+constinit const PodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem kPodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem(nullptr, "");
+
+constexpr PodAffinity::PodAffinity(const Field* up, const char* own_name) : Block(up, own_name)
+  , requiredDuringSchedulingIgnoredDuringExecution(this, "requiredDuringSchedulingIgnoredDuringExecution")
+  , preferredDuringSchedulingIgnoredDuringExecution(this, "preferredDuringSchedulingIgnoredDuringExecution")
+{}
+constinit const PodAffinity kPodAffinity(nullptr, "");
+
+constexpr SchedulingAffinity::SchedulingAffinity(const Field* up, const char* own_name) : Block(up, own_name)
+  , nodeAffinity(this, "nodeAffinity")
+  , podAffinity(this, "podAffinity")
+  , podAntiAffinity(this, "podAntiAffinity")
+{}
+constinit const SchedulingAffinity kSchedulingAffinity(nullptr, "");
+
+constexpr SchedulingSpread::SchedulingSpread(const Field* up, const char* own_name) : Block(up, own_name)
+  , nodes(this, "nodes")
+  , zones(this, "zones")
+{}
+constinit const SchedulingSpread kSchedulingSpread(nullptr, "");
+
+constexpr SchedulingTopologySpreadConstraintsItem::SchedulingTopologySpreadConstraintsItem(const Field* up, const char* own_name) : Block(up, own_name)
+  , topologyKey(this, "topologyKey")
+  , maxSkew(this, "maxSkew")
+  , whenUnsatisfiable(this, "whenUnsatisfiable")
+  , labelSelector(this, "labelSelector")
+  , matchLabelKeys(this, "matchLabelKeys")
+  , minDomains(this, "minDomains")
+  , nodeAffinityPolicy(this, "nodeAffinityPolicy")
+  , nodeTaintsPolicy(this, "nodeTaintsPolicy")
+{}
+constinit const SchedulingTopologySpreadConstraintsItem kSchedulingTopologySpreadConstraintsItem(nullptr, "");
+
+constexpr Scheduling::Scheduling(const Field* up, const char* own_name) : Block(up, own_name)
+  , nodeSelector(this, "nodeSelector")
+  , tolerations(this, "tolerations")
+  , affinity(this, "affinity")
+  , priorityClassName(this, "priorityClassName")
+  , spread(this, "spread")
+  , topologySpreadConstraints(this, "topologySpreadConstraints")
+{}
+constinit const Scheduling kScheduling(nullptr, "");
+
+constexpr DataKeyRef::DataKeyRef(const Field* up, const char* own_name) : Block(up, own_name)
+  , name(this, "name")
+  , key(this, "key")
+  , optional(this, "optional")
+{}
+constinit const DataKeyRef kDataKeyRef(nullptr, "");
+
+constexpr CaBundle::CaBundle(const Field* up, const char* own_name) : Block(up, own_name)
+  , configMapKeyRef(this, "configMapKeyRef")
+  , secretKeyRef(this, "secretKeyRef")
+{}
+constinit const CaBundle kCaBundle(nullptr, "");
+
+constexpr Trust::Trust(const Field* up, const char* own_name) : Block(up, own_name)
+  , caBundles(this, "caBundles")
+{}
+constinit const Trust kTrust(nullptr, "");
+
+constexpr VariableValueFromFieldRef::VariableValueFromFieldRef(const Field* up, const char* own_name) : Block(up, own_name)
+  , fieldPath(this, "fieldPath")
+  , apiVersion(this, "apiVersion")
+{}
+constinit const VariableValueFromFieldRef kVariableValueFromFieldRef(nullptr, "");
+
+constexpr VariableValueFromResourceFieldRef::VariableValueFromResourceFieldRef(const Field* up, const char* own_name) : Block(up, own_name)
+  , resource(this, "resource")
+  , divisor(this, "divisor")
+{}
+constinit const VariableValueFromResourceFieldRef kVariableValueFromResourceFieldRef(nullptr, "");
+
+constexpr VariableValueFrom::VariableValueFrom(const Field* up, const char* own_name) : Block(up, own_name)
+  , secretKeyRef(this, "secretKeyRef")
+  , configMapKeyRef(this, "configMapKeyRef")
+  , fieldRef(this, "fieldRef")
+  , resourceFieldRef(this, "resourceFieldRef")
+{}
+constinit const VariableValueFrom kVariableValueFrom(nullptr, "");
+
+constexpr Variable::Variable(const Field* up, const char* own_name) : Block(up, own_name)
+  , name(this, "name")
+  , value(this, "value")
+  , valueFrom(this, "valueFrom")
+{}
+constinit const Variable kVariable(nullptr, "");
+
+constexpr KeysAsFilesItem::KeysAsFilesItem(const Field* up, const char* own_name) : Block(up, own_name)
+  , key(this, "key")
+  , path(this, "path")
+  , mode(this, "mode")
+{}
+constinit const KeysAsFilesItem kKeysAsFilesItem(nullptr, "");
+
+constexpr SecretVolume::SecretVolume(const Field* up, const char* own_name) : Block(up, own_name)
+  , secretName(this, "secretName")
+  , items(this, "items")
+  , defaultMode(this, "defaultMode")
+  , optional(this, "optional")
+{}
+constinit const SecretVolume kSecretVolume(nullptr, "");
+
+constexpr KeyFiles::KeyFiles(const Field* up, const char* own_name) : Block(up, own_name)
+  , name(this, "name")
+  , items(this, "items")
+  , defaultMode(this, "defaultMode")
+  , optional(this, "optional")
+{}
+constinit const KeyFiles kKeyFiles(nullptr, "");
+
+constexpr ProjectedSourceServiceAccountToken::ProjectedSourceServiceAccountToken(const Field* up, const char* own_name) : Block(up, own_name)
+  , path(this, "path")
+  , audience(this, "audience")
+  , expirationSeconds(this, "expirationSeconds")
+{}
+constinit const ProjectedSourceServiceAccountToken kProjectedSourceServiceAccountToken(nullptr, "");
+
+constexpr ProjectedSource::ProjectedSource(const Field* up, const char* own_name) : Block(up, own_name)
+  , secret(this, "secret")
+  , configMap(this, "configMap")
+  , serviceAccountToken(this, "serviceAccountToken")
+{}
+constinit const ProjectedSource kProjectedSource(nullptr, "");
+
+constexpr ProjectedVolume::ProjectedVolume(const Field* up, const char* own_name) : Block(up, own_name)
+  , defaultMode(this, "defaultMode")
+  , sources(this, "sources")
+{}
+constinit const ProjectedVolume kProjectedVolume(nullptr, "");
+
+constexpr VolumeEmptyDir::VolumeEmptyDir(const Field* up, const char* own_name) : Block(up, own_name)
+  , medium(this, "medium")
+  , sizeLimit(this, "sizeLimit")
+{}
+constinit const VolumeEmptyDir kVolumeEmptyDir(nullptr, "");
+
+constexpr VolumePersistentVolumeClaim::VolumePersistentVolumeClaim(const Field* up, const char* own_name) : Block(up, own_name)
+  , claimName(this, "claimName")
+  , readOnly(this, "readOnly")
+{}
+constinit const VolumePersistentVolumeClaim kVolumePersistentVolumeClaim(nullptr, "");
+
+constexpr CsiVolumeNodePublishSecretRef::CsiVolumeNodePublishSecretRef(const Field* up, const char* own_name) : Block(up, own_name)
+  , name(this, "name")
+{}
+constinit const CsiVolumeNodePublishSecretRef kCsiVolumeNodePublishSecretRef(nullptr, "");
+
+constexpr CsiVolume::CsiVolume(const Field* up, const char* own_name) : Block(up, own_name)
+  , driver(this, "driver")
+  , readOnly(this, "readOnly")
+  , fsType(this, "fsType")
+  , volumeAttributes(this, "volumeAttributes")
+  , nodePublishSecretRef(this, "nodePublishSecretRef")
+{}
+constinit const CsiVolume kCsiVolume(nullptr, "");
+
+constexpr VolumeImage::VolumeImage(const Field* up, const char* own_name) : Block(up, own_name)
+  , reference(this, "reference")
+  , pullPolicy(this, "pullPolicy")
+{}
+constinit const VolumeImage kVolumeImage(nullptr, "");
+
+constexpr VolumeHostPath::VolumeHostPath(const Field* up, const char* own_name) : Block(up, own_name)
+  , path(this, "path")
+  , type(this, "type")
+{}
+constinit const VolumeHostPath kVolumeHostPath(nullptr, "");
+
+constexpr Volume::Volume(const Field* up, const char* own_name) : Block(up, own_name)
+  , name(this, "name")
+  , secret(this, "secret")
+  , configMap(this, "configMap")
+  , projected(this, "projected")
+  , emptyDir(this, "emptyDir")
+  , persistentVolumeClaim(this, "persistentVolumeClaim")
+  , csi(this, "csi")
+  , image(this, "image")
+  , hostPath(this, "hostPath")
+{}
+constinit const Volume kVolume(nullptr, "");
+
 constexpr JobResources::JobResources(const Field* up, const char* own_name) : Block(up, own_name)
   , requests(this, "requests")
   , limits(this, "limits")
@@ -145,6 +403,14 @@ constexpr Logging::Logging(const Field* up, const char* own_name) : Block(up, ow
 {}
 constinit const Logging kLogging(nullptr, "");
 
+constexpr ForwardedFor::ForwardedFor(const Field* up, const char* own_name) : Block(up, own_name)
+  , authorizedAddrs(this, "authorizedAddrs")
+  , hopSkips(this, "hopSkips")
+  , rejectNotPresent(this, "rejectNotPresent")
+  , rejectNotAuthorized(this, "rejectNotAuthorized")
+{}
+constinit const ForwardedFor kForwardedFor(nullptr, "");
+
 constexpr Listener::Listener(const Field* up, const char* own_name) : Block(up, own_name)
   , proxyProtocolBehavior(this, "proxyProtocolBehavior")
   , proxyProtocolAuthorizedAddrs(this, "proxyProtocolAuthorizedAddrs")
@@ -152,8 +418,51 @@ constexpr Listener::Listener(const Field* up, const char* own_name) : Block(up, 
   , tlsMinVersion(this, "tlsMinVersion")
   , tlsMaxVersion(this, "tlsMaxVersion")
   , tlsKeyExchangePreferences(this, "tlsKeyExchangePreferences")
+  , maxRequestSize(this, "maxRequestSize")
+  , maxRequestDuration(this, "maxRequestDuration")
+  , maxRequestJSONMemory(this, "maxRequestJSONMemory")
+  , maxRequestJSONStrings(this, "maxRequestJSONStrings")
+  , responseHeaders(this, "responseHeaders")
+  , xForwardedFor(this, "xForwardedFor")
 {}
 constinit const Listener kListener(nullptr, "");
+
+constexpr ExtraListenerTls::ExtraListenerTls(const Field* up, const char* own_name) : Block(up, own_name)
+  , disabled(this, "disabled")
+{}
+constinit const ExtraListenerTls kExtraListenerTls(nullptr, "");
+
+constexpr NetworkPeerIpBlock::NetworkPeerIpBlock(const Field* up, const char* own_name) : Block(up, own_name)
+  , cidr(this, "cidr")
+  , except(this, "except")
+{}
+constinit const NetworkPeerIpBlock kNetworkPeerIpBlock(nullptr, "");
+
+constexpr NetworkPeer::NetworkPeer(const Field* up, const char* own_name) : Block(up, own_name)
+  , podSelector(this, "podSelector")
+  , namespaceSelector(this, "namespaceSelector")
+  , ipBlock(this, "ipBlock")
+{}
+constinit const NetworkPeer kNetworkPeer(nullptr, "");
+
+constexpr ExtraListener::ExtraListener(const Field* up, const char* own_name) : Block(up, own_name)
+  , name(this, "name")
+  , port(this, "port")
+  , tls(this, "tls")
+  , from(this, "from")
+  , loopback(this, "loopback")
+  , allowGenerateRoot(this, "allowGenerateRoot")
+{}
+constinit const ExtraListener kExtraListener(nullptr, "");
+
+constexpr UserLockout::UserLockout(const Field* up, const char* own_name) : Block(up, own_name)
+  , type(this, "type")
+  , threshold(this, "threshold")
+  , duration(this, "duration")
+  , counterReset(this, "counterReset")
+  , disabled(this, "disabled")
+{}
+constinit const UserLockout kUserLockout(nullptr, "");
 
 constexpr Autopilot::Autopilot(const Field* up, const char* own_name) : Block(up, own_name)
   , cleanupDeadServers(this, "cleanupDeadServers")
@@ -168,6 +477,9 @@ constinit const Autopilot kAutopilot(nullptr, "");
 constexpr Raft::Raft(const Field* up, const char* own_name) : Block(up, own_name)
   , performanceMultiplier(this, "performanceMultiplier")
   , maxEntrySize(this, "maxEntrySize")
+  , snapshotThreshold(this, "snapshotThreshold")
+  , snapshotInterval(this, "snapshotInterval")
+  , trailingLogs(this, "trailingLogs")
   , autopilot(this, "autopilot")
 {}
 constinit const Raft kRaft(nullptr, "");
@@ -175,6 +487,7 @@ constinit const Raft kRaft(nullptr, "");
 constexpr PluginLoader::PluginLoader(const Field* up, const char* own_name) : Block(up, own_name)
   , autoDownload(this, "autoDownload")
   , autoRegister(this, "autoRegister")
+  , directory(this, "directory")
   , downloadBehavior(this, "downloadBehavior")
   , filePermissions(this, "filePermissions")
   , fileUID(this, "fileUID")
@@ -186,6 +499,10 @@ constexpr Configuration::Configuration(const Field* up, const char* own_name) : 
   , logLevel(this, "logLevel")
   , logging(this, "logging")
   , listener(this, "listener")
+  , extraListeners(this, "extraListeners")
+  , apiAddress(this, "apiAddress")
+  , userLockout(this, "userLockout")
+  , logRequestsLevel(this, "logRequestsLevel")
   , raft(this, "raft")
   , plugin(this, "plugin")
   , defaultLeaseTTL(this, "defaultLeaseTTL")
@@ -671,6 +988,10 @@ constexpr ClusterTemplate::ClusterTemplate(const Field* up, const char* own_name
   , probes(this, "probes")
   , service(this, "service")
   , podMetadata(this, "podMetadata")
+  , scheduling(this, "scheduling")
+  , trust(this, "trust")
+  , env(this, "env")
+  , volumes(this, "volumes")
   , configuration(this, "configuration")
   , audit(this, "audit")
   , formerAuditFiles(this, "formerAuditFiles")
@@ -752,6 +1073,14 @@ constinit const SpecRuntime kSpecRuntime(nullptr, "");
 
 constexpr Service::Service(const Field* up, const char* own_name) : Block(up, own_name)
   , type(this, "type")
+  , target(this, "target")
+  , port(this, "port")
+  , nodePort(this, "nodePort")
+  , loadBalancerIP(this, "loadBalancerIP")
+  , loadBalancerClass(this, "loadBalancerClass")
+  , loadBalancerSourceRanges(this, "loadBalancerSourceRanges")
+  , externalTrafficPolicy(this, "externalTrafficPolicy")
+  , labels(this, "labels")
   , ipFamilyPolicy(this, "ipFamilyPolicy")
   , ipFamilies(this, "ipFamilies")
   , annotations(this, "annotations")
@@ -764,8 +1093,10 @@ constexpr Ingress::Ingress(const Field* up, const char* own_name) : Block(up, ow
   , path(this, "path")
   , pathType(this, "pathType")
   , className(this, "className")
+  , certificate(this, "certificate")
   , tlsSecretName(this, "tlsSecretName")
   , annotations(this, "annotations")
+  , labels(this, "labels")
   , readinessMode(this, "readinessMode")
 {}
 constinit const Ingress kIngress(nullptr, "");
@@ -800,32 +1131,6 @@ constexpr NetworkApiServerEgress::NetworkApiServerEgress(const Field* up, const 
 {}
 constinit const NetworkApiServerEgress kNetworkApiServerEgress(nullptr, "");
 
-constexpr LabelSelectorMatchExpressionsItem::LabelSelectorMatchExpressionsItem(const Field* up, const char* own_name) : Block(up, own_name)
-  , key(this, "key")
-  , operator_(this, "operator")
-  , values(this, "values")
-{}
-constinit const LabelSelectorMatchExpressionsItem kLabelSelectorMatchExpressionsItem(nullptr, "");
-
-constexpr LabelSelector::LabelSelector(const Field* up, const char* own_name) : Block(up, own_name)
-  , matchLabels(this, "matchLabels")
-  , matchExpressions(this, "matchExpressions")
-{}
-constinit const LabelSelector kLabelSelector(nullptr, "");
-
-constexpr NetworkPeerIpBlock::NetworkPeerIpBlock(const Field* up, const char* own_name) : Block(up, own_name)
-  , cidr(this, "cidr")
-  , except(this, "except")
-{}
-constinit const NetworkPeerIpBlock kNetworkPeerIpBlock(nullptr, "");
-
-constexpr NetworkPeer::NetworkPeer(const Field* up, const char* own_name) : Block(up, own_name)
-  , podSelector(this, "podSelector")
-  , namespaceSelector(this, "namespaceSelector")
-  , ipBlock(this, "ipBlock")
-{}
-constinit const NetworkPeer kNetworkPeer(nullptr, "");
-
 constexpr NetworkPortsItem::NetworkPortsItem(const Field* up, const char* own_name) : Block(up, own_name)
   , port(this, "port")
   , endPort(this, "endPort")
@@ -846,6 +1151,7 @@ constexpr NetworkIngressRulesItem::NetworkIngressRulesItem(const Field* up, cons
 constinit const NetworkIngressRulesItem kNetworkIngressRulesItem(nullptr, "");
 
 constexpr Network::Network(const Field* up, const char* own_name) : Block(up, own_name)
+  , policy(this, "policy")
   , apiServerEgress(this, "apiServerEgress")
   , httpsProxy(this, "httpsProxy")
   , noProxy(this, "noProxy")
@@ -858,6 +1164,11 @@ constexpr Network::Network(const Field* up, const char* own_name) : Block(up, ow
   , trustedIngressPeers(this, "trustedIngressPeers")
 {}
 constinit const Network kNetwork(nullptr, "");
+
+constexpr ClientConfig::ClientConfig(const Field* up, const char* own_name) : Block(up, own_name)
+  , namespaceSelector(this, "namespaceSelector")
+{}
+constinit const ClientConfig kClientConfig(nullptr, "");
 
 constexpr MetricsListener::MetricsListener(const Field* up, const char* own_name) : Block(up, own_name)
   , enabled(this, "enabled")
@@ -923,6 +1234,8 @@ constexpr Telemetry::Telemetry(const Field* up, const char* own_name) : Block(up
   , statsdAddress(this, "statsdAddress")
   , dogStatsdAddress(this, "dogStatsdAddress")
   , dogStatsdTags(this, "dogStatsdTags")
+  , prefixFilter(this, "prefixFilter")
+  , filterDefault(this, "filterDefault")
   , circonusAPIKey(this, "circonusAPIKey")
   , circonusAPIApp(this, "circonusAPIApp")
   , circonusAPIURL(this, "circonusAPIURL")
@@ -980,101 +1293,6 @@ constexpr ReadReplicasStorage::ReadReplicasStorage(const Field* up, const char* 
 {}
 constinit const ReadReplicasStorage kReadReplicasStorage(nullptr, "");
 
-constexpr SchedulingTolerationsItem::SchedulingTolerationsItem(const Field* up, const char* own_name) : Block(up, own_name)
-  , key(this, "key")
-  , operator_(this, "operator")
-  , value(this, "value")
-  , effect(this, "effect")
-  , tolerationSeconds(this, "tolerationSeconds")
-{}
-constinit const SchedulingTolerationsItem kSchedulingTolerationsItem(nullptr, "");
-
-constexpr NodeSelectorTermMatchExpressionsItem::NodeSelectorTermMatchExpressionsItem(const Field* up, const char* own_name) : Block(up, own_name)
-  , key(this, "key")
-  , operator_(this, "operator")
-  , values(this, "values")
-{}
-constinit const NodeSelectorTermMatchExpressionsItem kNodeSelectorTermMatchExpressionsItem(nullptr, "");
-
-constexpr NodeSelectorTermMatchFieldsItem::NodeSelectorTermMatchFieldsItem(const Field* up, const char* own_name) : Block(up, own_name)
-  , key(this, "key")
-  , operator_(this, "operator")
-  , values(this, "values")
-{}
-constinit const NodeSelectorTermMatchFieldsItem kNodeSelectorTermMatchFieldsItem(nullptr, "");
-
-constexpr NodeSelectorTerm::NodeSelectorTerm(const Field* up, const char* own_name) : Block(up, own_name)
-  , matchExpressions(this, "matchExpressions")
-  , matchFields(this, "matchFields")
-{}
-constinit const NodeSelectorTerm kNodeSelectorTerm(nullptr, "");
-
-constexpr NodeAffinityRequiredDuringSchedulingIgnoredDuringExecution::NodeAffinityRequiredDuringSchedulingIgnoredDuringExecution(const Field* up, const char* own_name) : Block(up, own_name)
-  , nodeSelectorTerms(this, "nodeSelectorTerms")
-{}
-constinit const NodeAffinityRequiredDuringSchedulingIgnoredDuringExecution kNodeAffinityRequiredDuringSchedulingIgnoredDuringExecution(nullptr, "");
-
-constexpr NodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem::NodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem(const Field* up, const char* own_name) : Block(up, own_name)
-  , weight(this, "weight")
-  , preference(this, "preference")
-{}
-constinit const NodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem kNodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem(nullptr, "");
-
-constexpr NodeAffinity::NodeAffinity(const Field* up, const char* own_name) : Block(up, own_name)
-  , requiredDuringSchedulingIgnoredDuringExecution(this, "requiredDuringSchedulingIgnoredDuringExecution")
-  , preferredDuringSchedulingIgnoredDuringExecution(this, "preferredDuringSchedulingIgnoredDuringExecution")
-{}
-constinit const NodeAffinity kNodeAffinity(nullptr, "");
-
-constexpr PodAffinityTerm::PodAffinityTerm(const Field* up, const char* own_name) : Block(up, own_name)
-  , topologyKey(this, "topologyKey")
-  , labelSelector(this, "labelSelector")
-  , namespaceSelector(this, "namespaceSelector")
-  , namespaces(this, "namespaces")
-  , matchLabelKeys(this, "matchLabelKeys")
-  , mismatchLabelKeys(this, "mismatchLabelKeys")
-{}
-constinit const PodAffinityTerm kPodAffinityTerm(nullptr, "");
-
-constexpr PodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem::PodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem(const Field* up, const char* own_name) : Block(up, own_name)
-  , weight(this, "weight")
-  , podAffinityTerm(this, "podAffinityTerm")
-{}
-constinit const PodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem kPodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem(nullptr, "");
-
-constexpr PodAffinity::PodAffinity(const Field* up, const char* own_name) : Block(up, own_name)
-  , requiredDuringSchedulingIgnoredDuringExecution(this, "requiredDuringSchedulingIgnoredDuringExecution")
-  , preferredDuringSchedulingIgnoredDuringExecution(this, "preferredDuringSchedulingIgnoredDuringExecution")
-{}
-constinit const PodAffinity kPodAffinity(nullptr, "");
-
-constexpr SchedulingAffinity::SchedulingAffinity(const Field* up, const char* own_name) : Block(up, own_name)
-  , nodeAffinity(this, "nodeAffinity")
-  , podAffinity(this, "podAffinity")
-  , podAntiAffinity(this, "podAntiAffinity")
-{}
-constinit const SchedulingAffinity kSchedulingAffinity(nullptr, "");
-
-constexpr SchedulingTopologySpreadConstraintsItem::SchedulingTopologySpreadConstraintsItem(const Field* up, const char* own_name) : Block(up, own_name)
-  , topologyKey(this, "topologyKey")
-  , maxSkew(this, "maxSkew")
-  , whenUnsatisfiable(this, "whenUnsatisfiable")
-  , labelSelector(this, "labelSelector")
-  , matchLabelKeys(this, "matchLabelKeys")
-  , minDomains(this, "minDomains")
-  , nodeAffinityPolicy(this, "nodeAffinityPolicy")
-  , nodeTaintsPolicy(this, "nodeTaintsPolicy")
-{}
-constinit const SchedulingTopologySpreadConstraintsItem kSchedulingTopologySpreadConstraintsItem(nullptr, "");
-
-constexpr Scheduling::Scheduling(const Field* up, const char* own_name) : Block(up, own_name)
-  , nodeSelector(this, "nodeSelector")
-  , tolerations(this, "tolerations")
-  , affinity(this, "affinity")
-  , topologySpreadConstraints(this, "topologySpreadConstraints")
-{}
-constinit const Scheduling kScheduling(nullptr, "");
-
 constexpr ReadReplicasTemplate::ReadReplicasTemplate(const Field* up, const char* own_name) : Block(up, own_name)
   , metadata(this, "metadata")
   , resources(this, "resources")
@@ -1103,6 +1321,10 @@ constexpr Spec::Spec(const Field* up, const char* own_name) : Block(up, own_name
   , serviceAccount(this, "serviceAccount")
   , securityContext(this, "securityContext")
   , workloadHardening(this, "workloadHardening")
+  , scheduling(this, "scheduling")
+  , trust(this, "trust")
+  , env(this, "env")
+  , volumes(this, "volumes")
   , jobPodMetadata(this, "jobPodMetadata")
   , jobResources(this, "jobResources")
   , initContainer(this, "initContainer")
@@ -1126,6 +1348,7 @@ constexpr Spec::Spec(const Field* up, const char* own_name) : Block(up, own_name
   , ingress(this, "ingress")
   , gateway(this, "gateway")
   , network(this, "network")
+  , clientConfig(this, "clientConfig")
   , observability(this, "observability")
   , telemetry(this, "telemetry")
   , audit(this, "audit")
@@ -1507,6 +1730,13 @@ constexpr WorkloadStatusAudit::WorkloadStatusAudit(const Field* up, const char* 
 {}
 constinit const WorkloadStatusAudit kWorkloadStatusAudit(nullptr, "");
 
+constexpr WorkloadStatusLogin::WorkloadStatusLogin(const Field* up, const char* own_name) : Block(up, own_name)
+  , pending(this, "pending")
+  , request(this, "request")
+  , error(this, "error")
+{}
+constinit const WorkloadStatusLogin kWorkloadStatusLogin(nullptr, "");
+
 constexpr WorkloadStatusImagesItem::WorkloadStatusImagesItem(const Field* up, const char* own_name) : Block(up, own_name)
   , image(this, "image")
   , digest(this, "digest")
@@ -1565,6 +1795,10 @@ constexpr WorkloadStatus::WorkloadStatus(const Field* up, const char* own_name) 
   , audit(this, "audit")
   , keptFields(this, "keptFields")
   , autopilotHash(this, "autopilotHash")
+  , login(this, "login")
+  , tokenReviewAccounts(this, "tokenReviewAccounts")
+  , trustHash(this, "trustHash")
+  , clientConfigCopied(this, "clientConfigCopied")
   , loginKeysHash(this, "loginKeysHash")
   , replicas(this, "replicas")
   , seal(this, "seal")

@@ -13,20 +13,14 @@ namespace {
 
 constexpr std::string_view kOwnSecrets[] = {"-unseal-key",
                                             "-unseal-key-copy",
+                                            "-unseal-key-copy-next",
                                             "-unseal-key-next",
                                             "-unseal-key-previous",
                                             "-seal-credentials",
                                             "-root-token",
+                                            "-login-token",
                                             "-tls-ca",
                                             "-tls-server"};
-
-/// A Secret in which the operator keeps something of a cluster: whoever may edit a cluster could
-/// read it through a server otherwise.
-bool is_operators_own(std::string_view secret) {
-  return std::any_of(std::begin(kOwnSecrets), std::end(kOwnSecrets), [secret](const auto& end) {
-    return secret.ends_with(end);
-  });
-}
 
 void check_blocks(const Cluster& cluster, const SealKind& kind, Problems& problems) {
   const auto& unseal = object_at(cluster.spec, schema::kSpec.unseal);
@@ -97,6 +91,12 @@ void check_plugin(const Cluster& cluster, const SealKind& kind, Problems& proble
 }
 
 }  // namespace
+
+bool is_operators_own(std::string_view secret) {
+  return std::any_of(std::begin(kOwnSecrets), std::end(kOwnSecrets), [secret](const auto& end) {
+    return secret.ends_with(end);
+  });
+}
 
 void check_seal(const Cluster& cluster, Problems& problems) {
   const auto type = text_at(cluster.spec, schema::kSpec.unseal.type);

@@ -1,6 +1,9 @@
 #include "baokeeper/api/audit_storage.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/read_replicas.hpp"
+
+#include <algorithm>
 
 namespace baokeeper::api {
 
@@ -15,6 +18,11 @@ std::optional<AuditStorage> audit_storage(const Cluster& cluster) {
   storage.claim = storage.makes_claim
                       ? audit_claim_name(cluster)
                       : std::string(text_at(wanted, schema::kAuditFileStorage.existingClaimName));
+  storage.per_server = mode == "PerServer";
+  const auto& size = at(wanted, schema::kAuditFileStorage.size);
+  storage.size = size.is_number() ? kube::json::serialize(size)
+                                  : std::string(text_at(wanted, schema::kAuditFileStorage.size));
+  storage.storage_class = text_at(wanted, schema::kAuditFileStorage.storageClassName);
   storage.directory = text_at(wanted, schema::kAuditFileStorage.mountPath);
   if (storage.directory.empty()) {
     storage.directory = "/openbao/audit";
@@ -23,6 +31,25 @@ std::optional<AuditStorage> audit_storage(const Cluster& cluster) {
     storage.directory.pop_back();
   }
   return storage;
+}
+
+bool lacks_audit_claims(const Cluster& cluster, const Object& stateful_set) {
+  const auto is_for_audit = [](const kube::json::value& claim) {
+    return claim.is_object() &&
+           kube::text_at(claim.get_object(), {"metadata", "name"}) == kAuditClaimTemplate;
+  };
+  const auto wanted = audit_storage(cluster);
+  return wanted && wanted->per_server &&
+         std::ranges::none_of(kube::array_at(stateful_set, {"spec", "volumeClaimTemplates"}),
+                              is_for_audit);
+}
+
+bool is_audit_claim(const Cluster& cluster, std::string_view claim) {
+  if (!claim.starts_with(std::string(kAuditClaimTemplate) + "-")) {
+    return false;
+  }
+  const std::string_view pod = claim.substr(kAuditClaimTemplate.size() + 1);
+  return revision_of_pod(cluster, pod) || is_read_replica(cluster, pod);
 }
 
 }  // namespace baokeeper::api

@@ -90,7 +90,9 @@ std::string backup_role(const Cluster& cluster) {
   if (!wanted.empty()) {
     return wanted;
   }
-  return cluster.oidc() ? "openbao-operator-backup" : "";
+  const bool keeps_token = cluster.has_login_beside_root() &&
+                           !text_at(cluster.spec, schema::kSpec.backup.tokenSecretRef.name).empty();
+  return cluster.oidc() && !keeps_token ? "openbao-operator-backup" : "";
 }
 
 std::string backup_token_secret(const Cluster& cluster) {

@@ -5,6 +5,7 @@
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/program_image.hpp"
+#include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/api/status_tables.hpp"
 #include "baokeeper/base/duration.hpp"
@@ -109,6 +110,16 @@ bool Cluster::oidc() const {
   return made ? made->oidc : self_init() && flag_at(spec, schema::kSpec.selfInit.oidc.enabled);
 }
 
+bool Cluster::has_login_beside_root() const {
+  return !self_initialized() && !self_init() && oidc();
+}
+
+bool will_get_login(const Cluster& cluster) {
+  return !cluster.initialized() && !cluster.self_init() &&
+         cluster.annotation(kCreateLoginAnnotation) != kNoLogin &&
+         cluster.annotation(kRestoreTargetAnnotation).empty();
+}
+
 DeletionPolicy Cluster::deletion_policy() const {
   const auto text = text_at(spec, schema::kSpec.deletionPolicy);
   return text == "DeletePVCs"  ? DeletionPolicy::DeletePvcs
@@ -119,7 +130,8 @@ DeletionPolicy Cluster::deletion_policy() const {
 bool Cluster::public_service_wanted() const {
   return at(spec, schema::kSpec.service).is_object() ||
          flag_at(spec, schema::kSpec.ingress.enabled) ||
-         flag_at(spec, schema::kSpec.gateway.enabled);
+         flag_at(spec, schema::kSpec.gateway.enabled) ||
+         !text_at(spec, schema::kSpec.tls.publicSecretName).empty();
 }
 
 bool Cluster::metrics_enabled() const {
@@ -235,6 +247,11 @@ std::string executor_role(const Cluster& cluster) {
     return wanted;
   }
   return cluster.oidc() ? "openbao-operator-upgrade" : "";
+}
+
+bool has_step_down_jobs(const Cluster& cluster) {
+  return !trimmed(text_at(cluster.spec, schema::kSpec.upgrade.jwtAuthRole)).empty() ||
+         (cluster.oidc() && !cluster.has_login_beside_root());
 }
 
 std::string executor_audience(const Cluster& cluster, std::string_view otherwise) {

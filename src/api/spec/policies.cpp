@@ -43,6 +43,10 @@ constexpr Rule kOperator[] = {
     {"+/sys/auth", R"("read")"},
     {"+/+/sys/auth", R"("read")"},
     {"+/+/+/sys/auth", R"("read")"},
+    // Whom mounts connect to, for the check of the network policy. These answers hold no password.
+    // Databases only at the usual path: a pattern would also match secrets of a KV mount.
+    {"auth/+/config", R"("read")"},
+    {"database/config/*", R"("read", "list")"},
 };
 
 constexpr Rule kBackup[] = {{"sys/storage/raft/snapshot", R"("read")"}};

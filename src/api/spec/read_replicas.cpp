@@ -56,6 +56,10 @@ Cluster as_read_replicas(const Cluster& cluster) {
       !own.empty()) {
     put_at(made.spec, schema::kSpec.resources) = own;
   }
+  if (const auto& own = object_at(wanted, schema::kReadReplicas.template_.scheduling.spread);
+      !own.empty()) {
+    put_at(made.spec, schema::kSpec.scheduling.spread) = own;
+  }
   const Object& metadata = object_at(wanted, schema::kReadReplicas.template_.metadata);
   for (const auto* part : {&schema::kPodMetadata.labels, &schema::kPodMetadata.annotations}) {
     for (const auto& member : object_at(metadata, *part)) {

@@ -114,7 +114,9 @@ std::string restore_role(const Restore& restore, const Cluster& cluster) {
     return {};  // what the operator got when it made the cluster: restore_token_secret()
   }
   const auto wanted = trimmed(text_at(restore.spec, schema::kRestoreSpec.jwtAuthRole));
-  if (!wanted.empty() || !cluster.oidc()) {
+  const bool keeps_token = cluster.has_login_beside_root() &&
+                           !text_at(restore.spec, schema::kRestoreSpec.tokenSecretRef.name).empty();
+  if (!wanted.empty() || !cluster.oidc() || keeps_token) {
     return wanted;
   }
   const auto made = trimmed(text_at(cluster.spec, schema::kSpec.restore.jwtAuthRole));

@@ -107,6 +107,7 @@ Cluster restore_target(const Restore& restore) {
   put_at(cluster.spec, schema::kSpec.deletionPolicy) =
       restore.disposable() ? "DeleteAll" : "Retain";
   if (restore.disposable()) {
+    erase_at(cluster.spec, schema::kSpec.serviceAccount.tokenReview);  // nobody logs in to a copy
     let_node_pull_plugins(cluster);
   }
   return cluster;

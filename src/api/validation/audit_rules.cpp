@@ -5,6 +5,7 @@
 #include "value_checks.hpp"
 
 #include "baokeeper/api/audit_storage.hpp"
+#include "baokeeper/base/quantity.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -234,6 +235,12 @@ void check_audit(const Cluster& cluster, Problems& problems) {
               "not use for something else");
     }
     ++index;
+  }
+  if (const auto own = audit_storage(cluster); own && own->per_server) {
+    const auto size = parse_quantity(own->size);
+    if (!size.ok() || !(*size > 0)) {
+      invalid(problems, "spec.auditFileStorage.size", "is needed with mode PerServer, such as 5Gi");
+    }
   }
   if (const auto shared = audit_storage(cluster); shared && is_taken(shared->directory)) {
     invalid(problems,

@@ -7,6 +7,7 @@
 #include "value_checks.hpp"
 
 #include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/exposure.hpp"
 #include "baokeeper/schedule/schedule.hpp"
 
 #include <deque>
@@ -69,14 +70,17 @@ void check_backup(const Cluster& cluster, Problems& problems) {
   }
   check_store_target(
       object_at(backup, schema::kBackup.target), "spec.backup.target", hardened, problems);
-  if (backup_role(cluster).empty() && backup_token_secret(cluster).empty()) {
+  if (backup_role(cluster).empty() && backup_token_secret(cluster).empty() &&
+      !will_get_login(cluster)) {
     invalid(problems,
             "spec.backup",
-            "has no login: set jwtAuthRole to a role of the mount jwt-operator, or tokenSecretRef "
-            "to a Secret with a token");
+            "has no login: run kubectl baokeeper create-login " + cluster.key.name +
+                ", or set jwtAuthRole to a role of the mount jwt-operator, or tokenSecretRef to a "
+                "Secret with a token");
   }
   check_restore_test(cluster, problems);
-  if (hardened && array_at(cluster.spec, kSpec.network.egressRules).empty()) {
+  if (hardened && policy_mode(cluster) == PolicyMode::Enabled &&
+      array_at(cluster.spec, kSpec.network.egressRules).empty()) {
     problems.push_back({"spec.network.egressRules",
                         kEgressRulesRequired,
                         "spec.network.egressRules must let the Jobs reach the object store, "

@@ -4,6 +4,7 @@
 
 #include "value_checks.hpp"
 
+#include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/base/image_reference.hpp"
 #include "baokeeper/base/quantity.hpp"
@@ -51,11 +52,12 @@ void check_version(const Cluster& cluster, Problems& problems) {
 /// What the profile asks for and this release has. Of its demands one is left out, and told by
 /// condition ProductionReady: a seal other than the static one.
 void check_hardened(const Cluster& cluster, Problems& problems) {
-  if (!cluster.tls_enabled() || cluster.tls_mode() == TlsMode::OperatorManaged) {
+  if (!cluster.tls_enabled() ||
+      (cluster.tls_mode() == TlsMode::OperatorManaged && !has_public_listener(cluster))) {
     invalid(problems,
             "spec.tls",
-            "must have enabled: true and mode External or ACME for profile Hardened: clients get "
-            "certificates that the operator has no key to");
+            "must have enabled: true and mode External or ACME, or publicSecretName, for profile "
+            "Hardened: clients get certificates that the operator does not issue");
   }
   if (cluster.replicas() < kLeastHardened) {
     invalid(problems, "spec.replicas", "must be at least 3 for profile Hardened");

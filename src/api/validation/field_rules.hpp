@@ -32,7 +32,11 @@ void check_resources(const Object& resources, const std::string& path, Problems&
 void check_pod_metadata(const Object& metadata, const std::string& path, Problems& problems);
 void check_read_replicas(const Cluster& cluster, Problems& problems);
 void check_listener(const Cluster& cluster, Problems& problems);  // TLS and ports
-void check_tuning(const Cluster& cluster, Problems& problems);    // configuration, autopilot
+void check_more_listeners(const Cluster& cluster, Problems& problems);
+void notice_listeners(const Cluster& cluster, Problems& notices);
+void check_pod_extras(const Cluster& cluster, Problems& problems);  // trust, env, volumes
+void notice_scheduling(const Cluster& cluster, Problems& notices);
+void check_tuning(const Cluster& cluster, Problems& problems);  // configuration, autopilot
 void check_plugins(const Cluster& cluster, Problems& problems);
 void notice_plugins(const Cluster& cluster, Problems& notices);
 void check_least_versions(const Cluster& cluster, Problems& problems);

@@ -180,6 +180,8 @@ FieldTable make_spec_fields() {
   add_observability_rules(table);
   add_network_rules(table);
   add_move_rules(table);
+  add_listener_rules(table);
+  add_pod_extra_rules(table);
   add_read_replica_rules(table);
   add_operation_rules(table);
   add_blue_green_rules(table);

@@ -1,6 +1,8 @@
 // How Prometheus reaches the servers: spec.observability.metrics.
 #include "field_rules.hpp"
 
+#include "baokeeper/api/exposure.hpp"
+
 namespace baokeeper::api {
 namespace {
 
@@ -51,7 +53,8 @@ void notice_metrics(const Cluster& cluster, Problems& notices) {
          "Secret in authorization.credentialsSecret, or set enabled and "
          "unauthenticatedMetricsAccess under metricsOnlyListener."});
   }
-  if (array_at(cluster.spec, schema::kSpec.network.trustedIngressPeers).empty()) {
+  if (array_at(cluster.spec, schema::kSpec.network.trustedIngressPeers).empty() &&
+      policy_mode(cluster) != PolicyMode::Disabled) {
     notices.push_back({"spec.network.trustedIngressPeers",
                        "MetricsNotReachable",
                        "The network policy lets no Prometheus of another namespace reach the "

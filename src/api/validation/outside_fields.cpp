@@ -25,6 +25,17 @@ std::string check_direct_hosts(const kube::json::value& value) {
   return well ? "" : "must hold names in small letters, one in each entry, such as kms.example.com";
 }
 
+std::string check_one_address(const kube::json::value& value) {
+  return is_ip_address(text_of(value)) ? "" : "must be an IP address such as 192.0.2.20";
+}
+
+std::string check_source_ranges(const kube::json::value& value) {
+  const auto is_range = [](const kube::json::value& range) { return is_cidr(text_of(range)); };
+  return std::ranges::all_of(value.as_array(), is_range)
+             ? ""
+             : "must hold ranges in CIDR form, such as 198.51.100.0/24";
+}
+
 }  // namespace
 
 void add_observability_rules(FieldTable& table) {
@@ -43,6 +54,9 @@ void add_observability_rules(FieldTable& table) {
 void add_network_rules(FieldTable& table) {
   table.add({
       {kSpec.service.ipFamilies, check_ip_families},
+      {kSpec.service.loadBalancerIP, check_one_address},
+      {kSpec.service.loadBalancerSourceRanges, check_source_ranges},
+      {.field = kSpec.clientConfig.namespaceSelector, .opaque = true},
       {kSpec.ingress.className, check_dns_subdomain},
       {kSpec.ingress.host, check_host},
       {kSpec.ingress.path, check_path},

@@ -6,6 +6,7 @@
 #include "target_rules.hpp"
 #include "value_checks.hpp"
 
+#include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/base/digits.hpp"
 
@@ -150,7 +151,8 @@ std::vector<FieldProblem> restore_obstacles(const Restore& restore, const Cluste
   if (cluster->profile() == Profile::Hardened) {
     check_store_target(
         object_at(restore.spec, kRestoreSpec.source.target), "spec.source.target", true, problems);
-    if (array_at(cluster->spec, schema::kSpec.network.egressRules).empty()) {
+    if (policy_mode(*cluster) == PolicyMode::Enabled &&
+        array_at(cluster->spec, schema::kSpec.network.egressRules).empty()) {
       obstacle(
           problems,
           "spec.cluster",

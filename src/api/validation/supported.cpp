@@ -27,7 +27,9 @@ const std::vector<std::string_view>& overridable_upgrade_checks() {
                                                    "ConfigKnown",
                                                    "RoomForGreen",
                                                    "AuditDevicesMatch",
-                                                   "PluginsMatch"};
+                                                   "PluginsMatch",
+                                                   "TokenReviewAllowed",
+                                                   "MountsReachable"};
   return names;
 }
 
@@ -95,6 +97,8 @@ std::vector<FieldProblem> broken_rules(const Cluster& cluster) {
   check_pods(cluster, problems);
   check_read_replicas(cluster, problems);
   check_listener(cluster, problems);
+  check_more_listeners(cluster, problems);
+  check_pod_extras(cluster, problems);
   check_tuning(cluster, problems);
   check_plugins(cluster, problems);
   check_least_versions(cluster, problems);
@@ -131,6 +135,8 @@ std::vector<FieldProblem> notices(const Cluster& cluster) {
   }
   notice_backup(cluster, found);
   notice_edge(cluster, found);
+  notice_listeners(cluster, found);
+  notice_scheduling(cluster, found);
   notice_metrics(cluster, found);
   notice_seal(cluster, found);
   notice_plugins(cluster, found);

@@ -1,8 +1,11 @@
 #include "peer_look.hpp"
 
+#include "baokeeper/api/names.hpp"
 #include "baokeeper/async/deadline.hpp"
 #include "baokeeper/async/task_group.hpp"
 #include "baokeeper/bao/between_seals.hpp"
+
+#include <fmt/format.h>
 
 #include <algorithm>
 
@@ -17,6 +20,19 @@ struct Answer {
   std::string leader_address;
 };
 
+/// Where a server that joins reaches the leader. With spec.configuration.apiAddress, what the
+/// leader calls its address is a load balancer or an Ingress; its name in Raft is always its own.
+std::string join_address(const bao::LeaderStatus& leader, const bao::Endpoint& at) {
+  constexpr std::string_view kScheme = "https://";
+  const std::string ours = fmt::format(".svc:{}", api::kClusterPort);
+  const std::string& raft = leader.cluster_address;
+  if (!raft.starts_with(kScheme) || !raft.ends_with(ours) || at.port != api::kApiPort) {
+    return leader.leader_address;
+  }
+  const std::string host = raft.substr(kScheme.size(), raft.rfind(':') - kScheme.size());
+  return fmt::format("{}://{}:{}", at.tls ? "https" : "http", host, api::kApiPort);
+}
+
 async::Task<void> ask(async::Clock& clock, bao::Client& client, bao::Endpoint at, Answer& answer) {
   auto asking = client.health(at);
   const auto health =
@@ -28,7 +44,7 @@ async::Task<void> ask(async::Clock& clock, bao::Client& client, bao::Endpoint at
     view.answers = view.initialized = view.unsealed = view.changes_seal = true;
     view.applied_index = between->applied_index;
     answer.leads = between->is_self;
-    answer.leader_address = between->leader_address;
+    answer.leader_address = join_address(*between, at);
     co_return;
   }
   if (!health.ok()) {
@@ -51,7 +67,7 @@ async::Task<void> ask(async::Clock& clock, bao::Client& client, bao::Endpoint at
   }
   view.applied_index = leader->applied_index;
   answer.leads = health->active() && leader->is_self;
-  answer.leader_address = leader->leader_address;
+  answer.leader_address = join_address(*leader, at);
   if (leader->active_since && health->server_time.time_since_epoch().count() > 0) {
     view.leading_for = std::chrono::floor<std::chrono::seconds>(
         std::chrono::system_clock::time_point(health->server_time) - *leader->active_since);

@@ -35,7 +35,7 @@ struct PeerSurvey {
   std::chrono::nanoseconds at{};            // since the action began
   std::map<std::string, PeerView> servers;  // of both colours
   std::string leader;                       // has just said twice that it leads; one of `servers`
-  std::string leader_address;               // "https://host:8200", as it calls itself
+  std::string leader_address;               // "https://host:8200", for servers that join
   std::vector<bao::RaftServer> peers;       // the configuration, as this leader gave it
   /// What autopilot will make of each at a tick: "voter" or "non-voter". Nothing where it was not
   /// asked or is switched off.

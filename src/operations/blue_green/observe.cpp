@@ -6,6 +6,7 @@
 #include "observation.hpp"
 #include "workloads.hpp"
 
+#include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/returning.hpp"
@@ -108,8 +109,9 @@ std::vector<ServiceView> services_of(const kube::Store& store,
   std::vector<ServiceView> services;
   const std::string name = api::public_service_name(cluster);
   const auto* cached = store.find(kube::kServices, {cluster.key.namespace_, name});
-  if (cached == nullptr && !cluster.public_service_wanted()) {
-    return services;
+  if ((cached == nullptr && !cluster.public_service_wanted()) ||
+      api::service_targets_leader(cluster)) {
+    return services;  // one that selects the leader follows it by itself
   }
   ServiceView view{name, std::nullopt};
   if (cached != nullptr && cached->has_body()) {

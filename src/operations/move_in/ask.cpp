@@ -10,6 +10,7 @@
 #include "baokeeper/async/task_group.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/resources/old_servers.hpp"
+#include "baokeeper/resources/reachability.hpp"
 #include "baokeeper/servers/inventory.hpp"
 #include "baokeeper/servers/read.hpp"
 
@@ -96,6 +97,8 @@ Wish wish_of(const api::Cluster& cluster) {
   }
   wish.requests = requests_of(cluster);
   wish.tls = cluster.tls_enabled();
+  wish.token_review = flag_at(cluster.spec, schema::kSpec.serviceAccount.tokenReview);
+  wish.admits_clients = !api::move_from(cluster) || resources::admits_clients(cluster);
   return wish;
 }
 
@@ -148,12 +151,22 @@ async::Task<void> ask_leader(
 
 /// What only the checks read.
 async::Task<void> ask_before(const Services& services,
+                             std::shared_ptr<const api::Cluster> cluster,
                              bao::Endpoint at,
                              bao::Token token,
                              BeforeMove& before) {
   before.seal = answer_of(co_await services.bao.seal_status(at));
   before.audit = answer_of(co_await services.bao.audit_devices(at, token));
   before.rights = answer_of(co_await services.bao.capabilities(at, token, needed_rights()));
+  before.mounts = answer_of(co_await servers::ask_mount_needs(services.bao, at, token));
+  if (before.mounts) {
+    before.cut_off =
+        resources::why_mounts_are_cut_off(*cluster, before.mounts->destinations, nullptr);
+  }
+  if (before.mounts && !before.mounts->review_with_pod.empty()) {
+    before.may_review_tokens =
+        answer_of(co_await servers::may_review_tokens(services.api, *cluster));
+  }
   before.plugins =
       answer_of(co_await servers::ask_plugins(services.bao, std::move(at), std::move(token)));
 }
@@ -283,7 +296,7 @@ async::Task<Observation> observe(const Services& services,
   const bao::Endpoint at = side.at(leader->at);
   co_await ask_leader(services, at, memory.old_token, leader->ours, seen);
   if (record.move_in && record.move_in->phase == api::BlueGreenPhase::Preflight && !leader->ours) {
-    co_await ask_before(services, at, memory.old_token, seen.before);
+    co_await ask_before(services, cluster, at, memory.old_token, seen.before);
   }
   co_return seen;
 }

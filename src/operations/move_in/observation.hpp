@@ -9,6 +9,7 @@
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/bao/client.hpp"
 #include "baokeeper/servers/judge.hpp"
+#include "baokeeper/servers/mount_needs.hpp"
 #include "baokeeper/servers/plugins.hpp"
 
 #include <map>
@@ -35,6 +36,9 @@ struct BeforeMove {
   std::optional<std::vector<bao::AuditDevice>> audit;
   std::optional<servers::PluginInventory> plugins;
   std::optional<std::vector<bao::Capabilities>> rights;
+  std::optional<servers::MountNeeds> mounts{};
+  std::string cut_off{};  // why new servers could not reach what those connect to; "" = they can
+  std::optional<bool> may_review_tokens{};  // the new servers; asked only where a mount needs it
 };
 
 /// What spec asks for.
@@ -49,6 +53,8 @@ struct Wish {
   std::vector<std::string> skip_checks;
   api::HandledRequests requests;
   bool tls = true;
+  bool token_review = false;   // spec.serviceAccount.tokenReview
+  bool admits_clients = true;  // the network policy admits somebody
 };
 
 struct Observation {

@@ -290,6 +290,52 @@ Finding check_plugins(const Observation& seen) {
   return upgrade::finding_of(servers::judge_plugins(change, *seen.before.plugins));
 }
 
+/// Such logins would fail from the moment that a new server leads.
+Finding check_token_review(const Observation& seen) {
+  if (!seen.before.mounts) {
+    return {Unknown, "The mounts of the old servers could not be read."};
+  }
+  const servers::MountNeeds& mounts = *seen.before.mounts;
+  if (!mounts.review_with_pod.empty() && !seen.before.may_review_tokens.value_or(false)) {
+    return {
+        Refused,
+        fmt::format("Logins at {} would fail once a new server leads, because the new servers "
+                    "may not review tokens. {}",
+                    fmt::join(mounts.review_with_pod, ", "),
+                    seen.wish.token_review ? "spec.serviceAccount.tokenReview is not in effect yet."
+                                           : "Set spec.serviceAccount.tokenReview: true.")};
+  }
+  if (mounts.review_with_stored.empty()) {
+    return {};
+  }
+  return {Passed,
+          fmt::format("{} has a token_reviewer_jwt. If that is the token of an old server, it ends "
+                      "with that pod or release: write the configuration without it, and set "
+                      "spec.serviceAccount.tokenReview: true.",
+                      fmt::join(mounts.review_with_stored, ", "))};
+}
+
+Finding check_mounts_reachable(const Observation& seen) {
+  if (!seen.before.mounts) {
+    return {Unknown, "The mounts of the old servers could not be read."};
+  }
+  if (!seen.before.cut_off.empty()) {
+    return {Refused, seen.before.cut_off};
+  }
+  if (!seen.before.mounts->unread.empty()) {
+    return {
+        Unknown,
+        fmt::format("The token may not read {}. Put the token of an administrator into Secret {}.",
+                    fmt::join(seen.before.mounts->unread, ", "),
+                    seen.from ? seen.from->token_secret : std::string())};
+  }
+  return {Passed,
+          seen.wish.admits_clients
+              ? ""
+              : "The network policy admits no client to the new servers. Name them in "
+                "spec.network.trustedIngressPeers before they change their address."};
+}
+
 Finding check_autopilot(const Observation& seen) {
   if (!seen.autopilot) {
     return {Unknown, "The state of autopilot could not be read from the server that leads."};
@@ -305,7 +351,7 @@ Finding check_autopilot(const Observation& seen) {
   return {};
 }
 
-constexpr std::array<CheckRow, 12> kMoveChecks{{
+constexpr std::array<CheckRow, 14> kMoveChecks{{
     {"OldServersAnswer",
      "Every address answers, with a certificate of the given CA, and is unsealed.",
      "OldServersAway",
@@ -363,6 +409,18 @@ constexpr std::array<CheckRow, 12> kMoveChecks{{
      "PluginsDiffer",
      kMayBeSkipped,
      check_plugins},
+    {"TokenReviewAllowed",
+     "New servers may review tokens, where a Kubernetes auth mount uses its pod's own token for "
+     "that.",
+     "TokenReviewNotAllowed",
+     kMayBeSkipped,
+     check_token_review},
+    {"MountsReachable",
+     "The network policy lets new servers reach what Kubernetes, OIDC, LDAP and database mounts "
+     "connect to.",
+     "MountUnreachable",
+     kMayBeSkipped,
+     check_mounts_reachable},
     {"AutopilotHealthy",
      "The old leader calls every server healthy.",
      "ClusterNotReady",

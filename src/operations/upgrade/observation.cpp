@@ -46,7 +46,7 @@ Wish wish_of(const api::Cluster& cluster, std::string_view repository) {
       wish.skip_checks.emplace_back(text->data(), text->size());
     }
   }
-  wish.step_down_jobs = !api::executor_role(cluster).empty();
+  wish.step_down_jobs = api::has_step_down_jobs(cluster);
   wish.retry_token = std::string(text_at(upgrade, schema::kUpgrade.requests.retry));
   return wish;
 }

@@ -100,6 +100,15 @@ const std::vector<Command>& commands() {
        "exec vault -- bao operator raft list-peers",
        {},
        1},
+      {"create-login",
+       "NAME",
+       "give the operator and its Jobs logins of their own",
+       "Then spec.backup needs no token, and the root token may be revoked. The operator uses the "
+       "root token that it keeps, or the one in BAO_TOKEN of your environment: that goes into a "
+       "Secret, which is deleted afterwards. Run it again to bring policies and roles up to date.",
+       "create-login vault",
+       {kTimeout},
+       1},
       {"takeover",
        "[-o json]",
        "see what becomes of clusters that the Go operator looks after",

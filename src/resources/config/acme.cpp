@@ -53,9 +53,9 @@ void write_acme_listener(HclWriter& hcl, const api::Cluster& cluster) {
   }
   hcl.begin("listener", {"tcp"});
   hcl.attribute("address", "[::]:" + std::to_string(api::kAcmePort));
-  hcl.attribute("max_request_duration", "90s");
-  hcl.attribute("http_read_timeout", fmt::format("{}s", api::kRequestRead.count()));
+  write_request_limits(hcl, cluster);
   write_proxy_protocol(hcl, cluster);
+  write_forwarded_for(hcl, cluster, Callers::AlsoOperator);
   write_tls_settings(hcl, cluster);
   hcl.attribute("tls_acme_ca_directory", acme->directory);
   hcl.attribute("tls_acme_domains", acme->domains);

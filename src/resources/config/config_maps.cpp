@@ -38,8 +38,7 @@ Object members_map(const Inputs& inputs) {
   if (!inputs.join.empty()) {
     object["data"].as_object()[api::kJoinKey] = inputs.join;
   }
-  // For clients. It is here and not in an object of its own, which would cost each creation a
-  // write.
+  // Clients that were set up before there was <c>-connection read it here.
   if (!inputs.authority.empty()) {
     object["data"].as_object()["ca.crt"] = inputs.authority;
   }

@@ -147,8 +147,7 @@ class Bootstrap {
   }
 
   std::string audience() const {
-    const auto wanted = text_at(spec(), schema::kSpec.selfInit.oidc.audience);
-    return wanted.empty() ? inputs_.oidc.default_audience : std::string(wanted);
+    return api::executor_audience(inputs_.cluster, inputs_.oidc.default_audience);
   }
 
   std::string operator_audience() const {

@@ -7,6 +7,7 @@
 #include "../server/plugin_directory.hpp"
 #include "acme.hpp"
 #include "listener_settings.hpp"
+#include "more_listeners.hpp"
 #include "plugin_config.hpp"
 #include "seal.hpp"
 #include "setting.hpp"
@@ -20,12 +21,7 @@
 namespace baokeeper::resources {
 namespace {
 
-constexpr std::string_view kTlsDirectory = "/etc/bao/tls";
 constexpr std::int64_t kEntriesPerTransaction = 8;  // as between the server's defaults
-
-std::string tls_file(std::string_view name) {
-  return std::string(kTlsDirectory) + "/" + std::string(name);
-}
 
 constexpr Setting kConfiguration[] = {
     {schema::kConfiguration.logLevel, "log_level"},
@@ -52,6 +48,20 @@ constexpr Setting kConfiguration[] = {
     {schema::kConfiguration.allowAuditLogPrefixing, "allow_audit_log_prefixing"},
     {schema::kConfiguration.enableResponseHeaderHostname, "enable_response_header_hostname"},
     {schema::kConfiguration.enableResponseHeaderRaftNodeID, "enable_response_header_raft_node_id"},
+    {schema::kConfiguration.logRequestsLevel, "log_requests_level"},
+};
+
+constexpr Setting kRaftSnapshots[] = {
+    {schema::kRaft.snapshotThreshold, "snapshot_threshold"},
+    {schema::kRaft.snapshotInterval, "snapshot_interval"},
+    {schema::kRaft.trailingLogs, "trailing_logs"},
+};
+
+constexpr Setting kLockoutSettings[] = {
+    {schema::kUserLockout.threshold, "lockout_threshold"},
+    {schema::kUserLockout.duration, "lockout_duration"},
+    {schema::kUserLockout.counterReset, "lockout_counter_reset"},
+    {schema::kUserLockout.disabled, "disable_lockout"},
 };
 
 constexpr Setting kTelemetry[] = {
@@ -83,6 +93,8 @@ constexpr Setting kTelemetry[] = {
     {schema::kTelemetry.stackdriverLocation, "stackdriver_location"},
     {schema::kTelemetry.stackdriverNamespace, "stackdriver_namespace"},
     {schema::kTelemetry.stackdriverDebugLogs, "stackdriver_debug_logs", Setting::FlagIfTrue},
+    {schema::kTelemetry.prefixFilter, "prefix_filter"},
+    {schema::kTelemetry.filterDefault, "filter_default"},
 };
 
 void write_identity(HclWriter& hcl, const api::Cluster& cluster) {
@@ -90,21 +102,14 @@ void write_identity(HclWriter& hcl, const api::Cluster& cluster) {
       "${HOSTNAME}." + api::headless_service_name(cluster) + "." + cluster.key.namespace_ + ".svc:";
   hcl.attribute("ui", flag_at(cluster.spec, schema::kSpec.configuration.ui, true));
   hcl.attribute("cluster_name", cluster.key.name);
-  hcl.attribute(
-      "api_addr",
-      (cluster.tls_enabled() ? "https://" : "http://") + host + std::to_string(api::kApiPort));
+  const std::string own =
+      (cluster.tls_enabled() ? "https://" : "http://") + host + std::to_string(api::kApiPort);
+  const auto wanted = text_at(cluster.spec, schema::kSpec.configuration.apiAddress);
+  hcl.attribute("api_addr", wanted.empty() ? std::string_view(own) : wanted);
   // Servers speak TLS with certificates of their own among each other, whatever clients do.
   hcl.attribute("cluster_addr", "https://" + host + std::to_string(api::kClusterPort));
   if (uses_plugin_directory(cluster)) {
-    hcl.attribute("plugin_directory", kPluginDirectory);
-  }
-}
-
-void write_tls_files(HclWriter& hcl, const api::Cluster& cluster) {
-  if (cluster.tls_enabled()) {
-    hcl.attribute("tls_cert_file", tls_file("tls.crt"));
-    hcl.attribute("tls_key_file", tls_file("tls.key"));
-    hcl.attribute("tls_client_ca_file", tls_file("ca.crt"));
+    hcl.attribute("plugin_directory", plugin_directory(cluster));
   }
 }
 
@@ -120,11 +125,9 @@ void write_listener(HclWriter& hcl, const api::Cluster& cluster) {
   hcl.attribute("address", "[::]:" + std::to_string(api::kApiPort));
   hcl.attribute("cluster_address", "[::]:" + std::to_string(api::kClusterPort));
   write_tls_disable(hcl, cluster);
-  hcl.attribute("max_request_duration", "90s");
-  // The server stops reading a request after 30 s otherwise, and a snapshot that is put back is
-  // one.
-  hcl.attribute("http_read_timeout", fmt::format("{}s", api::kRequestRead.count()));
+  write_request_limits(hcl, cluster);
   write_proxy_protocol(hcl, cluster);
+  write_forwarded_for(hcl, cluster, Callers::AlsoOperator);
   write_tls_files(hcl, cluster);
   write_tls_settings(hcl, cluster);
   hcl.end();
@@ -174,6 +177,7 @@ void write_storage(HclWriter& hcl, const api::Cluster& cluster, const api::Relea
     // Many writes are transactions, whose limit does not follow by itself.
     hcl.attribute("max_transaction_size", largest * kEntriesPerTransaction);
   }
+  write_settings(hcl, raft, kRaftSnapshots);
   if (release.fast_raft_timings) {
     hcl.attribute("autopilot_reconcile_interval", "1s");
     hcl.attribute("autopilot_update_interval", "500ms");
@@ -230,6 +234,12 @@ void write_configuration(HclWriter& hcl, const api::Cluster& cluster) {
         "statelock,quotas,expiration";  // every lock that it can watch
   }
   write_settings(hcl, wanted, kConfiguration);
+  for (const auto& entry : array_at(wanted, schema::kConfiguration.userLockout)) {
+    const kube::Object& lockout = entry.as_object();
+    hcl.begin("user_lockout", {std::string(text_at(lockout, schema::kUserLockout.type))});
+    write_settings(hcl, lockout, kLockoutSettings);
+    hcl.end();
+  }
 }
 
 HclWriter written(const api::Cluster& cluster,
@@ -241,6 +251,7 @@ HclWriter written(const api::Cluster& cluster,
   write_listener(hcl, cluster);
   write_metrics_listener(hcl, cluster);
   write_acme_listener(hcl, cluster);
+  write_more_listeners(hcl, cluster);
   write_seal(hcl, cluster, seal_key_id, seal_credentials);
   write_storage(hcl, cluster, release);
   hcl.begin("service_registration", {"kubernetes"});

@@ -1,4 +1,5 @@
 #include "../metadata.hpp"
+#include "../server/placement.hpp"
 #include "executor_parts.hpp"
 
 #include "baokeeper/api/image_verification.hpp"
@@ -112,6 +113,7 @@ Desired executor_job(const Inputs& inputs, const Attempt& attempt, ExecutorJob j
   if (!pull_secrets.empty()) {
     spec["imagePullSecrets"] = pull_secrets;
   }
+  place_job(spec, cluster);
   Object object = new_object(kube::kJobs, cluster, job.name);
   Object& metadata = kube::make_at(object, {"metadata"});
   metadata["labels"] = upgrade_labels(cluster);

@@ -5,6 +5,7 @@
 #include "store_job.hpp"
 
 #include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/job_containers.hpp"
 #include "baokeeper/api/labels.hpp"
@@ -207,7 +208,8 @@ std::vector<Desired> restore_access(const api::Cluster& cluster, const api::Rest
   }
   made.push_back(sealed(kube::kRoles, std::move(role)));
   made.push_back(sealed(kube::kRoleBindings, std::move(binding)));
-  if (auto egress = identity_egress(restore.source().target); !egress.empty()) {
+  if (auto egress = identity_egress(restore.source().target);
+      !egress.empty() && api::policy_mode(cluster) == api::PolicyMode::Enabled) {
     Object policy =
         new_object(kube::kNetworkPolicies, cluster, api::restore_network_policy_name(cluster));
     kube::make_at(policy, {"metadata"})["labels"] = labels(cluster);

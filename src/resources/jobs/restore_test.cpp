@@ -1,6 +1,7 @@
 #include "baokeeper/resources/restore_test.hpp"
 
 #include "../metadata.hpp"
+#include "../server/placement.hpp"
 
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/api/image_verification.hpp"
@@ -75,6 +76,10 @@ Desired restore_test(const api::Cluster& cluster,
   Object copy = spec.cluster_template;
   put_at(copy, schema::kClusterTemplate.version) = test.version;
   add_former_audit_files(copy, cluster);
+  if (Object placement = node_placement(cluster);
+      !placement.empty() && at(copy, schema::kClusterTemplate.scheduling).is_null()) {
+    put_at(copy, schema::kClusterTemplate.scheduling) = std::move(placement);
+  }
   const std::string verified = verified_image(cluster, test);
   if (!verified.empty() && text_at(copy, schema::kClusterTemplate.image).empty()) {
     put_at(copy, schema::kClusterTemplate.image) = verified;

@@ -1,6 +1,7 @@
 #include "store_job.hpp"
 
 #include "../metadata.hpp"
+#include "../server/placement.hpp"
 #include "executor_parts.hpp"
 
 #include "baokeeper/api/backup.hpp"
@@ -242,6 +243,7 @@ Object store_job(const Inputs& inputs, const api::StoreTarget& target, StoreJob 
   if (!pull_secrets.empty()) {
     pod["imagePullSecrets"] = pull_secrets;
   }
+  place_job(pod, cluster);
   Object object = new_object(kube::kJobs, cluster, job.name);
   Object& metadata = kube::make_at(object, {"metadata"});
   metadata["labels"] = job.labels;

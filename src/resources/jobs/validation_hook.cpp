@@ -1,6 +1,7 @@
 #include "baokeeper/resources/validation_hook.hpp"
 
 #include "../metadata.hpp"
+#include "../server/placement.hpp"
 #include "executor_parts.hpp"
 
 #include "baokeeper/api/image_verification.hpp"
@@ -95,6 +96,7 @@ Desired validation_hook_job(const Inputs& inputs,
   if (!pull_secrets.empty()) {
     pod["imagePullSecrets"] = pull_secrets;
   }
+  place_job(pod, cluster);
   Object object = new_object(
       kube::kJobs, cluster, validation_hook_job_name(cluster, operation, green_revision, hook));
   Object& metadata = kube::make_at(object, {"metadata"});

@@ -2,6 +2,7 @@
 
 #include "../metadata.hpp"
 
+#include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/names.hpp"
 
 #include <array>
@@ -51,7 +52,8 @@ Object route(const OptionalKind& kind, const api::Cluster& cluster) {
 }
 
 array backend(const api::Cluster& cluster) {
-  return {Object{{"name", api::public_service_name(cluster)}, {"port", api::kApiPort}}};
+  return {
+      Object{{"name", api::public_service_name(cluster)}, {"port", api::service_port(cluster)}}};
 }
 
 Object http_route(const api::Cluster& cluster) {
@@ -82,6 +84,11 @@ Object backend_policy(const api::Cluster& cluster) {
          array{Object{{"group", ""}, {"kind", "ConfigMap"}, {"name", api::tls_ca_name(cluster)}}}},
         {"hostname",
          host.empty() ? service + "." + cluster.key.namespace_ + ".svc" : std::string(host)}}}};
+  if (!api::public_secret_name(cluster).empty()) {
+    kube::make_at(object, {"spec"})["validation"] = {
+        {"wellKnownCACertificates", "System"},
+        {"hostname", host.empty() ? text_at(wanted(cluster), schema::kGateway.hostname) : host}};
+  }
   return object;
 }
 

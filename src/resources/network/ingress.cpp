@@ -1,6 +1,7 @@
 #include "../builders.hpp"
 #include "../metadata.hpp"
 
+#include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/names.hpp"
 
 namespace baokeeper::resources {
@@ -18,18 +19,25 @@ Object ingress(const api::Cluster& cluster) {
   }
   const std::string host = text(schema::kIngress.host, "");
   const Object service{{"name", api::public_service_name(cluster)},
-                       {"port", {{"number", api::kApiPort}}}};
+                       {"port", {{"number", api::service_port(cluster)}}}};
   const Object path{{"path", text(schema::kIngress.path, "/")},
                     {"pathType", text(schema::kIngress.pathType, "Prefix")},
                     {"backend", {{"service", service}}}};
   Object spec{
       {"rules",
-       kube::json::array{Object{{"host", host}, {"http", {{"paths", kube::json::array{path}}}}}}},
-      {"tls",
-       kube::json::array{
-           Object{{"hosts", kube::json::array{host}},
-                  {"secretName",
-                   text(schema::kIngress.tlsSecretName, api::tls_server_secret_name(cluster))}}}}};
+       kube::json::array{Object{{"host", host}, {"http", {{"paths", kube::json::array{path}}}}}}}};
+  const std::string certificate = text(schema::kIngress.certificate, "Secret");
+  Object tls{{"hosts", kube::json::array{host}}};
+  if (certificate == "Secret") {
+    const std::string of_public_ca = api::public_secret_name(cluster);
+    tls["secretName"] =
+        text(schema::kIngress.tlsSecretName,
+             of_public_ca.empty() ? api::tls_server_secret_name(cluster) : of_public_ca);
+  }
+  if (certificate != "None") {
+    spec["tls"].emplace_array().push_back(std::move(tls));
+  }
+  add_labels(object, object_at(wanted, schema::kIngress.labels));
   if (const std::string name = text(schema::kIngress.className, ""); !name.empty()) {
     spec["ingressClassName"] = name;
   }

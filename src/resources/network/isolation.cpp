@@ -4,6 +4,7 @@
 #include "../config/seal.hpp"
 #include "../jobs/executor_parts.hpp"
 #include "../metadata.hpp"
+#include "../server/placement.hpp"
 #include "../server/plugin_directory.hpp"
 #include "address_range.hpp"
 
@@ -92,6 +93,7 @@ Desired canary_pod(const Inputs& inputs, const api::Restore& restore) {
       !secrets.empty()) {
     spec["imagePullSecrets"] = secrets;
   }
+  place_job(spec, cluster);
   pod["spec"] = std::move(spec);
   return sealed(kube::kPods, std::move(pod));
 }

@@ -1,5 +1,5 @@
 // Who may talk to whom. Everything that is not listed is refused, in both directions; spec.network
-// adds rules, it takes none away.
+// adds rules, and only spec.network.policy takes any away.
 
 #include "../builders.hpp"
 #include "../metadata.hpp"
@@ -8,6 +8,7 @@
 
 #include "baokeeper/api/acme.hpp"
 #include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/restore_target.hpp"
@@ -133,7 +134,7 @@ array server_ingress(const Inputs& inputs) {
   const auto& network = object_at(cluster.spec, schema::kSpec.network);
   const array peer_ports{tcp(api::kApiPort), tcp(api::kClusterPort)};
   array client_ports{tcp(api::kApiPort)};
-  if (api::acme(cluster)) {
+  if (api::has_public_listener(cluster)) {
     client_ports.push_back(tcp(api::kAcmePort));
   }
   array rules{Object{{"from", array{cluster_pods(cluster)}}, {"ports", peer_ports}}};
@@ -162,9 +163,31 @@ array server_ingress(const Inputs& inputs) {
     rules.push_back(Object{{"from", array{Object{{"namespaceSelector", in_namespace(ns)}}}},
                            {"ports", client_ports}});
   }
+  array balanced;
+  for (const auto& range : array_at(cluster.spec, schema::kSpec.service.loadBalancerSourceRanges)) {
+    balanced.push_back(block(address_range(range.as_string())));
+  }
+  if (!balanced.empty()) {
+    rules.push_back(Object{{"from", std::move(balanced)}, {"ports", client_ports}});
+  }
+  for (const api::ExtraListener& listener : api::extra_listeners(cluster)) {
+    if (!listener.from.empty()) {
+      rules.push_back(Object{{"from", listener.from}, {"ports", array{tcp(listener.port)}}});
+    }
+  }
   append(rules, old_servers_ingress(cluster));
   append(rules, array_at(network, schema::kNetwork.ingressRules));
   return rules;
+}
+
+/// Without the type Egress the policy says nothing about it, so that others can.
+Object in_mode(Object policy, const api::Cluster& cluster) {
+  if (api::policy_mode(cluster) == api::PolicyMode::IngressOnly) {
+    Object& spec = kube::make_at(policy, {"spec"});
+    spec["policyTypes"] = array{"Ingress"};
+    spec.erase("egress");
+  }
+  return policy;
 }
 
 }  // namespace
@@ -188,7 +211,7 @@ Object network_policy(const Inputs& inputs) {
       {"policyTypes", array{"Ingress", "Egress"}},
       {"ingress", server_ingress(inputs)},
       {"egress", std::move(egress)}};
-  return object;
+  return in_mode(std::move(object), cluster);
 }
 
 Object jobs_network_policy(const Inputs& inputs) {
@@ -212,7 +235,7 @@ Object jobs_network_policy(const Inputs& inputs) {
                     {"policyTypes", array{"Ingress", "Egress"}},
                     {"ingress", array{}},
                     {"egress", std::move(egress)}};
-  return object;
+  return in_mode(std::move(object), cluster);
 }
 
 }  // namespace baokeeper::resources

@@ -3,6 +3,7 @@
 #include "../metadata.hpp"
 
 #include "baokeeper/api/acme.hpp"
+#include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/read_replicas.hpp"
@@ -31,6 +32,27 @@ kube::json::array client_port(const Inputs& inputs, std::string_view name, int p
            {"port", port},
            {"targetPort", clients_use_acme(inputs) ? api::kAcmePort : api::kApiPort},
            {"protocol", "TCP"}}};
+}
+
+/// Adds a port for each of spec.configuration.extraListeners that other pods can reach.
+kube::json::array with_extra_ports(kube::json::array ports, const api::Cluster& cluster) {
+  for (const api::ExtraListener& listener : api::extra_listeners(cluster)) {
+    if (!listener.loopback) {
+      // By name, so that a pod that has not been restarted with it yet is no endpoint.
+      ports.push_back(Object{{"name", listener.name},
+                             {"port", listener.port},
+                             {"targetPort", listener.name},
+                             {"protocol", "TCP"}});
+    }
+  }
+  return ports;
+}
+
+/// Whichever set it is of: there is one leader, and only a server that votes becomes it.
+Object leader_selector(const Inputs& inputs) {
+  Object leader = selector(inputs);
+  leader[api::kActiveLabel] = "true";
+  return leader;
 }
 
 /// The servers that clients reach. Of those that share no ACME certificate only the leader: the
@@ -87,11 +109,37 @@ Object headless_service(const Inputs& inputs) {
 }
 
 Object public_service(const Inputs& inputs) {
-  return service_as_asked(inputs.cluster,
-                          api::public_service_name(inputs.cluster),
-                          object_at(inputs.cluster.spec, schema::kSpec.service),
-                          client_selector(inputs),
-                          client_port(inputs, "api", api::kApiPort));
+  const api::Cluster& cluster = inputs.cluster;
+  const Object& wanted = object_at(cluster.spec, schema::kSpec.service);
+  kube::json::array ports = client_port(inputs, "api", api::service_port(cluster));
+  if (inputs.pods_serve_acme && api::has_public_listener(cluster)) {
+    ports.front().as_object()["targetPort"] = api::kAcmePort;
+  }
+  if (const auto number = number_at(wanted, schema::kService.nodePort); number > 0) {
+    ports.front().as_object()["nodePort"] = number;
+  }
+  // An extra listener may speak plain HTTP, so it never gets a port outside of Kubernetes.
+  if (const auto type = text_at(wanted, schema::kService.type);
+      type.empty() || type == "ClusterIP") {
+    ports = with_extra_ports(std::move(ports), cluster);
+  }
+  Object object = service_as_asked(
+      cluster,
+      api::public_service_name(cluster),
+      wanted,
+      api::service_targets_leader(cluster) ? leader_selector(inputs) : client_selector(inputs),
+      std::move(ports));
+  add_labels(object, object_at(wanted, schema::kService.labels));
+  const Object given = as_stored(wanted);
+  for (const auto* field : schema::Fields{&schema::kService.loadBalancerIP,
+                                          &schema::kService.loadBalancerClass,
+                                          &schema::kService.loadBalancerSourceRanges,
+                                          &schema::kService.externalTrafficPolicy}) {
+    if (const auto& value = at(given, *field); !value.is_null()) {
+      kube::make_at(object, {"spec"})[name_of(*field)] = value;
+    }
+  }
+  return object;
 }
 
 Object service_of_read_replicas(const Inputs& inputs, bool by_voters) {
@@ -117,12 +165,10 @@ Object acme_service(const Inputs& inputs) {
 Object active_service(const Inputs& inputs) {
   Object object =
       new_object(kube::kServices, inputs.cluster, api::active_service_name(inputs.cluster));
-  // Whichever set it is of: there is one leader, and only a server that votes becomes it.
-  Object leader = selector(inputs);
-  leader[api::kActiveLabel] = "true";
-  object["spec"] = {{"type", "ClusterIP"},
-                    {"selector", std::move(leader)},
-                    {"ports", client_port(inputs, "api", api::kApiPort)}};
+  object["spec"] = {
+      {"type", "ClusterIP"},
+      {"selector", leader_selector(inputs)},
+      {"ports", with_extra_ports(client_port(inputs, "api", api::kApiPort), inputs.cluster)}};
   return object;
 }
 

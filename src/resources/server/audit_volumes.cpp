@@ -64,7 +64,7 @@ std::vector<std::string> audit_header_directories(const api::Cluster& cluster) {
 
 kube::json::array audit_volumes(const api::Cluster& cluster) {
   kube::json::array volumes;
-  if (const auto shared = api::audit_storage(cluster)) {
+  if (const auto shared = api::audit_storage(cluster); shared && !shared->per_server) {
     volumes.push_back(kube::Object{{"name", kSharedAuditVolume},
                                    {"persistentVolumeClaim", {{"claimName", shared->claim}}}});
   }
@@ -82,7 +82,12 @@ kube::json::array audit_volumes(const api::Cluster& cluster) {
 }
 
 void add_audit_to_server(kube::Object& container, const api::Cluster& cluster) {
-  if (const auto shared = api::audit_storage(cluster)) {
+  const auto shared = api::audit_storage(cluster);
+  if (shared && shared->per_server) {
+    append_to(container,
+              "volumeMounts",
+              {{"name", api::kAuditClaimTemplate}, {"mountPath", shared->directory}});
+  } else if (shared) {
     // Standbys log the reads that they answer, and appends of several nodes to one file on a
     // network volume overwrite each other. The path in the configuration must be the same for all.
     append_to(container,
@@ -106,7 +111,7 @@ void add_audit_to_server(kube::Object& container, const api::Cluster& cluster) {
 }
 
 void add_audit_to_init(kube::Object& container, const api::Cluster& cluster) {
-  if (const auto shared = api::audit_storage(cluster)) {
+  if (const auto shared = api::audit_storage(cluster); shared && !shared->per_server) {
     append_to(container, "volumeMounts", {{"name", kSharedAuditVolume}, {"mountPath", "/audit"}});
     append_to(container, "env", {{"name", kAuditVolumeVariable}, {"value", "/audit"}});
   }

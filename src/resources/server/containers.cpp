@@ -1,15 +1,18 @@
 #include "../canonical_quantity.hpp"
 #include "../config/acme.hpp"
 #include "../config/init_values.hpp"
+#include "../config/more_listeners.hpp"
 #include "../config/seal.hpp"
 #include "../metadata.hpp"
 #include "audit_volumes.hpp"
 #include "log_directories.hpp"
 #include "plugin_directory.hpp"
+#include "pod_extras.hpp"
 #include "pod_parts.hpp"
 #include "server_proxy.hpp"
 
 #include "baokeeper/api/acme.hpp"
+#include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/resources/isolation.hpp"
@@ -108,6 +111,13 @@ kube::json::array ports(const api::Cluster& cluster) {
   }
   if (api::acme(cluster)) {
     list.push_back(port("acme", api::kAcmePort));
+  } else if (api::has_public_listener(cluster)) {
+    list.push_back(port("public", api::kAcmePort));
+  }
+  for (const api::ExtraListener& listener : api::extra_listeners(cluster)) {
+    if (!listener.loopback) {
+      list.push_back(port(listener.name, listener.port));
+    }
   }
   return list;
 }
@@ -123,6 +133,9 @@ kube::json::array server_mounts(const api::Cluster& cluster) {
   if (cluster.tls_enabled()) {
     mounts.push_back(mount("tls", "/etc/bao/tls", true));
   }
+  if (!api::public_secret_name(cluster).empty()) {
+    mounts.push_back(mount(kPublicTlsVolume, kPublicTlsDirectory, true));
+  }
   for (auto& values : init_value_mounts(cluster)) {
     mounts.push_back(std::move(values));
   }
@@ -134,7 +147,7 @@ kube::json::array server_mounts(const api::Cluster& cluster) {
   }
   mounts.push_back(mount("utils", "/utils", true));
   if (needs_plugin_volume(cluster)) {
-    mounts.push_back(mount("plugins", kPluginDirectory));
+    mounts.push_back(mount("plugins", plugin_directory(cluster)));
   }
   std::size_t index = 0;
   for (const std::string& directory : log_directories(cluster)) {
@@ -231,6 +244,10 @@ Object server_container(const Inputs& inputs) {
     args.emplace_back("--watch-file=/etc/bao/tls/tls.crt");
     args.emplace_back("--watch-file=/etc/bao/tls/tls.key");  // it may be replaced after the other
   }
+  if (!api::public_secret_name(cluster).empty()) {
+    args.push_back(fmt::format("--watch-file={}/tls.crt", kPublicTlsDirectory));
+    args.push_back(fmt::format("--watch-file={}/tls.key", kPublicTlsDirectory));
+  }
   for (const auto* word : {"--", "bao", "server"}) {
     args.emplace_back(word);
   }
@@ -261,6 +278,7 @@ Object server_container(const Inputs& inputs) {
   for (auto& variable : proxy_variables(inputs)) {
     container["env"].as_array().push_back(std::move(variable));
   }
+  add_extras_to_server(container, cluster);
   add_resources(container, inputs);
   return container;
 }

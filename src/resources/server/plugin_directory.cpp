@@ -43,6 +43,11 @@ Object registry_egress(const api::Cluster& cluster, std::string_view image) {
 
 }  // namespace
 
+std::string_view plugin_directory(const api::Cluster& cluster) {
+  const auto wanted = text_at(cluster.spec, schema::kSpec.configuration.plugin.directory);
+  return wanted.empty() ? kPluginDirectory : wanted;
+}
+
 bool uses_plugin_directory(const api::Cluster& cluster) {
   return !array_at(cluster.spec, schema::kSpec.plugins).empty() ||
          !object_at(cluster.spec, schema::kSpec.configuration.plugin).empty();
@@ -54,7 +59,9 @@ bool needs_plugin_volume(const api::Cluster& cluster) {
       std::any_of(plugins.begin(), plugins.end(), [](const kube::json::value& plugin) {
         return plugin.is_object() && text_at(plugin.get_object(), schema::kPlugin.image).empty();
       });
-  return uses_plugin_directory(cluster) && !from_image;
+  // Who names a directory and declares no plugin has programs there, and registers them by hand.
+  const bool brought = plugins.empty() && plugin_directory(cluster) != kPluginDirectory;
+  return uses_plugin_directory(cluster) && !from_image && !brought;
 }
 
 std::vector<PulledPlugin> pulled_plugins(const Inputs& inputs) {
@@ -84,7 +91,7 @@ kube::json::array plugin_variables(const Inputs& inputs) {
   for (const api::DeclaredPlugin& plugin : plugins.entries) {
     if (plugins.registers && plugin.is_for_catalog() &&
         plugin.source == api::PluginSource::ServerImage) {
-      programs.push_back(fmt::format("{}/{}", kPluginDirectory, plugin.file));
+      programs.push_back(fmt::format("{}/{}", plugin_directory(inputs.cluster), plugin.file));
     }
   }
   kube::json::array variables;

@@ -13,6 +13,8 @@ namespace baokeeper::resources {
 
 inline constexpr std::string_view kPluginDirectory = "/openbao/plugins";
 
+/// In the server's container: spec.configuration.plugin.directory, or the one above.
+std::string_view plugin_directory(const api::Cluster& cluster);
 /// True when plugins or their loader are configured.
 bool uses_plugin_directory(const api::Cluster& cluster);
 /// True when that directory must be an empty volume: no plugin comes with the server's image.

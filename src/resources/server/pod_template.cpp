@@ -1,10 +1,13 @@
 #include "../builders.hpp"
+#include "placement.hpp"
 #include "pod_parts.hpp"
 
 #include "baokeeper/api/acme.hpp"
+#include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/plugins.hpp"
+#include "baokeeper/api/pod_extras.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/resources/old_servers.hpp"
 
@@ -34,7 +37,10 @@ Object pod_metadata(const Inputs& inputs, const std::string& config_hash) {
   if (const auto mode = api::plugin_mode(cluster, inputs.release.version); !mode.empty()) {
     annotations[api::kPluginsAnnotation] = mode;
   }
-  if (api::acme(cluster)) {
+  if (!inputs.trust_hash.empty()) {
+    annotations[api::kTrustHashAnnotation] = inputs.trust_hash;
+  }
+  if (api::has_public_listener(cluster)) {
     annotations[api::kAcmeAnnotation] = std::to_string(api::kAcmePort);
   }
   if (const auto restart = cluster.restart_at(); !restart.empty()) {
@@ -69,29 +75,6 @@ Object security_context(const Inputs& inputs) {
   return context;
 }
 
-/// Servers keep away from each other where there is room, and start together where there is none.
-/// Those of a revision keep away from their own kind: the ones beside which they start will go.
-void spread(Object& pod, const Inputs& inputs) {
-  const std::string& name = inputs.cluster.key.name;
-  const Object selector{
-      {"matchLabels",
-       inputs.read_replicas ? api::read_labels(name) : api::server_labels(name, inputs.revision)}};
-  pod["affinity"] = {{"podAntiAffinity",
-                      {{"preferredDuringSchedulingIgnoredDuringExecution",
-                        kube::json::array{Object{{"weight", 100},
-                                                 {"podAffinityTerm",
-                                                  {{"topologyKey", "kubernetes.io/hostname"},
-                                                   {"labelSelector", selector}}}}}}}}};
-  kube::json::array constraints;
-  for (const auto* key : {"kubernetes.io/hostname", "topology.kubernetes.io/zone"}) {
-    constraints.push_back(Object{{"maxSkew", 1},
-                                 {"topologyKey", key},
-                                 {"whenUnsatisfiable", "ScheduleAnyway"},
-                                 {"labelSelector", selector}});
-  }
-  pod["topologySpreadConstraints"] = std::move(constraints);
-}
-
 }  // namespace
 
 Object pod_template(const Inputs& inputs, const std::string& config_hash) {
@@ -112,7 +95,7 @@ Object pod_template(const Inputs& inputs, const std::string& config_hash) {
   if (Object dns = old_servers_dns(cluster, inputs.cluster_domain); !dns.empty()) {
     pod["dnsConfig"] = std::move(dns);  // once the move is over it goes with the next restart
   }
-  spread(pod, inputs);
+  place_server(pod, inputs);
   return {{"metadata", pod_metadata(inputs, config_hash)}, {"spec", std::move(pod)}};
 }
 

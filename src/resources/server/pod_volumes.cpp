@@ -1,11 +1,15 @@
 #include "../config/acme.hpp"
 #include "../config/init_values.hpp"
+#include "../config/more_listeners.hpp"
 #include "../config/seal.hpp"
 #include "audit_volumes.hpp"
 #include "log_directories.hpp"
 #include "plugin_directory.hpp"
+#include "pod_extras.hpp"
 #include "pod_parts.hpp"
 
+#include "baokeeper/api/audit_storage.hpp"
+#include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/read_replicas.hpp"
 
@@ -72,6 +76,9 @@ kube::json::array pod_volumes(const Inputs& inputs, const std::string& config_ha
   if (cluster.tls_enabled()) {
     volumes.push_back(secret_volume("tls", api::tls_server_secret_name(cluster)));
   }
+  if (const std::string secret = api::public_secret_name(cluster); !secret.empty()) {
+    volumes.push_back(secret_volume(kPublicTlsVolume, secret));
+  }
   for (auto& volume : acme_volumes(cluster)) {
     volumes.push_back(std::move(volume));
   }
@@ -96,6 +103,13 @@ kube::json::array pod_volumes(const Inputs& inputs, const std::string& config_ha
   }
   for (std::size_t index = 0; index < log_directories(cluster).size(); ++index) {
     volumes.push_back(empty_volume(log_volume(index)));
+  }
+  if (inputs.live_stateful_set != nullptr &&
+      api::lacks_audit_claims(cluster, *inputs.live_stateful_set)) {
+    volumes.push_back(empty_volume(api::kAuditClaimTemplate));  // or no pod could be created
+  }
+  for (auto& volume : extra_volumes(cluster)) {
+    volumes.push_back(std::move(volume));
   }
   return volumes;
 }

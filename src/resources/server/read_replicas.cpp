@@ -20,6 +20,7 @@ Inputs of_read_replicas(const Inputs& inputs, const api::Cluster& replicas) {
   made.cluster_domain = inputs.cluster_domain;
   made.seal_key_id = inputs.seal_key_id;
   made.seal_credentials = inputs.seal_credentials;
+  made.trust_hash = inputs.trust_hash;
   made.replicas = inputs.replicas;
   made.live_stateful_set = inputs.live_stateful_set;
   made.on_delete = true;
@@ -63,6 +64,9 @@ std::vector<Desired> render_read_replicas(const Inputs& inputs) {
   kube::make_at(rendered.pods, {"metadata", "annotations"})[api::kSettingsHashAnnotation] =
       rendered.settings;
   for (const auto& member : scheduling_of(cluster)) {
+    if (member.key() == name_of(schema::kScheduling.spread)) {
+      continue;  // as_read_replicas() has put it where the template is rendered from
+    }
     // An empty list or object takes our default away, and the API server would not keep it.
     const auto& value = member.value();
     Object& pod = kube::make_at(rendered.pods, {"spec"});

@@ -2,42 +2,86 @@
 #include "../canonical_quantity.hpp"
 #include "../metadata.hpp"
 
+#include "baokeeper/api/audit_storage.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/pod_extras.hpp"
 #include "baokeeper/api/read_replicas.hpp"
+
+#include <algorithm>
 
 namespace baokeeper::resources {
 namespace {
 
 using kube::json::array;
 
-array claim_templates(const api::Cluster& cluster) {
-  const auto& storage = object_at(cluster.spec, schema::kSpec.storage);
-  Object claim{
-      {"accessModes", array{"ReadWriteOnce"}},
-      {"resources",
-       {{"requests", {{"storage", canonical_quantity(at(storage, schema::kStorage.size))}}}}}};
-  if (const auto name = text_at(storage, schema::kStorage.storageClassName); !name.empty()) {
-    claim["storageClassName"] = name;
+/// The annotation is what proves later that a volume is this cluster's and not that of another of
+/// its name.
+Object claim_template(const api::Cluster& cluster,
+                      std::string_view name,
+                      const kube::json::value& size,
+                      std::string_view storage_class) {
+  Object claim{{"accessModes", array{"ReadWriteOnce"}},
+               {"resources", {{"requests", {{"storage", canonical_quantity(size)}}}}}};
+  if (!storage_class.empty()) {
+    claim["storageClassName"] = storage_class;
   }
-  // The annotation is what proves later that a volume is this cluster's and not that of another of
-  // its name.
-  return array{Object{{"metadata",
-                       {{"name", "data"},
-                        {"labels", api::base_labels(cluster.key.name)},
-                        {"annotations", {{api::kOwnerUidAnnotation, cluster.uid}}}}},
-                      {"spec", std::move(claim)}}};
+  Object made{{"metadata", api::claim_metadata(cluster)}, {"spec", std::move(claim)}};
+  kube::make_at(made, {"metadata"})["name"] = name;
+  kube::make_at(made, {"metadata", "annotations"})[api::kOwnerUidAnnotation] = cluster.uid;
+  add_labels(made, api::base_labels(cluster.key.name));
+  return made;
+}
+
+/// The pods decide, not spec: they may be kept from before an edit.
+bool needs_audit_claim(const Object& pods) {
+  const auto has_it = [](const array& list) {
+    return std::ranges::any_of(list, [](const kube::json::value& entry) {
+      return kube::text_at(entry.as_object(), {"name"}) == api::kAuditClaimTemplate;
+    });
+  };
+  const auto mounts_it = [&has_it](const kube::json::value& container) {
+    return has_it(kube::array_at(container.as_object(), {"volumeMounts"}));
+  };
+  return std::ranges::any_of(kube::array_at(pods, {"spec", "containers"}), mounts_it) &&
+         !has_it(kube::array_at(pods, {"spec", "volumes"}));
+}
+
+array claim_templates(const api::Cluster& cluster, const Object& pods) {
+  const auto& size = at(cluster.spec, schema::kSpec.storage.size);
+  array templates;
+  templates.push_back(claim_template(
+      cluster, "data", size, text_at(cluster.spec, schema::kSpec.storage.storageClassName)));
+  if (needs_audit_claim(pods)) {
+    const auto& own = at(cluster.spec, schema::kSpec.auditFileStorage.size);
+    templates.push_back(
+        claim_template(cluster,
+                       api::kAuditClaimTemplate,
+                       own.is_null() ? size : own,
+                       text_at(cluster.spec, schema::kSpec.auditFileStorage.storageClassName)));
+  }
+  return templates;
+}
+
+/// An apply would remove the labels and annotations that spec.storage.metadata no longer has.
+bool has_same_metadata(const array& present, const array& wanted) {
+  const auto keys_of = [](const array& templates) {
+    return kube::annotation_of(templates.front().as_object(), api::kClaimMetadataAnnotation);
+  };
+  return keys_of(present) == keys_of(wanted);
 }
 
 /// The live templates where they are not ours with defaults filled in: Kubernetes refuses any
 /// change (volumes grow one by one instead).
-array kept_claim_templates(const api::Cluster& cluster, const Object* live) {
-  array wanted = claim_templates(cluster);
+array kept_claim_templates(const api::Cluster& cluster, const Object& pods, const Object* live) {
+  array wanted = claim_templates(cluster, pods);
   if (live == nullptr) {
     return wanted;
   }
   const auto& present = kube::at(*live, {"spec", "volumeClaimTemplates"});
-  if (!present.is_array() || kube::contains(present, wanted)) {
+  if (!present.is_array() ||
+      (present.get_array().size() == wanted.size() && kube::contains(present, wanted) &&
+       has_same_metadata(present.get_array(), wanted))) {
     return wanted;
   }
   array kept;
@@ -96,14 +140,14 @@ Object stateful_set(const Inputs& inputs, const Accepted& accepted) {
   if (cluster.maintenance()) {
     annotations[api::kMaintenanceAnnotation] = "true";
   }
-  object["spec"] = {
-      {"serviceName", api::headless_service_name(cluster)},
-      {"replicas", inputs.replicas},
-      {"podManagementPolicy", pod_management_policy(inputs.live_stateful_set)},
-      {"updateStrategy", update_strategy(inputs)},
-      {"selector", {{"matchLabels", pod_selector(inputs)}}},
-      {"template", accepted.pods},
-      {"volumeClaimTemplates", kept_claim_templates(cluster, inputs.live_stateful_set)}};
+  object["spec"] = {{"serviceName", api::headless_service_name(cluster)},
+                    {"replicas", inputs.replicas},
+                    {"podManagementPolicy", pod_management_policy(inputs.live_stateful_set)},
+                    {"updateStrategy", update_strategy(inputs)},
+                    {"selector", {{"matchLabels", pod_selector(inputs)}}},
+                    {"template", accepted.pods},
+                    {"volumeClaimTemplates",
+                     kept_claim_templates(cluster, accepted.pods, inputs.live_stateful_set)}};
   return object;
 }
 

@@ -1,14 +1,13 @@
 #include "old_servers.hpp"
 
 #include "../health/active_server.hpp"
-#include "../objects/live_set.hpp"
+#include "../login/create_login.hpp"
 #include "../secrets.hpp"
 #include "complete_initialization.hpp"
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/resources/old_servers.hpp"
-#include "baokeeper/resources/self_init.hpp"
 
 #include <fmt/format.h>
 
@@ -41,26 +40,6 @@ async::Task<std::optional<Sensitive<std::string>>> read_value(Pass& pass,
     text.pop_back();
   }
   co_return Sensitive<std::string>(std::move(text));
-}
-
-/// Each write may be repeated: what is there already is as it should be.
-async::Task<Result<Done>> make_login(Pass& pass, PodView leader, bao::Token token) {
-  const auto facts = co_await pass.services.oidc.facts();
-  CO_RETURN_IF_ERROR(facts);
-  resources::Inputs inputs = rendering_inputs(pass, api::serving_colour(pass.cluster), {});
-  inputs.oidc.issuer = facts->issuer;
-  inputs.oidc.jwks_pems = facts->jwks_pems;
-  std::vector<resources::LoginRequest> requests = resources::login_requests(inputs);
-  for (auto& request : requests) {
-    const bool mounts = request.path.starts_with("sys/auth/");
-    const auto written = co_await pass.services.bao.write_at(
-        pass.endpoint(leader), token, std::move(request.path), std::move(request.data));
-    const bool there = mounts && written.is(ErrorKind::Invalid);
-    if (!written && !there && !request.may_fail) {
-      co_return written.error();
-    }
-  }
-  co_return Done{};
 }
 
 }  // namespace
@@ -101,7 +80,7 @@ async::Task<void> receive_data(Pass& pass) {
   if (!token) {
     co_return;
   }
-  const auto made = co_await make_login(pass, *leader, std::move(*token));
+  const auto made = co_await create_login(pass, pass.endpoint(*leader), std::move(*token));
   if (made) {
     co_await complete_initialization(pass, Completion::Brought);
     co_return;

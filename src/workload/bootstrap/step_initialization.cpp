@@ -381,6 +381,8 @@ void note_self_init_change(Pass& pass) {
 
 async::Task<void> complete_initialization(Pass& pass, Completion how) {
   const bool self = how != Completion::ByOperator;
+  const bool gets_login = !self && !pass.workload.returning && !pass.memory.bootstrap.returned &&
+                          api::will_get_login(pass.cluster);
   pass.workload.initialized = true;
   remember_seal_key(pass);
   pass.workload.self_initialized = self;
@@ -393,9 +395,10 @@ async::Task<void> complete_initialization(Pass& pass, Completion how) {
   if (!std::exchange(pass.workload.returning, std::nullopt) || !pass.workload.self_init_applied) {
     pass.workload.self_init_applied = api::self_init_record(pass.cluster);
   }
-  if (how == Completion::Brought) {
+  if (how == Completion::Brought || gets_login) {
     pass.workload.self_init_applied->oidc = true;  // whatever spec says, the login is there
   }
+  pass.workload.login.pending = gets_login;  // ... or will be in a moment
   pass.memory.bootstrap.completion_untold = true;
   const bool persisted = co_await persist(pass);
   if (persisted) {

@@ -3,12 +3,14 @@
 // the servers are gone, by UID, and then those Secrets. However the cluster is deleted (the garbage
 // collector is first in a foreground deletion), none of these has an owner. Deletion works while
 // paused and with a spec that could not run: nobody's namespace hangs because of us.
+#include "../access/shared_objects.hpp"
 #include "../seal/seal_key_copy.hpp"
 #include "../secrets.hpp"
 #include "../steps.hpp"
 #include "deletion_in_move.hpp"
 #include "proof_of_no_data.hpp"
 
+#include "baokeeper/api/audit_storage.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/read_replicas.hpp"
@@ -92,12 +94,20 @@ async::Task<bool> remove(Pass& pass, kube::Ref ref, std::string uid) {
 /// cache, too, and may make a pod and its volume for a moment longer.
 constexpr std::chrono::seconds kControllerLag{2};
 
-/// A data volume of this cluster, whichever of its StatefulSets it was made for: those that an
-/// upgrade has retired go with the cluster, too.
+/// A data or audit volume of this cluster, whichever of its StatefulSets it was made for: those
+/// that an upgrade has retired go with the cluster, too.
 std::optional<std::pair<int, ClaimView>> claim_of_any_revision(const api::Cluster& cluster,
                                                                const kube::Object& object) {
   constexpr std::string_view kPrefix = "data-";
   const auto name = kube::text_at(object, {"metadata", "name"});
+  if (api::is_audit_claim(cluster, name)) {
+    ClaimView view;
+    view.name = name;
+    view.uid = kube::uid_of(object);
+    view.deleting = kube::is_deleting(object);
+    view.owner_uid = kube::annotation_of(object, api::kOwnerUidAnnotation);
+    return std::pair{0, std::move(view)};
+  }
   if (!name.starts_with(kPrefix)) {
     return std::nullopt;
   }
@@ -291,6 +301,11 @@ async::Task<Next> step_deletion(Pass& pass) {
   }
   if (!done && pass.forbidden) {
     done = co_await may_go_as_it_is(pass);
+  }
+  if (done && !pass.error) {
+    co_await leave_token_review_binding(pass);
+    co_await delete_connection_copies(pass);
+    done = !pass.error;
   }
   if (done && pass.may_write()) {
     telemetry::audit("ClusterDeleted", pass.cluster.key.namespace_, pass.cluster.key.name);

@@ -70,6 +70,17 @@ void note_no_login(Pass& pass, const OidcIssuer& issuer, const Error& error) {
     pass.poll_after(std::chrono::seconds{2});
     return;
   }
+  if (pass.cluster.has_login_beside_root()) {
+    note_trouble(
+        pass,
+        "OperatorLoginRefused",
+        fmt::format("OpenBao takes neither the operator's login nor its root token: {}. "
+                    "Backups, upgrades and restores cannot log in either. Run kubectl "
+                    "baokeeper create-login {} with an administrator's token in BAO_TOKEN.",
+                    error.message,
+                    pass.cluster.key.name));
+    return;
+  }
   note_trouble(
       pass,
       "OperatorLoginRefused",
@@ -169,7 +180,10 @@ async::Task<bool> send(Pass& pass, PodView active, OidcIssuer issuer) {
     pass.workload.login_keys = hash;
     co_return true;
   }
-  if (sent.is(ErrorKind::Forbidden)) {
+  if (sent.is(ErrorKind::NotFound) && pass.cluster.has_login_beside_root()) {
+    pass.workload.login.pending = true;  // a restore has brought data from before it was created
+    pass.requeue_after(std::chrono::milliseconds{100});
+  } else if (sent.is(ErrorKind::Forbidden)) {
     co_await note_lacking_rights(pass, active, *token);
   } else {
     note_refusal(pass, sent.error());
@@ -224,8 +238,9 @@ async::Task<bool> follow(Pass& pass, bool keys_in_doubt) {
 }  // namespace
 
 async::Task<Next> step_login_keys(Pass& pass) {
-  const bool has_login =
-      pass.workload.initialized && pass.workload.self_initialized && pass.cluster.oidc();
+  const bool has_login = pass.workload.initialized && pass.cluster.oidc() &&
+                         pass.workload.self_init_applied && pass.workload.self_init_applied->oidc &&
+                         !pass.workload.login.pending;
   if (!has_login) {
     co_return Next::Continue;
   }

@@ -5,11 +5,7 @@
 
 namespace baokeeper::workload {
 
-async::Task<Result<bao::Token>> operator_token(Pass& pass, bao::Endpoint at) {
-  if (!pass.memory.bootstrap.new_root_token.empty()) {
-    bao::Token token = std::move(pass.memory.bootstrap.new_root_token);
-    co_return token;
-  }
+async::Task<Result<servers::OperatorLogin>> operator_login(Pass& pass, bao::Endpoint at) {
   const Settings& settings = pass.services.settings;
   servers::OperatorIdentity identity{
       settings.operator_namespace, settings.operator_service_account, settings.jwt_audience};
@@ -19,16 +15,25 @@ async::Task<Result<bao::Token>> operator_token(Pass& pass, bao::Endpoint at) {
   auto login = co_await servers::operator_login(
       pass.services.api, pass.services.bao, std::move(cluster), std::move(identity), std::move(at));
   if (!pass.workload.self_initialized && (login || login.is(ErrorKind::NotFound))) {
-    pass.memory.bootstrap.root_token_gone = !login;
+    pass.memory.bootstrap.root_token_gone = !login || !login->root_token_kept;
   }
+  if (login && login->keys_outdated) {
+    pass.workload.login_keys.clear();
+    pass.services.oidc.look_again();
+  }
+  co_return login;
+}
+
+async::Task<Result<bao::Token>> operator_token(Pass& pass, bao::Endpoint at) {
+  if (!pass.memory.bootstrap.new_root_token.empty()) {
+    bao::Token token = std::move(pass.memory.bootstrap.new_root_token);
+    co_return token;
+  }
+  auto login = co_await operator_login(pass, std::move(at));
   if (login) {
-    if (login->keys_outdated) {
-      pass.workload.login_keys.clear();
-      pass.services.oidc.look_again();
-    }
     co_return std::move(login->token);
   }
-  if (!pass.workload.self_initialized && !login.is(ErrorKind::NotFound)) {
+  if (!pass.workload.self_initialized && !pass.cluster.oidc() && !login.is(ErrorKind::NotFound)) {
     pass.failed(login.error(),
                 "Secret " + api::root_token_name(pass.cluster) + " could not be read");
   }

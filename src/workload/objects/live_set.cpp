@@ -50,10 +50,12 @@ std::string fingerprint_of(const resources::Inputs& inputs) {
                join,
                read_replicas,
                domain,
-               authority] = inputs;
+               authority,
+               trust] = inputs;
   std::string text;
   const auto add = [&text](const auto&... part) { ((text.append(part) += '\0'), ...); };
   add(authority,
+      trust,
       release.version,
       release.image,
       image,
@@ -139,6 +141,7 @@ resources::Inputs rendering_inputs(const Pass& pass,
   if (pass.memory.seal.credentials) {
     inputs.seal_credentials = pass.memory.seal.credentials->keys;
   }
+  inputs.trust_hash = pass.workload.trust_hash;
   inputs.cluster_domain = settings.cluster_domain;
   inputs.platform = settings.platform;
   inputs.api_server = settings.api_server;

@@ -3,13 +3,24 @@
 
 #include "baokeeper/resources/accepted.hpp"
 
+#include <chrono>
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
 
 namespace baokeeper::workload {
+
+/// What was found of the objects that spec names for the pods.
+struct ReferencesMemory {
+  std::int64_t generation = 0;  // of the spec that named them
+  bool as_accepted = false;
+  std::string unusable{};  // a sentence about the first that keeps pods from starting
+  std::string trust_hash{};
+  std::optional<std::chrono::system_clock::time_point> certificate_ends{};
+};
 
 /// Kept between passes.
 struct ObjectsMemory {
@@ -23,6 +34,7 @@ struct ObjectsMemory {
   std::uint64_t monitors = 0;    // the same of the ServiceMonitor
   std::uint64_t cilium_policies = 0;  // and of the CiliumNetworkPolicy
   std::string given_account;          // the service account of spec, where somebody else owns it
+  std::unique_ptr<ReferencesMemory> references;  // null: spec names none, or they were not read
 };
 
 /// For later steps of the same pass.
@@ -32,6 +44,8 @@ struct ObjectsResult {
   bool settings_in_place = false;  // ... or at least was rendered from the same settings
   bool traffic_placed = false;     // no client is sent to other servers than those that serve
   bool held_back = false;          // the StatefulSet waits for what its pods mount
+  bool holds_template = false;     // pods of today's template could not start, so it stays as it is
+  std::string unusable;            // ... because of this reference
 };
 
 }  // namespace baokeeper::workload

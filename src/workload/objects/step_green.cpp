@@ -33,6 +33,9 @@ std::string why_held(const Pass& pass, const Observation& seen) {
   if (!prerequisites_met(pass)) {
     return "the Secrets that the pods mount are not there.";
   }
+  if (!pass.objects.unusable.empty()) {
+    return pass.objects.unusable;
+  }
   if (!certificate_names_all(pass)) {
     return "the server certificate does not name them yet.";
   }

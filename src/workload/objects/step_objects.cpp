@@ -216,13 +216,14 @@ async::Task<Next> step_objects(Pass& pass) {
       live.view && settings(live.object) == settings(stateful_set_in(*desired));
   std::optional<resources::Accepted> accepted;
   const std::string live_hash = live.view ? live.view->template_hash : std::string();
-  if (keeps_template(pass.cluster, live, stateful_set_in(*desired), inputs.release.image)) {
+  const bool held = pass.objects.holds_template && live.view;
+  if (held || keeps_template(pass.cluster, live, stateful_set_in(*desired), inputs.release.image)) {
     accepted = is_new_to_us(live) ? co_await accept_running(pass, inputs)
                                   : co_await read_accepted(pass, inputs.revision, live_hash);
     if (pass.error) {
       co_return Next::Continue;
     }
-    pass.facts.restart_brings = live.view && !is_frozen(pass.cluster) &&
+    pass.facts.restart_brings = live.view && !held && !is_frozen(pass.cluster) &&
                                 !api::upgrade_status(pass.cluster) && accepted.has_value();
     pass.facts.reads_briefly =
         accepted &&

@@ -81,7 +81,7 @@ void note_no_login(Pass& pass,
     return;
   }
   pass.poll_after(std::chrono::minutes{1});
-  if (!pass.workload.self_initialized) {
+  if (!pass.workload.self_initialized && !pass.cluster.oidc()) {
     const std::string why = fmt::format("Secret {} is not there or has no token {}",
                                         api::root_token_name(pass.cluster),
                                         token_hint(pass));
@@ -110,7 +110,8 @@ void note_refusal(Pass& pass,
     pass.problem("AutopilotRefused",
                  fmt::format("The servers refused the Raft autopilot settings of "
                              "spec.configuration.raft.autopilot: {}",
-                             error.message));
+                             error.message),
+                 true);
   } else if (pass.workload.self_initialized) {
     pass.problem(
         "AutopilotConfigJWTPrerequisitesMissing",

@@ -40,7 +40,8 @@ bool is_key_of_today(Pass& pass, const Sensitive<std::string>& key) {
                  fmt::format("spec.unseal.static.currentKeyID asks for the new unseal key {}, and "
                              "the Secret that spec.unseal.credentialsSecretRef names still has the "
                              "key of today. Put the new one there.",
-                             api::wanted_key_id(pass.cluster)));
+                             api::wanted_key_id(pass.cluster)),
+                 true);
   }
   return same;
 }
@@ -219,7 +220,7 @@ async::Task<bool> advance_rotation(Pass& pass) {
   pass.poll_after(std::chrono::seconds{1});
   const auto can_seal = why.empty() ? co_await has_recovery_key(pass) : std::nullopt;
   if (can_seal == false) {
-    pass.problem("SealChanged", kNeedsRecoveryKey);
+    pass.problem("SealChanged", kNeedsRecoveryKey, true);
   } else if (can_seal == true) {
     co_await begin_rotation(pass, wanted);
   }

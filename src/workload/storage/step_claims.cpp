@@ -2,7 +2,8 @@
 // every claim that it makes, and that selector can never change. Data volumes have no owner, so the
 // label by which Argo CD finds what belongs to an Application is taken from each of them, also from
 // those of earlier versions. Each is told by which names Raft knows its servers (old_names.hpp),
-// and gets the record of what its data needs (data_record.hpp). All that is one request.
+// and gets the record of what its data needs (data_record.hpp) and spec.storage.metadata. All that
+// is one request.
 #include "../return/data_record.hpp"
 #include "../steps.hpp"
 #include "data_claims.hpp"
@@ -10,6 +11,7 @@
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/pod_extras.hpp"
 #include "baokeeper/resources/unowned.hpp"
 
 namespace baokeeper::workload {
@@ -138,6 +140,11 @@ async::Task<Next> step_claims(Pass& pass) {
   std::vector<kube::Object> patches;
   for (const kube::Object& claim : claims) {
     kube::Object metadata = resources::pruning_patch(claim);
+    for (const auto& part : api::claim_metadata_patch(pass.cluster, claim)) {
+      for (const auto& member : part.value().as_object()) {
+        kube::make_at(metadata, {part.key()})[member.key()] = member.value();
+      }
+    }
     if (kube::annotation_of(claim, api::kRaftDomainAnnotation) != domain && proves_names(pass)) {
       kube::make_at(metadata, {"annotations"})[api::kRaftDomainAnnotation] = domain;
     }

@@ -178,7 +178,8 @@ async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, s
         outdated = co_await was_deleted(pass, pod->second);
       }
       if (!outdated) {
-        pass.problem(std::move(decision.reason), std::move(decision.message));
+        const bool needs_edit = decision.reason.blocks_ready();
+        pass.problem(std::move(decision.reason), std::move(decision.message), needs_edit);
       }
     }
   }

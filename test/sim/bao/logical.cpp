@@ -103,6 +103,12 @@ LogicalWrite plan_auth(const Storage& storage,
   if (!storage.get(fmt::format("sys/auth/{}", mount), applied)) {
     return refuse(404, fmt::format("no handler for route \"{}\"", path));
   }
+  if (path.ends_with("/config") && data.contains("token_reviewer_jwt")) {
+    json::object shown = data;  // the server never gives the token back
+    shown.erase("token_reviewer_jwt");
+    shown["token_reviewer_jwt_set"] = true;
+    return {.status = 204, .error = {}, .stored = std::move(shown)};
+  }
   const bool bound = data.contains("bound_audiences") || data.contains("bound_subject") ||
                      data.contains("bound_claims");
   if (path.find("/role/") != std::string_view::npos && !bound) {

@@ -150,6 +150,11 @@ async::Task<bao::Answer> ServerApi::answer(Call call) {
   if (call.path == "sys/capabilities-self" && !token_of(*server, call.token).empty()) {
     co_return capabilities(*server, call);
   }
+  if (call.path == "auth/token/revoke-self" && !token_of(*server, call.token).empty()) {
+    auto path = "token/" + call.token;
+    auto storing = commit(std::move(call), std::move(path), nullptr);
+    co_return co_await std::move(storing);
+  }
   if (const auto refused = refuse(*server, call)) {
     co_return *refused;
   }
@@ -294,6 +299,10 @@ bao::Answer ServerApi::leader(const Server& server) const {
                     {"leader_address", server.known_leader},
                     {"raft_committed_index", data.last_index},
                     {"raft_applied_index", data.applied_index}};
+  if (const auto* leading = data.group ? data.group->leader() : nullptr;
+      leading != nullptr && !server.known_leader.empty()) {
+    body["leader_cluster_address"] = leading->config.cluster_addr;
+  }
   if (Fleet::is_active(server)) {
     auto& timeline = fleet_.timeline();
     const auto since = timeline.now() - data.group->leading_since();

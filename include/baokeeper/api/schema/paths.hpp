@@ -7,10 +7,18 @@
 
 namespace baokeeper::schema {
 
+struct PodMetadata : Block {
+  constexpr PodMetadata(const Field*, const char*);
+  Block labels;
+  Block annotations;
+};
+extern const PodMetadata kPodMetadata;
+
 struct Storage : Block {
   constexpr Storage(const Field*, const char*);
   Text size;
   Text storageClassName;
+  PodMetadata metadata;
 };
 extern const Storage kStorage;
 
@@ -46,6 +54,7 @@ struct Tls : Block {
   Text mode;
   Text rotationPeriod;
   List extraSANs;
+  Text publicSecretName;
   Acme acme;
 };
 extern const Tls kTls;
@@ -71,17 +80,11 @@ struct Resources : Block {
 };
 extern const Resources kResources;
 
-struct PodMetadata : Block {
-  constexpr PodMetadata(const Field*, const char*);
-  Block labels;
-  Block annotations;
-};
-extern const PodMetadata kPodMetadata;
-
 struct ServiceAccount : Block {
   constexpr ServiceAccount(const Field*, const char*);
   Text name;
   Block annotations;
+  Flag tokenReview;
 };
 extern const ServiceAccount kServiceAccount;
 
@@ -141,6 +144,297 @@ struct SpecWorkloadHardening : Block {
 };
 extern const SpecWorkloadHardening kSpecWorkloadHardening;
 
+struct SchedulingTolerationsItem : Block {
+  constexpr SchedulingTolerationsItem(const Field*, const char*);
+  Text key;
+  Text operator_;
+  Text value;
+  Text effect;
+  Integer tolerationSeconds;
+};
+extern const SchedulingTolerationsItem kSchedulingTolerationsItem;
+
+struct NodeSelectorTermMatchExpressionsItem : Block {
+  constexpr NodeSelectorTermMatchExpressionsItem(const Field*, const char*);
+  Text key;
+  Text operator_;
+  List values;
+};
+extern const NodeSelectorTermMatchExpressionsItem kNodeSelectorTermMatchExpressionsItem;
+
+struct NodeSelectorTermMatchFieldsItem : Block {
+  constexpr NodeSelectorTermMatchFieldsItem(const Field*, const char*);
+  Text key;
+  Text operator_;
+  List values;
+};
+extern const NodeSelectorTermMatchFieldsItem kNodeSelectorTermMatchFieldsItem;
+
+struct NodeSelectorTerm : Block {
+  constexpr NodeSelectorTerm(const Field*, const char*);
+  ListOf<NodeSelectorTermMatchExpressionsItem> matchExpressions;
+  ListOf<NodeSelectorTermMatchFieldsItem> matchFields;
+};
+extern const NodeSelectorTerm kNodeSelectorTerm;
+
+struct NodeAffinityRequiredDuringSchedulingIgnoredDuringExecution : Block {
+  constexpr NodeAffinityRequiredDuringSchedulingIgnoredDuringExecution(const Field*, const char*);
+  ListOf<NodeSelectorTerm> nodeSelectorTerms;
+};
+extern const NodeAffinityRequiredDuringSchedulingIgnoredDuringExecution kNodeAffinityRequiredDuringSchedulingIgnoredDuringExecution;
+
+struct NodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem : Block {
+  constexpr NodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem(const Field*, const char*);
+  Integer weight;
+  NodeSelectorTerm preference;
+};
+extern const NodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem kNodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem;
+
+struct NodeAffinity : Block {
+  constexpr NodeAffinity(const Field*, const char*);
+  NodeAffinityRequiredDuringSchedulingIgnoredDuringExecution requiredDuringSchedulingIgnoredDuringExecution;
+  ListOf<NodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem> preferredDuringSchedulingIgnoredDuringExecution;
+};
+extern const NodeAffinity kNodeAffinity;
+
+struct LabelSelectorMatchExpressionsItem : Block {
+  constexpr LabelSelectorMatchExpressionsItem(const Field*, const char*);
+  Text key;
+  Text operator_;
+  List values;
+};
+extern const LabelSelectorMatchExpressionsItem kLabelSelectorMatchExpressionsItem;
+
+struct LabelSelector : Block {
+  constexpr LabelSelector(const Field*, const char*);
+  Block matchLabels;
+  ListOf<LabelSelectorMatchExpressionsItem> matchExpressions;
+};
+extern const LabelSelector kLabelSelector;
+
+struct PodAffinityTerm : Block {
+  constexpr PodAffinityTerm(const Field*, const char*);
+  Text topologyKey;
+  LabelSelector labelSelector;
+  LabelSelector namespaceSelector;
+  List namespaces;
+  List matchLabelKeys;
+  List mismatchLabelKeys;
+};
+extern const PodAffinityTerm kPodAffinityTerm;
+
+struct PodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem : Block {
+  constexpr PodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem(const Field*, const char*);
+  Integer weight;
+  PodAffinityTerm podAffinityTerm;
+};
+extern const PodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem kPodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem;
+
+struct PodAffinity : Block {
+  constexpr PodAffinity(const Field*, const char*);
+  ListOf<PodAffinityTerm> requiredDuringSchedulingIgnoredDuringExecution;
+  ListOf<PodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem> preferredDuringSchedulingIgnoredDuringExecution;
+};
+extern const PodAffinity kPodAffinity;
+
+struct SchedulingAffinity : Block {
+  constexpr SchedulingAffinity(const Field*, const char*);
+  NodeAffinity nodeAffinity;
+  PodAffinity podAffinity;
+  PodAffinity podAntiAffinity;
+};
+extern const SchedulingAffinity kSchedulingAffinity;
+
+struct SchedulingSpread : Block {
+  constexpr SchedulingSpread(const Field*, const char*);
+  Text nodes;
+  Text zones;
+};
+extern const SchedulingSpread kSchedulingSpread;
+
+struct SchedulingTopologySpreadConstraintsItem : Block {
+  constexpr SchedulingTopologySpreadConstraintsItem(const Field*, const char*);
+  Text topologyKey;
+  Integer maxSkew;
+  Text whenUnsatisfiable;
+  LabelSelector labelSelector;
+  List matchLabelKeys;
+  Integer minDomains;
+  Text nodeAffinityPolicy;
+  Text nodeTaintsPolicy;
+};
+extern const SchedulingTopologySpreadConstraintsItem kSchedulingTopologySpreadConstraintsItem;
+
+struct Scheduling : Block {
+  constexpr Scheduling(const Field*, const char*);
+  Block nodeSelector;
+  ListOf<SchedulingTolerationsItem> tolerations;
+  SchedulingAffinity affinity;
+  Text priorityClassName;
+  SchedulingSpread spread;
+  ListOf<SchedulingTopologySpreadConstraintsItem> topologySpreadConstraints;
+};
+extern const Scheduling kScheduling;
+
+struct DataKeyRef : Block {
+  constexpr DataKeyRef(const Field*, const char*);
+  Text name;
+  Text key;
+  Flag optional;
+};
+extern const DataKeyRef kDataKeyRef;
+
+struct CaBundle : Block {
+  constexpr CaBundle(const Field*, const char*);
+  DataKeyRef configMapKeyRef;
+  DataKeyRef secretKeyRef;
+};
+extern const CaBundle kCaBundle;
+
+struct Trust : Block {
+  constexpr Trust(const Field*, const char*);
+  ListOf<CaBundle> caBundles;
+};
+extern const Trust kTrust;
+
+struct VariableValueFromFieldRef : Block {
+  constexpr VariableValueFromFieldRef(const Field*, const char*);
+  Text fieldPath;
+  Text apiVersion;
+};
+extern const VariableValueFromFieldRef kVariableValueFromFieldRef;
+
+struct VariableValueFromResourceFieldRef : Block {
+  constexpr VariableValueFromResourceFieldRef(const Field*, const char*);
+  Text resource;
+  Field divisor;
+};
+extern const VariableValueFromResourceFieldRef kVariableValueFromResourceFieldRef;
+
+struct VariableValueFrom : Block {
+  constexpr VariableValueFrom(const Field*, const char*);
+  DataKeyRef secretKeyRef;
+  DataKeyRef configMapKeyRef;
+  VariableValueFromFieldRef fieldRef;
+  VariableValueFromResourceFieldRef resourceFieldRef;
+};
+extern const VariableValueFrom kVariableValueFrom;
+
+struct Variable : Block {
+  constexpr Variable(const Field*, const char*);
+  Text name;
+  Text value;
+  VariableValueFrom valueFrom;
+};
+extern const Variable kVariable;
+
+struct KeysAsFilesItem : Block {
+  constexpr KeysAsFilesItem(const Field*, const char*);
+  Text key;
+  Text path;
+  Integer mode;
+};
+extern const KeysAsFilesItem kKeysAsFilesItem;
+
+struct SecretVolume : Block {
+  constexpr SecretVolume(const Field*, const char*);
+  Text secretName;
+  ListOf<KeysAsFilesItem> items;
+  Integer defaultMode;
+  Flag optional;
+};
+extern const SecretVolume kSecretVolume;
+
+struct KeyFiles : Block {
+  constexpr KeyFiles(const Field*, const char*);
+  Text name;
+  ListOf<KeysAsFilesItem> items;
+  Integer defaultMode;
+  Flag optional;
+};
+extern const KeyFiles kKeyFiles;
+
+struct ProjectedSourceServiceAccountToken : Block {
+  constexpr ProjectedSourceServiceAccountToken(const Field*, const char*);
+  Text path;
+  Text audience;
+  Integer expirationSeconds;
+};
+extern const ProjectedSourceServiceAccountToken kProjectedSourceServiceAccountToken;
+
+struct ProjectedSource : Block {
+  constexpr ProjectedSource(const Field*, const char*);
+  KeyFiles secret;
+  KeyFiles configMap;
+  ProjectedSourceServiceAccountToken serviceAccountToken;
+};
+extern const ProjectedSource kProjectedSource;
+
+struct ProjectedVolume : Block {
+  constexpr ProjectedVolume(const Field*, const char*);
+  Integer defaultMode;
+  ListOf<ProjectedSource> sources;
+};
+extern const ProjectedVolume kProjectedVolume;
+
+struct VolumeEmptyDir : Block {
+  constexpr VolumeEmptyDir(const Field*, const char*);
+  Text medium;
+  Field sizeLimit;
+};
+extern const VolumeEmptyDir kVolumeEmptyDir;
+
+struct VolumePersistentVolumeClaim : Block {
+  constexpr VolumePersistentVolumeClaim(const Field*, const char*);
+  Text claimName;
+  Flag readOnly;
+};
+extern const VolumePersistentVolumeClaim kVolumePersistentVolumeClaim;
+
+struct CsiVolumeNodePublishSecretRef : Block {
+  constexpr CsiVolumeNodePublishSecretRef(const Field*, const char*);
+  Text name;
+};
+extern const CsiVolumeNodePublishSecretRef kCsiVolumeNodePublishSecretRef;
+
+struct CsiVolume : Block {
+  constexpr CsiVolume(const Field*, const char*);
+  Text driver;
+  Flag readOnly;
+  Text fsType;
+  Block volumeAttributes;
+  CsiVolumeNodePublishSecretRef nodePublishSecretRef;
+};
+extern const CsiVolume kCsiVolume;
+
+struct VolumeImage : Block {
+  constexpr VolumeImage(const Field*, const char*);
+  Text reference;
+  Text pullPolicy;
+};
+extern const VolumeImage kVolumeImage;
+
+struct VolumeHostPath : Block {
+  constexpr VolumeHostPath(const Field*, const char*);
+  Text path;
+  Text type;
+};
+extern const VolumeHostPath kVolumeHostPath;
+
+struct Volume : Block {
+  constexpr Volume(const Field*, const char*);
+  Text name;
+  SecretVolume secret;
+  KeyFiles configMap;
+  ProjectedVolume projected;
+  VolumeEmptyDir emptyDir;
+  VolumePersistentVolumeClaim persistentVolumeClaim;
+  CsiVolume csi;
+  VolumeImage image;
+  VolumeHostPath hostPath;
+};
+extern const Volume kVolume;
+
 struct JobResources : Block {
   constexpr JobResources(const Field*, const char*);
   Block requests;
@@ -166,6 +460,15 @@ struct Logging : Block {
 };
 extern const Logging kLogging;
 
+struct ForwardedFor : Block {
+  constexpr ForwardedFor(const Field*, const char*);
+  List authorizedAddrs;
+  Integer hopSkips;
+  Flag rejectNotPresent;
+  Flag rejectNotAuthorized;
+};
+extern const ForwardedFor kForwardedFor;
+
 struct Listener : Block {
   constexpr Listener(const Field*, const char*);
   Text proxyProtocolBehavior;
@@ -174,8 +477,56 @@ struct Listener : Block {
   Text tlsMinVersion;
   Text tlsMaxVersion;
   List tlsKeyExchangePreferences;
+  Integer maxRequestSize;
+  Text maxRequestDuration;
+  Integer maxRequestJSONMemory;
+  Integer maxRequestJSONStrings;
+  Block responseHeaders;
+  ForwardedFor xForwardedFor;
 };
 extern const Listener kListener;
+
+struct ExtraListenerTls : Block {
+  constexpr ExtraListenerTls(const Field*, const char*);
+  Flag disabled;
+};
+extern const ExtraListenerTls kExtraListenerTls;
+
+struct NetworkPeerIpBlock : Block {
+  constexpr NetworkPeerIpBlock(const Field*, const char*);
+  Text cidr;
+  List except;
+};
+extern const NetworkPeerIpBlock kNetworkPeerIpBlock;
+
+struct NetworkPeer : Block {
+  constexpr NetworkPeer(const Field*, const char*);
+  LabelSelector podSelector;
+  LabelSelector namespaceSelector;
+  NetworkPeerIpBlock ipBlock;
+};
+extern const NetworkPeer kNetworkPeer;
+
+struct ExtraListener : Block {
+  constexpr ExtraListener(const Field*, const char*);
+  Text name;
+  Integer port;
+  ExtraListenerTls tls;
+  ListOf<NetworkPeer> from;
+  Flag loopback;
+  Flag allowGenerateRoot;
+};
+extern const ExtraListener kExtraListener;
+
+struct UserLockout : Block {
+  constexpr UserLockout(const Field*, const char*);
+  Text type;
+  Integer threshold;
+  Text duration;
+  Text counterReset;
+  Flag disabled;
+};
+extern const UserLockout kUserLockout;
 
 struct Autopilot : Block {
   constexpr Autopilot(const Field*, const char*);
@@ -192,6 +543,9 @@ struct Raft : Block {
   constexpr Raft(const Field*, const char*);
   Integer performanceMultiplier;
   Integer maxEntrySize;
+  Integer snapshotThreshold;
+  Text snapshotInterval;
+  Integer trailingLogs;
   Autopilot autopilot;
 };
 extern const Raft kRaft;
@@ -200,6 +554,7 @@ struct PluginLoader : Block {
   constexpr PluginLoader(const Field*, const char*);
   Flag autoDownload;
   Flag autoRegister;
+  Text directory;
   Text downloadBehavior;
   Text filePermissions;
   Integer fileUID;
@@ -212,6 +567,10 @@ struct Configuration : Block {
   Text logLevel;
   Logging logging;
   Listener listener;
+  ListOf<ExtraListener> extraListeners;
+  Text apiAddress;
+  ListOf<UserLockout> userLockout;
+  Text logRequestsLevel;
   Raft raft;
   PluginLoader plugin;
   Text defaultLeaseTTL;
@@ -752,6 +1111,10 @@ struct ClusterTemplate : Block {
   Probes probes;
   ClusterTemplateService service;
   PodMetadata podMetadata;
+  Scheduling scheduling;
+  Trust trust;
+  ListOf<Variable> env;
+  ListOf<Volume> volumes;
   ClusterTemplateConfiguration configuration;
   ListOf<AuditDevice> audit;
   List formerAuditFiles;
@@ -843,6 +1206,14 @@ extern const SpecRuntime kSpecRuntime;
 struct Service : Block {
   constexpr Service(const Field*, const char*);
   Text type;
+  Text target;
+  Integer port;
+  Integer nodePort;
+  Text loadBalancerIP;
+  Text loadBalancerClass;
+  List loadBalancerSourceRanges;
+  Text externalTrafficPolicy;
+  Block labels;
   Text ipFamilyPolicy;
   List ipFamilies;
   Block annotations;
@@ -856,8 +1227,10 @@ struct Ingress : Block {
   Text path;
   Text pathType;
   Text className;
+  Text certificate;
   Text tlsSecretName;
   Block annotations;
+  Block labels;
   Text readinessMode;
 };
 extern const Ingress kIngress;
@@ -896,36 +1269,6 @@ struct NetworkApiServerEgress : Block {
 };
 extern const NetworkApiServerEgress kNetworkApiServerEgress;
 
-struct LabelSelectorMatchExpressionsItem : Block {
-  constexpr LabelSelectorMatchExpressionsItem(const Field*, const char*);
-  Text key;
-  Text operator_;
-  List values;
-};
-extern const LabelSelectorMatchExpressionsItem kLabelSelectorMatchExpressionsItem;
-
-struct LabelSelector : Block {
-  constexpr LabelSelector(const Field*, const char*);
-  Block matchLabels;
-  ListOf<LabelSelectorMatchExpressionsItem> matchExpressions;
-};
-extern const LabelSelector kLabelSelector;
-
-struct NetworkPeerIpBlock : Block {
-  constexpr NetworkPeerIpBlock(const Field*, const char*);
-  Text cidr;
-  List except;
-};
-extern const NetworkPeerIpBlock kNetworkPeerIpBlock;
-
-struct NetworkPeer : Block {
-  constexpr NetworkPeer(const Field*, const char*);
-  LabelSelector podSelector;
-  LabelSelector namespaceSelector;
-  NetworkPeerIpBlock ipBlock;
-};
-extern const NetworkPeer kNetworkPeer;
-
 struct NetworkPortsItem : Block {
   constexpr NetworkPortsItem(const Field*, const char*);
   Text port;
@@ -950,6 +1293,7 @@ extern const NetworkIngressRulesItem kNetworkIngressRulesItem;
 
 struct Network : Block {
   constexpr Network(const Field*, const char*);
+  Text policy;
   NetworkApiServerEgress apiServerEgress;
   Text httpsProxy;
   List noProxy;
@@ -962,6 +1306,12 @@ struct Network : Block {
   ListOf<NetworkPeer> trustedIngressPeers;
 };
 extern const Network kNetwork;
+
+struct ClientConfig : Block {
+  constexpr ClientConfig(const Field*, const char*);
+  LabelSelector namespaceSelector;
+};
+extern const ClientConfig kClientConfig;
 
 struct MetricsListener : Block {
   constexpr MetricsListener(const Field*, const char*);
@@ -1035,6 +1385,8 @@ struct Telemetry : Block {
   Text statsdAddress;
   Text dogStatsdAddress;
   List dogStatsdTags;
+  List prefixFilter;
+  Flag filterDefault;
   Text circonusAPIKey;
   Text circonusAPIApp;
   Text circonusAPIURL;
@@ -1096,114 +1448,6 @@ struct ReadReplicasStorage : Block {
 };
 extern const ReadReplicasStorage kReadReplicasStorage;
 
-struct SchedulingTolerationsItem : Block {
-  constexpr SchedulingTolerationsItem(const Field*, const char*);
-  Text key;
-  Text operator_;
-  Text value;
-  Text effect;
-  Integer tolerationSeconds;
-};
-extern const SchedulingTolerationsItem kSchedulingTolerationsItem;
-
-struct NodeSelectorTermMatchExpressionsItem : Block {
-  constexpr NodeSelectorTermMatchExpressionsItem(const Field*, const char*);
-  Text key;
-  Text operator_;
-  List values;
-};
-extern const NodeSelectorTermMatchExpressionsItem kNodeSelectorTermMatchExpressionsItem;
-
-struct NodeSelectorTermMatchFieldsItem : Block {
-  constexpr NodeSelectorTermMatchFieldsItem(const Field*, const char*);
-  Text key;
-  Text operator_;
-  List values;
-};
-extern const NodeSelectorTermMatchFieldsItem kNodeSelectorTermMatchFieldsItem;
-
-struct NodeSelectorTerm : Block {
-  constexpr NodeSelectorTerm(const Field*, const char*);
-  ListOf<NodeSelectorTermMatchExpressionsItem> matchExpressions;
-  ListOf<NodeSelectorTermMatchFieldsItem> matchFields;
-};
-extern const NodeSelectorTerm kNodeSelectorTerm;
-
-struct NodeAffinityRequiredDuringSchedulingIgnoredDuringExecution : Block {
-  constexpr NodeAffinityRequiredDuringSchedulingIgnoredDuringExecution(const Field*, const char*);
-  ListOf<NodeSelectorTerm> nodeSelectorTerms;
-};
-extern const NodeAffinityRequiredDuringSchedulingIgnoredDuringExecution kNodeAffinityRequiredDuringSchedulingIgnoredDuringExecution;
-
-struct NodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem : Block {
-  constexpr NodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem(const Field*, const char*);
-  Integer weight;
-  NodeSelectorTerm preference;
-};
-extern const NodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem kNodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem;
-
-struct NodeAffinity : Block {
-  constexpr NodeAffinity(const Field*, const char*);
-  NodeAffinityRequiredDuringSchedulingIgnoredDuringExecution requiredDuringSchedulingIgnoredDuringExecution;
-  ListOf<NodeAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem> preferredDuringSchedulingIgnoredDuringExecution;
-};
-extern const NodeAffinity kNodeAffinity;
-
-struct PodAffinityTerm : Block {
-  constexpr PodAffinityTerm(const Field*, const char*);
-  Text topologyKey;
-  LabelSelector labelSelector;
-  LabelSelector namespaceSelector;
-  List namespaces;
-  List matchLabelKeys;
-  List mismatchLabelKeys;
-};
-extern const PodAffinityTerm kPodAffinityTerm;
-
-struct PodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem : Block {
-  constexpr PodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem(const Field*, const char*);
-  Integer weight;
-  PodAffinityTerm podAffinityTerm;
-};
-extern const PodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem kPodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem;
-
-struct PodAffinity : Block {
-  constexpr PodAffinity(const Field*, const char*);
-  ListOf<PodAffinityTerm> requiredDuringSchedulingIgnoredDuringExecution;
-  ListOf<PodAffinityPreferredDuringSchedulingIgnoredDuringExecutionItem> preferredDuringSchedulingIgnoredDuringExecution;
-};
-extern const PodAffinity kPodAffinity;
-
-struct SchedulingAffinity : Block {
-  constexpr SchedulingAffinity(const Field*, const char*);
-  NodeAffinity nodeAffinity;
-  PodAffinity podAffinity;
-  PodAffinity podAntiAffinity;
-};
-extern const SchedulingAffinity kSchedulingAffinity;
-
-struct SchedulingTopologySpreadConstraintsItem : Block {
-  constexpr SchedulingTopologySpreadConstraintsItem(const Field*, const char*);
-  Text topologyKey;
-  Integer maxSkew;
-  Text whenUnsatisfiable;
-  LabelSelector labelSelector;
-  List matchLabelKeys;
-  Integer minDomains;
-  Text nodeAffinityPolicy;
-  Text nodeTaintsPolicy;
-};
-extern const SchedulingTopologySpreadConstraintsItem kSchedulingTopologySpreadConstraintsItem;
-
-struct Scheduling : Block {
-  constexpr Scheduling(const Field*, const char*);
-  Block nodeSelector;
-  ListOf<SchedulingTolerationsItem> tolerations;
-  SchedulingAffinity affinity;
-  ListOf<SchedulingTopologySpreadConstraintsItem> topologySpreadConstraints;
-};
-extern const Scheduling kScheduling;
-
 struct ReadReplicasTemplate : Block {
   constexpr ReadReplicasTemplate(const Field*, const char*);
   PodMetadata metadata;
@@ -1235,6 +1479,10 @@ struct Spec : Block {
   ServiceAccount serviceAccount;
   SecurityContext securityContext;
   SpecWorkloadHardening workloadHardening;
+  Scheduling scheduling;
+  Trust trust;
+  ListOf<Variable> env;
+  ListOf<Volume> volumes;
   PodMetadata jobPodMetadata;
   JobResources jobResources;
   InitContainer initContainer;
@@ -1258,6 +1506,7 @@ struct Spec : Block {
   Ingress ingress;
   Gateway gateway;
   Network network;
+  ClientConfig clientConfig;
   Observability observability;
   Telemetry telemetry;
   ListOf<AuditDevice> audit;
@@ -1668,6 +1917,14 @@ struct WorkloadStatusAudit : Block {
 };
 extern const WorkloadStatusAudit kWorkloadStatusAudit;
 
+struct WorkloadStatusLogin : Block {
+  constexpr WorkloadStatusLogin(const Field*, const char*);
+  Flag pending;
+  Text request;
+  Text error;
+};
+extern const WorkloadStatusLogin kWorkloadStatusLogin;
+
 struct WorkloadStatusImagesItem : Block {
   constexpr WorkloadStatusImagesItem(const Field*, const char*);
   Text image;
@@ -1733,6 +1990,10 @@ struct WorkloadStatus : Block {
   WorkloadStatusAudit audit;
   List keptFields;
   Text autopilotHash;
+  WorkloadStatusLogin login;
+  List tokenReviewAccounts;
+  Text trustHash;
+  Flag clientConfigCopied;
   Text loginKeysHash;
   Integer replicas;
   Text seal;

@@ -84,6 +84,10 @@ GreenDemand green_demand(const api::Cluster& cluster,
   demand.pod_spec = kube::object_at(set, {"spec", "template", "spec"});
   demand.claim =
       kube::object_at(first_of(kube::array_at(set, {"spec", "volumeClaimTemplates"})), {"spec"});
+  if (const auto& claims = kube::array_at(set, {"spec", "volumeClaimTemplates"});
+      claims.size() > 1) {
+    demand.audit_claim = kube::object_at(claims.back().as_object(), {"spec"});
+  }
   demand.job_spec = job_spec(inputs);
   return demand;
 }
@@ -101,6 +105,7 @@ NamespaceDemand namespace_demand(const GreenDemand& green, const Twin& twin) {
     demand.objects["count/jobs.batch"] = kOne;
   }
   demand.claim = green.claim;
+  demand.audit_claim = green.audit_claim;
   demand.claims = green.replicas;
   if (!twin.claim.empty()) {
     demand.storage_class = text_at(twin.claim, {"storageClassName"});

@@ -20,9 +20,10 @@ namespace baokeeper::operations::blue_green {
 /// What an upgrade of these servers adds, as it is rendered.
 struct GreenDemand {
   int replicas = 0;
-  kube::Object pod_spec;  // of a server
-  kube::Object claim;     // spec of its volume
-  kube::Object job_spec;  // of an executor Job's pod, of which one at a time runs; empty: none
+  kube::Object pod_spec;       // of a server
+  kube::Object claim;          // spec of its volume
+  kube::Object audit_claim{};  // ... and of its volume for audit files; empty: it has none
+  kube::Object job_spec;       // of an executor Job's pod, of which one at a time runs; empty: none
 };
 
 /// REQUIRES: api::validate() found nothing, and cluster.release() is set

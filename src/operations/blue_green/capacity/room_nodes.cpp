@@ -15,6 +15,7 @@ using kube::text_at;
 /// The highest that a person can give; what is above belongs to the system.
 constexpr std::int64_t kHighestOfPeople = 1'000'000'000;
 constexpr double kOnePod = 1000;
+constexpr std::string_view kZoneLabel = "topology.kubernetes.io/zone";
 
 std::string_view text_of(const kube::json::value& value) {
   const auto* text = value.if_string();
@@ -122,6 +123,50 @@ bool is_selected(const Object& node, const Object& pod_spec) {
   });
 }
 
+/// Whether a required anti-affinity keeps these pods from sharing a node.
+bool is_one_for_each_node(const Object& pod_spec) {
+  const auto& terms = kube::array_at(
+      pod_spec, {"affinity", "podAntiAffinity", "requiredDuringSchedulingIgnoredDuringExecution"});
+  return std::ranges::any_of(terms, [](const auto& term) {
+    return term.is_object() &&
+           text_at(term.get_object(), {"topologyKey"}) == "kubernetes.io/hostname" &&
+           kube::object_at(term.get_object(), {"labelSelector", "matchLabels"})
+               .contains("openbao.org/cluster");
+  });
+}
+
+/// The keys of the spread constraints that the scheduler enforces. It skips nodes without them.
+std::vector<std::string_view> enforced_domains(const Object& pod_spec) {
+  std::vector<std::string_view> keys;
+  for (const auto& entry : kube::array_at(pod_spec, {"topologySpreadConstraints"})) {
+    if (entry.is_object() &&
+        text_at(entry.get_object(), {"whenUnsatisfiable"}) == "DoNotSchedule") {
+      keys.push_back(text_at(entry.get_object(), {"topologyKey"}));
+    }
+  }
+  return keys;
+}
+
+/// With a skew of one, no zone gets more than one pod above the fullest that the emptiest can be.
+int room_across_zones(const std::map<std::string_view, int>& zones) {
+  const auto least =
+      std::ranges::min_element(zones, {}, [](const auto& zone) { return zone.second; });
+  int room = 0;
+  for (const auto& [zone, pods] : zones) {
+    room += std::min(pods, least->second + 1);
+  }
+  return room;
+}
+
+bool spreads_over_zones(const Object& pod_spec) {
+  return std::ranges::any_of(
+      kube::array_at(pod_spec, {"topologySpreadConstraints"}), [](const auto& entry) {
+        return entry.is_object() && text_at(entry.get_object(), {"topologyKey"}) == kZoneLabel &&
+               text_at(entry.get_object(), {"whenUnsatisfiable"}) == "DoNotSchedule" &&
+               kube::number_at(entry.get_object(), {"maxSkew"}) == 1;
+      });
+}
+
 struct Free {
   int pods = 0;  // of the kind that is asked for
   Amounts left;
@@ -183,7 +228,9 @@ void add_loads(std::span<const Object> pods,
 
 bool takes(const Object& node, const Object& pod_spec) {
   return !kube::flag_at(node, {"spec", "unschedulable"}) && tolerates_all(node, pod_spec) &&
-         is_selected(node, pod_spec);
+         is_selected(node, pod_spec) &&
+         std::ranges::all_of(enforced_domains(pod_spec),
+                             [&node](auto key) { return label(node, key).has_value(); });
 }
 
 std::string nodes_trouble(std::span<const Object> nodes,
@@ -194,6 +241,8 @@ std::string nodes_trouble(std::span<const Object> nodes,
   int room = 0;
   int closed = 0;
   Amounts most;  // that one node has left
+  const bool apart = is_one_for_each_node(pods.spec);
+  std::map<std::string_view, int> zones;
   for (const Object& node : nodes) {
     if (!takes(node, pods.spec)) {
       ++closed;
@@ -201,12 +250,15 @@ std::string nodes_trouble(std::span<const Object> nodes,
     }
     const auto load = loads.find(std::string(text_at(node, {"metadata", "name"})));
     const Free free =
-        free_on(node, load == loads.end() ? Amounts{} : load->second, each, pods.count);
+        free_on(node, load == loads.end() ? Amounts{} : load->second, each, apart ? 1 : pods.count);
     room = std::min(pods.count, room + free.pods);
+    zones[label(node, kZoneLabel).value_or("")] += free.pods;
     for (const auto& [resource, left] : free.left) {
       most[resource] = std::max(most[resource], left);
     }
   }
+  const bool zoned = spreads_over_zones(pods.spec);
+  room = zoned ? std::min(room, room_across_zones(zones)) : room;
   if (room >= pods.count) {
     return {};
   }
@@ -214,14 +266,15 @@ std::string nodes_trouble(std::span<const Object> nodes,
   return fmt::format(
       "the nodes have room for {} of {} more servers, each of which asks for {}: {} of {} nodes "
       "take none (cordoned, tainted or not selected), and the most that one of the others has "
-      "left is {}, and {} places for pods.",
+      "left is {}, and {} places for pods.{}",
       room,
       pods.count,
       shown(each),
       closed,
       nodes.size(),
       shown(most),
-      shown_amount("pods", most["pods"]));
+      shown_amount("pods", most["pods"]),
+      apart || zoned ? " spec.scheduling keeps the servers apart." : "");
 }
 
 }  // namespace baokeeper::operations::blue_green

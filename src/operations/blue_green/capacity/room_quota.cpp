@@ -46,13 +46,13 @@ Amounts needs_of(const PodDemand& pods) {
   return needs;
 }
 
-Amounts needs_of_claims(const NamespaceDemand& demand) {
+Amounts needs_of_claims(const NamespaceDemand& demand, const Object& claim) {
   Amounts each{{"persistentvolumeclaims", kOneObject}};
-  const auto size = amounts_of(kube::object_at(demand.claim, {"resources", "requests"}));
+  const auto size = amounts_of(kube::object_at(claim, {"resources", "requests"}));
   if (const auto storage = size.find("storage"); storage != size.end()) {
     each["requests.storage"] = storage->second;
   }
-  const std::string named(text_at(demand.claim, {"storageClassName"}));
+  const std::string named(text_at(claim, {"storageClassName"}));
   const std::string storage_class = named.empty() ? demand.storage_class.value_or("") : named;
   if (!storage_class.empty()) {
     for (const auto& [name, amount] : Amounts(each)) {
@@ -218,7 +218,10 @@ std::string quota_trouble(const Object& quota, const NamespaceDemand& demand) {
     add_times(needs, needs_of(pods), 1);
   }
   if (!has_scopes(quota)) {
-    add_times(needs, needs_of_claims(demand), 1);
+    add_times(needs, needs_of_claims(demand, demand.claim), 1);
+    if (!demand.audit_claim.empty()) {
+      add_times(needs, needs_of_claims(demand, demand.audit_claim), 1);
+    }
     add_times(needs, demand.objects, 1);
   }
   const bool concerns = std::any_of(

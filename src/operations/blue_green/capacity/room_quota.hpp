@@ -17,6 +17,7 @@ struct NamespaceDemand {
   int claims = 0;                            //
   std::optional<std::string> storage_class;  // of a claim that names none; nothing: not known
   Amounts objects;                           // by quota name: "count/jobs.batch", "configmaps"
+  kube::Object audit_claim{};                // spec of a second claim of each server; empty: none
 };
 
 /// What `quota` lacks, as the middle of a sentence; "" where nothing speaks against it. What a

@@ -37,8 +37,8 @@ Finding check_jobs(const Record&, const Observation& seen) {
     return {};
   }
   return {Refused,
-          "Jobs move the votes, and have no JWT role to log in with: set spec.upgrade.jwtAuthRole "
-          "or spec.selfInit.oidc."};
+          "Jobs move the votes, and have no JWT role to log in with: run kubectl baokeeper "
+          "create-login, or set spec.upgrade.jwtAuthRole."};
 }
 
 Finding check_settled(const Record&, const Observation& seen) {

@@ -1,0 +1,129 @@
+#include "placement.hpp"
+
+#include "../metadata.hpp"
+
+#include "baokeeper/api/labels.hpp"
+
+#include <algorithm>
+
+namespace baokeeper::resources {
+namespace {
+
+using kube::json::array;
+
+constexpr std::string_view kNodeKey = "kubernetes.io/hostname";
+constexpr std::string_view kZoneKey = "topology.kubernetes.io/zone";
+constexpr std::string_view kRequiredTerms = "requiredDuringSchedulingIgnoredDuringExecution";
+constexpr std::string_view kPreferredTerms = "preferredDuringSchedulingIgnoredDuringExecution";
+constexpr int kHighestWeight = 100;
+
+/// Servers of a revision keep away from their own kind: the ones beside which they start will go.
+Object own_kind(const Inputs& inputs) {
+  const std::string& name = inputs.cluster.key.name;
+  return {
+      {"matchLabels",
+       inputs.read_replicas ? api::read_labels(name) : api::server_labels(name, inputs.revision)}};
+}
+
+/// A required rule binds both sides. So it must select neither read replicas nor, where the first
+/// servers have no revision, those of the next one.
+Object exactly_own_kind(const Inputs& inputs) {
+  Object selector = own_kind(inputs);
+  if (inputs.read_replicas) {
+    return selector;
+  }
+  array others{
+      Object{{"key", api::kPoolLabel}, {"operator", "NotIn"}, {"values", array{api::kReadPool}}}};
+  if (inputs.revision.empty()) {
+    others.push_back(Object{{"key", api::kRevisionLabel}, {"operator", "DoesNotExist"}});
+  }
+  selector["matchExpressions"] = std::move(others);
+  return selector;
+}
+
+void append_term(Object& rules, std::string_view list, Object term) {
+  auto& terms = rules[list];
+  (terms.is_array() ? terms.get_array() : terms.emplace_array()).push_back(std::move(term));
+}
+
+Object server_affinity(const Inputs& inputs, const Object& scheduling) {
+  Object affinity = object_at(scheduling, schema::kScheduling.affinity);
+  Object& apart = kube::make_at(affinity, {"podAntiAffinity"});
+  append_term(
+      apart,
+      kPreferredTerms,
+      {{"weight", kHighestWeight},
+       {"podAffinityTerm", {{"topologyKey", kNodeKey}, {"labelSelector", own_kind(inputs)}}}});
+  if (text_at(scheduling, schema::kScheduling.spread.nodes) == "Required") {
+    append_term(apart,
+                kRequiredTerms,
+                {{"topologyKey", kNodeKey}, {"labelSelector", exactly_own_kind(inputs)}});
+  }
+  return affinity;
+}
+
+/// Those of spec come first. Kubernetes refuses two with the same key and consequence.
+array spread_constraints(const Inputs& inputs, const Object& scheduling) {
+  array constraints = array_at(scheduling, schema::kScheduling.topologySpreadConstraints);
+  for (auto& entry : constraints) {
+    entry.as_object().emplace("labelSelector", exactly_own_kind(inputs));
+  }
+  for (const auto key : {kNodeKey, kZoneKey}) {
+    const bool required =
+        key == kZoneKey && text_at(scheduling, schema::kScheduling.spread.zones) == "Required";
+    const auto replaces_ours = [&](const kube::json::value& entry) {
+      const Object& given = entry.as_object();
+      return kube::text_at(given, {"topologyKey"}) == key &&
+             (!required || kube::text_at(given, {"whenUnsatisfiable"}) == "DoNotSchedule");
+    };
+    if (std::ranges::any_of(constraints, replaces_ours)) {
+      continue;
+    }
+    Object ours{{"maxSkew", 1},
+                {"topologyKey", key},
+                {"whenUnsatisfiable", required ? "DoNotSchedule" : "ScheduleAnyway"},
+                {"labelSelector", required ? exactly_own_kind(inputs) : own_kind(inputs)}};
+    if (required) {
+      ours["nodeTaintsPolicy"] = "Honor";  // a zone that takes no server must not count as empty
+    }
+    constraints.push_back(std::move(ours));
+  }
+  return constraints;
+}
+
+}  // namespace
+
+Object node_placement(const api::Cluster& cluster) {
+  const Object scheduling = as_stored(object_at(cluster.spec, schema::kSpec.scheduling));
+  Object placement;
+  if (const auto& labels = object_at(cluster.spec, schema::kSpec.scheduling.nodeSelector);
+      !labels.empty()) {
+    placement["nodeSelector"] = labels;
+  }
+  if (const auto& list = array_at(scheduling, schema::kScheduling.tolerations); !list.empty()) {
+    placement["tolerations"] = list;
+  }
+  if (const auto& nodes = object_at(scheduling, schema::kScheduling.affinity.nodeAffinity);
+      !nodes.empty()) {
+    kube::make_at(placement, {"affinity"})["nodeAffinity"] = nodes;
+  }
+  return placement;
+}
+
+void place_job(Object& pod, const api::Cluster& cluster) {
+  for (const auto& member : node_placement(cluster)) {
+    pod[member.key()] = member.value();
+  }
+}
+
+void place_server(Object& pod, const Inputs& inputs) {
+  const Object scheduling = as_stored(object_at(inputs.cluster.spec, schema::kSpec.scheduling));
+  place_job(pod, inputs.cluster);
+  pod["affinity"] = server_affinity(inputs, scheduling);
+  pod["topologySpreadConstraints"] = spread_constraints(inputs, scheduling);
+  if (const auto name = text_at(scheduling, schema::kScheduling.priorityClassName); !name.empty()) {
+    pod["priorityClassName"] = name;
+  }
+}
+
+}  // namespace baokeeper::resources

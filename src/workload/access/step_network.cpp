@@ -1,0 +1,153 @@
+// Reports whom the network policy cuts off: the clients of a load balancer, and the identity
+// providers and databases of mounts; and Kubernetes logins that the servers may not review.
+//
+// Mounts are read at a resync if anything was written since, and when spec.network changes. The
+// first pass of a process reads none, so that a start of the operator logs in nowhere.
+#include "../health/active_server.hpp"
+#include "../objects/live_set.hpp"
+#include "../steps.hpp"
+
+#include "baokeeper/api/operation.hpp"
+#include "baokeeper/async/deadline.hpp"
+#include "baokeeper/base/hash.hpp"
+#include "baokeeper/resources/reachability.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace baokeeper::workload {
+namespace {
+
+constexpr std::chrono::seconds kMountsTimeout{20};
+
+std::uint64_t hash_network_settings(const api::Cluster& cluster) {
+  const bool reviews = flag_at(cluster.spec, schema::kSpec.serviceAccount.tokenReview);
+  return fnv1a(kube::canonical_text(at(cluster.spec, schema::kSpec.network)), reviews ? 1 : 2);
+}
+
+void report_unread(Pass& pass, const servers::MountNeeds& needs) {
+  const auto& before = pass.memory.access.mounts;
+  if (!needs.unread.empty() && (before == nullptr || before->unread != needs.unread)) {
+    pass.event(
+        false,
+        "MountsNotChecked",
+        "Reconcile",
+        fmt::format("The operator may not read {}, so it cannot tell whether the servers "
+                    "reach what these mounts connect to. Add read and list on them to policy "
+                    "openbao-operator, or check spec.network.egressRules yourself.",
+                    fmt::join(needs.unread, ", ")));
+  }
+}
+
+/// False: it is to be tried again soon. Without a login there is nothing to know.
+async::Task<bool> read_mounts(Pass& pass, bao::Endpoint at) {
+  AccessMemory& memory = pass.memory.access;
+  auto leader = co_await pass.services.bao.leader(at);
+  if (!leader) {
+    co_return false;
+  }
+  if (memory.mounts != nullptr && leader->applied_index == memory.mounts_index) {
+    co_return true;
+  }
+  const auto login = co_await operator_login(pass, at);
+  Result<servers::MountNeeds> needs = servers::MountNeeds();
+  if (login) {
+    async::Clock& clock = pass.services.clock;
+    auto asking = servers::ask_mount_needs(pass.services.bao, at, login->token);
+    needs = co_await async::with_deadline<servers::MountNeeds>(
+        clock, clock.now() + kMountsTimeout, std::move(asking));
+  }
+  if (login && login->lease.count() > 0) {
+    // The login was a write, and so is its end. Neither is to make the next resync read again.
+    const auto revoked = co_await pass.services.bao.write_at(
+        at, login->token, "auth/token/revoke-self", kube::Object());
+    const auto after = co_await pass.services.bao.leader(at);
+    leader->applied_index = after && !revoked.is(ErrorKind::Unknown) ? after->applied_index : 0;
+  }
+  if ((!login && is_transient(login.error().kind)) ||
+      (!needs && is_transient(needs.error().kind))) {
+    co_return false;
+  }
+  auto found = std::make_unique<servers::MountNeeds>(needs ? *needs : servers::MountNeeds());
+  report_unread(pass, *found);
+  memory.mounts = std::move(found);
+  memory.mounts_index = leader->applied_index;
+  co_return true;
+}
+
+async::Task<void> refresh_mounts(Pass& pass) {
+  AccessMemory& memory = pass.memory.access;
+  const auto active = active_pod(pass.observe());
+  if (!active) {
+    co_return;
+  }
+  const bool read = co_await read_mounts(pass, pass.endpoint(*active));
+  memory.mounts_due = false;  // the next resync tries again
+  if (read) {
+    memory.review_denied = false;
+  }
+  if (read && !memory.mounts->review_with_pod.empty()) {
+    const auto allowed = co_await servers::may_review_tokens(pass.services.api, pass.cluster);
+    memory.review_denied = allowed && !*allowed;
+  }
+}
+
+void report_mounts(Pass& pass, const servers::MountNeeds& needs, bool asks_for_review) {
+  if (pass.memory.access.review_denied && !asks_for_review) {
+    pass.problem("TokenReviewNotAllowed",
+                 fmt::format("Logins at {} fail, because the servers may not review tokens. Set "
+                             "spec.serviceAccount.tokenReview: true.",
+                             fmt::join(needs.review_with_pod, ", ")));
+  }
+  if (needs.destinations.empty()) {
+    return;
+  }
+  resources::ApiServer api_server = pass.services.settings.api_server;
+  api_server.endpoints = pass.services.api_endpoints.current();
+  if (std::string why =
+          resources::why_mounts_are_cut_off(pass.cluster, needs.destinations, &api_server);
+      !why.empty()) {
+    pass.problem("MountUnreachable", std::move(why));
+  }
+}
+
+}  // namespace
+
+async::Task<Next> step_clients_admitted(Pass& pass) {
+  if (std::string why = resources::why_clients_are_shut_out(pass.cluster); !why.empty()) {
+    pass.problem("ClientsNotAdmitted", std::move(why));
+  }
+  co_return Next::Continue;
+}
+
+async::Task<Next> step_mounts(Pass& pass) {
+  AccessMemory& memory = pass.memory.access;
+  const bool first = memory.network_settings == 0;
+  bool edited = false;
+  if (first || pass.memory.seen_generation != pass.cluster.generation) {
+    const std::uint64_t settings = hash_network_settings(pass.cluster);
+    edited = std::exchange(memory.network_settings, settings) != settings && !first;
+  }
+  if (!pass.workload.initialized || api::is_disposable_copy(pass.cluster)) {
+    co_return Next::Continue;
+  }
+  const bool asks_for_review = flag_at(pass.cluster.spec, schema::kSpec.serviceAccount.tokenReview);
+  const bool reported = pass.problems.is_reported("MountUnreachable") ||
+                        (!asks_for_review && pass.problems.is_reported("TokenReviewNotAllowed"));
+  memory.mounts_due = memory.mounts_due || edited || (first ? reported : pass.full);
+  // Operations count on the operator's own commits.
+  if (memory.mounts_due && !api::operation_lock(pass.cluster)) {
+    co_await refresh_mounts(pass);
+  }
+  if (memory.mounts != nullptr) {
+    report_mounts(pass, *memory.mounts, asks_for_review);
+  } else if (reported) {
+    pass.problems.unchanged("MountUnreachable");
+    if (!asks_for_review) {
+      pass.problems.unchanged("TokenReviewNotAllowed");
+    }
+  }
+  co_return Next::Continue;
+}
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,125 @@
+// Grows the PVCs of spec.auditFileStorage.mode PerServer. Those of servers that are gone stay as
+// they are until the cluster is deleted: nobody else has their audit files.
+#include "../objects/live_set.hpp"
+#include "../objects/write_object.hpp"
+#include "../steps.hpp"
+
+#include "baokeeper/api/audit_storage.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/operation.hpp"
+#include "baokeeper/base/quantity.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::workload {
+namespace {
+
+/// Of the PVCs that a pod mounts.
+std::vector<kube::Object> mounted_audit_claims(const Pass& pass) {
+  const kube::Store& store = pass.services.store;
+  std::vector<kube::Object> claims;
+  for (const auto* cached : store.of_cluster(pass.cluster.key, kube::kPersistentVolumeClaims)) {
+    if (cached->deleting() || !api::is_audit_claim(pass.cluster, cached->name())) {
+      continue;
+    }
+    const std::string pod(cached->name().substr(api::kAuditClaimTemplate.size() + 1));
+    if (store.find(kube::kPods, {pass.cluster.key.namespace_, pod}) != nullptr) {
+      claims.push_back(kube::Store::parse(*cached));
+    }
+  }
+  return claims;
+}
+
+async::Task<void> grow_audit_claim(Pass& pass, kube::Object claim, std::string size) {
+  const std::string name = kube::key_of(claim).name;
+  kube::Object patch;
+  kube::make_at(patch, {"metadata"})["uid"] = kube::uid_of(claim);
+  kube::make_at(patch, {"spec", "resources", "requests"})["storage"] = size;
+  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
+  const auto written = co_await pass.services.api.merge_patch(
+      pass.ref(kube::kPersistentVolumeClaims, name), std::move(patch), std::move(options));
+  if (written) {
+    pass.services.store.write_through(kube::kPersistentVolumeClaims, *written, 0);
+    pass.event(false,
+               "PVCResize",
+               "Resize",
+               fmt::format("PersistentVolumeClaim {} grows to {}.", name, size));
+  } else if (written.is(ErrorKind::Invalid) || written.is(ErrorKind::Forbidden)) {
+    // The API refuses a smaller size, so this cannot be taken back and must not block Ready.
+    pass.problem("StorageResizeNotSupported",
+                 fmt::format("PersistentVolumeClaim {} could not grow to {} for "
+                             "spec.auditFileStorage.size: {} Allow expansion in its storage class.",
+                             name,
+                             size,
+                             written.error().message));
+    pass.poll_after(std::chrono::minutes{5});
+  } else {
+    pass.failed(written.error(), "PersistentVolumeClaim " + name + " could not be changed");
+  }
+}
+
+/// A PVC of a mistyped class never gets a volume. The StatefulSet goes too, without its pods, so
+/// that it comes back with the corrected claim template and creates the PVC again.
+async::Task<void> recreate_audit_claim(Pass& pass, kube::Object claim, std::string storage_class) {
+  const std::string set = api::stateful_set_name(pass.cluster);
+  const LiveSet& live = live_set(pass, set);
+  const auto& templates = kube::array_at(live.object, {"spec", "volumeClaimTemplates"});
+  const bool outdated =
+      live.view && !templates.empty() &&
+      kube::text_at(templates.back().as_object(), {"spec", "storageClassName"}) != storage_class;
+  kube::DeleteOptions options;
+  kube::Ref ref = pass.ref(kube::kPersistentVolumeClaims, kube::key_of(claim).name);
+  if (outdated) {
+    ref = pass.ref(kube::kStatefulSets, set);
+    forget_made(pass, ref);
+    options.uid = live.view->uid;
+    options.propagation = "Orphan";
+  } else if (live.view) {
+    options.uid = kube::uid_of(claim);
+    options.resource_version = kube::resource_version_of(claim);  // it may have a volume by now
+  } else {
+    co_return;
+  }
+  const std::string what = ref.text() + " could not be deleted";
+  const auto gone = co_await pass.services.api.remove(std::move(ref), std::move(options));
+  if (!gone && !gone.is(ErrorKind::NotFound)) {
+    pass.failed(gone.error(), what);
+  }
+}
+
+}  // namespace
+
+async::Task<Next> step_audit_claims(Pass& pass) {
+  const auto wanted = api::audit_storage(pass.cluster);
+  if (!wanted || !wanted->per_server) {
+    co_return Next::Continue;
+  }
+  const auto size = parse_quantity(wanted->size);
+  for (const kube::Object& claim : mounted_audit_claims(pass)) {
+    const auto has =
+        parse_quantity(kube::text_at(claim, {"spec", "resources", "requests", "storage"}));
+    const auto has_class = kube::text_at(claim, {"spec", "storageClassName"});
+    const bool bound = kube::text_at(claim, {"status", "phase"}) == "Bound";
+    const bool other_class = !wanted->storage_class.empty() && has_class != wanted->storage_class &&
+                             !is_frozen(pass.cluster) && !api::operation_lock(pass.cluster);
+    if (other_class && !bound && kube::text_at(claim, {"spec", "volumeName"}).empty()) {
+      co_await recreate_audit_claim(pass, claim, wanted->storage_class);
+      break;
+    }
+    if (other_class && !has_class.empty()) {
+      pass.problem("StorageClassChangeNotSupported",
+                   fmt::format("PersistentVolumeClaim {0} has storage class {1}, and a PVC keeps "
+                               "its class: set spec.auditFileStorage.storageClassName back to {1}.",
+                               kube::key_of(claim).name,
+                               has_class),
+                   true);
+      break;
+    }
+    if (bound && size && has && *has < *size) {
+      co_await grow_audit_claim(pass, claim, wanted->size);
+    }
+  }
+  co_return Next::Continue;
+}
+
+}  // namespace baokeeper::workload
