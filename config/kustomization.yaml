@@ -19,6 +19,7 @@ resources:
 - rbac/role.yaml
 - rbac/metrics_reader.yaml
 - rbac/people_roles.yaml
+- rbac/token_review.yaml
 - admission/managed_objects.yaml
 - admission/references.yaml
 - admission/volumes_and_keys.yaml

@@ -41,6 +41,7 @@ spec:
         env:
         - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
         - {name: POD_NAMESPACE, valueFrom: {fieldRef: {fieldPath: metadata.namespace}}}
+        - {name: TOKEN_REVIEW_BINDING, value: baokeeper-token-review}
         # What the operator puts into the pods and Jobs of a cluster: itself.
         - {name: BAOKEEPER_IMAGE, value: docker.io/baokeeper/baokeeper:0.1.0}
         - {name: RELATED_IMAGE_OPENBAO, value: docker.io/openbao/openbao}

@@ -91,15 +91,16 @@ rules:
 - apiGroups: [events.k8s.io]
   resources: [events]
   verbs: [create, patch]
-# Whether a namespace takes restore tests of another one's clusters.
+# Whether a namespace takes restore tests of another one's clusters, and which ones get a copy of a
+# cluster's CA certificate.
 - apiGroups: [""]
   resources: [namespaces]
-  verbs: [get]
-# The same of the nodes.
+  verbs: [get, list]
+# Whether a second set of servers fits on the nodes.
 - apiGroups: [""]
   resources: [nodes]
   verbs: [list]
-# Who asks for the metrics, and whether they may.
+# Who asks for the metrics, and whether they may; and whether servers may review tokens.
 - apiGroups: [authentication.k8s.io]
   resources: [tokenreviews]
   verbs: [create]
@@ -114,6 +115,11 @@ rules:
 # The keys that OpenBao's JWT login verifies ServiceAccount tokens with.
 - nonResourceURLs: [/.well-known/openid-configuration, /openid/v1/jwks]
   verbs: [get]
+# It changes the subjects of one binding, which grants only a right that it has itself.
+- apiGroups: [rbac.authorization.k8s.io]
+  resources: [clusterrolebindings]
+  resourceNames: [baokeeper-token-review]
+  verbs: [get, patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

@@ -8,7 +8,7 @@
 # Pods that are to reach the servers have to be named first, in spec.network.trustedIngressPeers:
 # the operator makes a NetworkPolicy that lets in nobody else.
 #
-# Services, all on port 8200 with TLS (the CA is in the ConfigMap vault-members, key ca.crt):
+# Services, all on port 8200 with TLS (the CA is in the ConfigMap vault-connection, key ca.crt):
 #   vault-active   reaches the active server only: for a client that must read its own writes
 #   vault-public   spreads over all servers (only with spec.service)
 #   vault          headless: one name for each server, vault-0.vault and so on

@@ -27,6 +27,7 @@ def steps(sanitize_all: bool) -> list[Job]:
         # Flux shares most of its Go packages with Helm 4.
         _step("flux", "dev/cluster/build flux", "helm4"),
         _step("argocd", "dev/cluster/build argocd", "kubernetes"),
+        _step("external_secrets", "dev/cluster/build external-secrets", "kubernetes"),
         _step("next_version", "dev/python test/release/next_version.py", "static_binary"),
         _step("shipped_files", "dev/python test/release/shipped.py"),
         _step("sanitized_programs", "dev/build --preset sanitizer" + ("" if sanitize_all else " tests_with_state")),

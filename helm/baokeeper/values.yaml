@@ -97,6 +97,12 @@ rbac:
   # OpenBaoRestores there, change them, or also OpenBaoTenants. None of it shows a Secret.
   aggregateClusterRoles: true
 
+# For spec.serviceAccount.tokenReview, which OpenBao's Kubernetes auth method needs: one ClusterRole that
+# may create TokenReviews, and one binding to which the operator adds the servers' ServiceAccounts. Both
+# stay after `helm uninstall`, or those logins would fail. It needs rbac.create and rbac.clusterWide.
+tokenReview:
+  enabled: true
+
 # Kubernetes itself (a ValidatingAdmissionPolicy, no webhook) tells whoever changes or deletes by hand what
 # the operator keeps, or names a Secret of another namespace. docs/install.md says what is looked at.
 admissionPolicies:

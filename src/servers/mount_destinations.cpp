@@ -81,6 +81,9 @@ void add_url(MountNeeds& needs, std::string_view url, api::Destination to) {
     url.remove_prefix(mark + 3);
   }
   if (const auto user = url.rfind('@'); user != std::string_view::npos) {
+    if (url.find_first_of("?;") < user) {
+      return;  // what follows may be the end of a password among the parameters
+    }
     url.remove_prefix(user + 1);
   }
   add_hosts(needs, url.substr(0, url.find_first_of("/?#;")), to);

@@ -2,7 +2,7 @@
 add_library(scenario STATIC script.cpp world.cpp reading.cpp stage.cpp stage_damage.cpp stage_look.cpp stage_kubernetes.cpp stage_groups.cpp invariants.cpp commands/upgrade_commands.cpp commands/backup_commands.cpp commands/restore_commands.cpp commands/drill_commands.cpp commands/colour_commands.cpp commands/watch_commands.cpp commands/move_commands.cpp commands/taken_over_commands.cpp hashed_names.cpp)
 target_sources(scenario PRIVATE commands/people_commands.cpp commands/velero.cpp)
 target_sources(scenario PRIVATE commands/setup_commands.cpp)
-target_sources(scenario PRIVATE commands/change_commands.cpp)
+target_sources(scenario PRIVATE commands/change_commands.cpp commands/access_commands.cpp)
 target_include_directories(scenario PUBLIC ${CMAKE_SOURCE_DIR}/test)
 target_link_libraries(scenario PUBLIC baokeeper_app sim_bao sim_kube sim_objectstore)
 
@@ -27,6 +27,8 @@ baokeeper_stories(stories_of_other_operators taken_over taken_over_transit taken
 baokeeper_stories(stories_of_plugins plugin_upgrade plugin_edit_conflict upgrade_namespace_locked move_in_plugins)
 baokeeper_stories(stories_of_leading setup_fails_restart upgrade_setup_fails upgrade_audit_first stale_cache)
 baokeeper_stories(stories_of_audit_devices audit_edits audit_earlier_release audit_restore_fresh move_in_audit)
+baokeeper_stories(stories_of_installations own_login own_login_on_request token_review mounts_cut_off audit_per_server references
+                  connection_copies move_in_mounts)
 baokeeper_stories(stories_of_keys seal_key_awaited seal_key_copies secret_owners login_keys_earlier_release)
 baokeeper_stories(stories_of_changes seal_other_key_one_server seal_move_setting_changed seal_move_with_shares seal_token_changed
                   external_ca_ends external_certificate_holds_restart active_label clients_ca empty_volume_waits_new_operator)

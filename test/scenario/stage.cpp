@@ -1,5 +1,6 @@
 #include "scenario/stage.hpp"
 
+#include "scenario/commands/access_commands.hpp"
 #include "scenario/commands/change_commands.hpp"
 #include "scenario/commands/setup_commands.hpp"
 #include "scenario/hashed_names.hpp"
@@ -230,6 +231,7 @@ std::string Stage::perform(const std::string& line) {
     trace = trace ? trace : drills_.perform(name, arguments);
     trace = trace ? trace : colours_.perform(name, arguments);
     trace = trace ? trace : perform_change(world_, name, arguments);
+    trace = trace ? trace : perform_access(world_, name, arguments);
     trace = trace ? trace : watches_.perform(name, arguments);
     trace = trace ? trace : perform_setup_command(*this, name, arguments);
     trace = trace ? trace : people_.perform(name, arguments);

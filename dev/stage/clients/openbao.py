@@ -19,12 +19,12 @@ class Endpoint:
     """An address whose certificate must be signed by ca_pem and carry server_name; without TLS where
     ca_pem is None."""
 
-    def __init__(self, address, ca_pem, server_name):
-        self.address, self.server_name = address, server_name
+    def __init__(self, address, ca_pem, server_name, port=PORT):
+        self.address, self.server_name, self.port = address, server_name, port
         self._context = _trusting(ca_pem) if ca_pem else None
 
     def open(self, timeout):
-        raw = socket.create_connection((self.address, PORT), timeout)
+        raw = socket.create_connection((self.address, self.port), timeout)
         if self._context is None:
             return raw
         try:
@@ -35,7 +35,7 @@ class Endpoint:
 
     def connect(self, timeout=5):
         """A keep-alive HTTP connection."""
-        connection = http.client.HTTPConnection(self.server_name, PORT, timeout=timeout)
+        connection = http.client.HTTPConnection(self.server_name, self.port, timeout=timeout)
         connection.sock = self.open(timeout)
         return connection
 

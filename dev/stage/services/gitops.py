@@ -1,4 +1,4 @@
-"""Flux and Argo CD: their real controllers, as processes beside the node with the rights of its administrator.
+"""Flux, Argo CD and External Secrets: their real controllers, as processes beside the node with the rights of its administrator.
 
 Each lives as long as the story that started it, and takes its definitions and its namespace along.
 """
@@ -9,7 +9,7 @@ import subprocess
 import time
 
 from dev import ROOT
-from dev.stage import CLUSTER_CACHE
+from dev.stage import CLUSTER_CACHE, CLUSTER_DIR
 from dev.stage.clients import api
 from dev.stage.services.versitygw import free_port
 from dev.stage.waiting import until
@@ -83,6 +83,16 @@ class _Controllers:
             kubectl("patch", "-n", self.namespace, name, "--type=merge", "-p", '{"metadata":{"finalizers":null}}')
         kubectl("delete", "-f", self._definitions)
         kubectl("delete", "namespace", self.namespace)
+
+
+class ExternalSecrets(_Controllers):
+    namespace, part = "external-secrets-test", "external-secrets"
+
+    def start(self, pod_process):
+        """In the network of a pod, whose policies and DNS server then hold for it."""
+        resolver = f"mount --bind {CLUSTER_DIR}/resolv.conf /etc/resolv.conf && exec \"$@\""
+        inside = ["nsenter", f"--net=/proc/{pod_process}/ns/net", "unshare", "--mount", "sh", "-c", resolver, "sh"]
+        self._start(self.part, *inside, CLUSTER_CACHE / self.part, "--metrics-addr=0")
 
 
 class Flux(_Controllers):

@@ -61,15 +61,18 @@ class OldCluster(Servers):
 
     # --- as a person makes it ---------------------------------------------------------------
 
-    def create(self):
-        """Until all servers serve and vote."""
+    def create(self, helm=None):
+        """Until all servers serve and vote. `helm`: the program, if it is to be a release."""
         if not api.get("Namespace", None, self.namespace):
             api.create({"kind": "Namespace", "metadata": {"name": self.namespace}})
         if self.tls:
             self._make_certificate()
         self._make_seal()
-        for body in openbao_chart.objects(self.namespace, self._values()):
-            api.apply(body, "helm")
+        if helm:
+            openbao_chart.install(helm, self.namespace, self._values(reviews=True))
+        else:
+            for body in openbao_chart.objects(self.namespace, self._values()):
+                api.apply(body, "helm")
         self._initialise()
         for number in range(1, SERVERS):
             self._add(number)
@@ -93,8 +96,8 @@ class OldCluster(Servers):
             data = {"token": self.keys.new_token().encode(), "ca.crt": self.keys.cluster.ca().encode()}
             certificates.put(self.namespace, SEAL_SECRET, data)
 
-    def _values(self):
-        """Those of the chart."""
+    def _values(self, reviews=False):
+        """Those of the chart. `reviews`: with its ClusterRoleBinding, of which a node has one."""
         secrets = [TLS_SECRET] * self.tls + [SEAL_SECRET] * (self.seal != "shamir")
         variables = {"BAO_CACERT": f"{_folder(TLS_SECRET)}/ca.crt"} if self.tls else {}
         token = {"envName": "BAO_TOKEN", "secretName": SEAL_SECRET, "secretKey": "token"}
@@ -103,6 +106,7 @@ class OldCluster(Servers):
             "injector": {"enabled": False},
             "server": {
                 "image": {"tag": self.version},
+                "authDelegator": {"enabled": reviews},
                 "affinity": "",  # there may be one node only
                 "readinessProbe": READINESS,
                 "extraEnvironmentVars": variables,

@@ -7,7 +7,11 @@ openbao/openbao) the chart itself makes them of the same values.
 
 import json
 import os
+import pathlib
 import subprocess
+import tempfile
+
+from dev.stage.clients import api
 
 RELEASE = "openbao"
 CONFIG_FILE = "extraconfig-from-values.hcl"
@@ -26,6 +30,23 @@ def objects(namespace, values):
     chart = os.environ.get("OPENBAO_CHART")
     return _rendered(chart, namespace, values) if chart else _written(namespace, values["server"],
                                                                      values["global"]["tlsDisable"])
+
+
+def install(helm, namespace, values):
+    """As a release of Helm: of OPENBAO_CHART, or of a chart of that name that holds these objects."""
+    with tempfile.TemporaryDirectory() as made:
+        chart = os.environ.get("OPENBAO_CHART")
+        if not chart:
+            chart = pathlib.Path(made)
+            (chart / "Chart.yaml").write_text(json.dumps({"apiVersion": "v2", "name": "openbao", "version": "0.29.2"}))
+            (chart / "templates").mkdir()
+            for number, body in enumerate(objects(namespace, values)):
+                whole = {"apiVersion": api.KINDS[body["kind"]][0], **body}
+                (chart / f"templates/{number}.yaml").write_text(json.dumps(whole))
+        command = [helm, "install", RELEASE, chart, "-n", namespace, "-f", "-"]
+        done = subprocess.run(command, input=json.dumps(values), capture_output=True, text=True, check=False)
+    if done.returncode:
+        raise AssertionError(f"helm install: {done.stderr}")
 
 
 def _rendered(chart, namespace, values):
@@ -55,7 +76,10 @@ def _written(namespace, server, plain):
     role = {"apiGroup": "rbac.authorization.k8s.io", "kind": "Role"}
     account = {"kind": "ServiceAccount", "name": RELEASE, "namespace": namespace}
     budget = {"maxUnavailable": 1, "selector": {"matchLabels": _labels(component="server")}}
+    delegator = {**role, "kind": "ClusterRole", "name": "system:auth-delegator"}
+    reviews = _object("ClusterRoleBinding", None, "-server-binding", roleRef=delegator, subjects=[account])
     return [
+        *[reviews] * server["authDelegator"]["enabled"],
         _object("PodDisruptionBudget", namespace, spec=budget),
         _object("ServiceAccount", namespace),
         _object("ConfigMap", namespace, "-config", data={CONFIG_FILE: raft["config"]}),

@@ -91,18 +91,19 @@ in the operator's own namespace, the last in namespace default.
 {{- end -}}
 
 {{- define "baokeeper.otherNamespaceRules" -}}
-# Whether a namespace takes restore tests of another one's clusters.
+# Whether a namespace takes restore tests of another one's clusters, and which ones get a copy of a
+# cluster's CA certificate.
 - apiGroups: [""]
   resources: [namespaces]
-  verbs: [get]
-# The same of the nodes.
+  verbs: [get, list]
+# Whether a second set of servers fits on the nodes.
 - apiGroups: [""]
   resources: [nodes]
   verbs: [list]
 {{- end -}}
 
 {{- define "baokeeper.reviewRules" -}}
-# Who asks for the metrics, and whether they may.
+# Who asks for the metrics, and whether they may; and whether servers may review tokens.
 - apiGroups: [authentication.k8s.io]
   resources: [tokenreviews]
   verbs: [create]
@@ -117,6 +118,23 @@ in the operator's own namespace, the last in namespace default.
 # The keys that OpenBao's JWT login verifies ServiceAccount tokens with.
 - nonResourceURLs: [/.well-known/openid-configuration, /openid/v1/jwks]
   verbs: [get]
+{{- end -}}
+
+{{/* Of the ClusterRole and the binding for spec.serviceAccount.tokenReview; empty without them. A release
+that is upgraded with --reuse-values has no such value, and gets them. */}}
+{{- define "baokeeper.tokenReviewName" -}}
+{{- $off := eq (toString (.Values.tokenReview | default dict).enabled) "false" -}}
+{{- if and (not $off) (.Values.rbac | default dict).create (include "baokeeper.clusterWide" .) -}}
+{{ include "baokeeper.clusterWideName" . }}-token-review
+{{- end -}}
+{{- end -}}
+
+{{- define "baokeeper.tokenReviewRules" -}}
+# It changes the subjects of one binding, which grants only a right that it has itself.
+- apiGroups: [rbac.authorization.k8s.io]
+  resources: [clusterrolebindings]
+  resourceNames: [{{ include "baokeeper.tokenReviewName" . }}]
+  verbs: [get, patch]
 {{- end -}}
 
 {{/* Only with tenants.enabled. */}}

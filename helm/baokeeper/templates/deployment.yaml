@@ -55,6 +55,9 @@ spec:
         {{- with .Values.leaseName }}
         - {name: LEADER_LEASE, value: {{ . | quote }}}
         {{- end }}
+        {{- with include "baokeeper.tokenReviewName" . }}
+        - {name: TOKEN_REVIEW_BINDING, value: {{ . | quote }}}
+        {{- end }}
         # What the operator puts into the pods and Jobs of a cluster: itself.
         - {name: BAOKEEPER_IMAGE, value: {{ include "baokeeper.image" . | quote }}}
         - {name: RELATED_IMAGE_OPENBAO, value: {{ include "baokeeper.fromRegistry" (dict "root" . "image" .Values.openbaoRepository) | quote }}}

@@ -26,6 +26,9 @@ rules:
 {{ include "baokeeper.otherNamespaceRules" . }}
 {{- end }}
 {{ include "baokeeper.reviewRules" . }}
+{{- if include "baokeeper.tokenReviewName" . }}
+{{ include "baokeeper.tokenReviewRules" . }}
+{{- end }}
 {{- if include "baokeeper.tenants" . }}
 {{ include "baokeeper.tenantRules" . }}
 {{- end }}

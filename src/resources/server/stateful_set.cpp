@@ -63,12 +63,17 @@ array claim_templates(const api::Cluster& cluster, const Object& pods) {
   return templates;
 }
 
-/// An apply would remove the labels and annotations that spec.storage.metadata no longer has.
-bool has_same_metadata(const array& present, const array& wanted) {
+/// An apply would remove what spec no longer has: keys of storage.metadata, and the class of the
+/// audit volumes.
+bool has_nothing_removed(const array& present, const array& wanted) {
   const auto keys_of = [](const array& templates) {
     return kube::annotation_of(templates.front().as_object(), api::kClaimMetadataAnnotation);
   };
-  return keys_of(present) == keys_of(wanted);
+  const auto audit_class = [](const array& templates) {
+    return kube::text_at(templates.back().as_object(), {"spec", "storageClassName"});
+  };
+  return keys_of(present) == keys_of(wanted) &&
+         (wanted.size() == 1 || audit_class(present) == audit_class(wanted));
 }
 
 /// The live templates where they are not ours with defaults filled in: Kubernetes refuses any
@@ -81,7 +86,7 @@ array kept_claim_templates(const api::Cluster& cluster, const Object& pods, cons
   const auto& present = kube::at(*live, {"spec", "volumeClaimTemplates"});
   if (!present.is_array() ||
       (present.get_array().size() == wanted.size() && kube::contains(present, wanted) &&
-       has_same_metadata(present.get_array(), wanted))) {
+       has_nothing_removed(present.get_array(), wanted))) {
     return wanted;
   }
   array kept;

@@ -95,6 +95,7 @@ async::Task<void> handle_login(Pass& pass, bao::Endpoint leader, std::string req
   const bool was_handled =
       has_login && !login.pending && login.request.empty() && token.is(ErrorKind::NotFound);
   login.error = keys || was_handled ? std::string() : keys.error().message;
+  login.error.erase(login.error.find_last_not_of(' ') + 1);
   has_login = keys.ok() || (has_login && !login.pending);
   login.pending = false;
   if (keys) {

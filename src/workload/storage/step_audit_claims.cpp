@@ -58,18 +58,29 @@ async::Task<void> grow_audit_claim(Pass& pass, kube::Object claim, std::string s
   }
 }
 
+bool has_other_template(const LiveSet& live, std::string_view storage_class) {
+  const auto& templates = kube::array_at(live.object, {"spec", "volumeClaimTemplates"});
+  return live.view && templates.size() > 1 &&
+         kube::text_at(templates.back().as_object(), {"spec", "storageClassName"}) != storage_class;
+}
+
+/// Kubernetes writes the default class into a PVC, so only its age shows that it is from before a
+/// class was removed from spec.
+bool is_from_before_default_class(Pass& pass, const kube::Object& claim) {
+  const LiveSet& live = live_set(pass, api::stateful_set_name(pass.cluster));
+  return has_other_template(live, "") ||
+         kube::text_at(claim, {"metadata", "creationTimestamp"}) <
+             kube::text_at(live.object, {"metadata", "creationTimestamp"});
+}
+
 /// A PVC of a mistyped class never gets a volume. The StatefulSet goes too, without its pods, so
 /// that it comes back with the corrected claim template and creates the PVC again.
 async::Task<void> recreate_audit_claim(Pass& pass, kube::Object claim, std::string storage_class) {
   const std::string set = api::stateful_set_name(pass.cluster);
   const LiveSet& live = live_set(pass, set);
-  const auto& templates = kube::array_at(live.object, {"spec", "volumeClaimTemplates"});
-  const bool outdated =
-      live.view && !templates.empty() &&
-      kube::text_at(templates.back().as_object(), {"spec", "storageClassName"}) != storage_class;
   kube::DeleteOptions options;
   kube::Ref ref = pass.ref(kube::kPersistentVolumeClaims, kube::key_of(claim).name);
-  if (outdated) {
+  if (has_other_template(live, storage_class)) {
     ref = pass.ref(kube::kStatefulSets, set);
     forget_made(pass, ref);
     options.uid = live.view->uid;
@@ -100,9 +111,13 @@ async::Task<Next> step_audit_claims(Pass& pass) {
         parse_quantity(kube::text_at(claim, {"spec", "resources", "requests", "storage"}));
     const auto has_class = kube::text_at(claim, {"spec", "storageClassName"});
     const bool bound = kube::text_at(claim, {"status", "phase"}) == "Bound";
-    const bool other_class = !wanted->storage_class.empty() && has_class != wanted->storage_class &&
-                             !is_frozen(pass.cluster) && !api::operation_lock(pass.cluster);
-    if (other_class && !bound && kube::text_at(claim, {"spec", "volumeName"}).empty()) {
+    const bool is_empty = !bound && kube::text_at(claim, {"spec", "volumeName"}).empty();
+    const bool differs = wanted->storage_class.empty()
+                             ? is_empty && is_from_before_default_class(pass, claim)
+                             : has_class != wanted->storage_class;
+    const bool other_class =
+        differs && !is_frozen(pass.cluster) && !api::operation_lock(pass.cluster);
+    if (other_class && is_empty) {
       co_await recreate_audit_claim(pass, claim, wanted->storage_class);
       break;
     }

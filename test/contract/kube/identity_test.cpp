@@ -82,6 +82,44 @@ CONTRACT(AnAdministratorMay) {
   EXPECT_TRUE(kube::flag_at(*answer, {"status", "allowed"}));
 }
 
+CONTRACT(APatchReplacesTheSubjectsOfABinding) {
+  const Ref binding{kube::kClusterRoleBindings, {"", "reviews-" + world.ns}};
+  Object empty;
+  empty["roleRef"] = {
+      {"apiGroup", "rbac.authorization.k8s.io"}, {"kind", "ClusterRole"}, {"name", "of-nobody"}};
+  const Object made = co_await must_create(world, binding, empty);
+  const auto with = [&](const char* account, const Object& seen) {
+    Object patch;
+    kube::make_at(patch, {"metadata"})["resourceVersion"] = kube::resource_version_of(seen);
+    patch["subjects"].emplace_array().push_back(
+        Object{{"kind", "ServiceAccount"}, {"name", account}, {"namespace", world.ns}});
+    return patch;
+  };
+  const Object first = co_await must_patch(world, binding, with("a", made));
+  const auto late = co_await world.api.merge_patch(binding, with("b", made), {});
+  EXPECT_TRUE(late.is(ErrorKind::Conflict));
+  co_await must_patch(world, binding, with("b", first));
+  const Object now = co_await must_get(world, binding);
+  EXPECT_EQ(kube::at(now, {"subjects"}), with("b", now)["subjects"]);
+  CO_ASSERT_OK(co_await world.api.remove(binding, {}));
+}
+
+CONTRACT(NamespacesAndConfigMapsAreListedByLabel) {
+  kube::ListOptions by_name;
+  by_name.label_selector = "kubernetes.io/metadata.name in (" + world.ns + ",none),!other";
+  const auto namespaces = co_await world.api.list(kube::kNamespaces, "", by_name);
+  CO_ASSERT_OK(namespaces);
+  EXPECT_EQ(namespaces->items.size(), 1U);
+  Object copy;
+  kube::make_at(copy, {"metadata", "labels"})["copy-of"] = world.ns;
+  co_await must_create(world, config_map(world, "c-connection.team"), copy);
+  kube::ListOptions by_label;
+  by_label.label_selector = "copy-of=" + world.ns;
+  const auto copies = co_await world.api.list(kube::kConfigMaps, "", by_label);
+  CO_ASSERT_OK(copies);
+  EXPECT_EQ(copies->items.size(), 1U);
+}
+
 CONTRACT(TheIssuerPublishesItsKeys) {
   const auto configuration = co_await world.api.get_path("/.well-known/openid-configuration");
   CO_ASSERT_OK(configuration);

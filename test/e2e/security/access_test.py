@@ -1,46 +1,15 @@
 """Who may connect to the servers, and what they may connect to, where nothing is allowed by default."""
 
 import socket
-import subprocess
-import sys
 
-from dev.stage import NODE_ADDRESS, installation, node
+from dev.stage import NODE_ADDRESS, installation
 from dev.stage.cases.story import Story, main
 from dev.stage.clients import api
 from dev.stage.clients.cluster import is_ready
+from dev.stage.clients.idle_pod import connects, idle_pod
 from dev.stage.clients.openbao import PORT
 from dev.stage.network import family_of
 from dev.stage.waiting import stays, until
-
-CONNECT = "import socket, sys; socket.create_connection((sys.argv[1], int(sys.argv[2])), 2)"
-
-
-def idle_pod(namespace, name):
-    """One that does nothing; its label app is its name."""
-    container = {
-        "name": "idle",
-        "image": "docker.io/local/pause:1",
-        "imagePullPolicy": "Never",
-        "securityContext": {"allowPrivilegeEscalation": False, "capabilities": {"drop": ["ALL"]}},
-    }
-    security = {"runAsNonRoot": True, "runAsUser": 1000, "seccompProfile": {"type": "RuntimeDefault"}}
-    return {
-        "kind": "Pod",
-        "metadata": {"name": name, "namespace": namespace, "labels": {"app": name}},
-        "spec": {
-            "automountServiceAccountToken": False,
-            "securityContext": security,
-            "containers": [container],
-        },
-    }
-
-
-def connects(pod, address, port):
-    """Whether a program in the pod's network gets a connection."""
-    process = node.container_process(pod)
-    command = ["nsenter", f"--net=/proc/{process}/ns/net", sys.executable, "-c", CONNECT]
-    done = subprocess.run([*command, address, str(port)], capture_output=True, check=False)
-    return done.returncode == 0
 
 
 class Access(Story):

@@ -9,7 +9,8 @@ NOT_IN_CONFIGURATION = """
     imageVerification ingress initContainer jobPodMetadata jobResources maintenance moveFrom network
     operatorImageVerification paused podMetadata probes profile readReplicas reconcilePolicies
     recoveryKeys replicas resources restore runtime securityContext service serviceAccount storage
-    upgrade version workloadHardening
+    upgrade version workloadHardening clientConfig env scheduling trust volumes
+    configuration.extraListeners[].from
     configuration.raft.autopilot observability.metrics.scrapeProfile
     observability.metrics.serviceMonitor tls.extraSANs tls.rotationPeriod
     unseal.credentialsSecretRef.namespace
@@ -21,6 +22,7 @@ PLUGIN = "it needs the program of a plugin"
 REASONS = {
     "audit[].syslogOptions": "it is refused",
     "configuration.acmeCARoot": "it needs an ACME directory, which acme_test.py has",
+    "configuration.plugin.directory": "it needs another image of the server, which installations_test.py has",
     "plugins[].command": "it needs another image of the server, which plugins_test.py has",
     "selfInit": "servers read it at their first start only; copied_test.py plays that",
     "telemetry.circonus*": "the server would call a service that the sandbox has no stand-in for",
@@ -28,6 +30,7 @@ REASONS = {
     "tls.acme": "it needs an ACME directory, which acme_test.py has",
     "tls.enabled": "every client and Job of this test would have to change with it",
     "tls.mode": "acme_test.py plays ACME; External changes only where the certificate comes from",
+    "tls.publicSecretName": "installations_test.py plays it, with an election and a renewal",
     "unseal.awskms": CLOUD,
     "unseal.azureKeyVault": CLOUD,
     "unseal.gcpCloudKMS": CLOUD,

@@ -41,6 +41,23 @@ def metrics(port, open_to_all):
     return nested("observability.metrics", {"enabled": True, "metricsOnlyListener": listener})
 
 
+def lockout(threshold, disabled):
+    entry = {"type": "userpass", "threshold": threshold, "duration": "5m", "counterReset": "10m", "disabled": disabled}
+    return nested("configuration.userLockout", [entry])
+
+
+def listeners(port, network):
+    """The extra listener is the only one that may demand the header."""
+    forwarded = {"authorizedAddrs": [network], "hopSkips": 0, "rejectNotPresent": True, "rejectNotAuthorized": False}
+    router = {"name": "router", "port": port, "tls": {"disabled": True}, "from": [{"podSelector": {}}]}
+    rescue = {"name": "rescue", "port": port + 2, "loopback": True, "allowGenerateRoot": True}
+    return {"configuration": {"extraListeners": [router, rescue], "listener": {"xForwardedFor": forwarded}}}
+
+
+def header(value):
+    return nested("configuration.listener.responseHeaders", {"X-Frame-Options": value})
+
+
 SERVER = (
     *[setting(f"configuration.{name}", key, True, False) for name, key in FLAGS.items()],
     switched("configuration.ui", line("ui", False), first=False),
@@ -52,7 +69,13 @@ SERVER = (
         ("maxLeaseTTL", "max_lease_ttl", "24h", "48h"),
         ("cacheSize", "cache_size", 1000, 2000),
         ("raft.performanceMultiplier", "performance_multiplier", 2, 3),
+        ("raft.snapshotThreshold", "snapshot_threshold", 100, 200),
+        ("raft.snapshotInterval", "snapshot_interval", "5s", "10s"),
+        ("raft.trailingLogs", "trailing_logs", 1000, 2000),
+        ("logRequestsLevel", "log_requests_level", "trace", "off"),
+        ("apiAddress", "api_addr", "https://one.example.com", "https://two.example.com:8443"),
     ),
+    Edit(lockout(3, False), lockout(4, True), ((r'lockout_threshold += "?3',), (r'lockout_threshold += "?4',))),
     *under(
         "configuration.logging",
         ("format", "log_format", "json", "standard"),
@@ -69,6 +92,10 @@ LISTENERS = (
         "configuration.listener",
         ("tlsMinVersion", "tls_min_version", "tls13", "tls12"),
         ("tlsMaxVersion", "tls_max_version", "tls13", "tls12"),
+        ("maxRequestSize", "max_request_size", 2 << 20, 4 << 20),
+        ("maxRequestDuration", "max_request_duration", "45s", "2m"),
+        ("maxRequestJSONMemory", "max_request_json_memory", 1 << 20, 2 << 20),
+        ("maxRequestJSONStrings", "max_request_json_strings", 1000, 2000),
         ("proxyProtocolBehavior", "proxy_protocol_behavior", *["allow_authorized"] * 2),
         (
             "proxyProtocolAuthorizedAddrs",
@@ -78,6 +105,8 @@ LISTENERS = (
         ),
     ),
     Edit(nested("configuration.listener.tlsDisable", False), {}, ((line("tls_disable", 0),), ())),
+    Edit(listeners(8300, "10.0.0.0/8"), listeners(8400, "192.0.2.0/24"), ((r":8300\"",), (r":8400\"",))),
+    Edit(header("DENY"), header("SAMEORIGIN"), (("DENY",), ("SAMEORIGIN",))),
     Edit(metrics(8202, True), metrics(8210, False), ((r":8202\"",), (r":8210\"",))),
 )
 
@@ -89,6 +118,8 @@ TELEMETRY = (
         ("metricsPrefix", "metrics_prefix", "one", "two"),
         ("leaseMetricsEpsilon", "lease_metrics_epsilon", "1h", "2h"),
         ("prometheusRetentionTime", "prometheus_retention_time", "1m", "2m"),
+        ("prefixFilter", "prefix_filter", ["+vault"], ["-vault.route"]),
+        ("filterDefault", "filter_default", True, True),
         ("dogStatsdTags", "dogstatsd_tags", ["team:a"], ["team:b"]),
     ),
     switched("telemetry.disableHostname", line("disable_hostname", True)),

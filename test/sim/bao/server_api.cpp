@@ -712,10 +712,12 @@ std::optional<bao::Answer> ServerApi::refuse(const Server& server, const Call& c
   const auto* policies = record.if_contains("policies");
   const bool sudo = call.path == "sys/step-down" || call.path.starts_with(kPluginCatalog);
   const auto& data = server.data();
+  // OpenBao adds a slash to what is listed, so "a/*" covers the list of a.
+  const bool is_list_of_folder = call.verb == "LIST" && call.path.ends_with("/config");
   const bool may = policies && allows(data.group->storage(),
                                       data.applied_index,
                                       policies->as_array(),
-                                      call.full_path(),
+                                      call.full_path() + (is_list_of_folder ? "/" : ""),
                                       capability_of(call.verb),
                                       sudo);
   return may ? std::nullopt

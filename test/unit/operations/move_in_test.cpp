@@ -46,6 +46,7 @@ class Move : public testing::Test {
     seen.before.seal = bao::SealStatus{.type = "transit"};
     seen.before.audit.emplace();
     seen.before.plugins.emplace();
+    seen.before.mounts.emplace();
     seen.before.rights.emplace();
     record.release = api::Release{"2.6.2", "image", true};
     record.move_in->old_servers = matched(seen);
@@ -303,6 +304,10 @@ TEST_F(Move, ChecksFindEachDifference) {
          now.before.plugins->registered.push_back({"secret", "own", "v1.0.0"});
          now.before.plugins->mounts = {{{"team", "own/", "secret", "own", true, "v1.0.0"}}};
        }},
+      {"TokenReviewNotAllowed",
+       [](Observation& now) { now.before.mounts->review_with_pod = {"auth/kubernetes/"}; }},
+      {"MountUnreachable",
+       [](Observation& now) { now.before.mounts->unread = {"auth/oidc/config"}; }},
       {"ClusterNotReady", [](Observation& now) { now.autopilot->servers[0].healthy = false; }},
   };
   for (const Difference& difference : differences) {

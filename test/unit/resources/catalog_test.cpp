@@ -66,7 +66,8 @@ TEST(Catalog, AppliesPrerequisitesFirst) {
                           "NetworkPolicy team/demo-jobs-network-policy",
                           "StatefulSet team/demo",
                           "PodDisruptionBudget team/demo-pdb",
-                          "Service team/demo-active"));
+                          "Service team/demo-active",
+                          "ConfigMap team/demo-connection"));
 }
 
 TEST(Catalog, KillsNoServerBeforeItsTimeToStartIsOver) {

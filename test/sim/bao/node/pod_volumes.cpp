@@ -133,6 +133,10 @@ async::Task<Result<std::string>> find_pod_claim(kube::Api& api, kube::Object pod
       co_return make_error(ErrorKind::Conflict,
                            fmt::format("persistentvolumeclaim \"{}\" is being deleted", claim));
     }
+    // The kubelet's watch, which holds a pod back for its data, may not have brought this one yet.
+    if (claim.starts_with("audit-log-") && kube::text_at(*found, {"status", "phase"}) != "Bound") {
+      co_return make_error(ErrorKind::Conflict, "pod has unbound immediate PersistentVolumeClaims");
+    }
     if (uid.empty() || kube::text_at(element.as_object(), {"name"}) == "data") {
       uid = std::string(kube::uid_of(*found));  // not one for audit logs or ACME's cache
     }

@@ -248,6 +248,38 @@ TEST(RoomNodes, AddUp) {
       << "places for pods count";
 }
 
+TEST(RoomNodes, TakeOneServerEachWhereTheyMustBeApart) {
+  GreenDemand apart = green();
+  apart.pod_spec["affinity"] = parsed(
+      R"({"podAntiAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":[{"topologyKey":)"
+      R"("kubernetes.io/hostname","labelSelector":{"matchLabels":{"openbao.org/cluster":"a"}}}]}})");
+  const auto room = with_nodes({node("a", kRoomy), node("b", kRoomy)}, {}, apart);
+  EXPECT_TRUE(says(room, "room for 2 of 3")) << room.message;
+  EXPECT_TRUE(says(room, "spec.scheduling keeps the servers apart")) << room.message;
+  EXPECT_TRUE(
+      with_nodes({node("a", kRoomy), node("b", kRoomy), node("c", kRoomy)}, {}, apart).enough);
+}
+
+TEST(RoomNodes, OfAFullZoneLimitTheOthers) {
+  GreenDemand spread = green();
+  spread.pod_spec["topologySpreadConstraints"].emplace_array().push_back(parsed(
+      R"({"maxSkew":1,"topologyKey":"topology.kubernetes.io/zone","whenUnsatisfiable":"DoNotSchedule"})"));
+  std::vector<Object> nodes{node("a", kRoomy), node("b", kRoomy)};
+  EXPECT_FALSE(with_nodes(nodes, {}, spread).enough) << "no node has a zone";
+  kube::make_at(nodes[0], {"metadata", "labels"})["topology.kubernetes.io/zone"] = "a";
+  kube::make_at(nodes[1], {"metadata", "labels"})["topology.kubernetes.io/zone"] = "b";
+  EXPECT_TRUE(with_nodes(nodes, {}, spread).enough);
+  EXPECT_TRUE(
+      says(with_nodes(nodes, {on("b", R"({"requests":{"cpu":"4"}})")}, spread), "room for 1 of 3"));
+}
+
+TEST(RoomQuota, CountsTheAuditVolumes) {
+  GreenDemand audited = green();
+  audited.audit_claim = parsed(R"({"resources":{"requests":{"storage":"5Gi"}}})");
+  EXPECT_TRUE(with_quota(quota(R"({"requests.storage":"45Gi"})", "{}"), audited).enough);
+  EXPECT_FALSE(with_quota(quota(R"({"requests.storage":"44Gi"})", "{}"), audited).enough);
+}
+
 TEST(RoomNodes, CountWhatRunsThereAndCannotBePushedAside) {
   const auto heavy = R"({"requests":{"cpu":"4"}})";
   EXPECT_FALSE(with_nodes({node("a", kRoomy)}, {on("a", heavy)}).enough);
