@@ -136,7 +136,9 @@ class Reader {
       }
       value = words_[++at_];
     }
-    if (own != nullptr) {
+    if (own != nullptr && own->name == "filename" && made_.has(own->name)) {
+      made_.flags["filename"] += "\n" + value;  // as with Helm, each file adds to those before it
+    } else if (own != nullptr) {
       made_.flags[std::string(own->name)] = wants ? value : has_value ? value : "true";
       if (made_.flags[std::string(own->name)] == "false" && !wants) {
         made_.flags.erase(std::string(own->name));

@@ -17,7 +17,8 @@ int ask_kubernetes(World& world, const Request& request, Runner runner) {
   const auto repeated = repeated_by(request, world.variable(kube::kApiGroupVariable));
   GroupFinder kubectl(world.kubectl, !repeated.group.empty());
   // What other programs read stays as it is.
-  const bool data = request.command == "convert" || request.flag("output") == "json";
+  const bool data = request.command == "convert" || request.command == "import" ||
+                    request.flag("output") == "json";
   PastedText out(world.out, data ? Repeated() : repeated);
   PastedText err(world.err, repeated);
   std::ostream said(&out);
@@ -54,7 +55,8 @@ int run(World& world, const Result<Request>& request) {
     world.out << help_text(named ? request->names.front() : request->command);
     return kDone;
   }
-  if (const auto limit = request->flag("timeout"); !limit.empty() && !request->has("wait")) {
+  if (const auto limit = request->flag("timeout");
+      !limit.empty() && !request->has("wait") && request->command != "create-login") {
     return fail(world, "--timeout limits --wait: add that, or leave both out", kMistyped);
   }
   constexpr std::pair<std::string_view, Runner> kRunners[] = {{"status", run_status},
@@ -69,6 +71,7 @@ int run(World& world, const Result<Request>& request) {
                                                               {"exec", run_exec},
                                                               {"create-login", run_create_login},
                                                               {"takeover", run_takeover},
+                                                              {"import", run_import},
                                                               {"convert", run_convert},
                                                               {"completion", run_completion}};
   for (const auto& [name, runner] : kRunners) {

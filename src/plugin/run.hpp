@@ -20,6 +20,7 @@ int run_restart(World& world, const Request& request);
 int run_exec(World& world, const Request& request);
 int run_create_login(World& world, const Request& request);
 int run_takeover(World& world, const Request& request);
+int run_import(World& world, const Request& request);
 int run_convert(World& world, const Request& request);
 int run_completion(World& world, const Request& request);
 

@@ -119,6 +119,21 @@ const std::vector<Command>& commands() {
        {{"output", "json", "for scripts", 'o'}},
        0,
        0},
+      {"import",
+       "RELEASE, or: import -f FILE",
+       "print the OpenBaoCluster for a release of the OpenBao or Vault chart",
+       "It reads the values with the HCL in them, and changes nothing. The manifest goes to "
+       "standard output, with spec.moveFrom if the release runs. Standard error names each value "
+       "that was not carried over, every assumption, and the Secrets to create. With both RELEASE "
+       "and -f it takes these values and the pods of that release. The exit code is 1 when the "
+       "manifest cannot be applied as it is.",
+       "import openbao -n openbao > cluster.yaml",
+       {{"filename",
+         "FILE",
+         "values, a HelmRelease or an Application; - is standard input; repeatable",
+         'f'},
+        {"name", "NAME", "of the new cluster (default: the release's full name and -cluster)"},
+        {"into", "NAMESPACE", "of the new cluster (default: that of the release)"}}},
       {"convert",
        "NAME",
        "print a cluster for the API's other group",

@@ -54,6 +54,8 @@ std::string flux_removal_text(const Object& controller);
 /// What a person gave to a Helm release, from the Secret in which Helm remembers it; an empty
 /// object where nobody gave anything. Malformed: another form.
 Result<Object> helm_values(const Object& secret);
+/// The whole record, with the chart and its defaults.
+Result<Object> helm_record(const Object& secret);
 
 /// One section of the page: a heading, and a line or more for each.
 std::string fates_text(std::string_view heading, const Fates& fates, const Style& style);

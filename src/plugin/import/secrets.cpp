@@ -1,0 +1,76 @@
+#include "secrets.hpp"
+
+#include "../output/text.hpp"
+#include "../report/redact.hpp"
+#include "node.hpp"
+#include "template.hpp"
+
+#include "baokeeper/base/text.hpp"
+
+namespace baokeeper::plugin::chart {
+namespace {
+
+bool has_url_with_login(std::string_view text) {
+  for (Cursor in{text}; !in.ended(); ++in.at) {
+    const auto word = in.until(" \t\n\"'");
+    const auto scheme = word.find("://");
+    if (scheme != std::string_view::npos &&
+        (has_text(word.substr(scheme), "@") ||
+         (has_text(word, "?") && has_text(word.substr(word.find('?')), "=")))) {
+      return true;
+    }
+  }
+  return false;
+}
+
+/// Names have words in them; keys change between capitals, small letters and digits all the time.
+bool has_random_word(std::string_view text) {
+  constexpr std::size_t kShortest = 20;
+  const auto kind_of = [](char c) { return c >= 'a' ? 0U : c >= 'A' ? 1U : 2U; };
+  constexpr std::string_view kLetters =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
+  for (Cursor in{text}; in.until(kLetters), !in.ended();) {
+    const auto from = in.at;
+    unsigned kinds = 0;
+    std::size_t changes = 0;
+    in.skip(kLetters);
+    for (auto at = from + 1; at < in.at; ++at) {
+      kinds |= 1U << kind_of(text[at]);
+      changes += kind_of(text[at]) != kind_of(text[at - 1]) ? 1 : 0;
+    }
+    if (in.at - from >= kShortest && kinds == 7 && changes * 5 > (in.at - from) * 2) {
+      return true;
+    }
+  }
+  return false;
+}
+
+}  // namespace
+
+bool looks_secret(std::string_view text) {
+  const bool is_arn = text.starts_with("arn:") && !has_text(text, " ");
+  return !is_arn &&
+         (redacted_text(text) != text || has_url_with_login(text) || has_random_word(text));
+}
+
+bool names_secret(std::string_view key) {
+  const std::string name = lower(key.substr(key.rfind('/') + 1));
+  // Annotations of ingress controllers that name a Secret or a cookie.
+  if (name.starts_with("session-cookie-") ||
+      is_among(name, "auth-secret auth-secret-type auth-tls-secret proxy-ssl-secret")) {
+    return false;
+  }
+  return sounds_secret(name) || name.ends_with("_pin") || name.ends_with("pass");
+}
+
+std::string shown(std::string_view text) {
+  constexpr std::size_t kLongest = 200;
+  return looks_secret(text) ? std::string(kRemoved) : printable(text.substr(0, kLongest));
+}
+
+bool has_placeholder(std::string_view text) {
+  return has_text(text, "${") || has_text(text, "{{") || has_text(text, kFillIn) ||
+         (text.starts_with('<') && text.ends_with('>'));
+}
+
+}  // namespace baokeeper::plugin::chart

@@ -1,0 +1,35 @@
+// Finds the chart's values in what people keep them in, and what that says about the release. Pure.
+#pragma once
+
+#include "node.hpp"
+
+#include <string>
+#include <vector>
+
+namespace baokeeper::plugin::chart {
+
+/// A text is empty where nothing says it.
+struct Source {
+  Object values;
+  Object defaults;    // the chart's own values, where Helm's record has them
+  std::string chart;  // openbao or vault
+  std::string chart_version;
+  std::string app_version;
+  std::string release;
+  std::string namespace_;
+  std::vector<std::string> elsewhere;  // fields that name further values, such as valuesFrom
+  std::vector<std::string> beside;     // keys of a parent chart
+};
+
+/// Bare values, or those in a HelmRelease, an Application, an ApplicationSet, a HelmChart, a
+/// ConfigMap, a helmfile, a kustomization or a fleet.yaml, also under a parent chart's key. Of
+/// several releases it takes the one called `release`. Invalid: there is none, or no single one.
+Result<Source> find_source(const json::array& documents, std::string_view release = {});
+
+/// From Helm's record of a release.
+Result<Source> source_of_record(const Object& record);
+
+/// As `helm -f first -f second` does.
+void merge_source(Source& first, const Source& second);
+
+}  // namespace baokeeper::plugin::chart
