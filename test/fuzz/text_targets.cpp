@@ -2,6 +2,7 @@
 #include "fuzz/target.hpp"
 #include "objectstore/azure/connection_string.hpp"
 #include "plugin/command_line.hpp"
+#include "plugin/import/convert.hpp"
 #include "plugin/report/redact.hpp"
 #include "pod/health_request.hpp"
 #include "resources/canonical_quantity.hpp"
@@ -134,6 +135,24 @@ void kubeconfig(std::string_view text) {
   ::close(file);
 }
 
+/// Reaches the readers of YAML, HCL and templates, and all that import decides.
+void chart_values(std::string_view text) {
+  const auto documents = plugin::chart::read_yaml(text);
+  const auto source = documents ? plugin::chart::find_source(*documents) : documents.error();
+  const auto imported = source ? plugin::chart::convert({*source, {}, {}, {}}) : source.error();
+  if (imported) {
+    (void)plugin::chart::import_page(*imported);
+  }
+}
+
+Seeds chart_values_seeds() {
+  Seeds seeds;
+  for (const std::string name : {"bare_aws", "flux_static", "argo_parent", "not_whole"}) {
+    seeds.push_back(file_text("test/unit/plugin/imports/" + name + ".yaml"));
+  }
+  return seeds;
+}
+
 void plugin_words(std::string_view text) {
   std::istringstream line{std::string(text)};
   (void)plugin::parse_command_line({std::istream_iterator<std::string>(line), {}});
@@ -178,6 +197,7 @@ Targets text_targets() {
        [] {
          return Seeds{"status vault -n ns -o json", "upgrade vault 2.7.2 --timeout=5m --yes"};
        }},
+      {"chart_values", "", chart_values, chart_values_seeds},
       {"pull_secret", "logins_for", pull_secret},
       {"selector",
        "LabelSelector",

@@ -127,7 +127,7 @@ const std::vector<Command>& commands() {
        "that was not carried over, every assumption, and the Secrets to create. With both RELEASE "
        "and -f it takes these values and the pods of that release. The exit code is 1 when the "
        "manifest cannot be applied as it is.",
-       "import openbao -n openbao > cluster.yaml",
+       "import openbao -n openbao --into vault",
        {{"filename",
          "FILE",
          "values, a HelmRelease or an Application; - is standard input; repeatable",

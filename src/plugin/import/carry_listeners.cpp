@@ -1,6 +1,6 @@
 // The listeners: TLS and the settings of port 8200, and each further one.
 #include "draft.hpp"
-#include "yaml_scalars.hpp"
+#include "readers/yaml_scalars.hpp"
 
 #include "baokeeper/api/least_versions.hpp"
 #include "baokeeper/api/names.hpp"

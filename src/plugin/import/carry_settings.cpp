@@ -1,6 +1,5 @@
 // The top of the HCL, its telemetry block, and the values and variables that say the same.
 #include "draft.hpp"
-#include "hcl_reader.hpp"
 
 #include "baokeeper/base/text.hpp"
 
@@ -200,6 +199,10 @@ void judge_other_keys(Draft& draft) {
                         "unsafe_cross_namespace_identity unsafe_relative_paths") &&
                !key.flag(true)) {
       draft.ledger.carried(key);
+    } else if (key.is_map() &&
+               !is_among(key.name,
+                         "listener storage backend seal telemetry audit plugin user_lockout")) {
+      draft.ledger.lost(key, "No field says it.");  // a block counts even when it is empty
     } else if (key.name == "detect_deadlocks" && key) {
       draft.carry(kSettings.detectDeadlocks, true, key);
     }

@@ -103,13 +103,27 @@ bool carry_special_variable(Draft& draft, const Variable& variable) {
   return true;
 }
 
+/// Such as https://$(KUBERNETES_SERVICE_HOST):443. The new pods do not have the chart's HOST_IP.
+bool is_made_of_variables(std::string_view text) {
+  std::string rest;
+  for (Cursor in{text}; rest += in.until("$"), in.take("$("); in.take(")")) {
+    in.until(")");
+  }
+  const auto plain = rest.substr(has_text(rest, "://") ? rest.find("://") : 0);
+  return has_text(text, "$(") && !has_text(text, "$(HOST_IP)") && rest.size() < 16 &&
+         std::ranges::count(text, '$') == std::ranges::count(text, '(') &&
+         (plain == rest || rest.starts_with("http")) &&
+         plain.find_first_not_of(":/0123456789") == std::string::npos;
+}
+
 /// Any variable may hold a secret, whatever its name. So only these values are printed.
 bool is_printable(Draft& draft, const Variable& variable) {
   const std::string text = variable.node.text();
   const bool is_tuning = !without_product(variable.name).empty() && text.size() <= 12;
   return !looks_secret(text) &&
          (is_among(variable.name, kHarmlessVariables) || is_among(lower(text), "true false") ||
-          draft.mount_of(text) != nullptr || (is_tuning && !names_secret(variable.name)));
+          draft.mount_of(text) != nullptr || is_made_of_variables(text) ||
+          (is_tuning && !names_secret(variable.name)));
 }
 
 Object from_secret(const std::string& name, const std::string& secret, const std::string& key) {

@@ -42,7 +42,7 @@ std::optional<json::value> fitted_whole(const std::string& pattern,
     ledger.carried(from);
     return fit;
   }
-  ledger.lost(from, inner.rows().front().why);
+  ledger.lost_or_absent(from, inner.rows().front().why);
   return std::nullopt;
 }
 
@@ -169,7 +169,7 @@ const Variable* Draft::variable(std::string_view names) const {
 Mount* Draft::mount_of(std::string_view file) {
   Mount* found = nullptr;
   for (Mount& mount : mounts) {
-    if ((file == mount.path || file.starts_with(mount.path + "/")) &&
+    if (!mount.path.empty() && (file == mount.path || file.starts_with(mount.path + "/")) &&
         (found == nullptr || mount.path.size() > found->path.size())) {
       found = &mount;
     }

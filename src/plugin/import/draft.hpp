@@ -2,8 +2,8 @@
 #pragma once
 
 #include "convert.hpp"
+#include "readers/template.hpp"
 #include "secrets.hpp"
-#include "template.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
 

@@ -1,7 +1,8 @@
 // Gives a value the type that the schema has for its field. HCL writes numbers and flags as text,
 // YAML the other way round. This is also the one gate between the values and the manifest.
+#include "../report/redact.hpp"
 #include "draft.hpp"
-#include "yaml_scalars.hpp"
+#include "readers/yaml_scalars.hpp"
 
 #include "baokeeper/api/schema/types.hpp"
 #include "baokeeper/base/text.hpp"
@@ -28,6 +29,15 @@ Fit fitted_text(const std::string& pattern, const Node& node, Ledger& ledger) {
     ledger.lost(node, kWithheld);
     return std::nullopt;
   }
+  const bool is_filled_at_start =
+      std::ranges::any_of(split_at("HOST_IP POD_IP HOSTNAME API_ADDR TRANSIT_ADDR RAFT_ADDR", ' '),
+                          [&node](const std::string& word) { return has_text(node.text(), word); });
+  if (is_filled_at_start && node.path.starts_with("config.")) {
+    ledger.lost(node,
+                "The chart's start script replaces a word such as HOST_IP in it, and the operator "
+                "does not.");
+    return std::nullopt;
+  }
   // A port of a network policy is a number or a name, and "8200" is neither.
   if (pattern.ends_with("ports[].port") && typed_scalar(node.text()).is_int64()) {
     return typed_scalar(node.text());
@@ -35,12 +45,18 @@ Fit fitted_text(const std::string& pattern, const Node& node, Ledger& ledger) {
   return json::value(node.text());
 }
 
+/// Configuration in an annotation, such as "proxy_set_header X-Vault-Token VALUE;".
+bool is_snippet_with_secret(const Node& member) {
+  return (has_text(member.name, "snippet") || has_text(trimmed(member.text()), "\n")) &&
+         sounds_secret(member.text());
+}
+
 Fit fitted_map(const std::string& pattern, const Node& node, Ledger& ledger) {
   Object map;
   for (const Node& member : node.members()) {
     const bool is_switch = is_among(member.text(), "true false");
-    if (looks_secret(member.name) || (member && names_secret(member.name) && !is_switch &&
-                                      !pattern.ends_with("volumeAttributes"))) {
+    if (looks_secret(member.name) || (member && names_secret(member.name) && !is_switch) ||
+        is_snippet_with_secret(member)) {
       ledger.lost(member, kWithheld);
     } else if (!member.value->is_null()) {
       if (auto fit = fitted_text(pattern, member, ledger)) {

@@ -1,6 +1,6 @@
 // The values that no field needs to say, and at last those that nobody has accounted for.
 #include "draft.hpp"
-#include "hcl_reader.hpp"
+#include "readers/hcl_reader.hpp"
 
 namespace baokeeper::plugin::chart {
 namespace {
@@ -142,10 +142,15 @@ void judge_rest(Draft& draft) {
   }
   judge_companions(draft);
   for (const std::string& path : draft.order.source.elsewhere) {
+    if (draft.order.source.files > 1 && !path.ends_with("postRenderers")) {
+      draft.note("import takes the other files that you gave for the values that " + path +
+                 " names.");
+      continue;
+    }
     draft.ledger.add({Fate::Lost,
                       path,
                       "It names values or patches that import has not seen. Import the running "
-                      "release, or give those values with -f instead."});
+                      "release, or add those values with a second -f."});
   }
   for (const std::string& key : draft.order.source.beside) {
     draft.ledger.add(

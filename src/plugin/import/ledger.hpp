@@ -34,6 +34,10 @@ class Ledger {
   void lost(const Node& node, std::string_view why) { mark(node, Fate::Lost, why); }
   void otherwise(const Node& node, std::string_view why) { mark(node, Fate::Otherwise, why); }
   void no_effect(const Node& node, std::string_view why) { mark(node, Fate::NoEffect, why); }
+  /// Makes a row even where `node` is absent, because a default of the chart stood in for it.
+  void lost_or_absent(const Node& node, const std::string& why) {
+    node.value != nullptr ? lost(node, why) : add({Fate::Lost, node.path, why});
+  }
   /// About something that is no single value, such as a default of the chart.
   void add(Row row) { rows_.push_back(std::move(row)); }
   bool is_marked(const Node& node) const { return marks_.contains(node.value); }

@@ -1,6 +1,6 @@
 #include "node.hpp"
 
-#include "template.hpp"
+#include "readers/template.hpp"
 
 #include "baokeeper/base/text.hpp"
 

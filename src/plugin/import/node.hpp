@@ -1,7 +1,7 @@
 // A value of the chart or of its HCL, with the path by which a person finds it. Pure.
 #pragma once
 
-#include "yaml_reader.hpp"
+#include "readers/yaml_reader.hpp"
 
 #include <string>
 #include <string_view>

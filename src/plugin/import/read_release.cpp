@@ -1,7 +1,7 @@
 // What the chart makes of the values before anything else: its names, its mode, the HCL that is in
 // force, and the variables and mounts of the server's container.
 #include "draft.hpp"
-#include "hcl_reader.hpp"
+#include "readers/hcl_reader.hpp"
 
 #include "baokeeper/base/text.hpp"
 
@@ -126,14 +126,16 @@ void read_mounts(Draft& draft) {
 }  // namespace
 
 Result<Done> read_release(Draft& draft) {
+  draft.chart = which_chart(draft);
   const Node global = draft.values["global"];
   if (global["externalBaoAddr"] || global["externalVaultAddr"] ||
+      (draft.chart == "vault" && draft.values["injector.externalVaultAddr"]) ||
       !draft.server["enabled"].flag(global["enabled"].flag(true))) {
     return make_error(ErrorKind::Invalid,
                       "these values run no server, because server.enabled is off or they name an "
                       "external address; import the release that has the servers");
   }
-  draft.chart = which_chart(draft);
+
   const Source& source = draft.order.source;
   const std::string release = source.release.empty() ? draft.chart : source.release;
   const std::string name = draft.values["nameOverride"].text(draft.chart);

@@ -2,7 +2,7 @@
 // is taken out, and the value that it came from counts as not carried over.
 #include "../report/redact.hpp"
 #include "draft.hpp"
-#include "yaml_scalars.hpp"
+#include "readers/yaml_scalars.hpp"
 
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/base/sentences.hpp"
@@ -195,9 +195,7 @@ void remove_refused(Draft& draft) {
         continue;
       }
       if (const auto from = round < kMostRounds ? remove_field(draft, refusal) : std::nullopt) {
-        const std::string words = "The operator would refuse it: " + why;
-        from->value != nullptr ? draft.ledger.lost(*from, words)
-                               : draft.ledger.add({Fate::Lost, from->path, words});
+        draft.ledger.lost_or_absent(*from, "The operator would refuse it: " + why);
         removed = true;
         break;
       }

@@ -3,20 +3,35 @@
 #include "../output/text.hpp"
 #include "../report/redact.hpp"
 #include "node.hpp"
-#include "template.hpp"
+#include "readers/template.hpp"
 
 #include "baokeeper/base/text.hpp"
 
 namespace baokeeper::plugin::chart {
 namespace {
 
-bool has_url_with_login(std::string_view text) {
+/// `url` is what follows "://".
+bool is_url_with_secret(std::string_view url) {
+  constexpr std::size_t kShortestKey = 24;
+  const auto is_key = [](const std::string& step) {
+    return step.size() >= kShortestKey && !has_text(step, ".") &&
+           step.find_first_of("0123456789") != std::string::npos;
+  };
+  // An ingress controller puts the address of the request in the place of $VARIABLE.
+  const auto is_parameter = [](const std::string& pair) {
+    return has_text(pair, "=") && !has_text(pair, "=$") && !has_text(pair, "=http");
+  };
+  const auto query = std::min(url.find('?'), url.size());
+  const auto path = std::min(url.find('/'), query);
+  return has_text(url, "@") ||
+         std::ranges::any_of(split_at(url.substr(path, query - path), '/'), is_key) ||
+         std::ranges::any_of(split_at(url.substr(query), '&'), is_parameter);
+}
+
+bool has_url_with_secret(std::string_view text) {
   for (Cursor in{text}; !in.ended(); ++in.at) {
     const auto word = in.until(" \t\n\"'");
-    const auto scheme = word.find("://");
-    if (scheme != std::string_view::npos &&
-        (has_text(word.substr(scheme), "@") ||
-         (has_text(word, "?") && has_text(word.substr(word.find('?')), "=")))) {
+    if (has_text(word, "://") && is_url_with_secret(word.substr(word.find("://") + 3))) {
       return true;
     }
   }
@@ -50,14 +65,16 @@ bool has_random_word(std::string_view text) {
 bool looks_secret(std::string_view text) {
   const bool is_arn = text.starts_with("arn:") && !has_text(text, " ");
   return !is_arn &&
-         (redacted_text(text) != text || has_url_with_login(text) || has_random_word(text));
+         (redacted_text(text) != text || has_url_with_secret(text) || has_random_word(text));
 }
 
 bool names_secret(std::string_view key) {
   const std::string name = lower(key.substr(key.rfind('/') + 1));
-  // Annotations of ingress controllers that name a Secret or a cookie.
-  if (name.starts_with("session-cookie-") ||
-      is_among(name, "auth-secret auth-secret-type auth-tls-secret proxy-ssl-secret")) {
+  // Well-known keys that name a Secret or a cookie, or give a lifetime.
+  if (name.starts_with("session-cookie-") || name.ends_with("token-expiration") ||
+      is_among(
+          name,
+          "auth-secret auth-secret-type auth-tls-secret proxy-ssl-secret secretproviderclass")) {
     return false;
   }
   return sounds_secret(name) || name.ends_with("_pin") || name.ends_with("pass");

@@ -1,26 +1,11 @@
 #include "source.hpp"
 
-#include "secrets.hpp"
-#include "template.hpp"
-#include "yaml_scalars.hpp"
-
 #include "baokeeper/base/text.hpp"
 
 #include <optional>
 
 namespace baokeeper::plugin::chart {
 namespace {
-
-void merge_values(Object& into, const Object& more) {
-  for (const auto& member : more) {
-    json::value& place = into[member.key()];
-    if (place.is_object() && member.value().is_object()) {
-      merge_values(place.get_object(), member.value().get_object());
-    } else {
-      place = member.value();
-    }
-  }
-}
 
 std::string chart_in(std::string_view name) {
   const std::string word = lower(name.substr(name.rfind('/') + 1));
@@ -155,40 +140,6 @@ class Finder {
     }
   }
 
-  /// As --set a.b\.c[0].d=VALUE.
-  static void set_value(Source& source,
-                        std::string_view name,
-                        std::string_view text,
-                        bool as_text) {
-    constexpr std::int64_t kLongestList = 100;
-    json::value values = std::move(source.values);
-    json::value* place = &values;
-    Cursor in{name};
-    for (int depth = 0; !in.ended() && depth < kDeepest; ++depth, in.take(".")) {
-      if (place != &values && in.take("[")) {
-        const json::value index = typed_scalar(in.until("]"));
-        in.take("]");
-        const auto at = static_cast<std::size_t>(
-            std::clamp<std::int64_t>(index.is_int64() ? index.get_int64() : 0, 0, kLongestList));
-        json::array& items = place->is_array() ? place->get_array() : place->emplace_array();
-        items.resize(std::max(items.size(), at + 1));
-        place = &items[at];
-        continue;
-      }
-      std::string key(in.until(".[\\"));
-      while (in.take("\\")) {
-        key += in.peek();
-        ++in.at;
-        key += in.until(".[\\");
-      }
-      place = &(place->is_object() ? place->get_object() : place->emplace_object())[key];
-    }
-    if (place != &values) {
-      *place = as_text ? json::value(text) : typed_scalar(text);
-    }
-    source.values = std::move(values.get_object());
-  }
-
   void flux(const Node& wanted, Source source) {
     const Node chart = either(wanted["chart.spec"], wanted["chart"]);
     source.chart =
@@ -309,16 +260,6 @@ Result<Source> source_of_record(const Object& record) {
   }
   source.app_version = kube::text_at(record, {"chart", "metadata", "appVersion"});
   return source;
-}
-
-void merge_source(Source& first, const Source& second) {
-  merge_values(first.values, second.values);
-  for (const auto text :
-       {&Source::chart, &Source::chart_version, &Source::release, &Source::namespace_}) {
-    first.*text = (second.*text).empty() ? first.*text : second.*text;
-  }
-  first.elsewhere.insert(first.elsewhere.end(), second.elsewhere.begin(), second.elsewhere.end());
-  first.beside.insert(first.beside.end(), second.beside.begin(), second.beside.end());
 }
 
 }  // namespace baokeeper::plugin::chart

@@ -18,6 +18,7 @@ struct Source {
   std::string release;
   std::string namespace_;
   std::vector<std::string> elsewhere;  // fields that name further values, such as valuesFrom
+  std::size_t files = 0;               // that it was merged from
   std::vector<std::string> beside;     // keys of a parent chart
 };
 
@@ -31,5 +32,8 @@ Result<Source> source_of_record(const Object& record);
 
 /// As `helm -f first -f second` does.
 void merge_source(Source& first, const Source& second);
+void merge_values(Object& into, const Object& more);
+/// As `helm --set a.b[0].c=TEXT` does, or --set-string.
+void set_value(Source& source, std::string_view name, std::string_view text, bool as_text);
 
 }  // namespace baokeeper::plugin::chart
