@@ -155,7 +155,9 @@ void judge_listener(Draft& draft, const Node& listener) {
       } else if (is_among(key.name,
                           "tls_ca_file tls_ca_cert tls_ca_cert_file "
                           "tls_prefer_server_cipher_suites tls_skip_verify") ||
-                 (key.name == "unauthenticated_metrics_access" && block.value == listener.value)) {
+                 (block.value == listener.value
+                      ? key.name == "unauthenticated_metrics_access"
+                      : is_among(key.name, "disable_hostname prometheus_retention_time"))) {
         draft.ledger.no_effect(key, "A listener has no such setting.");
       } else if (key.name == "http_read_timeout") {
         draft.ledger.otherwise(key, "The operator allows an hour, for restores.");

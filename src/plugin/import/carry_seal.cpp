@@ -7,6 +7,14 @@
 namespace baokeeper::plugin::chart {
 namespace {
 
+/// What the seals for AWS, Azure, Google and transit read besides the keys that have a field. They
+/// ignore any other key. Source: go-kms-wrapping, wrappers/*/options.go.
+constexpr std::string_view kSealKeysWithoutField =
+    "role_arn role_session_name web_identity_token_file shared_creds_filename shared_creds_profile "
+    "cert_bytes cert_password cert_path managed_id_kind resource_id credentials_json "
+    "credentials_scopes credentials_type user_agent key_id_prefix tls_ca_path tls_ca_cert_bytes "
+    "tls_client_cert_bytes tls_client_key_bytes key_not_required (placeholder)";
+
 /// Keys whose value is the path of a file.
 constexpr std::string_view kSealFiles =
     "credentials tls_ca_cert tls_client_cert tls_client_key ca_cert client_cert client_key";
@@ -115,8 +123,12 @@ void carry_known_seal(Draft& draft, const Node& block, const api::SealKind& kind
     draft.ledger.carried(file->node);
   }
   name_credentials(draft, keys);
-  for (const auto* key : {"subscription_id", "hmac_key_label", "generate_key"}) {
-    draft.ledger.no_effect(block[key], "OpenBao's seal has no such setting.");
+  const bool fully_known = is_among(kind.type, "awskms azurekeyvault gcpckms transit");
+  for (const Node& key : block.members()) {
+    if (fully_known ? !is_among(key.name, kSealKeysWithoutField)
+                    : is_among(key.name, "hmac_key_label generate_key")) {
+      draft.ledger.no_effect(key, "OpenBao's seal has no such setting.");
+    }
   }
 }
 

@@ -76,12 +76,9 @@ Result<Done> choose_name(Draft& draft) {
   return Done{};
 }
 
-std::string default_configuration(const Draft& draft, bool raft) {
+std::string default_configuration(std::string_view storage) {
   return std::string(R"(ui = true listener "tcp" { tls_disable = 1 } storage ")") +
-         (raft                     ? "raft"
-          : draft.highly_available ? "consul"
-                                   : "file") +
-         "\" {}";
+         std::string(storage) + "\" {}";
 }
 
 std::string without_last_slash(std::string path) {
@@ -92,6 +89,12 @@ void read_mounts(Draft& draft) {
   for (const Node& extra : draft.server["extraVolumes"].items()) {
     const std::string name = extra["name"].text();
     const std::string type = extra["type"].text();
+    if (!is_among(type, "secret configMap")) {
+      draft.ledger.lost(extra,
+                        "The chart needs type: secret or configMap here. Other volumes belong into "
+                        "server.volumes.");
+      continue;
+    }
     std::string label = name;
     std::ranges::replace(label, '.', '-');
     Object source{{type == "secret" ? "secretName" : "name", name}};
@@ -167,11 +170,15 @@ Result<Done> read_configuration(Draft& draft) {
                      : draft.highly_available ? ha["config"]
                                               : draft.server["standalone.config"];
   if (dev) {
+    draft.ledger.no_effect(ha, "The chart does not use it in this mode.");
     draft.ledger.lost(draft.server["dev"],
                       "The operator has no development mode with data in memory and a known root "
                       "token. The new cluster keeps its data, and its root token is in a Secret.");
   }
-  Result<Object> read = read_hcl(default_configuration(draft, raft));
+  Result<Object> read = read_hcl(default_configuration(dev                      ? "inmem"
+                                                       : raft                   ? "raft"
+                                                       : draft.highly_available ? "consul"
+                                                                                : "file"));
   if (!dev && given.is_map()) {
     read = given.value->get_object();
   } else if (!dev && given) {

@@ -36,8 +36,9 @@ constexpr SealKey kSealKeys[] = {
     {"azurekeyvault", "client_secret", "AZURE_CLIENT_SECRET"},
     {"azurekeyvault", "environment", "AZURE_ENVIRONMENT"},
     {"azurekeyvault", "resource", "AZURE_AD_RESOURCE"},
-    {"transit", "address", "*_ADDR TRANSIT_ADDR", kFillIn},
-    {"transit", "token", "*_TOKEN *_TRANSIT_SEAL_TOKEN"},
+    {"azurekeyvault", "auth_method", "*_AZUREKEYVAULT_AUTH_METHOD"},
+    {"transit", "address", "TRANSIT_WRAPPER_ADDR *_TRANSIT_SEAL_ADDR *_ADDR", kFillIn},
+    {"transit", "token", "TRANSIT_WRAPPER_TOKEN *_TRANSIT_SEAL_TOKEN *_TOKEN"},
     {"transit", "key_name", "TRANSIT_WRAPPER_KEY_NAME *_TRANSIT_SEAL_KEY_NAME", kFillIn},
     {"transit", "mount_path", "TRANSIT_WRAPPER_MOUNT_PATH *_TRANSIT_SEAL_MOUNT_PATH", kFillIn},
     {"transit",
@@ -92,12 +93,16 @@ SealValue seal_value(Draft& draft, const Node& block, std::string_view key) {
   const Node written = block[key];
   const Variable* variable = variable_named_by(draft, written.text());
   const bool named = variable != nullptr;
-  // The client of the transit seal, and AWS for its region, ask the block first.
+  // The block wins over the general variables of a client, but not over the seal's own.
   const bool block_wins =
       (block.name == "transit" && is_among(key, "address token tls_ca_cert tls_skip_verify")) ||
       (block.name == "awskms" && key == "region");
-  if (!named && listed && !(block_wins && written)) {
+  if (!named && listed) {
     variable = draft.variable(row->variables);
+  }
+  if (!named && variable != nullptr && block_wins && written &&
+      !has_text(variable->name, "TRANSIT_")) {
+    variable = nullptr;
   }
   SealValue found{variable == nullptr ? written : variable->node, {}, listed ? row->otherwise : ""};
   if (variable != nullptr && variable->in_secret) {

@@ -86,7 +86,10 @@ std::string shown(std::string_view text) {
 }
 
 bool has_placeholder(std::string_view text) {
-  return has_text(text, "${") || has_text(text, "{{") || has_text(text, kFillIn) ||
+  const auto marked = text.substr(std::min(text.find('<'), text.size()));
+  const auto end = marked.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-", 1);
+  const bool has_capitals = end != std::string_view::npos && end > 1 && marked[end] == '>';
+  return has_capitals || has_text(text, "${") || has_text(text, "{{") || has_text(text, kFillIn) ||
          (text.starts_with('<') && text.ends_with('>'));
 }
 

@@ -238,6 +238,23 @@ TEST_F(PluginImport, ALaterFileWins) {
   EXPECT_EQ(field(kSpec.unseal.type), R"("awskms")");
 }
 
+TEST_F(PluginImport, TheSealsOwnVariablesWinOverItsBlockAndThoseOfAClientDoNot) {
+  import_text(with_hcl(
+      R"(seal "transit" { address = "https://block" key_name = "block" mount_path = "m" typo = 1 key_id_prefix = "p" })",
+      "  extraEnvironmentVars: {BAO_ADDR: 'https://client', VAULT_TRANSIT_SEAL_KEY_NAME: own}"));
+  EXPECT_EQ(field(kSpec.unseal.transit),
+            R"({"address":"https://block","keyName":"own","mountPath":"m"})");
+  EXPECT_TRUE(says("config.seal.transit.typo OpenBao's seal has no such setting"));
+  EXPECT_TRUE(says("config.seal.transit.key_id_prefix No field says it"));
+}
+
+TEST_F(PluginImport, APlaceholderIsKeptAlthoughTheOperatorWouldRefuseIt) {
+  EXPECT_EQ(import_text(with_hcl("", "  ingress: {enabled: true, hosts: [{host: bao.<DOMAIN>}]}")),
+            kNotDone);
+  EXPECT_EQ(field(kSpec.ingress.host), R"("bao.<DOMAIN>")");
+  EXPECT_TRUE(says("PLACEHOLDERS TO FILL IN - spec.ingress.host"));
+}
+
 TEST_F(PluginImport, WhatCannotBeTakenOutIsShownAsRefused) {
   EXPECT_EQ(import_text(with_hcl("seal \"awskms\" { region = \"r\" kms_key_id = \"k\" }",
                                  "  image: {tag: 2.7.0, repository: openbao/openbao}")),
