@@ -3,6 +3,7 @@
 #include "objectstore/azure/connection_string.hpp"
 #include "plugin/command_line.hpp"
 #include "plugin/import/convert.hpp"
+#include "plugin/import/readers/directives.hpp"
 #include "plugin/report/redact.hpp"
 #include "pod/health_request.hpp"
 #include "resources/canonical_quantity.hpp"
@@ -137,6 +138,7 @@ void kubeconfig(std::string_view text) {
 
 /// Reaches the readers of YAML, HCL and templates, and all that import decides.
 void chart_values(std::string_view text) {
+  (void)plugin::chart::without_directives(text);
   const auto documents = plugin::chart::read_yaml(text);
   const auto source = documents ? plugin::chart::find_source(*documents) : documents.error();
   const auto imported = source ? plugin::chart::convert({*source, {}, {}, {}}) : source.error();

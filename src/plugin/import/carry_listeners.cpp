@@ -233,6 +233,11 @@ void carry_listeners(Draft& draft) {
   if (unknown) {
     draft.note("tls_disable is a placeholder, so spec.tls.enabled follows global.tlsDisable.");
   }
+  for (const Node& key : main.members()) {
+    if (!tls && key.name.starts_with("tls_") && key.name != "tls_disable") {
+      draft.ledger.no_effect(key, "TLS is off on this listener.");
+    }
+  }
   if (port_of(main) != api::kApiPort) {
     draft.ledger.lost(main["address"],
                       "The servers listen on port 8200. spec.service.port can differ.");

@@ -3,7 +3,7 @@
 #include "../run.hpp"
 #include "../takeover/takeover.hpp"
 #include "convert.hpp"
-#include "secrets.hpp"
+#include "readers/directives.hpp"
 
 #include "baokeeper/base/yaml.hpp"
 
@@ -18,6 +18,16 @@ using chart::Node;
 using chart::Source;
 
 Error import_error(std::string words) { return make_error(ErrorKind::Invalid, std::move(words)); }
+
+Result<Source> source_in(std::string_view text, const std::string& release) {
+  const auto documents = chart::read_yaml(text);
+  RETURN_IF_ERROR(documents);
+  // Helm takes an empty file, and `helm get values` prints null for a release without values.
+  if (std::ranges::all_of(*documents, [](const auto& one) { return !Node{&one, {}, {}}; })) {
+    return Source();
+  }
+  return chart::find_source(*documents, release);
+}
 
 Result<Source> read_values_file(World& world, const std::string& name, const std::string& release) {
   constexpr std::size_t kLargest = std::size_t{8} << 20U;
@@ -35,15 +45,14 @@ Result<Source> read_values_file(World& world, const std::string& name, const std
     return import_error(failed + (text.size() > kLargest ? "it is larger than 8 MiB."
                                                          : "it cannot be read. Check its path."));
   }
-  const auto documents = chart::read_yaml(text);
-  if (!documents) {
-    return import_error(failed + documents.error().message + ".");
+  auto source = source_in(text, release);
+  if (const auto plain = source ? chart::WithoutDirectives() : chart::without_directives(text);
+      plain.first_line > 0) {
+    source = source_in(plain.text, release);
+    if (source) {
+      source->first_directive = plain.first_line;
+    }
   }
-  // Helm takes an empty file, and `helm get values` prints null for a release without values.
-  if (std::ranges::all_of(*documents, [](const auto& one) { return !Node{&one, {}, {}}; })) {
-    return Source();
-  }
-  auto source = chart::find_source(*documents, release);
   return source ? source : import_error(failed + source.error().message + ".");
 }
 

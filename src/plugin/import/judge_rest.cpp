@@ -152,6 +152,13 @@ void judge_rest(Draft& draft) {
                       "It names values or patches that import has not seen. Import the running "
                       "release, or add those values with a second -f."});
   }
+  if (const auto line = draft.order.source.first_directive; line > 0) {
+    draft.ledger.add({Fate::Lost,
+                      "(template from line " + std::to_string(line) + " on)",
+                      "Another tool decides over whole lines. import took each condition for true "
+                      "and each loop once, and left out lines that are only a placeholder. Render "
+                      "the file, then import it again."});
+  }
   for (const std::string& key : draft.order.source.beside) {
     draft.ledger.add(
         {Fate::Beside, key, "It belongs to the parent chart, which import does not read."});

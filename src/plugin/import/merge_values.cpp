@@ -48,6 +48,7 @@ void set_value(Source& source, std::string_view name, std::string_view text, boo
 void merge_source(Source& first, const Source& second) {
   merge_values(first.values, second.values);
   ++first.files;
+  first.first_directive = std::max(first.first_directive, second.first_directive);
   for (const auto text :
        {&Source::chart, &Source::chart_version, &Source::release, &Source::namespace_}) {
     first.*text = (second.*text).empty() ? first.*text : second.*text;

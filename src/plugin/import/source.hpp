@@ -18,6 +18,7 @@ struct Source {
   std::string release;
   std::string namespace_;
   std::vector<std::string> elsewhere;  // fields that name further values, such as valuesFrom
+  std::size_t first_directive = 0;     // the line, where the file is a template of another tool
   std::size_t files = 0;               // that it was merged from
   std::vector<std::string> beside;     // keys of a parent chart
 };

@@ -255,6 +255,15 @@ TEST_F(PluginImport, APlaceholderIsKeptAlthoughTheOperatorWouldRefuseIt) {
   EXPECT_TRUE(says("PLACEHOLDERS TO FILL IN - spec.ingress.host"));
 }
 
+TEST_F(PluginImport, ATemplateOfAnotherToolIsReadButNeverWhole) {
+  import_text(
+      "server:\n  ha:\n    enabled: true\n%{ if big ~}\n    replicas: 5\n%{ else ~}\n{{- if .x "
+      "}}\n    replicas: 2\n{{- end }}\n    replicas: 1\n%{ endif ~}\n  logLevel: debug\n");
+  EXPECT_EQ(field(kSpec.replicas), "5");
+  EXPECT_EQ(field(kSpec.configuration.logLevel), R"("debug")");
+  EXPECT_TRUE(says("(template from line 4 on) Another tool decides"));
+}
+
 TEST_F(PluginImport, WhatCannotBeTakenOutIsShownAsRefused) {
   EXPECT_EQ(import_text(with_hcl("seal \"awskms\" { region = \"r\" kms_key_id = \"k\" }",
                                  "  image: {tag: 2.7.0, repository: openbao/openbao}")),
