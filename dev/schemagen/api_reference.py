@@ -1,6 +1,6 @@
 """docs/reference/api.md: every field of the API, what it means, and what shows that it works.
 
-The words are those of config/crd. What shows a field is found in the tests themselves: manifests
+The words are those of config/schema. What shows a field is found in the tests themselves: manifests
 whose rendering is kept (test/golden), stories that the operator is played through
 (test/scenario/stories), and manifests that a real API server judges (test/crd/cases). Besides, each
 field is tried with what its description offers (test/crd/explained.py).
@@ -11,6 +11,9 @@ import re
 from pathlib import Path
 
 import yaml
+
+from dev.schemagen import source
+from dev.schemagen.crd import without_marks
 
 ROOT = Path(__file__).resolve().parents[2]
 PAGE = ROOT / "docs/reference/api.md"
@@ -122,10 +125,11 @@ def row(kind, path, schema, shown):
 
 
 def text():
+    definitions = without_marks(source.load(ROOT / "config/schema"))
     shown = shown_by()
     lines = [HEAD]
     for file in KINDS:
-        definition = yaml.load((ROOT / f"config/crd/{file}.yaml").read_text(), LOADER)["spec"]
+        definition = definitions[f"{file}.yaml"]["spec"]
         kind = definition["names"]["kind"]
         schema = definition["versions"][0]["schema"]["openAPIV3Schema"]
         spec = schema["properties"]["spec"]

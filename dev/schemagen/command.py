@@ -82,7 +82,7 @@ def main(arguments: list[str]) -> int:
     except source.SchemaError as error:
         print(f"dev/schema: {error}", file=sys.stderr)
         return 1
-    # The reference and the chart are made from config/crd, so they come last.
+    # The chart is made from config/crd, so it comes last.
     stale += update(ROOT, {str(api_reference.PAGE.relative_to(ROOT)): api_reference.text()}, options.check)
     stale += update(ROOT, {reasons_reference.PAGE: reasons_reference.text()}, options.check)
     chart = subprocess.run([ROOT / "helm/make-crds", *(["--check"] if options.check else [])], check=False)

@@ -24,6 +24,7 @@ DISCRIMINATORS = (
     (re.compile(r'^(?P<at>(.*\.)?unseal)\.(?P<block>static|transit|awskms|azureKeyVault|gcpCloudKMS|kmip|ocikms|pkcs11|kms)$'), 'type', lambda block: SPELT.get(block, block.lower())),
     (re.compile(r'^(?P<at>.*(audit|auditDevice)(\[\])?)\.(?P<block>file|http|socket|syslog)Options$'), 'type', str),
     (re.compile(r'^(?P<at>.*[tT]arget)\.(?P<block>s3|gcs|azure)$'), 'provider', str),
+    (re.compile(r'^(?P<at>service)\.(loadBalancer\w+|nodePort|externalTrafficPolicy)$'), 'type', lambda _block: 'LoadBalancer'),
 )
 
 
@@ -52,7 +53,7 @@ def _typed(text, schema):
         return int(text) if re.fullmatch(r'-?\d+', text) else None
     if kind == 'boolean':
         return {'true': True, 'false': False}.get(text)
-    return text if kind == 'string' or schema.get('x-kubernetes-int-or-string') else None
+    return text if kind == 'string' or 'pattern' in schema or schema.get('x-kubernetes-int-or-string') else None
 
 
 def told(schema):

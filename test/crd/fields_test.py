@@ -11,6 +11,9 @@ import unittest
 
 import yaml
 
+from dev import ROOT
+from dev.schemagen import source
+from dev.schemagen.crd import without_marks
 from test.crd import explained
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -29,7 +32,8 @@ def load(name):
         return yaml.load(file, yaml.CSafeLoader)
 
 
-CRDS = {crd['spec']['names']['kind']: crd for crd in map(load, FILES)}
+# With the descriptions that the files leave out for their size.
+CRDS = {crd['spec']['names']['kind']: without_marks(crd) for crd in source.load(ROOT / 'config/schema').values()}
 
 
 def version_of(crd):
@@ -129,8 +133,8 @@ class Definition(unittest.TestCase):
                 self.assertTrue(path in known, f'{kind}: column {column["name"]} points at {path}, which is no field')
 
     def test_fits_into_the_annotation_of_kubectl_apply(self):
-        for kind, crd in CRDS.items():
-            self.assertLess(len(json.dumps(crd, separators=(',', ':'))), LARGEST_CRD, kind)
+        for name in FILES:
+            self.assertLess(len(json.dumps(load(name), separators=(',', ':'))), LARGEST_CRD, f'{name}: mark a block with $brief')
 
 
 class Schema(unittest.TestCase):

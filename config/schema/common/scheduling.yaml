@@ -11,6 +11,7 @@ Scheduling:
         description: Value of this key.
         type: string
     tolerations:
+      $brief: true
       description: Taints that these pods tolerate.
       type: array
       items:
@@ -39,6 +40,7 @@ Scheduling:
             type: integer
             format: int64
     affinity:
+      $brief: true
       description: Nodes and pods to be near to or away from.
       type: object
       properties:
@@ -71,6 +73,7 @@ Scheduling:
           type: string
           enum: [Preferred, Required]
     topologySpreadConstraints:
+      $brief: true
       description: How these pods spread over zones and nodes.
       type: array
       items:

@@ -114,7 +114,8 @@ RestoreTest:
       maxLength: 63
     clusterTemplate:
       $ref: ClusterTemplate
-      description: The new cluster; it has one server.
+      $brief: true
+      description: The new cluster; it has one server. kubectl explain openbaorestore.spec.clusterTemplate has its fields.
       properties:
         unseal:
           properties:

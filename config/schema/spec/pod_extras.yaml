@@ -97,7 +97,7 @@ Variable:
               type: string
             divisor:
               $ref: Quantity
-              description: Unit of the value, for example 1Mi; absent means 1.
+              description: Unit of the value, for example 1Mi; absent leaves bytes and cores.
 
 Volumes:
   description: Further volumes of the OpenBao container, at most 16; each is mounted at /mnt/NAME.

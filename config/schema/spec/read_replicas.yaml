@@ -64,3 +64,4 @@ ReadReplicas:
           description: Requests and limits of the OpenBao container of these pods.
         scheduling:
           $ref: Scheduling
+          $brief: true

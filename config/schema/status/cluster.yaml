@@ -98,10 +98,13 @@ Status:
           description: Pre-flight checks and what they found.
     upgrade:
       $ref: UpgradeStatus
+      $brief: true
     blueGreen:
       $ref: BlueGreenStatus
+      $brief: true
     moveIn:
       $ref: MoveInStatus
+      $brief: true
     backup:
       $ref: BackupStatus
     lastBackupTime:
@@ -189,6 +192,7 @@ Status:
             type: string
     workload:
       $ref: WorkloadStatus
+      $brief: true
     adminOps:
       description: Notes of the part that runs upgrades and backups.
       type: object

@@ -35,9 +35,8 @@ def objects(namespace, values):
 def install(helm, namespace, values):
     """As a release of Helm: of OPENBAO_CHART, or of a chart of that name that holds these objects."""
     with tempfile.TemporaryDirectory() as made:
-        chart = os.environ.get("OPENBAO_CHART")
-        if not chart:
-            chart = pathlib.Path(made)
+        chart = pathlib.Path(os.environ.get("OPENBAO_CHART") or made)
+        if chart == pathlib.Path(made):
             (chart / "Chart.yaml").write_text(json.dumps({"apiVersion": "v2", "name": "openbao", "version": "0.29.2"}))
             (chart / "templates").mkdir()
             for number, body in enumerate(objects(namespace, values)):

@@ -658,26 +658,17 @@ spec:
                     description: Taints that these pods tolerate.
                     type: array
                     items:
-                      description: One toleration.
                       type: object
                       properties:
                         key:
-                          description: Key of the taint; empty together with operator Exists tolerates every taint.
                           type: string
                         operator:
-                          description: Exists ignores the value, Equal compares it; absent means Equal.
                           type: string
                         value:
-                          description: Value of the taint when operator is Equal.
                           type: string
                         effect:
-                          description: >-
-                            Effect of the taint (NoSchedule, PreferNoSchedule or NoExecute); absent matches all effects.
                           type: string
                         tolerationSeconds:
-                          description: >-
-                            Seconds a running pod stays after a NoExecute taint appears, for example 300; absent means
-                            for ever.
                           type: integer
                           format: int64
                   affinity:
@@ -685,525 +676,363 @@ spec:
                     type: object
                     properties:
                       nodeAffinity:
-                        description: Rules about nodes.
                         type: object
                         properties:
                           requiredDuringSchedulingIgnoredDuringExecution:
-                            description: Terms of which at least one must match the node.
                             type: object
                             x-kubernetes-map-type: atomic
                             required: [nodeSelectorTerms]
                             properties:
                               nodeSelectorTerms:
-                                description: The terms.
                                 type: array
                                 items:
-                                  description: One term.
                                   type: object
                                   x-kubernetes-map-type: atomic
                                   properties:
                                     matchExpressions:
-                                      description: Conditions on node labels that must all hold.
                                       type: array
                                       items:
-                                        description: One condition.
                                         type: object
                                         required: [key, operator]
                                         properties:
                                           key:
-                                            description: Label or field key.
                                             type: string
                                           operator:
-                                            description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
                                             type: string
                                           values:
-                                            description: Values to compare with; empty for Exists and DoesNotExist,
-                                              one number for Gt and Lt.
                                             type: array
                                             items:
-                                              description: One value.
                                               type: string
                                     matchFields:
-                                      description: Conditions on node fields such as metadata.name that must all hold.
                                       type: array
                                       items:
-                                        description: One condition.
                                         type: object
                                         required: [key, operator]
                                         properties:
                                           key:
-                                            description: Label or field key.
                                             type: string
                                           operator:
-                                            description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
                                             type: string
                                           values:
-                                            description: Values to compare with; empty for Exists and DoesNotExist,
-                                              one number for Gt and Lt.
                                             type: array
                                             items:
-                                              description: One value.
                                               type: string
                           preferredDuringSchedulingIgnoredDuringExecution:
-                            description: Terms that make a node more welcome.
                             type: array
                             items:
-                              description: One weighted term.
                               type: object
                               required: [preference, weight]
                               properties:
                                 weight:
-                                  description: Weight of the term, from 1 to 100.
                                   type: integer
                                   format: int32
                                 preference:
-                                  description: The term.
                                   type: object
                                   x-kubernetes-map-type: atomic
                                   properties:
                                     matchExpressions:
-                                      description: Conditions on node labels that must all hold.
                                       type: array
                                       items:
-                                        description: One condition.
                                         type: object
                                         required: [key, operator]
                                         properties:
                                           key:
-                                            description: Label or field key.
                                             type: string
                                           operator:
-                                            description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
                                             type: string
                                           values:
-                                            description: Values to compare with; empty for Exists and DoesNotExist,
-                                              one number for Gt and Lt.
                                             type: array
                                             items:
-                                              description: One value.
                                               type: string
                                     matchFields:
-                                      description: Conditions on node fields such as metadata.name that must all hold.
                                       type: array
                                       items:
-                                        description: One condition.
                                         type: object
                                         required: [key, operator]
                                         properties:
                                           key:
-                                            description: Label or field key.
                                             type: string
                                           operator:
-                                            description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
                                             type: string
                                           values:
-                                            description: Values to compare with; empty for Exists and DoesNotExist,
-                                              one number for Gt and Lt.
                                             type: array
                                             items:
-                                              description: One value.
                                               type: string
                       podAffinity:
-                        description: Rules about pods to be near.
                         type: object
                         properties:
                           requiredDuringSchedulingIgnoredDuringExecution:
-                            description: Rules that must all hold for a node to be used.
                             type: array
                             items:
-                              description: One rule.
                               type: object
                               required: [topologyKey]
                               properties:
                                 topologyKey:
-                                  description: >-
-                                    Node label that names the domain in which pods count as being together, for example
-                                    kubernetes.io/hostname.
                                   type: string
                                 labelSelector:
-                                  description: Pods the rule is about; absent matches none.
                                   type: object
                                   x-kubernetes-map-type: atomic
                                   properties:
                                     matchLabels:
-                                      description: Labels that must all be present with exactly these values.
                                       type: object
                                       additionalProperties:
-                                        description: Required value of this label.
                                         type: string
                                     matchExpressions:
-                                      description: Conditions on labels that must all hold.
                                       type: array
                                       items:
-                                        description: One condition on a label.
                                         type: object
                                         required: [key, operator]
                                         properties:
                                           key:
-                                            description: Label key the condition is about.
                                             type: string
                                           operator:
-                                            description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
                                             type: string
                                           values:
-                                            description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
                                             type: array
                                             items:
-                                              description: One label value.
                                               type: string
                                 namespaceSelector:
-                                  description: Namespaces whose pods are looked at, besides those listed in namespaces.
                                   type: object
                                   x-kubernetes-map-type: atomic
                                   properties:
                                     matchLabels:
-                                      description: Labels that must all be present with exactly these values.
                                       type: object
                                       additionalProperties:
-                                        description: Required value of this label.
                                         type: string
                                     matchExpressions:
-                                      description: Conditions on labels that must all hold.
                                       type: array
                                       items:
-                                        description: One condition on a label.
                                         type: object
                                         required: [key, operator]
                                         properties:
                                           key:
-                                            description: Label key the condition is about.
                                             type: string
                                           operator:
-                                            description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
                                             type: string
                                           values:
-                                            description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
                                             type: array
                                             items:
-                                              description: One label value.
                                               type: string
                                 namespaces:
-                                  description: Names of namespaces whose pods are looked at; absent means the namespace
-                                    of the pod.
                                   type: array
                                   items:
-                                    description: One namespace.
                                     type: string
                                 matchLabelKeys:
-                                  description: Label keys whose values must equal those of the new pod.
                                   type: array
                                   items:
-                                    description: One label key.
                                     type: string
                                 mismatchLabelKeys:
-                                  description: Label keys whose values must differ from those of the new pod.
                                   type: array
                                   items:
-                                    description: One label key.
                                     type: string
                           preferredDuringSchedulingIgnoredDuringExecution:
-                            description: Rules that make a node more welcome.
                             type: array
                             items:
-                              description: One weighted rule.
                               type: object
                               required: [podAffinityTerm, weight]
                               properties:
                                 weight:
-                                  description: Weight of the rule, from 1 to 100.
                                   type: integer
                                   format: int32
                                 podAffinityTerm:
-                                  description: The rule.
                                   type: object
                                   required: [topologyKey]
                                   properties:
                                     topologyKey:
-                                      description: >-
-                                        Node label that names the domain in which pods count as being together, for
-                                        example kubernetes.io/hostname.
                                       type: string
                                     labelSelector:
-                                      description: Pods the rule is about; absent matches none.
                                       type: object
                                       x-kubernetes-map-type: atomic
                                       properties:
                                         matchLabels:
-                                          description: Labels that must all be present with exactly these values.
                                           type: object
                                           additionalProperties:
-                                            description: Required value of this label.
                                             type: string
                                         matchExpressions:
-                                          description: Conditions on labels that must all hold.
                                           type: array
                                           items:
-                                            description: One condition on a label.
                                             type: object
                                             required: [key, operator]
                                             properties:
                                               key:
-                                                description: Label key the condition is about.
                                                 type: string
                                               operator:
-                                                description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
                                                 type: string
                                               values:
-                                                description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
                                                 type: array
                                                 items:
-                                                  description: One label value.
                                                   type: string
                                     namespaceSelector:
-                                      description: Namespaces whose pods are looked at, besides those listed in namespaces.
                                       type: object
                                       x-kubernetes-map-type: atomic
                                       properties:
                                         matchLabels:
-                                          description: Labels that must all be present with exactly these values.
                                           type: object
                                           additionalProperties:
-                                            description: Required value of this label.
                                             type: string
                                         matchExpressions:
-                                          description: Conditions on labels that must all hold.
                                           type: array
                                           items:
-                                            description: One condition on a label.
                                             type: object
                                             required: [key, operator]
                                             properties:
                                               key:
-                                                description: Label key the condition is about.
                                                 type: string
                                               operator:
-                                                description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
                                                 type: string
                                               values:
-                                                description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
                                                 type: array
                                                 items:
-                                                  description: One label value.
                                                   type: string
                                     namespaces:
-                                      description: Names of namespaces whose pods are looked at; absent means the
-                                        namespace of the pod.
                                       type: array
                                       items:
-                                        description: One namespace.
                                         type: string
                                     matchLabelKeys:
-                                      description: Label keys whose values must equal those of the new pod.
                                       type: array
                                       items:
-                                        description: One label key.
                                         type: string
                                     mismatchLabelKeys:
-                                      description: Label keys whose values must differ from those of the new pod.
                                       type: array
                                       items:
-                                        description: One label key.
                                         type: string
                       podAntiAffinity:
-                        description: Rules about pods to keep away from.
                         type: object
                         properties:
                           requiredDuringSchedulingIgnoredDuringExecution:
-                            description: Rules that must all hold for a node to be used.
                             type: array
                             items:
-                              description: One rule.
                               type: object
                               required: [topologyKey]
                               properties:
                                 topologyKey:
-                                  description: >-
-                                    Node label that names the domain in which pods count as being together, for example
-                                    kubernetes.io/hostname.
                                   type: string
                                 labelSelector:
-                                  description: Pods the rule is about; absent matches none.
                                   type: object
                                   x-kubernetes-map-type: atomic
                                   properties:
                                     matchLabels:
-                                      description: Labels that must all be present with exactly these values.
                                       type: object
                                       additionalProperties:
-                                        description: Required value of this label.
                                         type: string
                                     matchExpressions:
-                                      description: Conditions on labels that must all hold.
                                       type: array
                                       items:
-                                        description: One condition on a label.
                                         type: object
                                         required: [key, operator]
                                         properties:
                                           key:
-                                            description: Label key the condition is about.
                                             type: string
                                           operator:
-                                            description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
                                             type: string
                                           values:
-                                            description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
                                             type: array
                                             items:
-                                              description: One label value.
                                               type: string
                                 namespaceSelector:
-                                  description: Namespaces whose pods are looked at, besides those listed in namespaces.
                                   type: object
                                   x-kubernetes-map-type: atomic
                                   properties:
                                     matchLabels:
-                                      description: Labels that must all be present with exactly these values.
                                       type: object
                                       additionalProperties:
-                                        description: Required value of this label.
                                         type: string
                                     matchExpressions:
-                                      description: Conditions on labels that must all hold.
                                       type: array
                                       items:
-                                        description: One condition on a label.
                                         type: object
                                         required: [key, operator]
                                         properties:
                                           key:
-                                            description: Label key the condition is about.
                                             type: string
                                           operator:
-                                            description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
                                             type: string
                                           values:
-                                            description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
                                             type: array
                                             items:
-                                              description: One label value.
                                               type: string
                                 namespaces:
-                                  description: Names of namespaces whose pods are looked at; absent means the namespace
-                                    of the pod.
                                   type: array
                                   items:
-                                    description: One namespace.
                                     type: string
                                 matchLabelKeys:
-                                  description: Label keys whose values must equal those of the new pod.
                                   type: array
                                   items:
-                                    description: One label key.
                                     type: string
                                 mismatchLabelKeys:
-                                  description: Label keys whose values must differ from those of the new pod.
                                   type: array
                                   items:
-                                    description: One label key.
                                     type: string
                           preferredDuringSchedulingIgnoredDuringExecution:
-                            description: Rules that make a node more welcome.
                             type: array
                             items:
-                              description: One weighted rule.
                               type: object
                               required: [podAffinityTerm, weight]
                               properties:
                                 weight:
-                                  description: Weight of the rule, from 1 to 100.
                                   type: integer
                                   format: int32
                                 podAffinityTerm:
-                                  description: The rule.
                                   type: object
                                   required: [topologyKey]
                                   properties:
                                     topologyKey:
-                                      description: >-
-                                        Node label that names the domain in which pods count as being together, for
-                                        example kubernetes.io/hostname.
                                       type: string
                                     labelSelector:
-                                      description: Pods the rule is about; absent matches none.
                                       type: object
                                       x-kubernetes-map-type: atomic
                                       properties:
                                         matchLabels:
-                                          description: Labels that must all be present with exactly these values.
                                           type: object
                                           additionalProperties:
-                                            description: Required value of this label.
                                             type: string
                                         matchExpressions:
-                                          description: Conditions on labels that must all hold.
                                           type: array
                                           items:
-                                            description: One condition on a label.
                                             type: object
                                             required: [key, operator]
                                             properties:
                                               key:
-                                                description: Label key the condition is about.
                                                 type: string
                                               operator:
-                                                description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
                                                 type: string
                                               values:
-                                                description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
                                                 type: array
                                                 items:
-                                                  description: One label value.
                                                   type: string
                                     namespaceSelector:
-                                      description: Namespaces whose pods are looked at, besides those listed in namespaces.
                                       type: object
                                       x-kubernetes-map-type: atomic
                                       properties:
                                         matchLabels:
-                                          description: Labels that must all be present with exactly these values.
                                           type: object
                                           additionalProperties:
-                                            description: Required value of this label.
                                             type: string
                                         matchExpressions:
-                                          description: Conditions on labels that must all hold.
                                           type: array
                                           items:
-                                            description: One condition on a label.
                                             type: object
                                             required: [key, operator]
                                             properties:
                                               key:
-                                                description: Label key the condition is about.
                                                 type: string
                                               operator:
-                                                description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
                                                 type: string
                                               values:
-                                                description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
                                                 type: array
                                                 items:
-                                                  description: One label value.
                                                   type: string
                                     namespaces:
-                                      description: Names of namespaces whose pods are looked at; absent means the
-                                        namespace of the pod.
                                       type: array
                                       items:
-                                        description: One namespace.
                                         type: string
                                     matchLabelKeys:
-                                      description: Label keys whose values must equal those of the new pod.
                                       type: array
                                       items:
-                                        description: One label key.
                                         type: string
                                     mismatchLabelKeys:
-                                      description: Label keys whose values must differ from those of the new pod.
                                       type: array
                                       items:
-                                        description: One label key.
                                         type: string
                   priorityClassName:
                     description: >-
@@ -1231,70 +1060,48 @@ spec:
                     description: How these pods spread over zones and nodes.
                     type: array
                     items:
-                      description: One spread constraint.
                       type: object
                       required: [maxSkew, topologyKey, whenUnsatisfiable]
                       properties:
                         topologyKey:
-                          description: Node label that names the domain, for example topology.kubernetes.io/zone.
                           type: string
                         maxSkew:
-                          description: Largest allowed difference of pod counts between two domains, at least 1.
                           type: integer
                           format: int32
                         whenUnsatisfiable:
-                          description: DoNotSchedule keeps a pod pending, ScheduleAnyway only prefers the better node.
                           type: string
                         labelSelector:
-                          description: Pods that are counted; absent counts none.
                           type: object
                           x-kubernetes-map-type: atomic
                           properties:
                             matchLabels:
-                              description: Labels that must all be present with exactly these values.
                               type: object
                               additionalProperties:
-                                description: Required value of this label.
                                 type: string
                             matchExpressions:
-                              description: Conditions on labels that must all hold.
                               type: array
                               items:
-                                description: One condition on a label.
                                 type: object
                                 required: [key, operator]
                                 properties:
                                   key:
-                                    description: Label key the condition is about.
                                     type: string
                                   operator:
-                                    description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
                                     type: string
                                   values:
-                                    description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
                                     type: array
                                     items:
-                                      description: One label value.
                                       type: string
                         matchLabelKeys:
-                          description: Label keys whose values on the new pod also select the counted pods.
                           type: array
                           items:
-                            description: One label key.
                             type: string
                         minDomains:
-                          description: Least number of domains that must exist, for example 3; only with DoNotSchedule.
                           type: integer
                           format: int32
                         nodeAffinityPolicy:
-                          description: >-
-                            Honor counts only nodes that match the affinity of the pod (the default), Ignore counts
-                            all.
                           type: string
                         nodeTaintsPolicy:
-                          description: >-
-                            Honor leaves out nodes whose taints the pod does not tolerate, Ignore (the default) counts
-                            all.
                           type: string
               trust:
                 description: What the servers trust besides the CA certificates of their image.
@@ -1427,7 +1234,7 @@ spec:
                               description: Which one, for example limits.memory.
                               type: string
                             divisor:
-                              description: Unit of the value, for example 1Mi; absent means 1.
+                              description: Unit of the value, for example 1Mi; absent leaves bytes and cores.
                               pattern: >-
                                 ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-preserve-unknown-fields: true
@@ -3824,7 +3631,9 @@ spec:
                         minLength: 1
                         maxLength: 63
                       clusterTemplate:
-                        description: The new cluster; it has one server.
+                        description: >-
+                          The new cluster; it has one server. kubectl explain openbaorestore.spec.clusterTemplate
+                          has its fields.
                         type: object
                         required: [storage, tls, unseal]
                         x-kubernetes-validations:
@@ -3835,9 +3644,6 @@ spec:
                           fieldPath: .tls
                         properties:
                           version:
-                            description: >-
-                              OpenBao version of the new cluster, for example 2.7.2; it must be the version that took
-                              the snapshot. A restore test may leave it out.
                             type: string
                             pattern: >-
                               ^v?(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*)(\.(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*))*)?(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?$
@@ -3852,18 +3658,13 @@ spec:
                                 must be a full version of three numbers, for example 2.7.2 or v2.7.2-rc1; tags such
                                 as latest or 2.7 say nothing about what runs and are refused
                           image:
-                            description: OpenBao image; absent means the one of version.
                             type: string
                             maxLength: 1024
                           storage:
-                            description: Data volume of the new cluster.
                             type: object
                             required: [size]
                             properties:
                               size:
-                                description: >-
-                                  Size of the volume of each server, for example 10Gi; it may grow later, where the
-                                  class allows it, but never shrink.
                                 anyOf:
                                 - type: integer
                                 - type: string
@@ -3878,30 +3679,20 @@ spec:
                                   optionalOldSelf: true
                                   message: must be a Kubernetes quantity greater than zero, for example 10Gi
                               storageClassName:
-                                description: >-
-                                  StorageClass of the volumes, for example fast-ssd; absent means the default class
-                                  of the Kubernetes cluster. Fixed at creation.
                                 type: string
                                 maxLength: 253
                               metadata:
-                                description: Further labels and annotations of the servers' PVCs; a change reaches
-                                  those that exist.
                                 type: object
                                 properties:
                                   labels:
-                                    description: Labels added to the PVCs; those of the operator are refused.
                                     type: object
                                     additionalProperties:
-                                      description: Value of this key.
                                       type: string
                                   annotations:
-                                    description: Annotations added to the PVCs; those under openbao.org are refused.
                                     type: object
                                     additionalProperties:
-                                      description: Value of this key.
                                       type: string
                           tls:
-                            description: 'TLS of the new cluster: OperatorManaged or External.'
                             type: object
                             required: [enabled]
                             x-kubernetes-validations:
@@ -3919,22 +3710,12 @@ spec:
                               fieldPath: .acme
                             properties:
                               enabled:
-                                description: >-
-                                  true serves the API over TLS with the certificates that mode names; Hardened clusters
-                                  need true.
                                 type: boolean
                               mode:
-                                description: >-
-                                  Who issues certificates: OperatorManaged keeps a CA for the cluster and renews (the
-                                  default), External reads Secrets <cluster>-tls-ca and <cluster>-tls-server that
-                                  someone else writes, ACME lets the servers ask an ACME directory.
                                 type: string
                                 default: OperatorManaged
                                 enum: [OperatorManaged, External, ACME]
                               rotationPeriod:
-                                description: >-
-                                  Remaining lifetime below which the server certificate is issued anew, as a Go duration;
-                                  the default 720h means 30 days before its end. Only with mode OperatorManaged.
                                 type: string
                                 default: 720h
                                 pattern: ^(([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h))+)?$
@@ -3953,25 +3734,16 @@ spec:
                                   message: must be longer than 0 and shorter than 8760h, the lifetime of a server
                                     certificate
                               extraSANs:
-                                description: >-
-                                  Further names and addresses for the server certificate, for example ["bao.example.com",
-                                  "192.0.2.10"]. Only with mode OperatorManaged.
                                 type: array
                                 maxItems: 256
                                 items:
-                                  description: One DNS name or IP address.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                               publicSecretName:
-                                description: >-
-                                  Secret with tls.crt and tls.key of a public CA, for example from cert-manager. Service
-                                  <cluster>-public shows that certificate; among themselves the servers keep the one
-                                  that mode names. Not with mode ACME.
                                 type: string
                                 maxLength: 253
                               acme:
-                                description: Settings of mode ACME.
                                 type: object
                                 required: [directoryURL]
                                 x-kubernetes-validations:
@@ -3983,46 +3755,32 @@ spec:
                                   fieldPath: .domain
                                 properties:
                                   directoryURL:
-                                    description: Directory of the ACME service, for example https://acme-v02.api.letsencrypt.org/directory.
                                     type: string
                                     minLength: 1
                                     maxLength: 2048
                                   domain:
-                                    description: One name to ask for, for example bao.example.com; the older form
-                                      of domains.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                   domains:
-                                    description: >-
-                                      Names to ask for, for example ["bao.example.com"]; absent means <cluster>-acme.<namespace>.svc.
                                     type: array
                                     minItems: 1
                                     maxItems: 100
                                     items:
-                                      description: One DNS name.
                                       type: string
                                       minLength: 1
                                       maxLength: 253
                                   email:
-                                    description: >-
-                                      Mail address given to the ACME service, for example security@example.com; absent
-                                      gives none.
                                     type: string
                                   caSecretRef:
-                                    description: >-
-                                      Secret in the same namespace whose key ca.crt says who signed the certificate
-                                      of the directory itself; absent means a public authority.
                                     type: object
                                     required: [name]
                                     properties:
                                       name:
-                                        description: Name of the Secret.
                                         type: string
                                         minLength: 1
                                         maxLength: 253
                                   sharedCache:
-                                    description: ReadWriteMany volume on which all servers keep account and certificates.
                                     type: object
                                     required: [mode]
                                     x-kubernetes-validations:
@@ -4061,21 +3819,13 @@ spec:
                                       fieldPath: .storageClassName
                                     properties:
                                       mode:
-                                        description: >-
-                                          ManagedPVC lets the operator create the claim (size is needed), ExistingPVC
-                                          uses the claim that existingClaimName names.
                                         type: string
                                         enum: [ManagedPVC, ExistingPVC]
                                       existingClaimName:
-                                        description: Name of a ReadWriteMany claim in the same namespace; only with
-                                          mode ExistingPVC.
                                         type: string
                                         minLength: 1
                                         maxLength: 253
                                       size:
-                                        description: >-
-                                          Size of the created claim for the ACME cache, for example 1Gi, which may
-                                          grow but never shrink; only with mode ManagedPVC.
                                         anyOf:
                                         - type: integer
                                         - type: string
@@ -4094,13 +3844,9 @@ spec:
                                             >= 0 || self == oldSelf
                                           message: 'volumes cannot shrink: keep the present size or ask for more'
                                       storageClassName:
-                                        description: >-
-                                          StorageClass of the created claim, which must allow ReadWriteMany; absent
-                                          means the default class; only with mode ManagedPVC.
                                         type: string
                                         maxLength: 253
                           unseal:
-                            description: Seal of the new cluster; it must be able to decrypt the snapshot.
                             type: object
                             x-kubernetes-validations:
                             - rule: >-
@@ -4191,186 +3937,122 @@ spec:
                               fieldPath: .kms
                             properties:
                               type:
-                                description: How the servers unseal themselves; static (the default) keeps the key
-                                  in a Secret.
                                 type: string
                                 default: static
                                 enum: [static, awskms, gcpckms, azurekeyvault, transit, kmip, ocikms, pkcs11, kms]
                               static:
-                                description: >-
-                                  Settings of type static; absent means the key that the operator keeps in Secret
-                                  <cluster>-unseal-key.
                                 type: object
                                 properties:
                                   currentKey:
-                                    description: Where the server reads the key; absent means file:///etc/bao/unseal/key.
                                     type: string
                                   currentKeyID:
-                                    description: >-
-                                      Name of the key. Another name gives the servers a new key, while they serve;
-                                      absent means the operator chooses the name.
                                     type: string
                                   previousKeySecretRef:
-                                    description: >-
-                                      Secret in the same namespace whose key "key" the servers can open data with,
-                                      too, so that an old snapshot can be restored; absent means the key before the
-                                      last rotation.
                                     type: object
                                     x-kubernetes-map-type: atomic
                                     properties:
                                       name:
-                                        description: Name of the Secret; empty counts as absent.
                                         type: string
                                         default: ''
                                   previousKeyID:
-                                    description: Name that this key had when the data was sealed with it.
                                     type: string
                               transit:
-                                description: 'Settings of type transit: the Transit engine of another OpenBao.'
                                 type: object
                                 required: [address, keyName, mountPath]
                                 properties:
                                   address:
-                                    description: URL of the other OpenBao, for example https://bao.example.com:8200.
                                     type: string
                                     minLength: 1
                                   keyName:
-                                    description: Name of the transit key, for example autounseal.
                                     type: string
                                     minLength: 1
                                   mountPath:
-                                    description: Mount of the transit engine, for example transit/.
                                     type: string
                                     minLength: 1
                                   namespace:
-                                    description: Namespace of the mount; absent means the root namespace.
                                     type: string
                                   token:
-                                    description: Token in clear text; prefer key token of credentialsSecretRef.
                                     type: string
                                   disableRenewal:
-                                    description: true leaves renewal of the token to someone else.
                                     type: boolean
                                   tlsCACert:
-                                    description: >-
-                                      File with the CA of the other server; with credentialsSecretRef, /etc/bao/seal-creds/ca.crt.
                                     type: string
                                   tlsClientCert:
-                                    description: File with a client certificate.
                                     type: string
                                   tlsClientKey:
-                                    description: File with the key of the client certificate.
                                     type: string
                                   tlsServerName:
-                                    description: Name to expect in the certificate of the other server.
                                     type: string
                                   tlsSkipVerify:
-                                    description: true accepts any certificate; refused for Hardened clusters.
                                     type: boolean
                               awskms:
-                                description: Settings of type awskms.
                                 type: object
                                 required: [kmsKeyID, region]
                                 properties:
                                   region:
-                                    description: AWS region of the key, for example eu-central-1.
                                     type: string
                                     minLength: 1
                                   kmsKeyID:
-                                    description: Key id, ARN or alias/NAME of the key, for example alias/openbao.
                                     type: string
                                     minLength: 1
                                   endpoint:
-                                    description: URL of the KMS service; absent means the public endpoint of the region.
                                     type: string
                                   accessKey:
-                                    description: Access key id in clear text; prefer credentialsSecretRef or workload
-                                      identity.
                                     type: string
                                   secretKey:
-                                    description: Secret access key in clear text; prefer credentialsSecretRef or workload
-                                      identity.
                                     type: string
                                   sessionToken:
-                                    description: Session token in clear text; prefer credentialsSecretRef or workload
-                                      identity.
                                     type: string
                               azureKeyVault:
-                                description: Settings of type azurekeyvault.
                                 type: object
                                 required: [keyName, vaultName]
                                 properties:
                                   vaultName:
-                                    description: Name of the Key Vault, for example openbao-vault.
                                     type: string
                                     minLength: 1
                                   keyName:
-                                    description: Name of the key.
                                     type: string
                                     minLength: 1
                                   tenantID:
-                                    description: Tenant id; absent means AZURE_TENANT_ID of credentialsSecretRef.
                                     type: string
                                   clientID:
-                                    description: >-
-                                      Application id; absent means AZURE_CLIENT_ID of credentialsSecretRef or the
-                                      managed identity.
                                     type: string
                                   clientSecret:
-                                    description: Application secret in clear text; prefer credentialsSecretRef or
-                                      workload identity.
                                     type: string
                                   environment:
-                                    description: Azure cloud, for example AzurePublicCloud.
                                     type: string
                                   resource:
-                                    description: Resource to ask a token for, for example managedhsm.azure.net.
                                     type: string
                                   authMethod:
-                                    description: >-
-                                      How the servers sign in; workload_identity on AKS. Absent means the secret of
-                                      credentialsSecretRef, or the managed identity.
                                     type: string
                                     enum: [client_secret, certificate, managed_identity, workload_identity, environment,
                                       default]
                                   workloadIdentity:
-                                    description: Identity of the servers' pods on AKS, with authMethod workload_identity.
                                     type: object
                                     required: [clientID]
                                     properties:
                                       clientID:
-                                        description: Client id of the managed identity that trusts the ServiceAccount.
                                         type: string
                                         minLength: 1
                               gcpCloudKMS:
-                                description: Settings of type gcpckms.
                                 type: object
                                 required: [cryptoKey, keyRing, project, region]
                                 properties:
                                   project:
-                                    description: Project id, for example my-project-123.
                                     type: string
                                     minLength: 1
                                   region:
-                                    description: Region of the key ring, for example europe-west1 or global.
                                     type: string
                                     minLength: 1
                                   keyRing:
-                                    description: Name of the key ring, for example openbao.
                                     type: string
                                     minLength: 1
                                   cryptoKey:
-                                    description: Name of the key.
                                     type: string
                                     minLength: 1
                                   credentials:
-                                    description: >-
-                                      File with a service account key; absent means /etc/bao/seal-creds/credentials.json
-                                      with credentialsSecretRef, or workload identity.
                                     type: string
                               kmip:
-                                description: 'Settings of type kmip: endpoint with its members, or the older address
-                                  with its own.'
                                 type: object
                                 x-kubernetes-validations:
                                 - rule: has(self.endpoint) != has(self.address) || (oldSelf.hasValue() && self ==
@@ -4403,63 +4085,44 @@ spec:
                                   fieldPath: .address
                                 properties:
                                   endpoint:
-                                    description: host:port of the KMIP server, for example kmip.example.com:5696.
                                     type: string
                                     minLength: 1
                                   kmsKeyID:
-                                    description: Unique identifier of the key on the KMIP server; needed with endpoint.
                                     type: string
                                     minLength: 1
                                   clientCert:
-                                    description: File with the client certificate; needed with endpoint.
                                     type: string
                                     minLength: 1
                                   clientKey:
-                                    description: File with the key of the client certificate; needed with endpoint.
                                     type: string
                                     minLength: 1
                                   caCert:
-                                    description: File with the CA of the KMIP server.
                                     type: string
                                   serverName:
-                                    description: Name to expect in the certificate of the KMIP server.
                                     type: string
                                   timeout:
-                                    description: Seconds one request may take, for example 10; absent leaves the default
-                                      of OpenBao.
                                     type: integer
                                     format: int32
                                     minimum: 1
                                   encryptAlg:
-                                    description: Algorithm of the key.
                                     type: string
                                     enum: [AES_GCM, RSA_OAEP_SHA256, RSA_OAEP_SHA384, RSA_OAEP_SHA512]
                                   tls12Ciphers:
-                                    description: Cipher suites allowed for TLS 1.2.
                                     type: string
                                   disabled:
-                                    description: true keeps the block but does not use it, as a seal migration asks
-                                      for.
                                     type: boolean
                                   address:
-                                    description: Older form of endpoint.
                                     type: string
                                     minLength: 1
                                   certificate:
-                                    description: Older form of clientCert; only with address.
                                     type: string
                                   key:
-                                    description: Older form of clientKey; only with address.
                                     type: string
                                   tlsServerName:
-                                    description: Older form of serverName; only with address.
                                     type: string
                                   tlsSkipVerify:
-                                    description: true accepts any certificate; refused for Hardened clusters; only
-                                      with address.
                                     type: boolean
                               ocikms:
-                                description: Settings of type ocikms.
                                 type: object
                                 required: [cryptoEndpoint, keyID, managementEndpoint]
                                 x-kubernetes-validations:
@@ -4471,36 +4134,23 @@ spec:
                                   fieldPath: .authType
                                 properties:
                                   keyID:
-                                    description: OCID of the key, for example ocid1.key.oc1.iad.example.
                                     type: string
                                     minLength: 1
                                   cryptoEndpoint:
-                                    description: >-
-                                      URL of the cryptographic endpoint of the vault, for example https://example-crypto.kms.us-ashburn-1.oraclecloud.com.
                                     type: string
                                     minLength: 1
                                   managementEndpoint:
-                                    description: >-
-                                      URL of the management endpoint of the vault, for example https://example-management.kms.us-ashburn-1.oraclecloud.com.
                                     type: string
                                     minLength: 1
                                   authTypeAPIKey:
-                                    description: >-
-                                      true signs in with the API key of an SDK config file; absent means the principal
-                                      of the instance.
                                     type: boolean
                                   disabled:
-                                    description: true keeps the block but does not use it, as a seal migration asks
-                                      for.
                                     type: boolean
                                   authType:
-                                    description: Older form of authTypeAPIKey.
                                     type: string
                                   compartmentID:
-                                    description: OCID of the compartment; older servers only.
                                     type: string
                               pkcs11:
-                                description: 'Settings of type pkcs11: a hardware security module.'
                                 type: object
                                 required: [lib]
                                 x-kubernetes-validations:
@@ -4518,1052 +4168,691 @@ spec:
                                   fieldPath: .keyLabel
                                 properties:
                                   lib:
-                                    description: >-
-                                      File of the PKCS#11 library of the vendor inside the image, for example /usr/lib/softhsm/libsofthsm2.so.
                                     type: string
                                     minLength: 1
                                   slot:
-                                    description: Slot number of the token, for example 0; set slot or tokenLabel.
                                     type: string
                                   tokenLabel:
-                                    description: Label of the token, for example openbao; set slot or tokenLabel.
                                     type: string
                                   pin:
-                                    description: PIN in clear text; prefer key BAO_HSM_PIN of credentialsSecretRef.
                                     type: string
                                   keyLabel:
-                                    description: Label of the key, for example openbao-seal; needed unless keyID is
-                                      set.
                                     type: string
                                     minLength: 1
                                   keyID:
-                                    description: Identifier of the key, as hexadecimal digits, for example 0x01; may
-                                      replace keyLabel.
                                     type: string
                                   hmacKeyLabel:
-                                    description: Label of the HMAC key, for mechanisms that need one; older servers
-                                      only.
                                     type: string
                                   mechanism:
-                                    description: >-
-                                      Mechanism by name or number, for example CKM_AES_GCM; absent means the best
-                                      one for the key.
                                     type: string
                                   generateKey:
-                                    description: true creates the key when it does not exist; older servers only.
                                     type: boolean
                                   rsaEncryptLocal:
-                                    description: true does RSA encryption outside the module; older servers only.
                                     type: boolean
                                   rsaOAEPHash:
-                                    description: Hash of RSA OAEP padding.
                                     type: string
                                     enum: [sha1, sha224, sha256, sha384, sha512]
                                   disableSoftwareEncryption:
-                                    description: true leaves all encryption to the module.
                                     type: boolean
                                   disabled:
-                                    description: true keeps the block but does not use it, as a seal migration asks
-                                      for.
                                     type: boolean
                                   runtime:
-                                    description: What the library of the vendor needs around it.
                                     type: object
                                     properties:
                                       libraryPath:
-                                        description: Directory added to LD_LIBRARY_PATH of the server.
                                         type: string
                                       env:
-                                        description: Environment variables whose value is a key of credentialsSecretRef.
                                         type: array
                                         maxItems: 16
                                         items:
-                                          description: One variable.
                                           type: object
                                           required: [name, secretKey]
                                           properties:
                                             name:
-                                              description: Name of the environment variable, for example HSM_CONFIG.
                                               type: string
                                               pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                               minLength: 1
                                               maxLength: 256
                                             secretKey:
-                                              description: Key of credentialsSecretRef that holds the value, for example
-                                                hsm-config.
                                               type: string
                                               pattern: ^[-._A-Za-z0-9]+$
                                               minLength: 1
                                               maxLength: 253
                                       fileEnv:
-                                        description: Environment variables whose value is the path of a mounted key
-                                          of credentialsSecretRef.
                                         type: array
                                         maxItems: 16
                                         items:
-                                          description: One variable.
                                           type: object
                                           required: [name, secretKey]
                                           properties:
                                             name:
-                                              description: Name of the environment variable, for example HSM_CONFIG.
                                               type: string
                                               pattern: ^[A-Za-z_][A-Za-z0-9_]*$
                                               minLength: 1
                                               maxLength: 256
                                             secretKey:
-                                              description: Key of credentialsSecretRef whose file is meant, for example
-                                                hsm.conf.
                                               type: string
                                               pattern: ^[-._A-Za-z0-9]+$
                                               minLength: 1
                                               maxLength: 253
                               kms:
-                                description: 'Settings of type kms: a seal that a plugin provides.'
                                 type: object
                                 required: [pluginName]
                                 properties:
                                   pluginName:
-                                    description: Name of an entry of plugins with type kms.
                                     type: string
                                     minLength: 1
                                     maxLength: 253
                                   config:
-                                    description: >-
-                                      Settings of the plugin as text; keep secrets in files of credentialsSecretRef
-                                      and give their paths here.
                                     type: object
                                     maxProperties: 64
                                     additionalProperties:
-                                      description: Value of this setting.
                                       type: string
                               credentialsSecretRef:
-                                description: >-
-                                  Secret in the same namespace with what the seal needs (for example AWS_ACCESS_KEY_ID,
-                                  credentials.json, token, BAO_HSM_PIN); its keys are also files under /etc/bao/seal-creds.
-                                  Absent means workload identity.
                                 type: object
                                 x-kubernetes-map-type: atomic
                                 properties:
                                   name:
-                                    description: Name of the Secret; empty counts as absent.
                                     type: string
                                     default: ''
                                   namespace:
-                                    description: Has no effect; the Secret is in the namespace of this object.
                                     type: string
                           serviceAccount:
-                            description: Identity of the pods.
                             type: object
                             properties:
                               name:
-                                description: Name of the ServiceAccount; absent means <cluster>-serviceaccount.
                                 type: string
                                 maxLength: 253
                               annotations:
-                                description: >-
-                                  Annotations of the ServiceAccount, for example eks.amazonaws.com/role-arn for workload
-                                  identity.
                                 type: object
                                 additionalProperties:
-                                  description: Value of this key.
                                   type: string
                               tokenReview:
-                                description: >-
-                                  true lets the servers create TokenReviews, which OpenBao's Kubernetes auth method
-                                  needs; it restarts no server.
                                 type: boolean
                           probes:
-                            description: How patient Kubernetes is with the servers.
                             type: object
                             properties:
                               startup:
-                                description: While a server starts.
                                 type: object
                                 properties:
                                   failureThreshold:
-                                    description: >-
-                                      Times 5 seconds for a server to start before it is killed, for example 240 for
-                                      a large store; absent means 60, which is 5 minutes.
                                     type: integer
                                     format: int32
                                     minimum: 60
                                     maximum: 720
                           service:
-                            description: Service <cluster>-public of the new cluster.
                             type: object
                             properties:
                               ipFamilyPolicy:
-                                description: >-
-                                  Whether the Service has addresses of one IP family or of both; absent means the
-                                  cluster's default.
                                 type: string
                                 enum: [SingleStack, PreferDualStack, RequireDualStack]
                               ipFamilies:
-                                description: IP families of the Service, the first one first, for example [IPv6, IPv4].
                                 type: array
                                 maxItems: 2
                                 items:
-                                  description: One IP family.
                                   type: string
                                   enum: [IPv4, IPv6]
                           podMetadata:
-                            description: Further labels and annotations of the pods.
                             type: object
                             properties:
                               labels:
-                                description: Labels added to the pods; labels of the operator win.
                                 type: object
                                 additionalProperties:
-                                  description: Value of this key.
                                   type: string
                               annotations:
-                                description: Annotations added to the pods; annotations of the operator win.
                                 type: object
                                 additionalProperties:
-                                  description: Value of this key.
                                   type: string
                           scheduling:
-                            description: >-
-                              Where the new cluster and its Jobs run. Without it a restore test takes nodeSelector,
-                              tolerations and node affinity from the cluster that it tests.
                             type: object
                             properties:
                               nodeSelector:
-                                description: Labels a node must have.
                                 type: object
                                 additionalProperties:
-                                  description: Value of this key.
                                   type: string
                               tolerations:
-                                description: Taints that these pods tolerate.
                                 type: array
                                 items:
-                                  description: One toleration.
                                   type: object
                                   properties:
                                     key:
-                                      description: Key of the taint; empty together with operator Exists tolerates
-                                        every taint.
                                       type: string
                                     operator:
-                                      description: Exists ignores the value, Equal compares it; absent means Equal.
                                       type: string
                                     value:
-                                      description: Value of the taint when operator is Equal.
                                       type: string
                                     effect:
-                                      description: >-
-                                        Effect of the taint (NoSchedule, PreferNoSchedule or NoExecute); absent matches
-                                        all effects.
                                       type: string
                                     tolerationSeconds:
-                                      description: >-
-                                        Seconds a running pod stays after a NoExecute taint appears, for example 300;
-                                        absent means for ever.
                                       type: integer
                                       format: int64
                               affinity:
-                                description: Nodes and pods to be near to or away from.
                                 type: object
                                 properties:
                                   nodeAffinity:
-                                    description: Rules about nodes.
                                     type: object
                                     properties:
                                       requiredDuringSchedulingIgnoredDuringExecution:
-                                        description: Terms of which at least one must match the node.
                                         type: object
                                         x-kubernetes-map-type: atomic
                                         required: [nodeSelectorTerms]
                                         properties:
                                           nodeSelectorTerms:
-                                            description: The terms.
                                             type: array
                                             items:
-                                              description: One term.
                                               type: object
                                               x-kubernetes-map-type: atomic
                                               properties:
                                                 matchExpressions:
-                                                  description: Conditions on node labels that must all hold.
                                                   type: array
                                                   items:
-                                                    description: One condition.
                                                     type: object
                                                     required: [key, operator]
                                                     properties:
                                                       key:
-                                                        description: Label or field key.
                                                         type: string
                                                       operator:
-                                                        description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
                                                         type: string
                                                       values:
-                                                        description: Values to compare with; empty for Exists and
-                                                          DoesNotExist, one number for Gt and Lt.
                                                         type: array
                                                         items:
-                                                          description: One value.
                                                           type: string
                                                 matchFields:
-                                                  description: Conditions on node fields such as metadata.name that
-                                                    must all hold.
                                                   type: array
                                                   items:
-                                                    description: One condition.
                                                     type: object
                                                     required: [key, operator]
                                                     properties:
                                                       key:
-                                                        description: Label or field key.
                                                         type: string
                                                       operator:
-                                                        description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
                                                         type: string
                                                       values:
-                                                        description: Values to compare with; empty for Exists and
-                                                          DoesNotExist, one number for Gt and Lt.
                                                         type: array
                                                         items:
-                                                          description: One value.
                                                           type: string
                                       preferredDuringSchedulingIgnoredDuringExecution:
-                                        description: Terms that make a node more welcome.
                                         type: array
                                         items:
-                                          description: One weighted term.
                                           type: object
                                           required: [preference, weight]
                                           properties:
                                             weight:
-                                              description: Weight of the term, from 1 to 100.
                                               type: integer
                                               format: int32
                                             preference:
-                                              description: The term.
                                               type: object
                                               x-kubernetes-map-type: atomic
                                               properties:
                                                 matchExpressions:
-                                                  description: Conditions on node labels that must all hold.
                                                   type: array
                                                   items:
-                                                    description: One condition.
                                                     type: object
                                                     required: [key, operator]
                                                     properties:
                                                       key:
-                                                        description: Label or field key.
                                                         type: string
                                                       operator:
-                                                        description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
                                                         type: string
                                                       values:
-                                                        description: Values to compare with; empty for Exists and
-                                                          DoesNotExist, one number for Gt and Lt.
                                                         type: array
                                                         items:
-                                                          description: One value.
                                                           type: string
                                                 matchFields:
-                                                  description: Conditions on node fields such as metadata.name that
-                                                    must all hold.
                                                   type: array
                                                   items:
-                                                    description: One condition.
                                                     type: object
                                                     required: [key, operator]
                                                     properties:
                                                       key:
-                                                        description: Label or field key.
                                                         type: string
                                                       operator:
-                                                        description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
                                                         type: string
                                                       values:
-                                                        description: Values to compare with; empty for Exists and
-                                                          DoesNotExist, one number for Gt and Lt.
                                                         type: array
                                                         items:
-                                                          description: One value.
                                                           type: string
                                   podAffinity:
-                                    description: Rules about pods to be near.
                                     type: object
                                     properties:
                                       requiredDuringSchedulingIgnoredDuringExecution:
-                                        description: Rules that must all hold for a node to be used.
                                         type: array
                                         items:
-                                          description: One rule.
                                           type: object
                                           required: [topologyKey]
                                           properties:
                                             topologyKey:
-                                              description: >-
-                                                Node label that names the domain in which pods count as being together,
-                                                for example kubernetes.io/hostname.
                                               type: string
                                             labelSelector:
-                                              description: Pods the rule is about; absent matches none.
                                               type: object
                                               x-kubernetes-map-type: atomic
                                               properties:
                                                 matchLabels:
-                                                  description: Labels that must all be present with exactly these
-                                                    values.
                                                   type: object
                                                   additionalProperties:
-                                                    description: Required value of this label.
                                                     type: string
                                                 matchExpressions:
-                                                  description: Conditions on labels that must all hold.
                                                   type: array
                                                   items:
-                                                    description: One condition on a label.
                                                     type: object
                                                     required: [key, operator]
                                                     properties:
                                                       key:
-                                                        description: Label key the condition is about.
                                                         type: string
                                                       operator:
-                                                        description: 'How the label is compared: In, NotIn, Exists
-                                                          or DoesNotExist.'
                                                         type: string
                                                       values:
-                                                        description: Values for In and NotIn; leave empty for Exists
-                                                          and DoesNotExist.
                                                         type: array
                                                         items:
-                                                          description: One label value.
                                                           type: string
                                             namespaceSelector:
-                                              description: Namespaces whose pods are looked at, besides those listed
-                                                in namespaces.
                                               type: object
                                               x-kubernetes-map-type: atomic
                                               properties:
                                                 matchLabels:
-                                                  description: Labels that must all be present with exactly these
-                                                    values.
                                                   type: object
                                                   additionalProperties:
-                                                    description: Required value of this label.
                                                     type: string
                                                 matchExpressions:
-                                                  description: Conditions on labels that must all hold.
                                                   type: array
                                                   items:
-                                                    description: One condition on a label.
                                                     type: object
                                                     required: [key, operator]
                                                     properties:
                                                       key:
-                                                        description: Label key the condition is about.
                                                         type: string
                                                       operator:
-                                                        description: 'How the label is compared: In, NotIn, Exists
-                                                          or DoesNotExist.'
                                                         type: string
                                                       values:
-                                                        description: Values for In and NotIn; leave empty for Exists
-                                                          and DoesNotExist.
                                                         type: array
                                                         items:
-                                                          description: One label value.
                                                           type: string
                                             namespaces:
-                                              description: Names of namespaces whose pods are looked at; absent means
-                                                the namespace of the pod.
                                               type: array
                                               items:
-                                                description: One namespace.
                                                 type: string
                                             matchLabelKeys:
-                                              description: Label keys whose values must equal those of the new pod.
                                               type: array
                                               items:
-                                                description: One label key.
                                                 type: string
                                             mismatchLabelKeys:
-                                              description: Label keys whose values must differ from those of the new
-                                                pod.
                                               type: array
                                               items:
-                                                description: One label key.
                                                 type: string
                                       preferredDuringSchedulingIgnoredDuringExecution:
-                                        description: Rules that make a node more welcome.
                                         type: array
                                         items:
-                                          description: One weighted rule.
                                           type: object
                                           required: [podAffinityTerm, weight]
                                           properties:
                                             weight:
-                                              description: Weight of the rule, from 1 to 100.
                                               type: integer
                                               format: int32
                                             podAffinityTerm:
-                                              description: The rule.
                                               type: object
                                               required: [topologyKey]
                                               properties:
                                                 topologyKey:
-                                                  description: >-
-                                                    Node label that names the domain in which pods count as being
-                                                    together, for example kubernetes.io/hostname.
                                                   type: string
                                                 labelSelector:
-                                                  description: Pods the rule is about; absent matches none.
                                                   type: object
                                                   x-kubernetes-map-type: atomic
                                                   properties:
                                                     matchLabels:
-                                                      description: Labels that must all be present with exactly these
-                                                        values.
                                                       type: object
                                                       additionalProperties:
-                                                        description: Required value of this label.
                                                         type: string
                                                     matchExpressions:
-                                                      description: Conditions on labels that must all hold.
                                                       type: array
                                                       items:
-                                                        description: One condition on a label.
                                                         type: object
                                                         required: [key, operator]
                                                         properties:
                                                           key:
-                                                            description: Label key the condition is about.
                                                             type: string
                                                           operator:
-                                                            description: 'How the label is compared: In, NotIn, Exists
-                                                              or DoesNotExist.'
                                                             type: string
                                                           values:
-                                                            description: Values for In and NotIn; leave empty for
-                                                              Exists and DoesNotExist.
                                                             type: array
                                                             items:
-                                                              description: One label value.
                                                               type: string
                                                 namespaceSelector:
-                                                  description: Namespaces whose pods are looked at, besides those
-                                                    listed in namespaces.
                                                   type: object
                                                   x-kubernetes-map-type: atomic
                                                   properties:
                                                     matchLabels:
-                                                      description: Labels that must all be present with exactly these
-                                                        values.
                                                       type: object
                                                       additionalProperties:
-                                                        description: Required value of this label.
                                                         type: string
                                                     matchExpressions:
-                                                      description: Conditions on labels that must all hold.
                                                       type: array
                                                       items:
-                                                        description: One condition on a label.
                                                         type: object
                                                         required: [key, operator]
                                                         properties:
                                                           key:
-                                                            description: Label key the condition is about.
                                                             type: string
                                                           operator:
-                                                            description: 'How the label is compared: In, NotIn, Exists
-                                                              or DoesNotExist.'
                                                             type: string
                                                           values:
-                                                            description: Values for In and NotIn; leave empty for
-                                                              Exists and DoesNotExist.
                                                             type: array
                                                             items:
-                                                              description: One label value.
                                                               type: string
                                                 namespaces:
-                                                  description: Names of namespaces whose pods are looked at; absent
-                                                    means the namespace of the pod.
                                                   type: array
                                                   items:
-                                                    description: One namespace.
                                                     type: string
                                                 matchLabelKeys:
-                                                  description: Label keys whose values must equal those of the new
-                                                    pod.
                                                   type: array
                                                   items:
-                                                    description: One label key.
                                                     type: string
                                                 mismatchLabelKeys:
-                                                  description: Label keys whose values must differ from those of the
-                                                    new pod.
                                                   type: array
                                                   items:
-                                                    description: One label key.
                                                     type: string
                                   podAntiAffinity:
-                                    description: Rules about pods to keep away from.
                                     type: object
                                     properties:
                                       requiredDuringSchedulingIgnoredDuringExecution:
-                                        description: Rules that must all hold for a node to be used.
                                         type: array
                                         items:
-                                          description: One rule.
                                           type: object
                                           required: [topologyKey]
                                           properties:
                                             topologyKey:
-                                              description: >-
-                                                Node label that names the domain in which pods count as being together,
-                                                for example kubernetes.io/hostname.
                                               type: string
                                             labelSelector:
-                                              description: Pods the rule is about; absent matches none.
                                               type: object
                                               x-kubernetes-map-type: atomic
                                               properties:
                                                 matchLabels:
-                                                  description: Labels that must all be present with exactly these
-                                                    values.
                                                   type: object
                                                   additionalProperties:
-                                                    description: Required value of this label.
                                                     type: string
                                                 matchExpressions:
-                                                  description: Conditions on labels that must all hold.
                                                   type: array
                                                   items:
-                                                    description: One condition on a label.
                                                     type: object
                                                     required: [key, operator]
                                                     properties:
                                                       key:
-                                                        description: Label key the condition is about.
                                                         type: string
                                                       operator:
-                                                        description: 'How the label is compared: In, NotIn, Exists
-                                                          or DoesNotExist.'
                                                         type: string
                                                       values:
-                                                        description: Values for In and NotIn; leave empty for Exists
-                                                          and DoesNotExist.
                                                         type: array
                                                         items:
-                                                          description: One label value.
                                                           type: string
                                             namespaceSelector:
-                                              description: Namespaces whose pods are looked at, besides those listed
-                                                in namespaces.
                                               type: object
                                               x-kubernetes-map-type: atomic
                                               properties:
                                                 matchLabels:
-                                                  description: Labels that must all be present with exactly these
-                                                    values.
                                                   type: object
                                                   additionalProperties:
-                                                    description: Required value of this label.
                                                     type: string
                                                 matchExpressions:
-                                                  description: Conditions on labels that must all hold.
                                                   type: array
                                                   items:
-                                                    description: One condition on a label.
                                                     type: object
                                                     required: [key, operator]
                                                     properties:
                                                       key:
-                                                        description: Label key the condition is about.
                                                         type: string
                                                       operator:
-                                                        description: 'How the label is compared: In, NotIn, Exists
-                                                          or DoesNotExist.'
                                                         type: string
                                                       values:
-                                                        description: Values for In and NotIn; leave empty for Exists
-                                                          and DoesNotExist.
                                                         type: array
                                                         items:
-                                                          description: One label value.
                                                           type: string
                                             namespaces:
-                                              description: Names of namespaces whose pods are looked at; absent means
-                                                the namespace of the pod.
                                               type: array
                                               items:
-                                                description: One namespace.
                                                 type: string
                                             matchLabelKeys:
-                                              description: Label keys whose values must equal those of the new pod.
                                               type: array
                                               items:
-                                                description: One label key.
                                                 type: string
                                             mismatchLabelKeys:
-                                              description: Label keys whose values must differ from those of the new
-                                                pod.
                                               type: array
                                               items:
-                                                description: One label key.
                                                 type: string
                                       preferredDuringSchedulingIgnoredDuringExecution:
-                                        description: Rules that make a node more welcome.
                                         type: array
                                         items:
-                                          description: One weighted rule.
                                           type: object
                                           required: [podAffinityTerm, weight]
                                           properties:
                                             weight:
-                                              description: Weight of the rule, from 1 to 100.
                                               type: integer
                                               format: int32
                                             podAffinityTerm:
-                                              description: The rule.
                                               type: object
                                               required: [topologyKey]
                                               properties:
                                                 topologyKey:
-                                                  description: >-
-                                                    Node label that names the domain in which pods count as being
-                                                    together, for example kubernetes.io/hostname.
                                                   type: string
                                                 labelSelector:
-                                                  description: Pods the rule is about; absent matches none.
                                                   type: object
                                                   x-kubernetes-map-type: atomic
                                                   properties:
                                                     matchLabels:
-                                                      description: Labels that must all be present with exactly these
-                                                        values.
                                                       type: object
                                                       additionalProperties:
-                                                        description: Required value of this label.
                                                         type: string
                                                     matchExpressions:
-                                                      description: Conditions on labels that must all hold.
                                                       type: array
                                                       items:
-                                                        description: One condition on a label.
                                                         type: object
                                                         required: [key, operator]
                                                         properties:
                                                           key:
-                                                            description: Label key the condition is about.
                                                             type: string
                                                           operator:
-                                                            description: 'How the label is compared: In, NotIn, Exists
-                                                              or DoesNotExist.'
                                                             type: string
                                                           values:
-                                                            description: Values for In and NotIn; leave empty for
-                                                              Exists and DoesNotExist.
                                                             type: array
                                                             items:
-                                                              description: One label value.
                                                               type: string
                                                 namespaceSelector:
-                                                  description: Namespaces whose pods are looked at, besides those
-                                                    listed in namespaces.
                                                   type: object
                                                   x-kubernetes-map-type: atomic
                                                   properties:
                                                     matchLabels:
-                                                      description: Labels that must all be present with exactly these
-                                                        values.
                                                       type: object
                                                       additionalProperties:
-                                                        description: Required value of this label.
                                                         type: string
                                                     matchExpressions:
-                                                      description: Conditions on labels that must all hold.
                                                       type: array
                                                       items:
-                                                        description: One condition on a label.
                                                         type: object
                                                         required: [key, operator]
                                                         properties:
                                                           key:
-                                                            description: Label key the condition is about.
                                                             type: string
                                                           operator:
-                                                            description: 'How the label is compared: In, NotIn, Exists
-                                                              or DoesNotExist.'
                                                             type: string
                                                           values:
-                                                            description: Values for In and NotIn; leave empty for
-                                                              Exists and DoesNotExist.
                                                             type: array
                                                             items:
-                                                              description: One label value.
                                                               type: string
                                                 namespaces:
-                                                  description: Names of namespaces whose pods are looked at; absent
-                                                    means the namespace of the pod.
                                                   type: array
                                                   items:
-                                                    description: One namespace.
                                                     type: string
                                                 matchLabelKeys:
-                                                  description: Label keys whose values must equal those of the new
-                                                    pod.
                                                   type: array
                                                   items:
-                                                    description: One label key.
                                                     type: string
                                                 mismatchLabelKeys:
-                                                  description: Label keys whose values must differ from those of the
-                                                    new pod.
                                                   type: array
                                                   items:
-                                                    description: One label key.
                                                     type: string
                               priorityClassName:
-                                description: >-
-                                  PriorityClass of these pods, for example platform-critical; absent means the default
-                                  class.
                                 type: string
                                 maxLength: 253
                               spread:
-                                description: >-
-                                  How the servers keep away from each other. The operator writes the selectors, so
-                                  that the new servers of a blue-green upgrade can start beside the old ones.
                                 type: object
                                 properties:
                                   nodes:
-                                    description: Required never puts two servers on one node; Preferred (as if absent)
-                                      avoids it.
                                     type: string
                                     enum: [Preferred, Required]
                                   zones:
-                                    description: >-
-                                      Required spreads the servers evenly over the zones, and uses only nodes that
-                                      have a zone label; Preferred (as if absent) tries to.
                                     type: string
                                     enum: [Preferred, Required]
                               topologySpreadConstraints:
-                                description: How these pods spread over zones and nodes.
                                 type: array
                                 items:
-                                  description: One spread constraint.
                                   type: object
                                   required: [maxSkew, topologyKey, whenUnsatisfiable]
                                   properties:
                                     topologyKey:
-                                      description: Node label that names the domain, for example topology.kubernetes.io/zone.
                                       type: string
                                     maxSkew:
-                                      description: Largest allowed difference of pod counts between two domains, at
-                                        least 1.
                                       type: integer
                                       format: int32
                                     whenUnsatisfiable:
-                                      description: DoNotSchedule keeps a pod pending, ScheduleAnyway only prefers
-                                        the better node.
                                       type: string
                                     labelSelector:
-                                      description: Pods that are counted; absent counts none.
                                       type: object
                                       x-kubernetes-map-type: atomic
                                       properties:
                                         matchLabels:
-                                          description: Labels that must all be present with exactly these values.
                                           type: object
                                           additionalProperties:
-                                            description: Required value of this label.
                                             type: string
                                         matchExpressions:
-                                          description: Conditions on labels that must all hold.
                                           type: array
                                           items:
-                                            description: One condition on a label.
                                             type: object
                                             required: [key, operator]
                                             properties:
                                               key:
-                                                description: Label key the condition is about.
                                                 type: string
                                               operator:
-                                                description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
                                                 type: string
                                               values:
-                                                description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
                                                 type: array
                                                 items:
-                                                  description: One label value.
                                                   type: string
                                     matchLabelKeys:
-                                      description: Label keys whose values on the new pod also select the counted
-                                        pods.
                                       type: array
                                       items:
-                                        description: One label key.
                                         type: string
                                     minDomains:
-                                      description: Least number of domains that must exist, for example 3; only with
-                                        DoNotSchedule.
                                       type: integer
                                       format: int32
                                     nodeAffinityPolicy:
-                                      description: >-
-                                        Honor counts only nodes that match the affinity of the pod (the default),
-                                        Ignore counts all.
                                       type: string
                                     nodeTaintsPolicy:
-                                      description: >-
-                                        Honor leaves out nodes whose taints the pod does not tolerate, Ignore (the
-                                        default) counts all.
                                       type: string
                           trust:
-                            description: What the servers trust besides the CA certificates of their image.
                             type: object
                             properties:
                               caBundles:
-                                description: >-
-                                  CA certificates in PEM form, at most 16 keys, for example of an OIDC provider or
-                                  an LDAP server. When their content changes, the servers restart one by one.
                                 type: array
                                 maxItems: 16
                                 items:
-                                  description: One key of a ConfigMap or of a Secret.
                                   type: object
                                   properties:
                                     configMapKeyRef:
-                                      description: Key of a ConfigMap in the same namespace.
                                       type: object
                                       required: [name, key]
                                       properties:
                                         name:
-                                          description: Name of the object.
                                           type: string
                                           minLength: 1
                                           maxLength: 253
                                         key:
-                                          description: Key in that object, for example ca.crt.
                                           type: string
                                           minLength: 1
                                           maxLength: 253
                                         optional:
-                                          description: true lets the pods start without it.
                                           type: boolean
                                     secretKeyRef:
-                                      description: Key of a Secret in the same namespace.
                                       type: object
                                       required: [name, key]
                                       properties:
                                         name:
-                                          description: Name of the object.
                                           type: string
                                           minLength: 1
                                           maxLength: 253
                                         key:
-                                          description: Key in that object, for example ca.crt.
                                           type: string
                                           minLength: 1
                                           maxLength: 253
                                         optional:
-                                          description: true lets the pods start without it.
                                           type: boolean
                           env:
-                            description: >-
-                              Further environment variables of the OpenBao container, at most 64. Those that would
-                              override the operator's configuration are refused.
                             type: array
                             maxItems: 64
                             x-kubernetes-list-type: map
                             x-kubernetes-list-map-keys: [name]
                             items:
-                              description: One variable.
                               type: object
                               required: [name]
                               properties:
                                 name:
-                                  description: Its name, for example GOMEMLIMIT.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                 value:
-                                  description: Its value; everybody who may read the cluster sees it.
                                   type: string
                                 valueFrom:
-                                  description: Where its value comes from instead; servers read it when they start.
                                   type: object
                                   properties:
                                     secretKeyRef:
-                                      description: Key of a Secret in the same namespace.
                                       type: object
                                       required: [name, key]
                                       properties:
                                         name:
-                                          description: Name of the object.
                                           type: string
                                           minLength: 1
                                           maxLength: 253
                                         key:
-                                          description: Key in that object, for example ca.crt.
                                           type: string
                                           minLength: 1
                                           maxLength: 253
                                         optional:
-                                          description: true lets the pods start without it.
                                           type: boolean
                                     configMapKeyRef:
-                                      description: Key of a ConfigMap in the same namespace.
                                       type: object
                                       required: [name, key]
                                       properties:
                                         name:
-                                          description: Name of the object.
                                           type: string
                                           minLength: 1
                                           maxLength: 253
                                         key:
-                                          description: Key in that object, for example ca.crt.
                                           type: string
                                           minLength: 1
                                           maxLength: 253
                                         optional:
-                                          description: true lets the pods start without it.
                                           type: boolean
                                     fieldRef:
-                                      description: A field of the pod.
                                       type: object
                                       required: [fieldPath]
                                       properties:
                                         fieldPath:
-                                          description: Its path, for example status.hostIP.
                                           type: string
                                         apiVersion:
-                                          description: Version of that path; absent means v1.
                                           type: string
                                     resourceFieldRef:
-                                      description: A request or limit of the container.
                                       type: object
                                       required: [resource]
                                       properties:
                                         resource:
-                                          description: Which one, for example limits.memory.
                                           type: string
                                         divisor:
-                                          description: Unit of the value, for example 1Mi; absent means 1.
                                           pattern: >-
                                             ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                           x-kubernetes-preserve-unknown-fields: true
                           volumes:
-                            description: Further volumes of the OpenBao container, at most 16; each is mounted at
-                              /mnt/NAME.
                             type: array
                             maxItems: 16
                             x-kubernetes-list-type: map
                             x-kubernetes-list-map-keys: [name]
                             items:
-                              description: One volume, with exactly one source as in a pod.
                               type: object
                               required: [name]
                               x-kubernetes-validations:
@@ -5575,302 +4864,212 @@ spec:
                                 fieldPath: .hostPath
                               properties:
                                 name:
-                                  description: Its name, for example queue for /mnt/queue.
                                   type: string
                                   minLength: 1
                                   maxLength: 59
                                 secret:
-                                  description: A Secret in the same namespace.
                                   type: object
                                   required: [secretName]
                                   properties:
                                     secretName:
-                                      description: Name of the Secret.
                                       type: string
                                     items:
-                                      description: Keys that become files; absent means all, under their own names.
                                       type: array
                                       maxItems: 64
                                       items:
-                                        description: One file.
                                         type: object
                                         required: [key, path]
                                         properties:
                                           key:
-                                            description: The key.
                                             type: string
                                           path:
-                                            description: Path of the file in the volume.
                                             type: string
                                           mode:
-                                            description: Mode of the file; absent means defaultMode.
                                             type: integer
                                             format: int32
                                     defaultMode:
-                                      description: Mode of the files, for example 0440; absent means 0644.
                                       type: integer
                                       format: int32
                                     optional:
-                                      description: true lets the pods start without it.
                                       type: boolean
                                 configMap:
-                                  description: A ConfigMap in the same namespace.
                                   type: object
                                   required: [name]
                                   properties:
                                     name:
-                                      description: Name of the object.
                                       type: string
                                     items:
-                                      description: Keys that become files; absent means all, under their own names.
                                       type: array
                                       maxItems: 64
                                       items:
-                                        description: One file.
                                         type: object
                                         required: [key, path]
                                         properties:
                                           key:
-                                            description: The key.
                                             type: string
                                           path:
-                                            description: Path of the file in the volume.
                                             type: string
                                           mode:
-                                            description: Mode of the file; absent means defaultMode.
                                             type: integer
                                             format: int32
                                     defaultMode:
-                                      description: Mode of the files, for example 0755; absent means 0644. Not inside
-                                        projected.
                                       type: integer
                                       format: int32
                                     optional:
-                                      description: true lets the pods start without it.
                                       type: boolean
                                 projected:
-                                  description: Several sources in one directory.
                                   type: object
                                   required: [sources]
                                   properties:
                                     defaultMode:
-                                      description: Mode of the files, for example 0440; absent means 0644.
                                       type: integer
                                       format: int32
                                     sources:
-                                      description: The sources, at most 16.
                                       type: array
                                       maxItems: 16
                                       items:
-                                        description: One source.
                                         type: object
                                         properties:
                                           secret:
-                                            description: A Secret in the same namespace.
                                             type: object
                                             required: [name]
                                             properties:
                                               name:
-                                                description: Name of the object.
                                                 type: string
                                               items:
-                                                description: Keys that become files; absent means all, under their
-                                                  own names.
                                                 type: array
                                                 maxItems: 64
                                                 items:
-                                                  description: One file.
                                                   type: object
                                                   required: [key, path]
                                                   properties:
                                                     key:
-                                                      description: The key.
                                                       type: string
                                                     path:
-                                                      description: Path of the file in the volume.
                                                       type: string
                                                     mode:
-                                                      description: Mode of the file; absent means defaultMode.
                                                       type: integer
                                                       format: int32
                                               defaultMode:
-                                                description: Mode of the files, for example 0755; absent means 0644.
-                                                  Not inside projected.
                                                 type: integer
                                                 format: int32
                                               optional:
-                                                description: true lets the pods start without it.
                                                 type: boolean
                                           configMap:
-                                            description: A ConfigMap in the same namespace.
                                             type: object
                                             required: [name]
                                             properties:
                                               name:
-                                                description: Name of the object.
                                                 type: string
                                               items:
-                                                description: Keys that become files; absent means all, under their
-                                                  own names.
                                                 type: array
                                                 maxItems: 64
                                                 items:
-                                                  description: One file.
                                                   type: object
                                                   required: [key, path]
                                                   properties:
                                                     key:
-                                                      description: The key.
                                                       type: string
                                                     path:
-                                                      description: Path of the file in the volume.
                                                       type: string
                                                     mode:
-                                                      description: Mode of the file; absent means defaultMode.
                                                       type: integer
                                                       format: int32
                                               defaultMode:
-                                                description: Mode of the files, for example 0755; absent means 0644.
-                                                  Not inside projected.
                                                 type: integer
                                                 format: int32
                                               optional:
-                                                description: true lets the pods start without it.
                                                 type: boolean
                                           serviceAccountToken:
-                                            description: A token of the servers' ServiceAccount.
                                             type: object
                                             required: [path]
                                             properties:
                                               path:
-                                                description: Path of the file in the volume.
                                                 type: string
                                               audience:
-                                                description: Audience of the token; absent means the API server.
                                                 type: string
                                               expirationSeconds:
-                                                description: Its lifetime, at least 600; absent means 3600.
                                                 type: integer
                                                 format: int64
                                 emptyDir:
-                                  description: A directory that is gone with the pod.
                                   type: object
                                   properties:
                                     medium:
-                                      description: Memory keeps it there; absent means the node's disk.
                                       type: string
                                     sizeLimit:
-                                      description: Most that it may hold, for example 64Mi.
                                       pattern: >-
                                         ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                       x-kubernetes-preserve-unknown-fields: true
                                 persistentVolumeClaim:
-                                  description: A PVC that all servers mount.
                                   type: object
                                   required: [claimName]
                                   properties:
                                     claimName:
-                                      description: Name of the PVC.
                                       type: string
                                     readOnly:
-                                      description: true mounts it read-only.
                                       type: boolean
                                 csi:
-                                  description: An ephemeral volume of a CSI driver.
                                   type: object
                                   required: [driver]
                                   properties:
                                     driver:
-                                      description: Name of the driver, for example csi.spiffe.io.
                                       type: string
                                     readOnly:
-                                      description: true mounts it read-only.
                                       type: boolean
                                     fsType:
-                                      description: File system, for example ext4; absent lets the driver choose.
                                       type: string
                                     volumeAttributes:
-                                      description: Settings of the driver.
                                       type: object
                                       additionalProperties:
-                                        description: Value of this key.
                                         type: string
                                     nodePublishSecretRef:
-                                      description: Secret in the same namespace that the driver gets.
                                       type: object
                                       required: [name]
                                       properties:
                                         name:
-                                          description: Name of the Secret.
                                           type: string
                                 image:
-                                  description: The files of an OCI image, where Kubernetes has image volumes.
                                   type: object
                                   required: [reference]
                                   properties:
                                     reference:
-                                      description: The image, for example registry.example.com/plugins:1.0.
                                       type: string
                                     pullPolicy:
-                                      description: Always, IfNotPresent or Never, as for a container.
                                       type: string
                                 hostPath:
-                                  description: Refused. The field exists so that it is not dropped in silence.
                                   type: object
                                   properties:
                                     path:
-                                      description: Refused.
                                       type: string
                                     type:
-                                      description: Refused.
                                       type: string
                           configuration:
-                            description: Settings of the server that a seal plugin needs.
                             type: object
                             properties:
                               plugin:
-                                description: How the server loads plugins; the plugins themselves are in spec.plugins.
                                 type: object
                                 properties:
                                   autoDownload:
-                                    description: >-
-                                      true (the default) downloads the images of spec.plugins at start, false lets
-                                      the nodes pull them; from OpenBao 2.5.0 on.
                                     type: boolean
                                   autoRegister:
-                                    description: >-
-                                      true makes each new leader register spec.plugins in the catalog, as OpenBao
-                                      2.7 does by default; from OpenBao 2.5.0 on.
                                     type: boolean
                                   directory:
-                                    description: >-
-                                      Directory in which the servers look for plugins, for example /opt/plugins of
-                                      your image or /mnt/NAME of a volume; absent means /openbao/plugins.
                                     type: string
                                     maxLength: 1024
                                   downloadBehavior:
-                                    description: >-
-                                      What a failed download means: fail stops the start, continue goes on; standard
-                                      and direct are older values. From OpenBao 2.5.0 on.
                                     type: string
                                     enum: [standard, direct, fail, continue]
                                   filePermissions:
-                                    description: Octal mode that plugin files must have, for example "0755".
                                     type: string
                                   fileUID:
-                                    description: >-
-                                      User id that must own the plugin files, for example 100; absent leaves the default
-                                      of OpenBao.
                                     type: integer
                                     format: int64
                           audit:
-                            description: Audit devices, at most 32.
                             type: array
                             maxItems: 32
                             x-kubernetes-list-type: map
                             x-kubernetes-list-map-keys: [path]
                             items:
-                              description: One audit device.
                               type: object
                               required: [path, type]
                               x-kubernetes-validations:
@@ -5902,98 +5101,68 @@ spec:
                                 fieldPath: .socketOptions
                               properties:
                                 path:
-                                  description: >-
-                                    Name of the device, unique in the list, for example stdout. Once its settings
-                                    change, OpenBao lists it with a suffix.
                                   type: string
                                   minLength: 1
                                   maxLength: 256
                                 type:
-                                  description: 'Kind of device: file, syslog, socket or http.'
                                   type: string
                                   enum: [file, syslog, socket, http]
                                 description:
-                                  description: Free text that OpenBao shows beside the device.
                                   type: string
                                 fileOptions:
-                                  description: Settings of a device of type file.
                                   type: object
                                   required: [filePath]
                                   properties:
                                     filePath:
-                                      description: >-
-                                        File to append to, for example /tmp/audit.log; stdout writes to the container
-                                        log, discard throws away.
                                       type: string
                                       minLength: 1
                                     mode:
-                                      description: Octal file mode, for example "0640"; absent means 0600, "0000"
-                                        leaves the mode alone.
                                       type: string
                                 httpOptions:
-                                  description: Settings of a device of type http.
                                   type: object
                                   required: [uri]
                                   properties:
                                     uri:
-                                      description: URL that every record is posted to, for example https://collector.example.com/audit.
                                       type: string
                                       minLength: 1
                                     headers:
-                                      description: 'Request headers, each with a list of values, for example X-Source:
-                                        ["openbao"].'
                                       type: object
                                       additionalProperties:
-                                        description: Any JSON value.
                                         nullable: true
                                         x-kubernetes-preserve-unknown-fields: true
                                     headersFrom:
-                                      description: Request headers whose values are in Secrets, at most 8.
                                       type: array
                                       maxItems: 8
                                       x-kubernetes-list-type: map
                                       x-kubernetes-list-map-keys: [name]
                                       items:
-                                        description: One header.
                                         type: object
                                         required: [name, secretKeyRef]
                                         properties:
                                           name:
-                                            description: Name of the header, for example Authorization.
                                             type: string
                                             minLength: 1
                                             maxLength: 128
                                           secretKeyRef:
-                                            description: >-
-                                              Where its whole value is, without a line break at the end; servers read
-                                              it when they start.
                                             type: object
                                             required: [name, key]
                                             properties:
                                               name:
-                                                description: Name of a Secret in the same namespace.
                                                 type: string
                                                 minLength: 1
                                                 maxLength: 253
                                               key:
-                                                description: Key in that Secret, for example token.
                                                 type: string
                                                 minLength: 1
                                                 maxLength: 253
                                 socketOptions:
-                                  description: Settings of a device of type socket.
                                   type: object
                                   properties:
                                     address:
-                                      description: >-
-                                        Where to connect: host:port, or the path of a Unix socket; for example collector.example.com:9090.
                                       type: string
                                     socketType:
-                                      description: Network name, for example tcp, udp or unix; absent means tcp.
                                       type: string
                                     writeTimeout:
-                                      description: Longest time one write may take, for example 2s (the default);
-                                        0 means no limit.
                                       type: string
                                       pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                                       maxLength: 64
@@ -6005,35 +5174,22 @@ spec:
                                         message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts
                                           seconds
                                 syslogOptions:
-                                  description: Settings of a device of type syslog.
                                   type: object
                                   properties:
                                     facility:
-                                      description: Syslog facility; absent means AUTH.
                                       type: string
                                     tag:
-                                      description: Syslog tag; absent means openbao.
                                       type: string
                                 options:
-                                  description: >-
-                                    Options of the device by their OpenBao names; used when the block of the type
-                                    sets nothing.
                                   type: object
                                   additionalProperties:
-                                    description: Any JSON value.
                                     nullable: true
                                     x-kubernetes-preserve-unknown-fields: true
                           formerAuditFiles:
-                            description: >-
-                              Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods
-                              get an empty directory for each, because a server that can open none of the devices
-                              in its data cannot lead.
                             type: array
                             items:
-                              description: One file, for example /vault/audit/audit.log.
                               type: string
                           plugins:
-                            description: Plugins that the seal needs.
                             type: array
                             maxItems: 16
                             x-kubernetes-validations:
@@ -6043,135 +5199,87 @@ spec:
                               optionalOldSelf: true
                               message: each plugin needs image or command to say where its binary is
                             items:
-                              description: One plugin.
                               type: object
                               required: [name, type]
                               properties:
                                 type:
-                                  description: 'Kind of plugin: secret, auth, database or kms.'
                                   type: string
                                   minLength: 1
                                   maxLength: 64
                                 name:
-                                  description: Name under which mounts use the plugin, for example vault-plugin-secrets-example.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                 image:
-                                  description: >-
-                                    OCI image that holds the binary, for example registry.example.com/plugin; version
-                                    is its tag. From OpenBao 2.7 on it may have a tag and a digest of its own. Wins
-                                    over command.
                                   type: string
                                   maxLength: 1024
                                 command:
-                                  description: >-
-                                    File of a binary that is already in the plugin directory of the image, for example
-                                    openbao-plugin-secrets-example.
                                   type: string
                                   maxLength: 4096
                                 version:
-                                  description: >-
-                                    Version of the plugin, for example v1.2.0; several can be declared side by side.
-                                    Needed before OpenBao 2.7, and for an image without a tag.
                                   type: string
                                   minLength: 1
                                   maxLength: 128
                                 binaryName:
-                                  description: >-
-                                    File name of the binary in the image, for example openbao-plugin-secrets-example;
-                                    needed before OpenBao 2.7.
                                   type: string
                                   minLength: 1
                                   maxLength: 253
                                 sha256sum:
-                                  description: >-
-                                    SHA-256 of the binary as 64 hexadecimal digits, for example 0123456789abcdef0123456789abcdef0123456789abcdef0123456789abcdef;
-                                    needed before OpenBao 2.7, and to download an image without a digest.
                                   type: string
                                   pattern: ^[0-9a-fA-F]{64}$
                                   minLength: 64
                                   maxLength: 64
                                 args:
-                                  description: Arguments of the plugin process; of no effect for a plugin that is
-                                    registered by hand.
                                   type: array
                                   items:
-                                    description: One argument.
                                     type: string
                                 env:
-                                  description: >-
-                                    Environment of the plugin process as KEY=value; of no effect for a plugin that
-                                    is registered by hand.
                                   type: array
                                   items:
-                                    description: One KEY=value.
                                     type: string
                           resources:
-                            description: Requests and limits of the OpenBao container.
                             type: object
                             properties:
                               requests:
-                                description: >-
-                                  Amount that the scheduler reserves for each resource, for example cpu: 250m and
-                                  memory: 256Mi; absent means the limits.
                                 type: object
                                 additionalProperties:
-                                  description: Reserved amount of this resource.
                                   pattern: >-
                                     ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                   x-kubernetes-preserve-unknown-fields: true
                               limits:
-                                description: >-
-                                  Most that the container may use of each resource, for example cpu: "1" and memory:
-                                  512Mi; absent means no limit.
                                 type: object
                                 additionalProperties:
-                                  description: Most that may be used of this resource.
                                   pattern: >-
                                     ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                   x-kubernetes-preserve-unknown-fields: true
                               claims:
-                                description: Dynamic resource claims of the pod that this container uses; rarely needed.
                                 type: array
                                 x-kubernetes-list-type: map
                                 x-kubernetes-list-map-keys: [name]
                                 items:
-                                  description: One claim.
                                   type: object
                                   required: [name]
                                   properties:
                                     name:
-                                      description: Name of an entry of resourceClaims of the pod.
                                       type: string
                                     request:
-                                      description: Request inside the claim that this container uses; absent means
-                                        all of it.
                                       type: string
                           jobResources:
-                            description: >-
-                              Requests and limits of the short-lived pods: backups, restores, upgrades and hooks.
-                              Each amount replaces the operator's own. Set it where a LimitRange refuses those.
                             type: object
                             properties:
                               requests:
-                                description: 'Amount that the scheduler reserves, for example cpu: 100m.'
                                 type: object
                                 additionalProperties:
-                                  description: Reserved amount of this resource.
                                   pattern: >-
                                     ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                   x-kubernetes-preserve-unknown-fields: true
                               limits:
-                                description: 'Most that such a pod may use, for example cpu: 400m.'
                                 type: object
                                 additionalProperties:
-                                  description: Most that may be used of this resource.
                                   pattern: >-
                                     ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                   x-kubernetes-preserve-unknown-fields: true
                           initContainer:
-                            description: Init container of the pods.
                             type: object
                             x-kubernetes-validations:
                             - rule: '!has(self.enabled) || self.enabled || (oldSelf.hasValue() && self == oldSelf.value())'
@@ -6181,27 +5289,19 @@ spec:
                               fieldPath: .enabled
                             properties:
                               enabled:
-                                description: 'Must stay true: the init container puts the configuration and the probe
-                                  into the pod.'
                                 type: boolean
                                 default: true
                               image:
-                                description: >-
-                                  Image of the init container, for example registry.example.com/baokeeper:0.1.0; absent
-                                  means the image of the operator.
                                 type: string
                                 maxLength: 1024
                           imagePullSecrets:
-                            description: Secrets for pulling images.
                             type: array
                             maxItems: 2
                             items:
-                              description: One Secret.
                               type: object
                               x-kubernetes-map-type: atomic
                               properties:
                                 name:
-                                  description: Name of a Secret of type kubernetes.io/dockerconfigjson.
                                   type: string
                                   default: ''
                       credentialsSecretRef:
@@ -7946,685 +7046,444 @@ spec:
                         type: object
                         properties:
                           nodeSelector:
-                            description: Labels a node must have.
                             type: object
                             additionalProperties:
-                              description: Value of this key.
                               type: string
                           tolerations:
-                            description: Taints that these pods tolerate.
                             type: array
                             items:
-                              description: One toleration.
                               type: object
                               properties:
                                 key:
-                                  description: Key of the taint; empty together with operator Exists tolerates every
-                                    taint.
                                   type: string
                                 operator:
-                                  description: Exists ignores the value, Equal compares it; absent means Equal.
                                   type: string
                                 value:
-                                  description: Value of the taint when operator is Equal.
                                   type: string
                                 effect:
-                                  description: >-
-                                    Effect of the taint (NoSchedule, PreferNoSchedule or NoExecute); absent matches
-                                    all effects.
                                   type: string
                                 tolerationSeconds:
-                                  description: >-
-                                    Seconds a running pod stays after a NoExecute taint appears, for example 300;
-                                    absent means for ever.
                                   type: integer
                                   format: int64
                           affinity:
-                            description: Nodes and pods to be near to or away from.
                             type: object
                             properties:
                               nodeAffinity:
-                                description: Rules about nodes.
                                 type: object
                                 properties:
                                   requiredDuringSchedulingIgnoredDuringExecution:
-                                    description: Terms of which at least one must match the node.
                                     type: object
                                     x-kubernetes-map-type: atomic
                                     required: [nodeSelectorTerms]
                                     properties:
                                       nodeSelectorTerms:
-                                        description: The terms.
                                         type: array
                                         items:
-                                          description: One term.
                                           type: object
                                           x-kubernetes-map-type: atomic
                                           properties:
                                             matchExpressions:
-                                              description: Conditions on node labels that must all hold.
                                               type: array
                                               items:
-                                                description: One condition.
                                                 type: object
                                                 required: [key, operator]
                                                 properties:
                                                   key:
-                                                    description: Label or field key.
                                                     type: string
                                                   operator:
-                                                    description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
                                                     type: string
                                                   values:
-                                                    description: Values to compare with; empty for Exists and DoesNotExist,
-                                                      one number for Gt and Lt.
                                                     type: array
                                                     items:
-                                                      description: One value.
                                                       type: string
                                             matchFields:
-                                              description: Conditions on node fields such as metadata.name that must
-                                                all hold.
                                               type: array
                                               items:
-                                                description: One condition.
                                                 type: object
                                                 required: [key, operator]
                                                 properties:
                                                   key:
-                                                    description: Label or field key.
                                                     type: string
                                                   operator:
-                                                    description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
                                                     type: string
                                                   values:
-                                                    description: Values to compare with; empty for Exists and DoesNotExist,
-                                                      one number for Gt and Lt.
                                                     type: array
                                                     items:
-                                                      description: One value.
                                                       type: string
                                   preferredDuringSchedulingIgnoredDuringExecution:
-                                    description: Terms that make a node more welcome.
                                     type: array
                                     items:
-                                      description: One weighted term.
                                       type: object
                                       required: [preference, weight]
                                       properties:
                                         weight:
-                                          description: Weight of the term, from 1 to 100.
                                           type: integer
                                           format: int32
                                         preference:
-                                          description: The term.
                                           type: object
                                           x-kubernetes-map-type: atomic
                                           properties:
                                             matchExpressions:
-                                              description: Conditions on node labels that must all hold.
                                               type: array
                                               items:
-                                                description: One condition.
                                                 type: object
                                                 required: [key, operator]
                                                 properties:
                                                   key:
-                                                    description: Label or field key.
                                                     type: string
                                                   operator:
-                                                    description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
                                                     type: string
                                                   values:
-                                                    description: Values to compare with; empty for Exists and DoesNotExist,
-                                                      one number for Gt and Lt.
                                                     type: array
                                                     items:
-                                                      description: One value.
                                                       type: string
                                             matchFields:
-                                              description: Conditions on node fields such as metadata.name that must
-                                                all hold.
                                               type: array
                                               items:
-                                                description: One condition.
                                                 type: object
                                                 required: [key, operator]
                                                 properties:
                                                   key:
-                                                    description: Label or field key.
                                                     type: string
                                                   operator:
-                                                    description: In, NotIn, Exists, DoesNotExist, Gt or Lt.
                                                     type: string
                                                   values:
-                                                    description: Values to compare with; empty for Exists and DoesNotExist,
-                                                      one number for Gt and Lt.
                                                     type: array
                                                     items:
-                                                      description: One value.
                                                       type: string
                               podAffinity:
-                                description: Rules about pods to be near.
                                 type: object
                                 properties:
                                   requiredDuringSchedulingIgnoredDuringExecution:
-                                    description: Rules that must all hold for a node to be used.
                                     type: array
                                     items:
-                                      description: One rule.
                                       type: object
                                       required: [topologyKey]
                                       properties:
                                         topologyKey:
-                                          description: >-
-                                            Node label that names the domain in which pods count as being together,
-                                            for example kubernetes.io/hostname.
                                           type: string
                                         labelSelector:
-                                          description: Pods the rule is about; absent matches none.
                                           type: object
                                           x-kubernetes-map-type: atomic
                                           properties:
                                             matchLabels:
-                                              description: Labels that must all be present with exactly these values.
                                               type: object
                                               additionalProperties:
-                                                description: Required value of this label.
                                                 type: string
                                             matchExpressions:
-                                              description: Conditions on labels that must all hold.
                                               type: array
                                               items:
-                                                description: One condition on a label.
                                                 type: object
                                                 required: [key, operator]
                                                 properties:
                                                   key:
-                                                    description: Label key the condition is about.
                                                     type: string
                                                   operator:
-                                                    description: 'How the label is compared: In, NotIn, Exists or
-                                                      DoesNotExist.'
                                                     type: string
                                                   values:
-                                                    description: Values for In and NotIn; leave empty for Exists and
-                                                      DoesNotExist.
                                                     type: array
                                                     items:
-                                                      description: One label value.
                                                       type: string
                                         namespaceSelector:
-                                          description: Namespaces whose pods are looked at, besides those listed in
-                                            namespaces.
                                           type: object
                                           x-kubernetes-map-type: atomic
                                           properties:
                                             matchLabels:
-                                              description: Labels that must all be present with exactly these values.
                                               type: object
                                               additionalProperties:
-                                                description: Required value of this label.
                                                 type: string
                                             matchExpressions:
-                                              description: Conditions on labels that must all hold.
                                               type: array
                                               items:
-                                                description: One condition on a label.
                                                 type: object
                                                 required: [key, operator]
                                                 properties:
                                                   key:
-                                                    description: Label key the condition is about.
                                                     type: string
                                                   operator:
-                                                    description: 'How the label is compared: In, NotIn, Exists or
-                                                      DoesNotExist.'
                                                     type: string
                                                   values:
-                                                    description: Values for In and NotIn; leave empty for Exists and
-                                                      DoesNotExist.
                                                     type: array
                                                     items:
-                                                      description: One label value.
                                                       type: string
                                         namespaces:
-                                          description: Names of namespaces whose pods are looked at; absent means
-                                            the namespace of the pod.
                                           type: array
                                           items:
-                                            description: One namespace.
                                             type: string
                                         matchLabelKeys:
-                                          description: Label keys whose values must equal those of the new pod.
                                           type: array
                                           items:
-                                            description: One label key.
                                             type: string
                                         mismatchLabelKeys:
-                                          description: Label keys whose values must differ from those of the new pod.
                                           type: array
                                           items:
-                                            description: One label key.
                                             type: string
                                   preferredDuringSchedulingIgnoredDuringExecution:
-                                    description: Rules that make a node more welcome.
                                     type: array
                                     items:
-                                      description: One weighted rule.
                                       type: object
                                       required: [podAffinityTerm, weight]
                                       properties:
                                         weight:
-                                          description: Weight of the rule, from 1 to 100.
                                           type: integer
                                           format: int32
                                         podAffinityTerm:
-                                          description: The rule.
                                           type: object
                                           required: [topologyKey]
                                           properties:
                                             topologyKey:
-                                              description: >-
-                                                Node label that names the domain in which pods count as being together,
-                                                for example kubernetes.io/hostname.
                                               type: string
                                             labelSelector:
-                                              description: Pods the rule is about; absent matches none.
                                               type: object
                                               x-kubernetes-map-type: atomic
                                               properties:
                                                 matchLabels:
-                                                  description: Labels that must all be present with exactly these
-                                                    values.
                                                   type: object
                                                   additionalProperties:
-                                                    description: Required value of this label.
                                                     type: string
                                                 matchExpressions:
-                                                  description: Conditions on labels that must all hold.
                                                   type: array
                                                   items:
-                                                    description: One condition on a label.
                                                     type: object
                                                     required: [key, operator]
                                                     properties:
                                                       key:
-                                                        description: Label key the condition is about.
                                                         type: string
                                                       operator:
-                                                        description: 'How the label is compared: In, NotIn, Exists
-                                                          or DoesNotExist.'
                                                         type: string
                                                       values:
-                                                        description: Values for In and NotIn; leave empty for Exists
-                                                          and DoesNotExist.
                                                         type: array
                                                         items:
-                                                          description: One label value.
                                                           type: string
                                             namespaceSelector:
-                                              description: Namespaces whose pods are looked at, besides those listed
-                                                in namespaces.
                                               type: object
                                               x-kubernetes-map-type: atomic
                                               properties:
                                                 matchLabels:
-                                                  description: Labels that must all be present with exactly these
-                                                    values.
                                                   type: object
                                                   additionalProperties:
-                                                    description: Required value of this label.
                                                     type: string
                                                 matchExpressions:
-                                                  description: Conditions on labels that must all hold.
                                                   type: array
                                                   items:
-                                                    description: One condition on a label.
                                                     type: object
                                                     required: [key, operator]
                                                     properties:
                                                       key:
-                                                        description: Label key the condition is about.
                                                         type: string
                                                       operator:
-                                                        description: 'How the label is compared: In, NotIn, Exists
-                                                          or DoesNotExist.'
                                                         type: string
                                                       values:
-                                                        description: Values for In and NotIn; leave empty for Exists
-                                                          and DoesNotExist.
                                                         type: array
                                                         items:
-                                                          description: One label value.
                                                           type: string
                                             namespaces:
-                                              description: Names of namespaces whose pods are looked at; absent means
-                                                the namespace of the pod.
                                               type: array
                                               items:
-                                                description: One namespace.
                                                 type: string
                                             matchLabelKeys:
-                                              description: Label keys whose values must equal those of the new pod.
                                               type: array
                                               items:
-                                                description: One label key.
                                                 type: string
                                             mismatchLabelKeys:
-                                              description: Label keys whose values must differ from those of the new
-                                                pod.
                                               type: array
                                               items:
-                                                description: One label key.
                                                 type: string
                               podAntiAffinity:
-                                description: Rules about pods to keep away from.
                                 type: object
                                 properties:
                                   requiredDuringSchedulingIgnoredDuringExecution:
-                                    description: Rules that must all hold for a node to be used.
                                     type: array
                                     items:
-                                      description: One rule.
                                       type: object
                                       required: [topologyKey]
                                       properties:
                                         topologyKey:
-                                          description: >-
-                                            Node label that names the domain in which pods count as being together,
-                                            for example kubernetes.io/hostname.
                                           type: string
                                         labelSelector:
-                                          description: Pods the rule is about; absent matches none.
                                           type: object
                                           x-kubernetes-map-type: atomic
                                           properties:
                                             matchLabels:
-                                              description: Labels that must all be present with exactly these values.
                                               type: object
                                               additionalProperties:
-                                                description: Required value of this label.
                                                 type: string
                                             matchExpressions:
-                                              description: Conditions on labels that must all hold.
                                               type: array
                                               items:
-                                                description: One condition on a label.
                                                 type: object
                                                 required: [key, operator]
                                                 properties:
                                                   key:
-                                                    description: Label key the condition is about.
                                                     type: string
                                                   operator:
-                                                    description: 'How the label is compared: In, NotIn, Exists or
-                                                      DoesNotExist.'
                                                     type: string
                                                   values:
-                                                    description: Values for In and NotIn; leave empty for Exists and
-                                                      DoesNotExist.
                                                     type: array
                                                     items:
-                                                      description: One label value.
                                                       type: string
                                         namespaceSelector:
-                                          description: Namespaces whose pods are looked at, besides those listed in
-                                            namespaces.
                                           type: object
                                           x-kubernetes-map-type: atomic
                                           properties:
                                             matchLabels:
-                                              description: Labels that must all be present with exactly these values.
                                               type: object
                                               additionalProperties:
-                                                description: Required value of this label.
                                                 type: string
                                             matchExpressions:
-                                              description: Conditions on labels that must all hold.
                                               type: array
                                               items:
-                                                description: One condition on a label.
                                                 type: object
                                                 required: [key, operator]
                                                 properties:
                                                   key:
-                                                    description: Label key the condition is about.
                                                     type: string
                                                   operator:
-                                                    description: 'How the label is compared: In, NotIn, Exists or
-                                                      DoesNotExist.'
                                                     type: string
                                                   values:
-                                                    description: Values for In and NotIn; leave empty for Exists and
-                                                      DoesNotExist.
                                                     type: array
                                                     items:
-                                                      description: One label value.
                                                       type: string
                                         namespaces:
-                                          description: Names of namespaces whose pods are looked at; absent means
-                                            the namespace of the pod.
                                           type: array
                                           items:
-                                            description: One namespace.
                                             type: string
                                         matchLabelKeys:
-                                          description: Label keys whose values must equal those of the new pod.
                                           type: array
                                           items:
-                                            description: One label key.
                                             type: string
                                         mismatchLabelKeys:
-                                          description: Label keys whose values must differ from those of the new pod.
                                           type: array
                                           items:
-                                            description: One label key.
                                             type: string
                                   preferredDuringSchedulingIgnoredDuringExecution:
-                                    description: Rules that make a node more welcome.
                                     type: array
                                     items:
-                                      description: One weighted rule.
                                       type: object
                                       required: [podAffinityTerm, weight]
                                       properties:
                                         weight:
-                                          description: Weight of the rule, from 1 to 100.
                                           type: integer
                                           format: int32
                                         podAffinityTerm:
-                                          description: The rule.
                                           type: object
                                           required: [topologyKey]
                                           properties:
                                             topologyKey:
-                                              description: >-
-                                                Node label that names the domain in which pods count as being together,
-                                                for example kubernetes.io/hostname.
                                               type: string
                                             labelSelector:
-                                              description: Pods the rule is about; absent matches none.
                                               type: object
                                               x-kubernetes-map-type: atomic
                                               properties:
                                                 matchLabels:
-                                                  description: Labels that must all be present with exactly these
-                                                    values.
                                                   type: object
                                                   additionalProperties:
-                                                    description: Required value of this label.
                                                     type: string
                                                 matchExpressions:
-                                                  description: Conditions on labels that must all hold.
                                                   type: array
                                                   items:
-                                                    description: One condition on a label.
                                                     type: object
                                                     required: [key, operator]
                                                     properties:
                                                       key:
-                                                        description: Label key the condition is about.
                                                         type: string
                                                       operator:
-                                                        description: 'How the label is compared: In, NotIn, Exists
-                                                          or DoesNotExist.'
                                                         type: string
                                                       values:
-                                                        description: Values for In and NotIn; leave empty for Exists
-                                                          and DoesNotExist.
                                                         type: array
                                                         items:
-                                                          description: One label value.
                                                           type: string
                                             namespaceSelector:
-                                              description: Namespaces whose pods are looked at, besides those listed
-                                                in namespaces.
                                               type: object
                                               x-kubernetes-map-type: atomic
                                               properties:
                                                 matchLabels:
-                                                  description: Labels that must all be present with exactly these
-                                                    values.
                                                   type: object
                                                   additionalProperties:
-                                                    description: Required value of this label.
                                                     type: string
                                                 matchExpressions:
-                                                  description: Conditions on labels that must all hold.
                                                   type: array
                                                   items:
-                                                    description: One condition on a label.
                                                     type: object
                                                     required: [key, operator]
                                                     properties:
                                                       key:
-                                                        description: Label key the condition is about.
                                                         type: string
                                                       operator:
-                                                        description: 'How the label is compared: In, NotIn, Exists
-                                                          or DoesNotExist.'
                                                         type: string
                                                       values:
-                                                        description: Values for In and NotIn; leave empty for Exists
-                                                          and DoesNotExist.
                                                         type: array
                                                         items:
-                                                          description: One label value.
                                                           type: string
                                             namespaces:
-                                              description: Names of namespaces whose pods are looked at; absent means
-                                                the namespace of the pod.
                                               type: array
                                               items:
-                                                description: One namespace.
                                                 type: string
                                             matchLabelKeys:
-                                              description: Label keys whose values must equal those of the new pod.
                                               type: array
                                               items:
-                                                description: One label key.
                                                 type: string
                                             mismatchLabelKeys:
-                                              description: Label keys whose values must differ from those of the new
-                                                pod.
                                               type: array
                                               items:
-                                                description: One label key.
                                                 type: string
                           priorityClassName:
-                            description: >-
-                              PriorityClass of these pods, for example platform-critical; absent means the default
-                              class.
                             type: string
                             maxLength: 253
                           spread:
-                            description: >-
-                              How the servers keep away from each other. The operator writes the selectors, so that
-                              the new servers of a blue-green upgrade can start beside the old ones.
                             type: object
                             properties:
                               nodes:
-                                description: Required never puts two servers on one node; Preferred (as if absent)
-                                  avoids it.
                                 type: string
                                 enum: [Preferred, Required]
                               zones:
-                                description: >-
-                                  Required spreads the servers evenly over the zones, and uses only nodes that have
-                                  a zone label; Preferred (as if absent) tries to.
                                 type: string
                                 enum: [Preferred, Required]
                           topologySpreadConstraints:
-                            description: How these pods spread over zones and nodes.
                             type: array
                             items:
-                              description: One spread constraint.
                               type: object
                               required: [maxSkew, topologyKey, whenUnsatisfiable]
                               properties:
                                 topologyKey:
-                                  description: Node label that names the domain, for example topology.kubernetes.io/zone.
                                   type: string
                                 maxSkew:
-                                  description: Largest allowed difference of pod counts between two domains, at least
-                                    1.
                                   type: integer
                                   format: int32
                                 whenUnsatisfiable:
-                                  description: DoNotSchedule keeps a pod pending, ScheduleAnyway only prefers the
-                                    better node.
                                   type: string
                                 labelSelector:
-                                  description: Pods that are counted; absent counts none.
                                   type: object
                                   x-kubernetes-map-type: atomic
                                   properties:
                                     matchLabels:
-                                      description: Labels that must all be present with exactly these values.
                                       type: object
                                       additionalProperties:
-                                        description: Required value of this label.
                                         type: string
                                     matchExpressions:
-                                      description: Conditions on labels that must all hold.
                                       type: array
                                       items:
-                                        description: One condition on a label.
                                         type: object
                                         required: [key, operator]
                                         properties:
                                           key:
-                                            description: Label key the condition is about.
                                             type: string
                                           operator:
-                                            description: 'How the label is compared: In, NotIn, Exists or DoesNotExist.'
                                             type: string
                                           values:
-                                            description: Values for In and NotIn; leave empty for Exists and DoesNotExist.
                                             type: array
                                             items:
-                                              description: One label value.
                                               type: string
                                 matchLabelKeys:
-                                  description: Label keys whose values on the new pod also select the counted pods.
                                   type: array
                                   items:
-                                    description: One label key.
                                     type: string
                                 minDomains:
-                                  description: Least number of domains that must exist, for example 3; only with DoNotSchedule.
                                   type: integer
                                   format: int32
                                 nodeAffinityPolicy:
-                                  description: >-
-                                    Honor counts only nodes that match the affinity of the pod (the default), Ignore
-                                    counts all.
                                   type: string
                                 nodeTaintsPolicy:
-                                  description: >-
-                                    Honor leaves out nodes whose taints the pod does not tolerate, Ignore (the default)
-                                    counts all.
                                   type: string
           status:
             description: What the operator observed and decided.
@@ -8748,222 +7607,156 @@ spec:
                 required: [currentPartition, fromVersion, targetVersion]
                 properties:
                   fromVersion:
-                    description: Version before the upgrade.
                     type: string
                   targetVersion:
-                    description: Version the upgrade leads to.
                     type: string
                   operationId:
-                    description: Eight hex digits that name this attempt; Jobs of the attempt carry them.
                     type: string
                   fromImage:
-                    description: Image before the upgrade.
                     type: string
                   targetImage:
-                    description: Image the upgrade leads to.
                     type: string
                   replicas:
-                    description: Number of servers when it began; a change of spec.replicas waits until it ends.
                     type: integer
                     format: int32
                     minimum: 0
                   phase:
-                    description: Step of the upgrade, in the order of docs/operations/rolling-upgrade.md.
                     type: string
                     enum: [Preflight, Snapshot, PullImage, PlaceLeader, AcceptTemplate, Pods, Converge, Done]
                   phaseStartedAt:
-                    description: When the step began; its deadline counts from here, without pauses.
                     type: string
                     format: date-time
                   pausedSeconds:
-                    description: Seconds of this step, or of the current pod, that were spent paused and do not count.
                     type: integer
                     format: int64
                     minimum: 0
                   pausedAt:
-                    description: Since when spec.paused holds it; absent while it goes on.
                     type: string
                     format: date-time
                   mode:
-                    description: InPlace changes the image of running pods, Replace replaces the pods.
                     type: string
                     enum: [InPlace, Replace]
                   modeReason:
-                    description: Why pods are replaced; absent with mode InPlace.
                     type: string
                   currentPod:
-                    description: Pod that is being brought to the new version; absent between two pods.
                     type: string
                   podStartedAt:
-                    description: When work on the current pod began; its deadline counts from here, without pauses.
                     type: string
                     format: date-time
                   commitTarget:
-                    description: >-
-                      Raft index that the current pod's server must pass to count as back; made after it restarted.
                     type: integer
                     format: int64
                     minimum: 0
                   commitFor:
-                    description: Start of the container that commitTarget was made for.
                     type: string
                   replacedPods:
-                    description: Ordinals of broken pods of the old version that were deleted, once each.
                     type: array
                     maxItems: 1024
                     items:
-                      description: One ordinal.
                       type: integer
                       format: int32
                       minimum: 0
                   attempt:
-                    description: Number of step-down Jobs that were begun.
                     type: integer
                     format: int32
                     minimum: 0
                   stepDownPod:
-                    description: Pod that is asked to give up leadership; absent while none is.
                     type: string
                   stepDowns:
-                    description: Number of step-downs that were sent.
                     type: integer
                     format: int32
                     minimum: 0
                   elections:
-                    description: Number of times another server was seen to lead.
                     type: integer
                     format: int32
                     minimum: 0
                   leader:
-                    description: Pod that led when the upgrade last looked.
                     type: string
                   wayBack:
-                    description: >-
-                      Open while the upgrade can be taken back by setting spec.version to what it was; Closed once
-                      a server of the new version has led, because no older server can lead on that data any more.
                     type: string
                     enum: [Open, Closed]
                   waitingFor:
-                    description: What the upgrade waits for, as a sentence; absent while it acts.
                     type: string
                   waitingSince:
-                    description: Since when it waits for that.
                     type: string
                     format: date-time
                   checks:
-                    description: Pre-flight checks and what they found, before anything was touched.
                     type: array
                     maxItems: 64
                     items:
-                      description: One check.
                       type: object
                       required: [name, verdict]
                       properties:
                         name:
-                          description: Name of the check, as spec.upgrade.skipChecks takes it.
                           type: string
                         verdict:
-                          description: >-
-                            Passed; Refused, it found a reason not to upgrade; Unknown, it could not run, which counts
-                            as not passed; Overridden, it would have stopped the upgrade, and spec.upgrade.skipChecks
-                            names it.
                           type: string
                           enum: [Passed, Refused, Unknown, Overridden]
                         message:
-                          description: What it found, as a sentence.
                           type: string
                   snapshot:
-                    description: >-
-                      What upgrade.preUpgradeSnapshot came to; absent before its first attempt, and where none is
-                      asked for.
                     type: object
                     properties:
                       attempts:
-                        description: >-
-                          Attempts that were begun; after the third that failed the upgrade stops with PreUpgradeBackupFailed.
                         type: integer
                         format: int32
                         minimum: 0
                       job:
-                        description: Job of the attempt that is under way; absent while none is.
                         type: string
                       key:
-                        description: Object key of the snapshot that the last Job was told to make.
                         type: string
                       startedAt:
-                        description: When the last attempt was begun.
                         type: string
                         format: date-time
                       completedAt:
-                        description: >-
-                          When the snapshot under key was found whole and stored; absent until then, and no server
-                          changes before.
                         type: string
                         format: date-time
                       size:
-                        description: Bytes of the snapshot.
                         type: integer
                         format: int64
                         minimum: 0
                       digest:
-                        description: SHA-256 of the snapshot, as sha256 and 64 hex digits.
                         type: string
                       failedAt:
-                        description: When the last attempt failed; absent where it did not.
                         type: string
                         format: date-time
                       failureReason:
-                        description: Why it failed, in one word.
                         type: string
                       failureMessage:
-                        description: Why it failed, as a sentence.
                         type: string
                   startedAt:
-                    description: When it began, or was last retried.
                     type: string
                     format: date-time
                   currentPartition:
-                    description: >-
-                      Partition of the StatefulSet: servers with this ordinal and above are done or being replaced.
                     type: integer
                     format: int32
                     minimum: 0
                   completedPods:
-                    description: Ordinals of the servers that are done.
                     type: array
                     maxItems: 1024
                     items:
-                      description: One ordinal.
                       type: integer
                       format: int32
                       minimum: 0
                   lastStepDownTime:
-                    description: When leadership was last moved.
                     type: string
                     format: date-time
                   failure:
-                    description: Why it stopped; absent while it goes on.
                     type: object
                     nullable: true
                     properties:
                       reason:
-                        description: One CamelCase word for the error.
                         type: string
                       message:
-                        description: What went wrong, as a sentence.
                         type: string
                       at:
-                        description: When it was seen.
                         type: string
                         format: date-time
                   lastErrorReason:
-                    description: Older form of failure.reason.
                     type: string
                   lastErrorMessage:
-                    description: Older form of failure.message.
                     type: string
                   lastErrorAt:
-                    description: Older form of failure.at.
                     type: string
                     format: date-time
               blueGreen:
@@ -8972,7 +7765,6 @@ spec:
                 nullable: true
                 properties:
                   phase:
-                    description: Step of the upgrade; Idle when there is none.
                     type: string
                     enum:
                     - Idle
@@ -8988,332 +7780,234 @@ spec:
                     - RollingBack
                     - RollbackCleanup
                   operationID:
-                    description: Id of this attempt.
                     type: string
                   startedAt:
-                    description: When this attempt began.
                     type: string
                     format: date-time
                   startTime:
-                    description: When the present phase began.
                     type: string
                     format: date-time
                   pausedSeconds:
-                    description: Seconds of the present phase that spec.paused took; they count for no deadline.
                     type: integer
                     format: int64
                     minimum: 0
                   pausedAt:
-                    description: Since when spec.paused holds the upgrade; absent while it does not.
                     type: string
                     format: date-time
                   blueRevision:
-                    description: Revision that serves.
                     type: string
                   blueControllerRevision:
-                    description: Controller revision of a serving StatefulSet that has no revision in its name.
                     type: string
                   blueVersion:
-                    description: Version of the serving servers when the upgrade began.
                     type: string
                   blueImage:
-                    description: Image of the serving servers.
                     type: string
                   blueReplicas:
-                    description: Number of serving servers when the upgrade began.
                     type: integer
                     format: int32
                     minimum: 1
                   greenRevision:
-                    description: Revision being built.
                     type: string
                   greenImage:
-                    description: Image of the new servers.
                     type: string
                   greenVersion:
-                    description: Version of the new servers.
                     type: string
                   greenReplicas:
-                    description: Number of new servers.
                     type: integer
                     format: int32
                     minimum: 1
                   manualPromotionRequired:
-                    description: true when this attempt waits for requests.promote.
                     type: boolean
                   promotionApprovedAt:
-                    description: When a person let promotion go on.
                     type: string
                     format: date-time
                   jobAction:
-                    description: What the executor Job that is under way does; absent while none is.
                     type: string
                     enum: [join, promote, demote, remove-peers, repair-consensus]
                   jobAttempt:
-                    description: Executor Jobs of this attempt that were begun; in the name of the Job.
                     type: integer
                     format: int32
                     minimum: 0
                   jobStartedAt:
-                    description: When the Job that is under way was begun.
                     type: string
                     format: date-time
                   jobFailureCount:
-                    description: Failures in the present phase.
                     type: integer
                     format: int32
                     minimum: 0
                   lastJobFailure:
-                    description: Name of the Job that failed last.
                     type: string
                   preUpgradeSnapshotJobName:
-                    description: Name of the Job that takes the snapshot first.
                     type: string
                   validationHook:
-                    description: Run of the pre-promotion hook, which happens at most once.
                     type: object
                     nullable: true
                     required: [greenRevision, jobName, operationID, specHash, stage]
                     properties:
                       operationID:
-                        description: Id of the attempt it belongs to.
                         type: string
                       greenRevision:
-                        description: Revision that it checks.
                         type: string
                       specHash:
-                        description: Hash of the hook as it was when prepared.
                         type: string
                       stage:
-                        description: How far it is known to have come; Unknown when it may have run and cannot be
-                          run again.
                         type: string
                         enum: [Prepared, Committed, Created, TerminalObserved, Unknown]
                       jobName:
-                        description: Name of its Job.
                         type: string
                       jobUID:
-                        description: UID of its Job.
                         type: string
                       preparedAt:
-                        description: When the name was decided.
                         type: string
                         format: date-time
                       committedAt:
-                        description: When the decision to create the Job was stored.
                         type: string
                         format: date-time
                       createdAt:
-                        description: When the created Job was stored.
                         type: string
                         format: date-time
                       terminalResult:
-                        description: How it ended.
                         type: string
                         enum: [Succeeded, Failed]
                       terminalObservedAt:
-                        description: When the end was stored.
                         type: string
                         format: date-time
                   syncedSince:
-                    description: Since when every new server has been caught up without a break.
                     type: string
                     format: date-time
                   announcedAt:
-                    description: When it was announced that the next step has no way back.
                     type: string
                     format: date-time
                   lastStepDownTime:
-                    description: When a leader was last asked to step down; the next one waits 12 s from then.
                     type: string
                     format: date-time
                   wayBack:
-                    description: >-
-                      Open while the upgrade can be taken back; Closed once a server of the new version has led, after
-                      which no earlier one can lead on the data any more, or once serving servers began to leave.
                     type: string
                     enum: [Open, Closed]
                   traffic:
-                    description: Which servers the Services for clients select.
                     type: string
                     enum: [Blue, Green]
                   trafficSince:
-                    description: When that was last changed.
                     type: string
                     format: date-time
                   removing:
-                    description: Which servers are being removed; their StatefulSet is not made again.
                     type: string
                     enum: [Blue, Green]
                   elections:
-                    description: Changes of the leader that were seen during the upgrade.
                     type: integer
                     format: int32
                     minimum: 0
                   leader:
-                    description: Pod that led when it was last looked.
                     type: string
                   waitingFor:
-                    description: What it waits for, as a sentence.
                     type: string
                   waitingReason:
-                    description: What it waits for, in one word.
                     type: string
                   waitingSince:
-                    description: Since when it waits for that.
                     type: string
                     format: date-time
                   checks:
-                    description: Pre-flight checks and what they found, before anything was touched.
                     type: array
                     maxItems: 64
                     items:
-                      description: One check.
                       type: object
                       required: [name, verdict]
                       properties:
                         name:
-                          description: Name of the check, as spec.upgrade.skipChecks takes it.
                           type: string
                         verdict:
-                          description: >-
-                            Passed; Refused, it found a reason not to upgrade; Unknown, it could not run, which counts
-                            as not passed; Overridden, it would have stopped the upgrade, and spec.upgrade.skipChecks
-                            names it.
                           type: string
                           enum: [Passed, Refused, Unknown, Overridden]
                         message:
-                          description: What it found, as a sentence.
                           type: string
                   snapshot:
-                    description: >-
-                      What upgrade.preUpgradeSnapshot came to; absent before its first attempt, and where none is
-                      asked for.
                     type: object
                     properties:
                       attempts:
-                        description: >-
-                          Attempts that were begun; after the third that failed the upgrade stops with PreUpgradeBackupFailed.
                         type: integer
                         format: int32
                         minimum: 0
                       job:
-                        description: Job of the attempt that is under way; absent while none is.
                         type: string
                       key:
-                        description: Object key of the snapshot that the last Job was told to make.
                         type: string
                       startedAt:
-                        description: When the last attempt was begun.
                         type: string
                         format: date-time
                       completedAt:
-                        description: >-
-                          When the snapshot under key was found whole and stored; absent until then, and no server
-                          changes before.
                         type: string
                         format: date-time
                       size:
-                        description: Bytes of the snapshot.
                         type: integer
                         format: int64
                         minimum: 0
                       digest:
-                        description: SHA-256 of the snapshot, as sha256 and 64 hex digits.
                         type: string
                       failedAt:
-                        description: When the last attempt failed; absent where it did not.
                         type: string
                         format: date-time
                       failureReason:
-                        description: Why it failed, in one word.
                         type: string
                       failureMessage:
-                        description: Why it failed, as a sentence.
                         type: string
                   failure:
-                    description: Why it stopped; absent while it goes on.
                     type: object
                     nullable: true
                     properties:
                       reason:
-                        description: One CamelCase word for the error.
                         type: string
                       message:
-                        description: What went wrong, as a sentence.
                         type: string
                       at:
-                        description: When it was seen.
                         type: string
                         format: date-time
                   failedTarget:
-                    description: >-
-                      The target that failed; it is not started again before a new value of requests.retry, or a change
-                      of version or image.
                     type: object
                     properties:
                       version:
-                        description: Version that failed.
                         type: string
                       image:
-                        description: Image that failed.
                         type: string
                       revision:
-                        description: Revision that its servers had.
                         type: string
                       reason:
-                        description: Why it was taken back, in one word.
                         type: string
                       message:
-                        description: Why it was taken back, as a sentence.
                         type: string
                       at:
-                        description: When it was taken back.
                         type: string
                         format: date-time
                   retired:
-                    description: Servers that were replaced, and whose volumes are still there.
                     type: array
                     maxItems: 64
                     items:
-                      description: Servers of one revision.
                       type: object
                       required: [replicas]
                       properties:
                         revision:
-                          description: Their revision; empty for those without one in their names.
                           type: string
                         version:
-                          description: Their version.
                           type: string
                         image:
-                          description: Their image.
                           type: string
                         replicas:
-                          description: Their number.
                           type: integer
                           format: int32
                           minimum: 1
                         retiredAt:
-                          description: When they left.
                           type: string
                           format: date-time
                         deleteAfter:
-                          description: When their volumes are deleted; absent keeps them until a person deletes them.
                           type: string
                           format: date-time
                   rollbackReason:
-                    description: Why the upgrade is taken back.
                     type: string
                   rollbackMessage:
-                    description: Why the upgrade is taken back, as a sentence.
                     type: string
                   rollbackStartTime:
-                    description: When taking back began.
                     type: string
                     format: date-time
                   rollbackAttempt:
-                    description: Number of the attempt at taking back.
                     type: integer
                     format: int32
                     minimum: 0
@@ -9323,7 +8017,6 @@ spec:
                 nullable: true
                 properties:
                   phase:
-                    description: Step of the move; Idle when it is over, or was taken back.
                     type: string
                     enum:
                     - Idle
@@ -9337,135 +8030,96 @@ spec:
                     - RollingBack
                     - RollbackCleanup
                   operationID:
-                    description: Id of this attempt.
                     type: string
                   startedAt:
-                    description: When this attempt began.
                     type: string
                     format: date-time
                   startTime:
-                    description: When the present phase began.
                     type: string
                     format: date-time
                   pausedSeconds:
-                    description: Seconds of the present phase that spec.paused took; they count for no deadline.
                     type: integer
                     format: int64
                     minimum: 0
                   pausedAt:
-                    description: Since when spec.paused holds the move; absent while it does not.
                     type: string
                     format: date-time
                   version:
-                    description: Version of the old servers.
                     type: string
                   seal:
-                    description: Type of the old servers' seal.
                     type: string
                   ownSealSince:
-                    description: >-
-                      Since when the new servers start with the seal in spec.unseal. Only where people unseal the
-                      old servers by hand (Shamir); before, the new ones join without a seal of their own.
                     type: string
                     format: date-time
                   oldServers:
-                    description: The old servers, as they were found when the move began.
                     type: array
                     maxItems: 16
                     items:
-                      description: One old server.
                       type: object
                       required: [id, address]
                       properties:
                         id:
-                          description: Its id in Raft.
                           type: string
                         address:
-                          description: Its API address, as spec has it.
                           type: string
                         clusterAddress:
-                          description: Its address in Raft.
                           type: string
                   syncedSince:
-                    description: Since when every new server has had all data.
                     type: string
                     format: date-time
                   promotionApprovedAt:
-                    description: When a person let the new servers have the votes and the lead.
                     type: string
                     format: date-time
                   leadingSince:
-                    description: Since when a new server leads, and only new ones vote.
                     type: string
                     format: date-time
                   releaseApprovedAt:
-                    description: When a person let the old servers go.
                     type: string
                     format: date-time
                   wayBack:
-                    description: Open while the move can be taken back, Closed once an old server may have left Raft.
                     type: string
                     enum: [Open, Closed]
                   leader:
-                    description: Raft id of the server that led when the operator last looked.
                     type: string
                   elections:
-                    description: How often leadership was seen to move.
                     type: integer
                     format: int32
                     minimum: 0
                   removing:
-                    description: true while the new servers are removed, because the move is taken back.
                     type: boolean
                   waitingFor:
-                    description: What has to happen next, as a sentence.
                     type: string
                   waitingReason:
-                    description: The same in one CamelCase word.
                     type: string
                   waitingSince:
-                    description: Since when it waits for that.
                     type: string
                     format: date-time
                   checks:
-                    description: Checks before the move and what they found.
                     type: array
                     maxItems: 64
                     items:
-                      description: One check.
                       type: object
                       required: [name, verdict]
                       properties:
                         name:
-                          description: Name of the check, as spec.upgrade.skipChecks takes it.
                           type: string
                         verdict:
-                          description: >-
-                            Passed; Refused, it found a reason not to move; Unknown, it could not run, which counts
-                            as not passed; Overridden, it would have stopped the move, and spec.upgrade.skipChecks
-                            names it.
                           type: string
                           enum: [Passed, Refused, Unknown, Overridden]
                         message:
-                          description: What it found, as a sentence.
                           type: string
                   failure:
-                    description: Why it takes longer than it should, or was taken back; absent while it goes on.
                     type: object
                     nullable: true
                     properties:
                       reason:
-                        description: One CamelCase word for the trouble.
                         type: string
                       message:
-                        description: What is wrong, as a sentence.
                         type: string
                       at:
-                        description: When it was seen.
                         type: string
                         format: date-time
                   completedAt:
-                    description: When the last old server had left; from then on this cluster is one as any other.
                     type: string
                     format: date-time
               backup:
@@ -9810,326 +8464,221 @@ spec:
                 nullable: true
                 properties:
                   lastError:
-                    description: Last error; absent after a pass without one.
                     type: object
                     nullable: true
                     properties:
                       reason:
-                        description: One CamelCase word for the error.
                         type: string
                       message:
-                        description: What went wrong, as a sentence.
                         type: string
                       at:
-                        description: When it was seen.
                         type: string
                         format: date-time
                   initialization:
-                    description: >-
-                      Initialisation by the operator, noted before the call so that an unknown outcome is never repeated.
                     type: object
                     nullable: true
                     properties:
                       startedAt:
-                        description: When the call was decided.
                         type: string
                         format: date-time
                       volume:
-                        description: UID of the volume claim of the server that was asked.
                         type: string
                       sealRefusal:
-                        description: What the server said whose seal took no keys.
                         type: string
                       refusedAttempt:
-                        description: What it was asked with; the same is not tried again.
                         type: string
                   dataLoss:
-                    description: Every server found an empty volume.
                     type: object
                     nullable: true
                     properties:
                       nonce:
-                        description: Word by which a person accepts this loss, in annotation openbao.org/acknowledge-data-loss.
                         type: string
                       accepted:
-                        description: The word that was given; a new cluster begins in the place of the old.
                         type: string
                   selfInit:
-                    description: Attempts at self-initialisation, and what it was made from.
                     type: object
                     nullable: true
                     properties:
                       failedHash:
-                        description: Hash of the requests that failed; the same requests are not tried again.
                         type: string
                       attempts:
-                        description: Number of failed attempts.
                         type: integer
                         format: int32
                         minimum: 0
                       at:
-                        description: When the last attempt failed.
                         type: string
                         format: date-time
                       message:
-                        description: Which request failed, without its data.
                         type: string
                       applied:
-                        description: spec.selfInit as it was when the cluster was made; later changes of it have no
-                          effect.
                         type: object
                         nullable: true
                         properties:
                           hash:
-                            description: Hash of the whole; off when it was not enabled.
                             type: string
                           enabled:
-                            description: Whether the cluster initialised itself.
                             type: boolean
                           oidc:
-                            description: Whether the operator got a login of its own.
                             type: boolean
                           audience:
-                            description: Audience of that login; empty is the default of the operator.
                             type: string
                   audit:
-                    description: Which audit devices the data and its snapshots may hold.
                     type: object
                     properties:
                       paths:
-                        description: >-
-                          For each path of spec.audit, a hash of the settings that it was first declared with. A device
-                          with other settings is stored under its path, a dash and their hash.
                         type: object
                         additionalProperties:
-                          description: The hash, or unknown.
                           type: string
                       files:
-                        description: Files that these devices open; pods have a directory for each.
                         type: array
                         items:
-                          description: One file, or a directory with a slash at its end.
                           type: string
                       unknownOrigin:
-                        description: true when the data came from elsewhere, so that every new device gets a path
-                          with a hash.
                         type: boolean
                   keptFields:
-                    description: >-
-                      Hashes of fields that an earlier release of the operator accepted and this one would refuse.
-                      They go on working until an edit changes them.
                     type: array
                     items:
-                      description: Hash of one field with its value.
                       type: string
                   autopilotHash:
-                    description: Hash of the autopilot settings that the servers were given last.
                     type: string
                   login:
-                    description: >-
-                      The logins that the operator creates for itself and its Jobs where no self-initialisation did.
                     type: object
                     nullable: true
                     properties:
                       pending:
-                        description: true while those of a new cluster are still to be created.
                         type: boolean
                       request:
-                        description: Value of annotation openbao.org/create-login that was handled last.
                         type: string
                       error:
-                        description: Why they could not be created then; empty when they were.
                         type: string
                   tokenReviewAccounts:
-                    description: >-
-                      ServiceAccounts that the operator has added to its binding for spec.serviceAccount.tokenReview.
                     type: array
                     items:
-                      description: Name of one ServiceAccount.
                       type: string
                   trustHash:
-                    description: Hash of the certificates that spec.trust names.
                     type: string
                   clientConfigCopied:
-                    description: true while other namespaces may have copies of ConfigMap <cluster>-connection.
                     type: boolean
                   loginKeysHash:
-                    description: Hash of the API server's signing keys that the operator's login was given last.
                     type: string
                   replicas:
-                    description: spec.replicas as it was accepted last; a cluster cannot shrink below it.
                     format: int32
                     type: integer
                   seal:
-                    description: Seal that the data is sealed with, for example awskms; empty is the static one.
                     type: string
                   images:
-                    description: Images whose signatures were checked.
                     type: array
                     x-kubernetes-list-type: atomic
                     items:
-                      description: One image.
                       type: object
                       properties:
                         image:
-                          description: The image as spec names it.
                           type: string
                         digest:
-                          description: What was signed, for example sha256:4bc1...
                           type: string
                         key:
-                          description: Beginning of the SHA-256 hash of the public key.
                           type: string
                         pinned:
-                          description: true starts pods with this digest, whatever the tag means by then.
                           type: boolean
                   formerUIDs:
-                    description: UIDs of the earlier OpenBaoClusters that had this data, oldest first.
                     type: array
                     items:
-                      description: One UID.
                       type: string
                   returning:
-                    description: The cluster had no status and found data under its name. No server has led since.
                     type: object
                     properties:
                       version:
-                        description: Version that the data needs at least; empty when it is not known.
                         type: string
                       earlierVersion:
-                        description: Version of before an unfinished upgrade, which may still be able to lead.
                         type: string
                       asked:
-                        description: spec.version and spec.image when the cluster found the data.
                         type: string
                       unseal:
-                        description: spec.unseal that the data has, without credentials.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       foundServers:
-                        description: true when servers may have been running already.
                         type: boolean
                       leaderless:
-                        description: true when no server has led for minutes; a corrected spec then applies directly.
                         type: boolean
                   sealKeyLocation:
-                    description: >-
-                      Which key of the KMS the data is sealed with, and at which address. When spec.unseal names another,
-                      the data moves there.
                     type: string
                   startupSecrets:
-                    description: Secrets that a server reads only when it starts.
                     type: array
                     items:
-                      description: One such Secret.
                       type: object
                       properties:
                         name:
-                          description: Name of the Secret.
                           type: string
                         digest:
-                          description: Salted hash of its data, to notice a change.
                           type: string
                         changedAt:
-                          description: When its data last changed. Servers that started earlier use the old data.
                           type: string
                           format: date-time
                   auditDevices:
-                    description: >-
-                      Hash of the devices of spec.audit that every server was started with; "restarting" while they
-                      change. A rolling upgrade waits for it.
                     type: string
                   sealPlugin:
-                    description: Plugin for the seal that every server was started with.
                     type: string
                   sealKeyID:
-                    description: What the servers call that key; empty is operator-generated-v1.
                     type: string
                   previousKeyID:
-                    description: What the servers call the key before that one, which they still know.
                     type: string
                   keyRotation:
-                    description: The static seal gets another key.
                     nullable: true
                     type: object
                     properties:
                       fingerprint:
-                        description: Fingerprint of the new key.
                         type: string
                       keyID:
-                        description: What the servers call the new key.
                         type: string
                       stage:
-                        description: >-
-                          NewKeyKnown, NewKeyUsed and NewKeyAlone while servers restart with it, then OldSecretLeaves.
                         type: string
                   sealChange:
-                    description: The data moves from one seal to another.
                     nullable: true
                     type: object
                     properties:
                       after:
-                        description: spec.unseal of the seal that the data gets.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       before:
-                        description: spec.unseal of the seal that it had.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       credentialKeys:
-                        description: Keys of the Secret that the earlier seal names.
                         type: array
                         items:
-                          description: Name of a key.
                           type: string
                       stage:
-                        description: BothSeals while servers restart with both, then NewSeal.
                         type: string
                       takenBack:
-                        description: The move was dropped, and the servers get their earlier seal again.
                         type: boolean
                   sealKeyFingerprint:
-                    description: Fingerprint of the seal key that the data is sealed with; another key is not taken
-                      for it.
                     type: string
                   policyRevision:
-                    description: Revision of the policies of the operator that OpenBao was last seen to hold.
                     type: string
                   policyReconciliation:
-                    description: Repair of the policies of the operator in OpenBao.
                     type: object
                     nullable: true
                     properties:
                       revisions:
-                        description: Digest of each policy as last seen; empty when it was missing or different.
                         type: object
                         additionalProperties:
-                          description: Digest.
                           type: string
                       attemptedRevision:
-                        description: Revision that was last attempted.
                         type: string
                       lastVerified:
-                        description: When all policies were last seen to be right.
                         type: string
                         format: date-time
                       retryAfter:
-                        description: Time before which no new attempt is made.
                         type: string
                         format: date-time
                       lastError:
-                        description: Last error.
                         type: object
                         nullable: true
                         properties:
                           reason:
-                            description: One CamelCase word for the error.
                             type: string
                           message:
-                            description: What went wrong, as a sentence.
                             type: string
                           at:
-                            description: When it was seen.
                             type: string
                             format: date-time
               adminOps:

@@ -24,6 +24,10 @@ void add_key_reference(References& all,
   }
 }
 
+std::string_view secret_name_in(const Object& volume) {
+  return text_at(volume, schema::kSecretVolume.secretName);
+}
+
 /// `source`: a Secret or ConfigMap as the source of a volume.
 void add_files_reference(References& all,
                          const Object& source,
@@ -33,11 +37,10 @@ void add_files_reference(References& all,
     return;
   }
   const auto name = text_at(source, schema::kKeyFiles.name);
-  Reference reference{
-      .field = field,
-      .kind = kind,
-      .name = std::string(name.empty() ? text_at(source, schema::kSecretVolume.secretName) : name),
-      .optional = flag_at(source, schema::kKeyFiles.optional)};
+  Reference reference{.field = field,
+                      .kind = kind,
+                      .name = std::string(name.empty() ? secret_name_in(source) : name),
+                      .optional = flag_at(source, schema::kKeyFiles.optional)};
   for (const auto& item : array_at(source, schema::kKeyFiles.items)) {
     if (const auto* file = item.if_object()) {
       reference.keys.emplace_back(text_at(*file, schema::kKeysAsFilesItem.key));

@@ -8,6 +8,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/base/sentences.hpp"
+#include "baokeeper/kube/resource.hpp"
 
 namespace baokeeper::plugin {
 namespace {

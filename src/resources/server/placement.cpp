@@ -48,7 +48,7 @@ void append_term(Object& rules, std::string_view list, Object term) {
 
 Object server_affinity(const Inputs& inputs, const Object& scheduling) {
   Object affinity = object_at(scheduling, schema::kScheduling.affinity);
-  Object& apart = kube::make_at(affinity, {"podAntiAffinity"});
+  Object& apart = make_at(affinity, schema::kSchedulingAffinity.podAntiAffinity);
   append_term(
       apart,
       kPreferredTerms,

@@ -50,7 +50,7 @@ void make_canonical(Object& object, const schema::Field& amount) {
 /// As the API server will keep it; anything else would look like somebody's change.
 Object extra_volume(const Object& wanted) {
   Object volume = as_stored(wanted);
-  volume["name"] = extra_volume_name(wanted);
+  put_at(volume, schema::kVolume.name) = extra_volume_name(wanted);
   make_canonical(volume, schema::kVolume.emptyDir.sizeLimit);
   if (at(volume, schema::kVolume.projected.sources).is_array()) {
     for (auto& entry : put_at(volume, schema::kVolume.projected.sources).get_array()) {
@@ -71,9 +71,9 @@ Object extra_volume(const Object& wanted) {
 array extra_volumes(const api::Cluster& cluster) {
   array volumes;
   if (array sources = trust_sources(cluster); !sources.empty()) {
-    Object volume{{"name", kTrustVolume}};
-    kube::make_at(volume, {"projected"})["sources"] = std::move(sources);
-    volumes.push_back(std::move(volume));
+    Object trust{{"name", kTrustVolume}};
+    kube::make_at(trust, {"projected"})["sources"] = std::move(sources);
+    volumes.push_back(std::move(trust));
   }
   for (const auto& volume : array_at(cluster.spec, schema::kSpec.volumes)) {
     volumes.push_back(extra_volume(volume.as_object()));
@@ -92,8 +92,8 @@ void add_extras_to_server(Object& container, const api::Cluster& cluster) {
         Object{{"name", "SSL_CERT_DIR"},
                {"value", fmt::format("{}:/etc/ssl/certs:/etc/pki/tls/certs", kTrustDirectory)}});
   }
-  for (const auto& entry : array_at(cluster.spec, schema::kSpec.volumes)) {
-    const Object& volume = entry.as_object();
+  for (const auto& wanted : array_at(cluster.spec, schema::kSpec.volumes)) {
+    const Object& volume = wanted.as_object();
     mounts.push_back(Object{
         {"name", extra_volume_name(volume)},
         {"mountPath",

@@ -79,6 +79,7 @@ void report_login(Pass& pass, bool requested) {
 /// `request`: the annotation's value where it is new, else "".
 async::Task<void> handle_login(Pass& pass, bao::Endpoint leader, std::string request) {
   auto token = co_await administrator_token(pass, !request.empty());
+  const bool no_token = token.is(ErrorKind::NotFound);
   Result<std::string> keys = std::string();
   if (token) {
     keys = co_await create_login(pass, std::move(leader), std::move(token).value());
@@ -92,8 +93,7 @@ async::Task<void> handle_login(Pass& pass, bao::Endpoint leader, std::string req
   status::LoginStatus& login = pass.workload.login;
   bool& has_login = pass.workload.self_init_applied->oidc;
   // After a lost status the annotation is new again, and the token that it came with is gone.
-  const bool was_handled =
-      has_login && !login.pending && login.request.empty() && token.is(ErrorKind::NotFound);
+  const bool was_handled = has_login && !login.pending && login.request.empty() && no_token;
   login.error = keys || was_handled ? std::string() : keys.error().message;
   login.error.erase(login.error.find_last_not_of(' ') + 1);
   has_login = keys.ok() || (has_login && !login.pending);

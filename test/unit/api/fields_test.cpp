@@ -148,29 +148,26 @@ TEST(Fields, AnswerAsWritten) {
 
 /// Fields whose content is handed on as it is; the API server, or OpenBao, looks at it.
 bool is_handed_on(const std::string& path) {
-  for (const auto* root :
-       {"resources",
-        "jobResources",
-        "readReplicas.template.resources",
-        "readReplicas.template.scheduling",
-        "scheduling.affinity.",
-        "scheduling.tolerations[]",
-        "scheduling.topologySpreadConstraints[]",
-        "backup.restoreTest.clusterTemplate.scheduling.",
-        "backup.restoreTest.clusterTemplate.env[].valueFrom.resourceFieldRef.divisor",
-        "backup.restoreTest.clusterTemplate.volumes[].emptyDir.sizeLimit",
-        "env[].valueFrom.resourceFieldRef.divisor",
-        "volumes[].emptyDir.sizeLimit",
-        "clientConfig.namespaceSelector.",
-        "configuration.extraListeners[].from[]",
-        "securityContext",
-        "network.egressRules",
-        "network.ingressRules",
-        "network.trustedIngressPeers",
-        "selfInit.requests[].data",
-        "audit[].options",
-        "audit[].httpOptions.headers",
-        "selfInit.requests[].auditDevice.httpOptions.headers"}) {
+  for (const auto* root : {"resources",
+                           "jobResources",
+                           "readReplicas.template.resources",
+                           "readReplicas.template.scheduling",
+                           "scheduling.affinity.",
+                           "scheduling.tolerations[]",
+                           "scheduling.topologySpreadConstraints[]",
+                           "backup.restoreTest.clusterTemplate.",
+                           "env[].valueFrom.resourceFieldRef.divisor",
+                           "volumes[].emptyDir.sizeLimit",
+                           "clientConfig.namespaceSelector.",
+                           "configuration.extraListeners[].from[]",
+                           "securityContext",
+                           "network.egressRules",
+                           "network.ingressRules",
+                           "network.trustedIngressPeers",
+                           "selfInit.requests[].data",
+                           "audit[].options",
+                           "audit[].httpOptions.headers",
+                           "selfInit.requests[].auditDevice.httpOptions.headers"}) {
     if (path.starts_with(root)) {
       return true;
     }
