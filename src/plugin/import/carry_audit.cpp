@@ -38,11 +38,12 @@ void carry_http_device(Draft& draft, Object& device, const Node& options) {
 }
 
 void carry_device(Draft& draft, const std::string& type, const Node& block) {
-  Object device{{"path", block.name}, {"type", type}};
+  Object device{{"path", block["path"].text(block.name)}, {"type", type}};
   for (const Node& key : block.members()) {
     if (key.name == "description") {
       put_at(device, schema::kAuditDevice.description) = key.text();
-    } else if (key.name != "options" && !(key.name == "local" && !key.flag(true))) {
+    } else if (!is_among(key.name, "options path type") &&
+               !(key.name == "local" && !key.flag(true))) {
       draft.ledger.lost(key, "No field says it.");
     }
   }
@@ -112,10 +113,23 @@ void carry_plugin_directory(Draft& draft) {
 }  // namespace
 
 void carry_audit_and_plugins(Draft& draft) {
+  // OpenBao takes type and path from attributes, or else from two labels.
+  const auto names_itself = [](const Node& block) {
+    return !block["type"].text().empty() && !block["path"].text().empty();
+  };
+  for (const Node& block : draft.config["audit"].blocks()) {
+    if (names_itself(block)) {
+      carry_device(draft, block["type"].text(), block);
+    }
+  }
   for (const Node& type : draft.config["audit"].labelled()) {
+    if (names_itself(type)) {
+      carry_device(draft, type["type"].text(), type);
+      continue;
+    }
     for (const Node& device : type.labelled()) {
       if (device.name != "options") {  // of a block that lacks its second label
-        carry_device(draft, type.name, device);
+        carry_device(draft, device["type"].text(type.name), device);
       }
     }
   }

@@ -105,6 +105,7 @@ TEST(ImportTemplate, EvaluatesWhatPeopleWrite) {
   EXPECT_EQ(render("{{ if .Values.no }}a{{ else if eq .Values.n 2 }}b{{ else }}c{{ end }}"), "b");
   EXPECT_EQ(render("{{ with .Values.m }}{{ .a | quote }}{{ end }}"), "\"x\"");
   EXPECT_EQ(render("{{ $x := .Values.no | default \"d\" }}{{ printf \"%s-%d\" $x 1 }}"), "d-1");
+  EXPECT_EQ(render(R"({{"{{.DN}}"}} {{ `{{a}}` }}{{/* it's }} "so */}})"), "{{.DN}} {{a}}");
 }
 
 TEST(ImportTemplate, SaysWhatItCannotKnow) {

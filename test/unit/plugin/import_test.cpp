@@ -248,6 +248,18 @@ TEST_F(PluginImport, TheSealsOwnVariablesWinOverItsBlockAndThoseOfAClientDoNot) 
   EXPECT_TRUE(says("config.seal.transit.key_id_prefix No field says it"));
 }
 
+TEST_F(PluginImport, AnAuditDeviceMayNameItsTypeAndPathInAttributes) {
+  for (const std::string labels : {"", R"("a")", R"("a" "b")"}) {
+    stage.out.str("");
+    stage.in.clear();
+    import_text(with_hcl("audit " + labels +
+                         R"( { type = "file" path = "log" options = { file_path = "stdout" } })"));
+    EXPECT_EQ(json::serialize(kube::at(yaml_object(stage.out.str()), {"spec", "audit"})),
+              R"([{"path":"log","type":"file","options":{"file_path":"stdout"}}])")
+        << labels;
+  }
+}
+
 TEST_F(PluginImport, APlaceholderIsKeptAlthoughTheOperatorWouldRefuseIt) {
   EXPECT_EQ(import_text(with_hcl("", "  ingress: {enabled: true, hosts: [{host: bao.<DOMAIN>}]}")),
             kNotDone);

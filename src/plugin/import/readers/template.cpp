@@ -26,6 +26,26 @@ Piece piece_of(std::string_view text, std::string_view action) {
   return {text, {}, action.starts_with("/*") ? std::string_view() : action};
 }
 
+/// Where the action at the start of `text` ends. Braces in a string or a comment do not end it.
+std::size_t end_of_action(std::string_view text) {
+  if (trimmed_view(text).starts_with("/*")) {
+    return text.find("}}", text.find("*/"));
+  }
+  char quote = 0;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    if (quote == '"' && text[at] == '\\') {
+      ++at;
+    } else if (quote != 0) {
+      quote = text[at] == quote ? '\0' : quote;
+    } else if (text[at] == '"' || text[at] == '`') {
+      quote = text[at];
+    } else if (text.substr(at).starts_with("}}")) {
+      return at;
+    }
+  }
+  return std::string_view::npos;
+}
+
 std::vector<Piece> split_template(std::string_view whole) {
   std::vector<Piece> pieces;
   Cursor in{whole};
@@ -40,7 +60,7 @@ std::vector<Piece> split_template(std::string_view whole) {
       ++in.at;
       text = text.substr(0, text.find_last_not_of(" \t\n") + 1);
     }
-    const auto length = in.rest().find("}}");
+    const auto length = end_of_action(in.rest());
     if (length == std::string_view::npos) {
       in.stop("opens {{ and never closes it");
     }
