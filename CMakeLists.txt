@@ -37,7 +37,7 @@ baokeeper_module(crds DEPENDS kube api)
 baokeeper_module(tenants DEPENDS workload)
 baokeeper_module(takeover DEPENDS tenants)
 baokeeper_module(app APART commands DEPENDS workload operations job pod crds tenants takeover)
-baokeeper_module(plugin DEPENDS api APART import)
+baokeeper_module(plugin APART import DEPENDS api)
 include(cmake/definitions.cmake)
 include(cmake/manual.cmake)
 

@@ -62,9 +62,10 @@ void carry_security_context(Draft& draft) {
 }
 
 /// By the words in it: a guess, which the row admits.
-void judge_helper(Draft& draft, const Node& helper) {
-  const auto mentions_any = [&helper](std::initializer_list<std::string_view> words) {
-    return std::ranges::any_of(words, [&](std::string_view word) { return helper.mentions(word); });
+void judge_sidecar(Draft& draft, const Node& sidecar) {
+  const auto mentions_any = [&sidecar](std::initializer_list<std::string_view> words) {
+    return std::ranges::any_of(words,
+                               [&](std::string_view word) { return sidecar.mentions(word); });
   };
   const std::string_view does =
       mentions_any({"plugin"}) ? ""
@@ -76,16 +77,16 @@ void judge_helper(Draft& draft, const Node& helper) {
                                 : "";
   if (!does.empty()) {
     draft.ledger.otherwise(
-        helper,
+        sidecar,
         "It seems to " + std::string(does) +
             ", which the operator does itself. Check that it does nothing else.");
-  } else if (!helper.mentions("plugin") &&
+  } else if (!sidecar.mentions("plugin") &&
              mentions_any({"auth enable", "audit enable", "secrets enable", "policy write"})) {
-    draft.ledger.otherwise(helper,
+    draft.ledger.otherwise(sidecar,
                            "It seems to set OpenBao up, and a move keeps what it made. For "
                            "an empty cluster, use spec.selfInit or a Job.");
-  } else if (helper) {
-    draft.ledger.lost(helper, "The operator's pods run no further containers or hooks.");
+  } else if (sidecar) {
+    draft.ledger.lost(sidecar, "The operator's pods run no further containers or hooks.");
   }
 }
 
@@ -106,10 +107,10 @@ void carry_pods(Draft& draft) {
   carry_security_context(draft);
   for (const auto* key : {"extraInitContainers", "extraContainers"}) {
     for (const Node& container : draft.structured(server[key]).items()) {
-      judge_helper(draft, container);
+      judge_sidecar(draft, container);
     }
   }
-  judge_helper(draft, server["postStart"]);
+  judge_sidecar(draft, server["postStart"]);
   for (const Node& port : server["extraPorts"].items()) {
     draft.ledger.otherwise(port, "The operator declares a port for each listener.");
   }
