@@ -77,7 +77,8 @@ def another_node(name: str, labels: dict[str, str], images: Sequence[str]) -> It
         until(f"the containerd of {name}", lambda: not _ctr(directory, "version").returncode, 30)
         for image in (PAUSE, *images):
             _copy_image(directory, image)
-        flags = [f"--config={directory}/kubelet.yaml", "--kubeconfig=node.kubeconfig", f"--hostname-override={name}"]
+        # The first kubelet's token is good for its own Node only.
+        flags = [f"--config={directory}/kubelet.yaml", "--kubeconfig=admin.kubeconfig", f"--hostname-override={name}"]
         flags += [f"--node-ip={NODE_ADDRESS}", f"--root-dir={directory}/kubelet", f"--cert-dir={directory}/pki"]
         stack.enter_context(_running(directory, "kubelet", _kube(), "kubelet", *flags))
 

@@ -9,7 +9,7 @@ import subprocess
 import time
 
 from dev import ROOT
-from dev.stage import CLUSTER_CACHE, CLUSTER_DIR
+from dev.stage import CLUSTER_CACHE, CLUSTER_DIR, DOMAIN
 from dev.stage.clients import api
 from dev.stage.services.versitygw import free_port
 from dev.stage.waiting import until
@@ -90,7 +90,9 @@ class ExternalSecrets(_Controllers):
 
     def start(self, pod_process):
         """In the network of a pod, whose policies and DNS server then hold for it."""
-        resolver = f"mount --bind {CLUSTER_DIR}/resolv.conf /etc/resolv.conf && exec \"$@\""
+        settings = self.directory / "resolv.conf"
+        settings.write_text((CLUSTER_DIR / "resolv.conf").read_text() + f"search {DOMAIN}\noptions ndots:5\n")
+        resolver = f"mount --bind {settings} /etc/resolv.conf && exec \"$@\""
         inside = ["nsenter", f"--net=/proc/{pod_process}/ns/net", "unshare", "--mount", "sh", "-c", resolver, "sh"]
         self._start(self.part, *inside, CLUSTER_CACHE / self.part, "--metrics-addr=0")
 

@@ -151,7 +151,7 @@ Step decide_demoting(const MoveInStatus& status, const Observation& seen) {
           seen.wish.tls ? "https" : "http",
           seen.cluster,
           seen.namespace_,
-          seen.wish.tls ? fmt::format(", with the CA in ConfigMap {}-members", seen.cluster)
+          seen.wish.tls ? fmt::format(", with the CA in ConfigMap {}-connection", seen.cluster)
                         : std::string(),
           status.way_back == api::WayBack::Open ? " Until then requests.rollback goes back." : ""));
 }

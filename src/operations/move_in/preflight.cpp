@@ -297,8 +297,9 @@ Finding check_token_review(const Observation& seen) {
   }
   const servers::MountNeeds& mounts = *seen.before.mounts;
   if (!mounts.review_with_pod.empty() && !seen.before.may_review_tokens.value_or(false)) {
+    // With the field set, the other controller is about to grant it, or reports why it cannot.
     return {
-        Refused,
+        seen.wish.token_review ? Unknown : Refused,
         fmt::format("Logins at {} would fail once a new server leads, because the new servers "
                     "may not review tokens. {}",
                     fmt::join(mounts.review_with_pod, ", "),

@@ -91,9 +91,17 @@ class Installations(Story):
 
     def elect(self, vault):
         """Another server takes the lead, and takes a write."""
+        vault.wait_voters(3)
+        vault.wait_following()
         first = vault.leader()
-        self.assertEqual(vault.leader_endpoint().call("PUT", "sys/step-down", {}, vault.token())[0], 204)
-        until("another leader", lambda: vault.leader() not in (None, first), 60, last=vault.describe)
+
+        def another_leads():
+            leader = vault.leader()
+            if leader == first:  # it can win the next election too
+                vault.servers()[first].call("PUT", "sys/step-down", {}, vault.token())
+            return leader not in (None, first)
+
+        until("another leader", another_leads, 90, 3, last=vault.describe)
         vault.enable_store()
         vault.write(vault.leader_endpoint(), "after", "election")
 

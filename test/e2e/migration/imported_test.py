@@ -15,7 +15,7 @@ from dev.stage.cases.story import SKIPPED, Story, main
 from dev.stage.clients import api, moving_in, plugin
 from dev.stage.clients.cluster import VERSION
 from dev.stage.services import gitops
-from dev.stage.services.old_cluster import OldCluster
+from dev.stage.services.old_cluster import TLS_SECRET, OldCluster
 from dev.stage.waiting import until
 
 HAND_OVER_SECONDS = 15
@@ -24,20 +24,29 @@ HAND_OVER_SECONDS = 15
 class Application(threading.Thread):
     """Logs in, and writes with the token that it got; again and again."""
 
-    def __init__(self, endpoint, jwt):
+    def __init__(self, endpoint, login):
         super().__init__(daemon=True)
-        self.endpoint, self._jwt, self.stopping = endpoint, jwt, threading.Event()
+        self.endpoint, self._login, self.stopping = endpoint, login, threading.Event()
         self.written, self.failures = 0, []
 
     def run(self):
         while not self.stopping.wait(0.1):
-            status, answer = self.endpoint.call("POST", "auth/kubernetes/login", {"role": "app", "jwt": self._jwt})
-            if status == 200:
-                status, answer = self.endpoint.call("PUT", "kv/app", {"value": str(self.written + 1)}, answer["auth"]["client_token"])
-            if status == 204:
-                self.written += 1
+            status, answer = self.endpoint.call("POST", "auth/kubernetes/login", self._login)
+            if status != 200:
+                self.failures.append((time.monotonic(), "login", status, answer))
+            elif (status := self._write(answer["auth"]["client_token"])) != 204:
+                self.failures.append((time.monotonic(), "write", status))
             else:
-                self.failures.append((time.monotonic(), status, answer))
+                self.written += 1
+
+    def _write(self, token):
+        """A standby refuses a new token until Raft has brought it, with or without a move."""
+        for _ in range(10):
+            status = self.endpoint.call("PUT", "kv/app", {"value": str(self.written + 1)}, token)[0]
+            if status != 403:
+                break
+            time.sleep(0.1)
+        return status
 
     def goes_on(self):
         goal = self.written + 10
@@ -66,7 +75,11 @@ class Imported(Story, move_story.MoveStory):
     def test_a_release_with_kubernetes_auth(self):
         self.vault = vault = self.cluster()
         old = self.release()
-        application = Application(old.service(""), api.service_account_token(old.namespace, "default"))
+        login = {"role": "app", "jwt": api.service_account_token(old.namespace, "default")}
+        # A standby that has just joined may not know a new mount for half a minute.
+        answers = lambda: {server.call("POST", "auth/kubernetes/login", login)[0] for server in old.servers().values()}
+        until("every old server to take the login", lambda: answers() == {200}, 120, last=answers)
+        application = Application(old.service(""), login)
         application.start()
         self.addCleanup(application.stopping.set)
         application.goes_on()
@@ -74,7 +87,11 @@ class Imported(Story, move_story.MoveStory):
         printed = plugin.run("import", "openbao", "-n", old.namespace, "--name", "vault", "--into", self.namespace)
         print(printed.stdout, printed.stderr, flush=True)
         self.assertEqual(printed.returncode, 0)
-        moving_in.spec(vault, old)  # the Secrets that the output asks for
+        # The Secrets that the output asks for. The release has no network policy, and so has this namespace.
+        moving_in.spec(vault, old)
+        copied = {"name": TLS_SECRET, "namespace": self.namespace}
+        api.create({"kind": "Secret", "metadata": copied, "data": api.get("Secret", old.namespace, TLS_SECRET)["data"]})
+        gitops.kubectl("delete", "networkpolicy", "--all", "-n", self.namespace)
         manifest = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory())) / "vault.yaml"
         manifest.write_text(printed.stdout)
         gitops.kubectl("apply", "-f", manifest)
@@ -87,6 +104,7 @@ class Imported(Story, move_story.MoveStory):
         moving_in.wait_word(vault, "AwaitingRelease")
         handed_over = time.monotonic()
         application.goes_on()  # an old server forwards, and a new one reviews the token
+        self.assertEqual(api.get("ConfigMap", self.namespace, "vault-connection")["data"]["ca.crt"], vault.ca())
         application.endpoint = vault.service("-active")
         application.goes_on()
         moving_in.ask(vault, "promote")
@@ -96,7 +114,7 @@ class Imported(Story, move_story.MoveStory):
         application.stopping.set()
         application.join()
 
-        failed_at = [at for at, _status, _answer in application.failures]
+        failed_at = [failure[0] for failure in application.failures]
         self.record(logins=application.written, failed_logins=len(failed_at))
         self.assertEqual([one for one in application.failures if not promoted < one[0] < handed_over], [])
         self.assertLess(max(failed_at, default=0) - min(failed_at, default=0), HAND_OVER_SECONDS)
