@@ -254,8 +254,9 @@ class Rights(unittest.TestCase):
             "openbaoclusters/status": {"patch"},
             # Restore tests make and remove theirs.
             "openbaorestores": {"get", "list", "watch", "create", "patch", "delete"},
-            # One at a time, by name: whether it takes restore tests.
-            "namespaces": {"get"},
+            # Whether one takes restore tests, and which get a copy of a CA.
+            "namespaces": {"get", "list"},
+            "clusterrolebindings": {"get", "patch"},
             "controllerrevisions": {"get"},
             # Whether a second set of servers fits is asked once in a while, and never followed.
             "resourcequotas": {"list"},
@@ -321,6 +322,8 @@ class Rights(unittest.TestCase):
             for role in of_kind(objects, "ClusterRole"):
                 for rule in role["rules"] if role not in people else []:
                     allowed = {"tokenreviews", "subjectaccessreviews", "customresourcedefinitions"}
+                    if rule.get("resourceNames") == [role["metadata"]["name"] + "-token-review"]:
+                        allowed = {"clusterrolebindings"}
                     self.assertLessEqual(
                         set(rule.get("resources", [])), allowed, role["metadata"]["name"]
                     )
@@ -560,9 +563,10 @@ class Tenants(unittest.TestCase):
         for line in (ROOT / "test/scenario/tenant_calls.txt").read_text().splitlines():
             call, kind = line.split()
             needed |= {(verb, kind.lower() + "s") for verb in (("create", "patch") if call == "apply" else (call,))}
+        needed -= {("list", "namespaces")}  # every installation has it
         self.assertEqual(self.rights("tenants.enabled=true") - self.rights(), needed)
         without_labels = self.rights("tenants.enabled=true", "tenants.podSecurityLabels=false") - self.rights()
-        self.assertEqual(needed - without_labels, {("list", "namespaces"), ("patch", "namespaces")})
+        self.assertEqual(needed - without_labels, {("patch", "namespaces")})
 
     def test_the_operator_is_told(self):
         self.assertNotIn("tenants", str(operator(release())["args"]))
