@@ -9,11 +9,11 @@
 #include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/base/text.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
 #include <set>
 
 namespace baokeeper::api {
@@ -46,9 +46,7 @@ std::string check_api_address(const kube::json::value& value) {
 
 std::string check_response_headers(const kube::json::value& value) {
   const auto is_valid = [](const auto& header) {
-    std::string name(header.key());
-    std::ranges::transform(
-        name, name.begin(), [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+    const std::string name = lower(std::string_view(header.key()));
     // The others would change how the operator and the probes read an answer.
     return !name.empty() && check_lines(header.value()).empty() &&
            name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == std::string::npos &&

@@ -9,6 +9,7 @@
 #include "baokeeper/api/audit_storage.hpp"
 #include "baokeeper/api/pod_extras.hpp"
 #include "baokeeper/api/seal.hpp"
+#include "baokeeper/base/text.hpp"
 
 #include <fmt/format.h>
 
@@ -57,10 +58,8 @@ bool is_seal_variable(const Cluster& cluster, std::string_view name) {
 
 /// The way out for a variable that may not be set; "" for one that may.
 std::string_view why_variable_refused(const Cluster& cluster, std::string_view name) {
-  std::string upper(name);
-  std::ranges::transform(
-      upper, upper.begin(), [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
-  if (upper == "HTTPS_PROXY" || upper == "HTTP_PROXY" || upper == "NO_PROXY") {
+  const std::string folded = lower(name);
+  if (folded == "https_proxy" || folded == "http_proxy" || folded == "no_proxy") {
     return "set spec.network.httpsProxy and noProxy instead";
   }
   if (name == "SSL_CERT_DIR" || name == "SSL_CERT_FILE") {
