@@ -3136,6 +3136,7 @@ spec:
                       - PluginsMatch
                       - TokenReviewAllowed
                       - MountsReachable
+                      - StandbyFirst
                   preUpgradeSnapshot:
                     description: >-
                       true takes a snapshot with the settings of backup, which it needs, before an upgrade touches
@@ -5451,6 +5452,56 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 253
+              standby:
+                description: >-
+                  Pairs this cluster with an OpenBaoCluster elsewhere. Both name each other. The servers of one vote
+                  and lead; those of the other follow without votes. status.standby says which is which.
+                type: object
+                required: [peer]
+                properties:
+                  peer:
+                    type: object
+                    required: [name]
+                    properties:
+                      name:
+                        type: string
+                        minLength: 1
+                        maxLength: 63
+                      namespace:
+                        type: string
+                        maxLength: 63
+                      cidrs:
+                        type: array
+                        maxItems: 32
+                        x-kubernetes-list-type: atomic
+                        items:
+                          type: string
+                          maxLength: 64
+                      caSecretRef:
+                        type: object
+                        x-kubernetes-map-type: atomic
+                        required: [name]
+                        properties:
+                          name:
+                            type: string
+                            minLength: 1
+                            maxLength: 253
+                  startAs:
+                    type: string
+                    enum: [Standby, Primary]
+                  tokenSecretRef:
+                    type: object
+                    x-kubernetes-map-type: atomic
+                    required: [name]
+                    properties:
+                      name:
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                  maxLagSeconds:
+                    type: integer
+                    format: int32
+                    minimum: 1
               maintenance:
                 description: Maintenance mode.
                 type: object
@@ -8120,256 +8171,335 @@ spec:
                   completedAt:
                     type: string
                     format: date-time
+              recovery:
+                description: The last recovery from a surviving volume, which annotation openbao.org/recover asks
+                  for.
+                type: object
+                nullable: true
+                properties:
+                  phase:
+                    type: string
+                    enum: [Idle, Survey, AwaitingApproval, Fencing, Saving, Recovering, Regrowing]
+                  request:
+                    type: string
+                  operationID:
+                    type: string
+                  startTime:
+                    type: string
+                    format: date-time
+                  generation:
+                    type: integer
+                    format: int32
+                    minimum: 0
+                  nextGeneration:
+                    type: integer
+                    format: int32
+                    minimum: 0
+                  rejoin:
+                    type: boolean
+                  volumes:
+                    type: array
+                    maxItems: 256
+                    items:
+                      type: object
+                      required: [server]
+                      properties:
+                        server:
+                          type: string
+                        claimUID:
+                          type: string
+                        node:
+                          type: string
+                        state:
+                          type: string
+                          enum: [Data, Empty, Unreadable]
+                        term:
+                          type: integer
+                          format: int64
+                          minimum: 0
+                        index:
+                          type: integer
+                          format: int64
+                          minimum: 0
+                        lastWrite:
+                          type: string
+                          format: date-time
+                        setAside:
+                          type: boolean
+                        message:
+                          type: string
+                  proposed:
+                    type: string
+                  writesLostFrom:
+                    type: string
+                    format: date-time
+                  highestIndex:
+                    type: integer
+                    format: int64
+                    minimum: 0
+                  nonce:
+                    type: string
+                  refusedApproval:
+                    type: string
+                  survivor:
+                    type: string
+                  approvedAt:
+                    type: string
+                    format: date-time
+                  waitingFor:
+                    type: string
+                  waitingReason:
+                    type: string
+                  completedAt:
+                    type: string
+                    format: date-time
+                  message:
+                    type: string
+              standby:
+                description: The role of this cluster beside spec.standby.peer.
+                type: object
+                nullable: true
+                properties:
+                  phase:
+                    type: string
+                    enum: [Joining, Following, TakingOver, Leading, HandingOver]
+                  startTime:
+                    type: string
+                    format: date-time
+                  nonce:
+                    type: string
+                  peer:
+                    type: object
+                    properties:
+                      name:
+                        type: string
+                      namespace:
+                        type: string
+                      cidrs:
+                        type: array
+                        items:
+                          type: string
+                      caSecret:
+                        type: string
+                  peerLeader:
+                    type: string
+                  peerServers:
+                    type: array
+                    maxItems: 256
+                    items:
+                      type: object
+                      required: [name]
+                      properties:
+                        name:
+                          type: string
+                        version:
+                          type: string
+                  lagMilliseconds:
+                    type: integer
+                    format: int64
+                    minimum: 0
+                  measuredAt:
+                    type: string
+                    format: date-time
+                  behindSince:
+                    type: string
+                    format: date-time
+                  switchRequestedAt:
+                    type: string
+                    format: date-time
+                  waitingFor:
+                    type: string
+                  waitingReason:
+                    type: string
+                  message:
+                    type: string
               backup:
                 description: State of backups.
                 type: object
                 nullable: true
                 properties:
                   lastBackupTime:
-                    description: When the last good backup was taken.
                     type: string
                     format: date-time
                   lastBackupName:
-                    description: Object key of the last good backup.
                     type: string
                   lastBackupSize:
-                    description: Bytes of the last good backup.
                     type: integer
                     format: int64
                     minimum: 0
                   lastBackupDuration:
-                    description: How long the last good backup took, for example 12s.
                     type: string
                   latestSnapshot:
-                    description: What the last good backup holds.
                     type: object
                     required: [clusterID, digest, size, version]
                     properties:
                       clusterID:
-                        description: Cluster id that OpenBao reported.
                         type: string
                         maxLength: 128
                       version:
-                        description: Version that took the snapshot.
                         type: string
                         maxLength: 64
                       size:
-                        description: Bytes.
                         type: integer
                         format: int64
                         minimum: 1
                         maximum: 5497558138880
                       digest:
-                        description: SHA-256 of the snapshot, as sha256:<64 hexadecimal digits>.
                         type: string
                         pattern: ^sha256:[a-f0-9]{64}$
                   lastAttemptTime:
-                    description: When a backup was last attempted.
                     type: string
                     format: date-time
                   lastAttemptScheduledTime:
-                    description: Scheduled time of the last attempt.
                     type: string
                     format: date-time
                   nextScheduledBackup:
-                    description: When the next backup is due.
                     type: string
                     format: date-time
                   scheduleHash:
-                    description: Hash of the schedule that nextScheduledBackup was reckoned from.
                     type: string
                   active:
-                    description: The backup that runs. Absent without one.
                     type: object
                     nullable: true
                     required: [operationId, type, key, job, startedAt]
                     properties:
                       operationId:
-                        description: Id of this backup.
                         type: string
                       type:
-                        description: Why it runs.
                         type: string
                         enum: [scheduled, manual, pre-upgrade]
                       key:
-                        description: Key that the snapshot gets in the object store.
                         type: string
                       job:
-                        description: Job that makes it.
                         type: string
                       startedAt:
-                        description: When it began.
                         type: string
                         format: date-time
                   blocked:
-                    description: Why a backup that is due does not begin. Absent when none is due or nothing is in
-                      its way.
                     type: object
                     nullable: true
                     required: [reason, message, since]
                     properties:
                       reason:
-                        description: One word for it.
                         type: string
                       message:
-                        description: The same as a sentence.
                         type: string
                       since:
-                        description: Since when.
                         type: string
                         format: date-time
                   lastHandledManualTrigger:
-                    description: Last value of the annotation openbao.org/trigger-backup that was acted on.
                     type: string
                   consecutiveFailures:
-                    description: Failures since the last good backup.
                     type: integer
                     format: int32
                     minimum: 0
                   lastFailureReason:
-                    description: One word for the last failure.
                     type: string
                   lastFailureMessage:
-                    description: The last failure as a sentence.
                     type: string
                   lastFailureTime:
-                    description: When the last failure was seen.
                     type: string
                     format: date-time
                   successfulBackups:
-                    description: Good backups so far.
                     type: integer
                     format: int64
                     minimum: 0
                   restoreTest:
-                    description: State of restore tests.
                     type: object
                     properties:
                       active:
-                        description: The test that runs; absent when none does.
                         type: object
                         nullable: true
                         required: [key, name, namespace, startedAt]
                         properties:
                           namespace:
-                            description: Namespace of its OpenBaoRestore.
                             type: string
                           name:
-                            description: Name of its OpenBaoRestore.
                             type: string
                           uid:
-                            description: UID of its OpenBaoRestore.
                             type: string
                           key:
-                            description: Object key of the snapshot under test; it is not deleted meanwhile.
                             type: string
                           digest:
-                            description: SHA-256 of the snapshot.
                             type: string
                           size:
-                            description: Bytes of the snapshot.
                             type: integer
                             format: int64
                             minimum: 0
                           clusterID:
-                            description: Cluster id that the restored data must have.
                             type: string
                           version:
-                            description: Version that took the snapshot, and that the new cluster runs.
                             type: string
                           startedAt:
-                            description: When it began.
                             type: string
                             format: date-time
                       last:
-                        description: The last test that ended.
                         type: object
                         required: [finishedAt, name, outcome]
                         properties:
                           name:
-                            description: Name of its OpenBaoRestore.
                             type: string
                           namespace:
-                            description: Namespace of its OpenBaoRestore.
                             type: string
                           key:
-                            description: Object key of the snapshot.
                             type: string
                           digest:
-                            description: SHA-256 of the snapshot.
                             type: string
                           outcome:
-                            description: How it ended.
                             type: string
                             enum: [Passed, Failed]
                           reason:
-                            description: One word for the outcome.
                             type: string
                             maxLength: 64
                           message:
-                            description: The outcome as a sentence.
                             type: string
                             maxLength: 512
                           finishedAt:
-                            description: When it ended.
                             type: string
                             format: date-time
                       lastSuccessTime:
-                        description: When a test last passed.
                         type: string
                         format: date-time
                       lastScheduledAt:
-                        description: When a test was last started.
                         type: string
                         format: date-time
                       nextScheduledTest:
-                        description: When the next test is due; absent with everySuccessfulBackups.
                         type: string
                         format: date-time
                       scheduleHash:
-                        description: Hash of the schedule that nextScheduledTest was computed from.
                         type: string
                       lastBackupCount:
-                        description: Value of successfulBackups when a test was last started.
                         type: integer
                         format: int64
                         minimum: 0
                       conditions:
-                        description: The condition Passed says how tests stand.
                         type: array
                         x-kubernetes-list-type: map
                         x-kubernetes-list-map-keys: [type]
                         items:
-                          description: One condition.
                           type: object
                           required: [lastTransitionTime, message, reason, status, type]
                           properties:
                             type:
-                              description: What the condition is about, in CamelCase.
                               type: string
                               pattern: >-
                                 ^([a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])$
                               maxLength: 316
                             status:
-                              description: True, False or Unknown.
                               type: string
                               enum: ['True', 'False', Unknown]
                             reason:
-                              description: One CamelCase word that says why.
                               type: string
                               pattern: ^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$
                               minLength: 1
                               maxLength: 1024
                             message:
-                              description: One sentence for a person; may be empty.
                               type: string
                               maxLength: 32768
                             lastTransitionTime:
-                              description: When status last changed.
                               type: string
                               format: date-time
                             observedGeneration:
-                              description: metadata.generation that the condition was computed from.
                               type: integer
                               format: int64
                               minimum: 0
@@ -8401,7 +8531,7 @@ spec:
                   operation:
                     description: What runs.
                     type: string
-                    enum: [Upgrade, Backup, Restore, MoveIn]
+                    enum: [Upgrade, Backup, Restore, MoveIn, Recovery]
                   holder:
                     description: Who holds the lock, for example openbaocluster/upgrade or openbaorestore/<name>.
                     type: string
@@ -8549,6 +8679,12 @@ spec:
                         type: string
                       error:
                         type: string
+                  loginMount:
+                    type: string
+                  highestIndex:
+                    type: integer
+                    format: int64
+                    minimum: 0
                   tokenReviewAccounts:
                     type: array
                     items:

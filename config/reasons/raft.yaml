@@ -23,8 +23,8 @@ reasons:
     recovery: docs/recovery/votes-not-moved.md
     means: A majority is down or cut off, or would be after an upgrade's next step or rollback.
     do: >-
-      Bring the named pods back. If their volumes are lost, the cluster is Stalled: [continue from a
-      survivor](../recovery/from-a-survivor.md) or [a snapshot](../recovery/quorum-lost.md).
+      Bring the named pods back. If their volumes are lost, the cluster is Stalled: see [when the worst
+      happens](../recovery/worst-day.md).
   LeaderCannotServe:
     under: [Available=False, Degraded=True, OpenBaoLeader=False, Ready=False, Event]
     means: >-
@@ -76,8 +76,8 @@ reasons:
     under: [Degraded=True, Event]
     means: The volumes were copied from another namespace, and Raft has the old DNS names, so nobody is elected.
     do: >-
-      Run the message's commands, which write `raft/peers.json` and restart the servers without loss. Then [rebind the Jobs'
-      roles](../recovery/quorum-lost.md) (step 5).
+      Run [`kubectl baokeeper recover`](../recovery/from-a-survivor.md), which loses nothing here. Then `kubectl baokeeper
+      create-login` binds the Jobs' roles to the new namespace.
   StaleCache:
     under: [Degraded=True, Event]
     means: >-

@@ -17,13 +17,13 @@ std::optional<std::string> revision_after(std::string_view name, std::string_vie
   if (name == base) {
     return std::string();
   }
-  if (name.size() != base.size() + 1 + kDigits || !name.starts_with(base) ||
-      name[base.size()] != '-') {
+  if (name.size() <= base.size() + 1 || !name.starts_with(base) || name[base.size()] != '-') {
     return std::nullopt;
   }
   const std::string_view revision = name.substr(base.size() + 1);
-  return is_only(revision, "0123456789abcdef") ? std::optional(std::string(revision))
-                                               : std::nullopt;
+  const bool of_upgrade = revision.size() == kDigits && is_only(revision, "0123456789abcdef");
+  const bool of_recovery = revision.starts_with('r') && is_only(revision.substr(1), "0123456789");
+  return of_upgrade || of_recovery ? std::optional(std::string(revision)) : std::nullopt;
 }
 
 }  // namespace

@@ -56,7 +56,7 @@ ServerNames server_names(const Cluster& cluster, std::string_view domain) {
     add_service(public_service_name(cluster) + ns);
   }
   if (read_service_wanted(cluster)) {
-    add_service(read_set_name(cluster) + ns);
+    add_service(read_service_name(cluster) + ns);
   }
   for (const auto& [enabled, name] :
        {std::pair(&schema::kSpec.ingress.enabled, &schema::kSpec.ingress.host),

@@ -10,7 +10,20 @@ namespace {
 /// More in a row without a wait would be a mistake of ours: others get their turn.
 constexpr int kTurns = 40;
 
+class IdleTurn final : public Turn {
+ public:
+  async::Task<Result<Done>> look() override { co_return Done{}; }
+  bool acts() const override { return false; }
+  async::Task<Outcome> perform() override { co_return Outcome{}; }
+  bool conclude(const Outcome& /*outcome*/) override { return false; }
+  async::Task<Result<Done>> store(bool /*exclusive*/) override { co_return Done{}; }
+  void tell(bool /*stored*/) override {}
+  Rest rest() override { return {kNever, true}; }
+};
+
 }  // namespace
+
+std::unique_ptr<Turn> nothing_to_do() { return std::make_unique<IdleTurn>(); }
 
 async::Duration time_until(const std::optional<async::WallTime>& time, async::WallTime now) {
   return time ? std::max<async::Duration>(*time - now, std::chrono::milliseconds{1}) : kNever;

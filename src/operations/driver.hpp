@@ -80,6 +80,9 @@ class ClusterTurn : public Turn {
   Record next_;    // conclude() writes it
 };
 
+/// A turn for an object that the operation has nothing to do with, until that object changes.
+std::unique_ptr<Turn> nothing_to_do();
+
 /// Plays one turn to its end. True: its effect failed, or may have.
 async::Task<Result<bool>> play(Turn& turn, const std::function<bool()>& may_write);
 

@@ -3,9 +3,11 @@
 #include "backup/turn.hpp"
 #include "blue_green/turn.hpp"
 #include "move_in/turn.hpp"
+#include "recovery/turn.hpp"
 #include "restore/turn.hpp"
 #include "restore_test/turn.hpp"
 #include "rolling/turn.hpp"
+#include "standby/turn.hpp"
 #include "upgrade/trial.hpp"
 
 #include <algorithm>
@@ -41,7 +43,9 @@ class OfClusters {
 
 struct Operations::Kinds {
   explicit Kinds(const Services& services)
-      : moves(services, move_in::begin),
+      : standbys(services, standby::begin),
+        recoveries(services, recovery::begin),
+        moves(services, move_in::begin),
         upgrades(services, upgrade::begin),
         blue_green(services, blue_green::begin),
         backups(services, backup::begin),
@@ -49,6 +53,8 @@ struct Operations::Kinds {
         drills(services),
         trials(services, upgrade::begin_trial) {}
 
+  OfClusters<standby::Memory> standbys;
+  OfClusters<upgrade::Memory> recoveries;
   OfClusters<move_in::Memory> moves;
   OfClusters<upgrade::Memory> upgrades;
   OfClusters<blue_green::Memory> blue_green;
@@ -65,6 +71,8 @@ Operations::~Operations() = default;
 /// One after the other: the operations of a cluster share one record of its status, which none of
 /// them may store after another has changed it.
 async::Task<Result<async::Duration>> Operations::reconcile(ClusterKey key) {
+  const auto role = co_await kinds_->standbys.reconcile(key);
+  const auto recovery = co_await kinds_->recoveries.reconcile(key);
   const auto move = co_await kinds_->moves.reconcile(key);
   const auto upgrade = co_await kinds_->upgrades.reconcile(key);
   const auto two_colours = co_await kinds_->blue_green.reconcile(key);
@@ -73,7 +81,8 @@ async::Task<Result<async::Duration>> Operations::reconcile(ClusterKey key) {
   const auto drill = co_await kinds_->drills.reconcile(key);
   const auto trial = co_await kinds_->trials.reconcile(key);
   async::Duration after = kNever;
-  for (const auto& rest : {move, upgrade, two_colours, backup, restore, drill, trial}) {
+  for (const auto& rest :
+       {role, recovery, move, upgrade, two_colours, backup, restore, drill, trial}) {
     CO_RETURN_IF_ERROR(rest);
     after = std::min(after, *rest);
   }

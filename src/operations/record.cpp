@@ -46,7 +46,9 @@ Record record_of(const api::Cluster& cluster) {
           api::break_glass(cluster),
           api::backup_status(cluster),
           api::upgrade_trial(cluster),
-          api::move_in_status(cluster)};
+          api::move_in_status(cluster),
+          api::recovery_status(cluster),
+          api::standby_status(cluster)};
 }
 
 kube::Object to_fields(const Record& record) {
@@ -71,6 +73,12 @@ kube::Object to_fields(const Record& record) {
   }
   if (record.move_in) {
     fields["moveIn"] = api::to_json(*record.move_in);
+  }
+  if (record.recovery) {
+    fields["recovery"] = api::to_json(*record.recovery);
+  }
+  if (record.standby) {
+    fields["standby"] = api::to_json(*record.standby);
   }
   kube::Object requests = api::to_json(record.handled);
   if (!requests.empty()) {

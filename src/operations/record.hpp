@@ -8,6 +8,8 @@
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/raft/recovery.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 
 #include <optional>
 #include <string>
@@ -26,6 +28,8 @@ struct Record {
   api::BackupStatus backup;
   std::optional<api::UpgradeTrial> upgrade_trial;  // status.upgradeCheck
   std::optional<api::MoveInStatus> move_in;
+  std::optional<api::RecoveryStatus> recovery{};
+  std::optional<api::StandbyStatus> standby{};
 
   bool operator==(const Record&) const = default;
 };

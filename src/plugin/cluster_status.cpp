@@ -17,6 +17,8 @@ ClusterStatus read_status(const kube::Object& cluster) {
   table.add_group(key.breakGlass, status.break_glass, api::describe);
   table.add_group(key.moveIn, status.move_in, api::describe);
   table.add_group(key.backup, status.backup, api::describe);
+  table.add_group(key.recovery, status.recovery, api::describe);
+  table.add(key.standby, status.standby);
   if (const auto* upgrade = at(from, key.upgrade).if_object()) {
     status.upgrade = MemberTable::read<api::UpgradeStatus>(*upgrade);
   }

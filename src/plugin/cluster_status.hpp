@@ -7,6 +7,8 @@
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/raft/recovery.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 
 #include <optional>
 #include <string>
@@ -23,6 +25,8 @@ struct ClusterStatus {
   api::BreakGlass break_glass;
   api::MoveInStatus move_in;
   api::BackupStatus backup;
+  api::RecoveryStatus recovery;
+  std::optional<api::StandbyStatus> standby;
 
   // For display, because the enums of the structs hold only the phases of this release.
   std::string upgrade_phase;

@@ -29,7 +29,7 @@ std::string about_backups(const Object& cluster, const View& view, const std::st
   if (backup.blocked) {
     return "a backup is due and cannot begin; the line \"backup\" says why.";
   }
-  if (!at(cluster, schema::kOpenBaoCluster.spec.backup).is_object() &&
+  if (!at(cluster, schema::kOpenBaoCluster.spec.backup).is_object() && !holds(cluster, "Standby") &&
       text_at(cluster, schema::kOpenBaoCluster.spec.profile) == "Hardened") {
     return "set spec.backup: nothing brings the data back when the volumes are lost. " +
            manual_page("docs/operations/backup.md") + " has an example.";
@@ -55,6 +55,11 @@ std::string next_step(const Object& cluster, const View& view, const std::string
   }
   if (!view.operations.empty() && view.operations.front().stopped) {
     return view.operations.front().next;
+  }
+  const Reason degraded = condition_of(cluster, "Degraded").reason;
+  if (degraded == "QuorumLost" || degraded == "PrimaryUnreachable") {
+    return "bring the missing servers back if you can. Only if they are gone for good: " +
+           command_for("recover", view.name, flags);
   }
   if (const auto* warning = gravest(view)) {
     return "put right what " + warning->type +

@@ -128,6 +128,25 @@ Operation moving_in(const ClusterStatus& cluster, std::string_view name, const s
   return made;
 }
 
+Operation recovering(const api::RecoveryStatus& status,
+                     std::string_view name,
+                     const std::string& flags) {
+  Operation made{.kind = "recovery",
+                 .what = status.rejoin ? "as a standby" : "from a surviving volume"};
+  made.step = api::to_string(status.phase);
+  made.waits_for = text(status.waiting_for);
+  made.since = time_text(status.phase_started_at);
+  if (!status.waiting_reason.empty()) {
+    made.stopped = true;
+    made.reason = Reason::from_text(text(status.waiting_reason));
+    made.problem = std::exchange(made.waits_for, {});
+    made.next = (made.reason == "AwaitingApproval" ? "see the volumes and choose: "
+                                                   : "remove the cause, and follow it: ") +
+                command_for("recover", name, flags);
+  }
+  return made;
+}
+
 /// An upgrade that was taken back is over; the target is still what spec asks for.
 Operation taken_back(const ClusterStatus& cluster,
                      std::string_view name,
@@ -182,7 +201,11 @@ std::vector<Operation> operations_of(const Object& cluster, const std::string& f
   const auto name = text_at(cluster, {"metadata", "name"});
   const ClusterStatus status = read_status(cluster);
   std::vector<Operation> found;
-  if (is_active(status.move_in)) {
+  if (status.recovery.phase != api::RecoveryPhase::Idle) {
+    found.push_back(recovering(status.recovery, name, flags));
+  } else if (holds(cluster, "Standby") && condition_of(cluster, "Standby").reason != "Following") {
+    found.push_back(from_condition(condition_of(cluster, "Standby"), "standby"));
+  } else if (is_active(status.move_in)) {
     found.push_back(moving_in(status, name, flags));
   } else if (status.break_glass.active) {
     found.push_back(broken_glass(status, name, flags));

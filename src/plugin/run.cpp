@@ -3,6 +3,7 @@
 #include "kubectl/api_group.hpp"
 #include "output/pasted.hpp"
 
+#include <algorithm>
 #include <ostream>
 
 namespace baokeeper::plugin {
@@ -55,8 +56,11 @@ int run(World& world, const Result<Request>& request) {
     world.out << help_text(named ? request->names.front() : request->command);
     return kDone;
   }
+  const Command* command = find_command(request->command);
+  const bool always_waits =
+      command != nullptr && std::ranges::count(command->flags, "wait", &Flag::name) == 0;
   if (const auto limit = request->flag("timeout");
-      !limit.empty() && !request->has("wait") && request->command != "create-login") {
+      !limit.empty() && !request->has("wait") && !always_waits) {
     return fail(world, "--timeout limits --wait: add that, or leave both out", kMistyped);
   }
   constexpr std::pair<std::string_view, Runner> kRunners[] = {{"status", run_status},
@@ -64,6 +68,9 @@ int run(World& world, const Result<Request>& request) {
                                                               {"upgrade", run_upgrade},
                                                               {"backup", run_backup},
                                                               {"restore", run_restore},
+                                                              {"recover", run_recover},
+                                                              {"switch-over", run_switch_over},
+                                                              {"rejoin", run_rejoin},
                                                               {"report", run_report},
                                                               {"pause", run_pause},
                                                               {"resume", run_resume},

@@ -46,4 +46,10 @@ Object ingress(const api::Cluster& cluster);
 
 Object pod_disruption_budget(const api::Cluster& cluster);
 
+/// Of the servers' pods: non-root with the image's own ids, unless the platform chooses them; each
+/// member can be set in spec.
+Object server_security_context(const Inputs& inputs);
+/// Metadata and spec of a server's data volume, named "data".
+Object data_claim_template(const api::Cluster& cluster);
+
 }  // namespace baokeeper::resources

@@ -73,6 +73,12 @@ std::optional<bool> wish_for(const Peer& peer,
 
 }  // namespace
 
+std::string host_in_raft(std::string_view address) {
+  const auto scheme = address.find("://");
+  address.remove_prefix(scheme == std::string_view::npos ? 0 : scheme + 3);
+  return std::string(address.substr(0, address.rfind(':')));
+}
+
 void Access::note_commit(const ServerSet& set, std::uint64_t index) {
   for (const auto& [ordinal, pod] : set.pods) {
     if (pod.running) {
@@ -105,6 +111,20 @@ bao::Endpoint endpoint_of(const api::Cluster& cluster,
   return at;
 }
 
+bao::Endpoint endpoint_of(const api::Cluster& cluster,
+                          const api::PeerSite& peer,
+                          std::string_view pod,
+                          const std::shared_ptr<const std::string>& ca_pem) {
+  bao::Endpoint at;
+  at.address = pod.empty() ? peer.domain() : std::string(pod) + "." + peer.domain();
+  at.port = api::kApiPort;
+  at.tls = cluster.tls_enabled();
+  at.server_name = peer.server_name();
+  at.ca_pem = ca_pem;
+  at.cluster = cluster.key.text() + " (peer)";
+  return at;
+}
+
 async::Task<ServerView> ask_server(async::Clock& clock, bao::Client& bao, bao::Endpoint at) {
   const async::TimePoint deadline = clock.now() + kPatience;
   ServerView view;
@@ -134,6 +154,7 @@ async::Task<ServerView> ask_server(async::Clock& clock, bao::Client& bao, bao::E
   if (leader) {
     view.active = health->active() && leader->is_self;
     view.applied_index = leader->applied_index;
+    view.leader_host = host_in_raft(leader->cluster_address);
   } else {
     view.answered = false;
     view.error = leader.error().message;

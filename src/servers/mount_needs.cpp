@@ -1,6 +1,7 @@
 #include "baokeeper/servers/mount_needs.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/servers/inventory.hpp"
 
 #include <fmt/format.h>
@@ -18,7 +19,8 @@ bool connects_elsewhere(const MountView& mount) {
       "kubernetes", "jwt", "oidc", "ldap", "openldap", "database"};
   const bool ours = mount.kind == "auth" && mount.name_space.empty() &&
                     (mount.path == fmt::format("{}/", api::kLoginMount) ||
-                     mount.path == fmt::format("{}/", api::kDiscoveryMount));
+                     mount.path == fmt::format("{}/", api::kDiscoveryMount) ||
+                     mount.path.starts_with(api::kSiteMountPrefix));
   return !ours && std::ranges::count(kTypes, mount.type) > 0;
 }
 

@@ -2,6 +2,7 @@
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/base/base64.hpp"
 
 namespace baokeeper::servers {
@@ -92,7 +93,7 @@ async::Task<Result<OperatorLogin>> operator_login(kube::Api& api,
   std::string audience = api::operator_audience(cluster, identity.audience);
   auto jwt = co_await own_jwt(api, std::move(audience), std::move(identity));
   CO_RETURN_IF_ERROR(jwt);
-  std::string first_mount(api::kLoginMount);
+  std::string first_mount = api::login_mount(cluster);
   std::string role(kRole);
   auto answer = co_await bao.login_jwt(at, std::move(first_mount), std::move(role), *jwt);
   const bool refused = answer.is(ErrorKind::Invalid) || answer.is(ErrorKind::Forbidden);

@@ -22,7 +22,7 @@ bool awaits_leader(const api::Cluster& cluster, const Facts& facts) {
     return none_leads &&
            kube::text_at(cluster.status, {"moveIn", "waitingReason"}) == Reason("LeaderUnknown");
   }
-  return none_leads && !was_available;
+  return none_leads && !was_available && facts.standby.leader.empty();
 }
 
 }  // namespace
@@ -43,6 +43,10 @@ Condition available(const api::Cluster& cluster, const Facts& facts) {
   if (!facts.unserved.empty()) {
     return make_condition(
         condition::kAvailable, ConditionStatus::False, "LeaderCannotServe", facts.unserved);
+  }
+  if (const api::Problem& cut_off = facts.standby.cut_off; !cut_off.reason.empty()) {
+    return make_condition(
+        condition::kAvailable, ConditionStatus::False, cut_off.reason, cut_off.message);
   }
   const std::string count =
       facts.ready > facts.replicas

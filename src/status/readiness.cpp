@@ -57,6 +57,12 @@ api::Problem work_of(const Facts& facts) {
   if (moves || facts.moving.state == MovingIn::State::Pending) {
     return {"MovingIn", facts.moving.message};
   }
+  if (facts.recovery.active) {
+    return {"RecoveringQuorum", facts.recovery.message};
+  }
+  if (facts.standby.follows && facts.standby.reason != "Following") {
+    return {facts.standby.reason, facts.standby.message};
+  }
   if (!facts.initialized) {
     return {"Initializing",
             facts.progress.empty() ? "The cluster is being created." : facts.progress};

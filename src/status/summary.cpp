@@ -119,6 +119,12 @@ Condition leader(const Facts& facts) {
                           "LeaderFound",
                           facts.active.front() + " is active.");
   }
+  if (facts.active.empty() && facts.standby.follows && !facts.standby.leader.empty()) {
+    return make_condition(condition::kLeader,
+                          ConditionStatus::True,
+                          "LeaderFound",
+                          facts.standby.leader + " of the primary is active.");
+  }
   if (facts.active.size() > 1) {
     return make_condition(
         condition::kLeader,
@@ -399,6 +405,17 @@ kube::Object summarize(const api::Cluster& cluster, const Facts& facts, std::str
   set(restarting(facts));
   if (facts.moving.state != MovingIn::State::None) {
     set(moving_in(facts.moving));
+  }
+  const auto truth = [](bool is) { return is ? ConditionStatus::True : ConditionStatus::False; };
+  if (const Recovery& recovery = facts.recovery; !recovery.reason.empty()) {
+    set(make_condition(
+        condition::kQuorumRecovery, truth(recovery.active), recovery.reason, recovery.message));
+  }
+  if (const Standby& standby = facts.standby; !standby.reason.empty()) {
+    set(make_condition(
+        condition::kStandby, truth(standby.follows), standby.reason, standby.message));
+  } else {
+    api::remove_condition(conditions, condition::kStandby);
   }
   set_readiness(cluster, facts, conditions, now);
 

@@ -58,6 +58,8 @@ void describe_workload(MemberTable& table, WorkloadStatus& status) {
   table.add(key.autopilotHash, status.autopilot_hash);
   table.add(key.loginKeysHash, status.login_keys);
   table.add_group(key.login, status.login, describe_login);
+  table.add(key.loginMount, status.login_mount);
+  table.add(key.highestIndex, status.highest_index);
   table.add(key.tokenReviewAccounts, status.token_review_accounts);
   table.add(key.trustHash, status.trust_hash);
   table.add(key.clientConfigCopied, status.client_config_copied);

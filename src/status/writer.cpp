@@ -23,6 +23,8 @@ const std::vector<Owner>& owners() {
         "upgrade",
         "blueGreen",
         "moveIn",
+        "recovery",
+        "standby",
         "breakGlass",
         "upgradeRequests",
         "upgradeCheck",

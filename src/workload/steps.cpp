@@ -1,6 +1,9 @@
 // The table of all steps of a pass, and the loop that runs them.
 #include "steps.hpp"
 
+#include "baokeeper/api/raft/recovery.hpp"
+#include "baokeeper/api/raft/standby.hpp"
+
 #include <span>
 #include <utility>
 
@@ -16,7 +19,8 @@ enum class Barrier { None, Error, ErrorOrAgain };
 struct Step {
   async::Task<Next> (*run)(Pass&);
   Barrier barrier = Barrier::None;
-  bool during_restore = false;  // it also runs while a restore holds the cluster
+  bool during_restore = false;  // it also runs while a restore or a recovery holds the cluster
+  bool primary_only = false;    // it needs a leader of our own, which a standby never has
 };
 
 /// These run once, before anything is rendered.
@@ -47,15 +51,16 @@ constexpr Step kReconcileSteps[] = {
     {.run = step_active_label},
     {.run = step_unseal},
     {.run = step_missing_pods},
-    {.run = step_empty_volumes, .barrier = Barrier::ErrorOrAgain},
+    {.run = step_empty_volumes, .barrier = Barrier::ErrorOrAgain, .primary_only = true},
     {.run = step_room},
     {.run = step_initialization, .barrier = Barrier::ErrorOrAgain},
-    {.run = step_membership},
-    {.run = step_shrink, .barrier = Barrier::ErrorOrAgain},
-    {.run = step_create_login},
-    {.run = step_autopilot},
+    {.run = step_membership, .primary_only = true},
+    {.run = step_shrink, .barrier = Barrier::ErrorOrAgain, .primary_only = true},
+    {.run = step_create_login, .primary_only = true},
+    {.run = step_autopilot, .primary_only = true},
+    {.run = step_site_login},
     {.run = step_login_keys},
-    {.run = step_sign_in},
+    {.run = step_sign_in, .primary_only = true},
     {.run = step_rollout},
     {.run = step_stale_cache},
     {.run = step_read_replicas, .during_restore = true},
@@ -65,11 +70,11 @@ constexpr Step kReconcileSteps[] = {
     {.run = step_maintenance},
     {.run = step_gateway},
     {.run = step_service_monitor},
-    {.run = step_acme},
+    {.run = step_acme, .primary_only = true},
     {.run = step_startup_secrets},
     {.run = step_token_review},
     {.run = step_clients_admitted},
-    {.run = step_mounts},
+    {.run = step_mounts, .primary_only = true},
     {.run = step_connection_copies},
 };
 
@@ -87,7 +92,9 @@ constexpr Step kDeletionSteps[] = {
 async::Task<Next> run_round(Pass& pass, std::span<const Step> steps) {
   bool again = false;
   for (const Step& step : steps) {
-    if (pass.held && !step.during_restore) {
+    const bool held =
+        pass.held || (!pass.cluster.deleting && api::are_servers_fenced(pass.cluster));
+    if ((held && !step.during_restore) || (step.primary_only && api::follows_peer(pass.cluster))) {
       continue;
     }
     const Next next = co_await step.run(pass);

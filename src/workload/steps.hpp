@@ -76,6 +76,8 @@ async::Task<Next> step_membership(Pass& pass);
 async::Task<Next> step_shrink(Pass& pass);
 /// Creates the logins of the operator and its Jobs where no self-initialisation did.
 async::Task<Next> step_create_login(Pass& pass);
+/// Creates them again for a site with a peer, where OpenBao refuses them.
+async::Task<Next> step_site_login(Pass& pass);
 /// Sends the Raft autopilot settings.
 async::Task<Next> step_autopilot(Pass& pass);
 /// Sends the API server's signing keys to the operator's login.

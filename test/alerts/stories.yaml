@@ -21,6 +21,13 @@
   alert: OpenBaoServersSealed
   says: 2 servers of OpenBao team/vault are sealed.
 
+- story: The link to the primary is cut after five minutes.
+  series: {baokeeper_cluster_standby_lag_seconds: 0.1x5 60+60x20}
+  silent: 10m
+  fires: 11m
+  alert: OpenBaoStandbyBehind
+  says: The standby team/vault is 6m 0s behind its primary.
+
 - story: An audit log fills a volume.
   series: {baokeeper_cluster_volumes_nearly_full: 0x5 1x34}
   silent: 15m

@@ -27,7 +27,7 @@ endforeach()
 
 # People act once in each phase of each operation, whatever the day's sample has.
 if(NOT BAOKEEPER_SANITIZE)
-  foreach(operation move_in key_rotation seal_change rolling_upgrade blue_green restore restore_test)
+  foreach(operation move_in key_rotation seal_change rolling_upgrade blue_green restore restore_test recovery standby)
     add_test(NAME people_in_${operation} COMMAND fault_test --gtest_brief=1 --gtest_filter=Operations/EveryPhase.*/${operation} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
     set_tests_properties(people_in_${operation} PROPERTIES LABELS fault COST 100)
   endforeach()

@@ -33,7 +33,8 @@ const std::set<std::string> kCorrectSpec = {
     "ImageVerificationFailed", "InvalidField",        "MoveFromRemoved",  "NoLeaderAfterReturn",
     "PluginsDiffer",           "ReadReplicaNotReady", "SealChanged",      "SealCredentialsInvalid",
     "SealUnavailable",         "SelfInitFailed",      "ServerCannotLead", "ServerSealed",
-    "ShrinkBlocked",           "TLSSecretInvalid",    "Unschedulable",    "VersionsDiffer"};
+    "ShrinkBlocked",           "StandbyBlocked",      "TLSSecretInvalid", "Unschedulable",
+    "VersionsDiffer"};
 
 /// The merge patch for a message that names a field of spec and says "remove it"; else empty.
 kube::Object patch_that_removes_field(std::string_view message) {
@@ -115,6 +116,7 @@ bool Advice::follow() {
   }
   for (const auto type : {condition::kPaused,
                           condition::kRestoring,
+                          condition::kQuorumRecovery,
                           condition::kDegraded,
                           condition::kMovingIn,
                           condition::kUpgrading,
@@ -155,6 +157,18 @@ bool Advice::follow_reason(const std::string& reason) {
     request("promote");
   } else if (reason == "MoveTakenBack" && kube::at(cluster, {"spec", "moveFrom"}).is_object()) {
     request("retry");
+  } else if (reason == "QuorumLost" && desk_.is_true(condition::kStalled) &&
+             !desk_.is_true(condition::kQuorumRecovery)) {
+    desk_.perform(fmt::format("recover {} {}", desk_.name(), desk_.new_token()));
+  } else if (reason == "AwaitingApproval") {
+    desk_.perform("approve " + desk_.name());
+  } else if (reason == "SitesDiverged") {
+    // The site that was promoted stays the primary.
+    const bool promoted = kube::number_at(cluster, {"status", "recovery", "generation"}) > 0;
+    desk_.perform("rejoin " +
+                  (promoted ? std::string(text_at(cluster, {"spec", "standby", "peer", "name"}))
+                            : desk_.name()));
+    desk_.perform("run 1m");
   } else if (reason == "BreakGlassRequired") {
     desk_.perform("break-glass " + desk_.name());
   } else if (reason == "SealKeysAwaited") {

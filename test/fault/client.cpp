@@ -18,6 +18,25 @@ bool has_key(const sim::Server& server, const std::string& key) {
   return server.data().group->storage().get(key, server.data().applied_index).has_value();
 }
 
+/// A promotion gives up what the old primary takes meanwhile, so the client of two sites waits.
+bool may_diverge(World& world, const std::string& cluster, const std::string& peer) {
+  const auto recovers = [&world](const std::string& name) {
+    const auto phase = std::string(
+        kube::text_at(world.object(kube::kOpenBaoClusters, name), {"status", "recovery", "phase"}));
+    return !phase.empty() && phase != "Idle";
+  };
+  const auto leads = [&world](const std::string& name) {
+    return world.fleet.active(fmt::format("{}/{}", World::kNamespace, name)) != nullptr;
+  };
+  const auto promoted = [&world](const std::string& name) {
+    return kube::number_at(world.object(kube::kOpenBaoClusters, name),
+                           {"status", "recovery", "generation"}) > 0;
+  };
+  return world.fleet.is_link_cut() || recovers(cluster) || recovers(peer) ||
+         (promoted(cluster) && !promoted(peer) && leads(peer)) ||
+         (promoted(peer) && !promoted(cluster) && leads(cluster));
+}
+
 }  // namespace
 
 bool is_cluster_of_people(const sim::Change& change) {
@@ -40,6 +59,10 @@ void Client::see(const sim::Change& change) {
   const kube::Object& object = *change.object;
   const bool added = change.type == sim::Change::Type::Added;
   if (is_cluster_of_people(change)) {
+    if (const auto peer = kube::text_at(object, {"spec", "standby", "peer", "name"});
+        !peer.empty()) {
+      ledgers_[change.ref.key.name].peer = peer;
+    }
     if (added) {
       ledgers_[change.ref.key.name].moves_in |= kube::at(object, {"spec", "moveFrom"}).is_object();
     } else if (kube::is_deleting(object) && !retains_data(object)) {
@@ -59,6 +82,9 @@ std::vector<sim::Server*> Client::leaders(const std::string& cluster, const Ledg
   std::vector<sim::Server*> found{
       ledger.moves_in ? world.fleet.active(kOldServers) : nullptr,
       world.fleet.active(fmt::format("{}/{}", World::kNamespace, cluster))};
+  if (!ledger.peer.empty()) {
+    found.push_back(world.fleet.active(fmt::format("{}/{}", World::kNamespace, ledger.peer)));
+  }
   std::erase_if(found, [&world](const sim::Server* server) {
     return server == nullptr || !server->data().group->has_quorum() ||
            server->restoring_until > world.clock.now();
@@ -92,7 +118,7 @@ void Client::write() {
         ledger.has_login || ledger.moves_in ||
         kube::flag_at(world.object(kube::kOpenBaoClusters, cluster), {"status", "initialized"}) ||
         !world.object(kube::kSecrets, cluster + "-root-token").empty();
-    if (!ledger.has_login) {
+    if (!ledger.has_login || (!ledger.peer.empty() && may_diverge(world, cluster, ledger.peer))) {
       continue;
     }
     account_for_restores(cluster, ledger);

@@ -32,6 +32,7 @@ class Client {
     std::vector<std::string> keys;
     async::TimePoint next_write{};
     bool has_login = false;  // nobody can write before an initialization has succeeded
+    std::string peer;        // of spec.standby; its leader serves the same data
     bool moves_in = false;   // the data may be at the old servers
     /// Restores that may still send their snapshot, each with Stage::submissions() at its creation.
     std::map<std::string, int> restores;

@@ -125,6 +125,17 @@ void forget_noise(kube::json::value& value) {
       "openbao-active",
       "openbao.org/acknowledge-data-loss",  // a word made by chance, and its copy
       "nonce",
+      "openbao.org/recover-from",  // with a nonce, as are the next three
+      "openbao.org/switch-over",
+      "openbao.org/rejoin",
+      "refusedApproval",
+      "claimUID",
+      "term",  // of a surveyed volume: elections and logins raise these
+      "index",
+      "highestIndex",
+      "node",
+      "peerLeader",
+      "lagMilliseconds",
       "openbao.org/admitted",
       "openbao.org/pod-awaited",
       "openbao.org/started-with",       // a UID and a time

@@ -43,6 +43,9 @@ void complain_of_backup(const Desk& desk, Complaints& complaints) {
 /// A cluster that is Ready has no excuse. One without backups gets some, because a lock that was
 /// left behind would show nowhere else.
 void check_backups_go_on(Desk& desk, Complaints& complaints) {
+  if (desk.is_true(api::condition::kStandby)) {
+    return;  // its primary takes them
+  }
   if (!has_backups(desk)) {
     if (kube::text_at(desk.cluster(), {"spec", "profile"}) != "Development") {
       return;  // it would need egress rules as well
@@ -91,7 +94,8 @@ std::string restless_writes(Desk& desk) {
 
 void check_backups_say_why(Desk& desk, Complaints& complaints) {
   const bool has_data = kube::flag_at(desk.cluster(), {"status", "initialized"});
-  if (has_backups(desk) && has_data && !backup_follows(desk, true)) {
+  if (has_backups(desk) && has_data && !desk.is_true(api::condition::kStandby) &&
+      !backup_follows(desk, true)) {
     complain_of_backup(desk, complaints);
   }
 }

@@ -192,7 +192,9 @@ INSTANTIATE_TEST_SUITE_P(Operations,
                                          Operation{"blue-green", {"people_blue_green"}},
                                          Operation{"restore",
                                                    {"people_restore", "restore_answer_lost"}},
-                                         Operation{"restore test", {"drill_once"}}),
+                                         Operation{"restore test", {"drill_once"}},
+                                         Operation{"recovery", {"recover"}},
+                                         Operation{"standby", {"standby_switch_over"}}),
                          [](const auto& info) {
                            std::string name = info.param.name;
                            std::ranges::replace_if(

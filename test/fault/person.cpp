@@ -4,6 +4,8 @@
 #include "scenario/reading.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/recovery.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 
 #include <fmt/format.h>
 
@@ -22,9 +24,20 @@ kube::Object without_steering(kube::Object spec) {
   return spec;
 }
 
+/// The annotation that has just begun a recovery or a switch-over; "" for none.
+std::string new_request(const sim::Change& change) {
+  for (const auto name : {api::kRecoverAnnotation, api::kSwitchOverAnnotation}) {
+    const auto value = kube::annotation_of(*change.object, name);
+    if (!value.empty() && value != kube::annotation_of(*change.before, name)) {
+      return std::string(name);
+    }
+  }
+  return {};
+}
+
 /// A move and a restore test come with the first manifest. To take them back is to leave them out.
 std::optional<kube::Object> without_operations(kube::Object spec) {
-  std::size_t removed = spec.erase("moveFrom");
+  std::size_t removed = spec.erase("moveFrom") + spec.erase("standby");
   if (spec.contains("backup")) {
     removed += kube::make_at(spec, {"backup"}).erase("restoreTest");
   }
@@ -92,11 +105,16 @@ void Person::see(const sim::Change& change) {
   if (!is_cluster_of_people(change) || change.type == sim::Change::Type::Deleted) {
     return;
   }
-  if (added) {
+  request_ = added ? "" : request_;
+  if (const std::string asked = added ? "" : new_request(change); !asked.empty()) {
+    request_ = asked;
+    spec_before_ = spec;
+  } else if (added) {
     spec_before_ = without_operations(spec);
   } else if (const kube::Object& was = kube::object_at(*change.before, {"spec"});
              !kube::same(was, spec) && !kube::same(without_steering(was), without_steering(spec))) {
     spec_before_ = was;
+    request_.clear();
   } else {
     return;
   }
@@ -126,7 +144,10 @@ bool Person::can(Spoil::Kind kind) const {
 }
 
 void Person::take_back(Desk& desk) const {
-  if (restore_.empty()) {
+  if (!request_.empty() && restore_.empty()) {
+    desk.perform(fmt::format(
+        R"(edit {} {{"metadata": {{"annotations": {{"{}": null}}}}}})", cluster_, request_));
+  } else if (restore_.empty()) {
     desk.apply(*spec_before_);
   } else {
     desk.perform("delete OpenBaoRestore " + restore_);

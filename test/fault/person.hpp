@@ -44,7 +44,8 @@ class Person {
   Troubles troubles_;
   std::string cluster_;
   std::optional<kube::Object> spec_before_;  // the story's last edit
-  std::string restore_;                      // that was asked for after that edit
+  std::string request_;  // the annotation that began an operation, where no edit of spec did
+  std::string restore_;  // that was asked for after that edit
   bool acts_ = false;
   std::shared_ptr<sim::Store::Observer> observer_;
 };

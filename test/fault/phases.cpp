@@ -90,6 +90,8 @@ std::vector<std::string> all_phases() {
     add(operation,
         {"Pending", "Validating", "Prepared", "Committed", "Created", "TerminalObserved"});
   }
+  add("recovery", {"Survey", "AwaitingApproval", "Fencing", "Saving", "Recovering", "Regrowing"});
+  add("standby", {"Joining", "TakingOver"});
   add("restore", {"Unknown"});
   add("restore test", {"Begun", "Cleanup"});
   return all;
@@ -100,6 +102,14 @@ std::string phase_of(scenario::World& world, const std::string& cluster) {
   const kube::Object& status = kube::object_at(object, {"status"});
   if (auto phase = phase_of_restores(world, cluster); !phase.empty()) {
     return phase;
+  }
+  if (const auto phase = text_at(status, {"recovery", "phase"});
+      !phase.empty() && phase != "Idle") {
+    return named("recovery", phase);
+  }
+  if (const auto phase = text_at(status, {"standby", "phase"});
+      phase == "Joining" || phase == "TakingOver") {
+    return named("standby", phase);
   }
   if (const auto phase = phase_of_two_sets(kube::object_at(status, {"moveIn"})); !phase.empty()) {
     return named("move-in", phase);

@@ -1,14 +1,16 @@
-// HTTP, and what the API server, OpenBao and the operator's own Jobs answer.
+// HTTP, and what the API server, OpenBao and the operator's own Jobs answer, and a server's files.
 #include "bao/codec.hpp"
 #include "fuzz/target.hpp"
 #include "kube/api_answer.hpp"
 #include "net/message_parser.hpp"
+#include "unit/pod/bolt_pages.hpp"
 
 #include "baokeeper/job/restore_report.hpp"
 #include "baokeeper/job/result.hpp"
 #include "baokeeper/job/snapshot_report.hpp"
 #include "baokeeper/kube/lease.hpp"
 #include "baokeeper/kube/watch_decoder.hpp"
+#include "baokeeper/pod/raft_files.hpp"
 
 namespace baokeeper::fuzz {
 namespace {
@@ -112,13 +114,23 @@ void job_report(std::string_view text) {
   (void)job::parse_termination_message(text);
   (void)job::parse_snapshot_report(text);
   (void)job::parse_restore_report(text);
+  (void)parse_volume_report(text);
 }
 
 Seeds job_reports() {
   return {job::to_termination_message(job::JobResult{}),
           job::to_termination_message(job::SnapshotReport{}),
-          job::to_termination_message(job::RestoreReport{})};
+          job::to_termination_message(job::RestoreReport{}),
+          VolumeReport{3, 90, {}}.text()};
 }
+
+void raft_files(std::string_view bytes) {
+  static const std::string whole = pod::bolt_pages::raft_db(3, 90);
+  (void)pod::read_raft_position(bytes, bytes);
+  (void)pod::read_raft_position(whole, bytes);
+}
+
+Seeds databases() { return {pod::bolt_pages::raft_db(3, 90), pod::bolt_pages::vault_db(3, 80)}; }
 
 }  // namespace
 
@@ -130,6 +142,7 @@ Targets wire_targets() {
       {"kube_answer", "ErrorFromStatus", kube_answer, kube_answers},
       {"bao_answer", "CodecTest", bao_answer, bao_answers},
       {"job_report", "to_termination_message", job_report, job_reports},
+      {"raft_files", "", raft_files, databases},
   };
 }
 

@@ -2,7 +2,7 @@
 add_library(scenario STATIC script.cpp world.cpp reading.cpp stage.cpp stage_damage.cpp stage_look.cpp stage_kubernetes.cpp stage_groups.cpp invariants.cpp commands/upgrade_commands.cpp commands/backup_commands.cpp commands/restore_commands.cpp commands/drill_commands.cpp commands/colour_commands.cpp commands/watch_commands.cpp commands/move_commands.cpp commands/taken_over_commands.cpp hashed_names.cpp)
 target_sources(scenario PRIVATE commands/people_commands.cpp commands/velero.cpp)
 target_sources(scenario PRIVATE commands/setup_commands.cpp)
-target_sources(scenario PRIVATE commands/change_commands.cpp commands/access_commands.cpp)
+target_sources(scenario PRIVATE commands/change_commands.cpp commands/access_commands.cpp commands/worst_day_commands.cpp)
 target_include_directories(scenario PUBLIC ${CMAKE_SOURCE_DIR}/test)
 target_link_libraries(scenario PUBLIC baokeeper_app sim_bao sim_kube sim_objectstore)
 
@@ -38,6 +38,8 @@ baokeeper_stories(stories_of_two_colours blue_green_back_too_late blue_green_las
 baokeeper_stories(stories_of_moves move_in move_in_refused move_in_shamir_voters_restart move_in_deleted_before_login move_in_deleted)
 baokeeper_stories(stories_of_returns delete_without_status never_lived two_volumes_lost return_older_manifest return_without_record
                   return_in_upgrade return_in_key_rotation return_seal_taken_back velero_version_ahead velero_in_restore)
+baokeeper_stories(stories_of_recoveries recover recover_by_term recover_cancelled recover_wrong_approval recover_old_majority_returns
+                  standby_switch_over standby_promoted)
 baokeeper_stories(stories_of_backups backup_scheduled backup_killed backup_field_refused drill_once drill_damaged drill_not_enforced)
 baokeeper_stories(stories_of_restores restore_killed_before restore_killed_after restore_operator_restarts restore_answer_lost
                   restore_comes_back restore_from_git_again restore_fresh_other_policy restore_fresh_cloud_seal)

@@ -4,6 +4,7 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/api/returning.hpp"
@@ -50,6 +51,14 @@ bool is_handed_over(const sim::Change& change) {
   return locked_by_upgrade(*change.before) && text_at(was, {"phase"}) == "Cleanup" &&
          text_at(was, {"greenVersion"}) == text_at(release, {"version"}) &&
          text_at(*change.object, {"status", "blueGreen", "phase"}) == "Idle";
+}
+
+/// The servers are a standby's, or a recovery replaces all of them.
+bool has_no_leader_to_keep(const sim::Change& change) {
+  const auto role = text_at(*change.object, {"status", "standby", "phase"});
+  return (!role.empty() && role != "Leading") ||
+         kube::at(*change.before, {"status", "recovery", "generation"}) !=
+             kube::at(*change.object, {"status", "recovery", "generation"});
 }
 
 /// "c-0" is of "c", "c-1-0" is not.
@@ -137,7 +146,8 @@ void Invariants::see_cluster(const sim::Change& change) {
   const bool initialized = kube::flag_at(*change.before, {"status", "initialized"});
   const bool same = text_at(before, {"version"}) == text_at(after, {"version"}) &&
                     text_at(before, {"image"}) == text_at(after, {"image"});
-  const bool may = locked_by_upgrade(*change.object) || is_handed_over(change);
+  const bool may =
+      locked_by_upgrade(*change.object) || is_handed_over(change) || has_no_leader_to_keep(change);
   if (initialized && !before.empty() && !same && !may) {
     report(fmt::format("{}: release {} was accepted without the lock",
                        change.ref.key.text(),
@@ -166,7 +176,7 @@ void Invariants::see_ready(const sim::Change& change) {
   }
   const auto release = cluster->release();
   const auto wanted = api::wanted_release(*cluster, "");
-  const auto set = world_.object(kube::kStatefulSets, change.ref.key.name);
+  const auto set = world_.object(kube::kStatefulSets, api::stateful_set_name(*cluster));
   const auto& status = kube::object_at(set, {"status"});
   const bool rolled =
       set.empty() || (kube::number_at(status, {"observedGeneration"}) ==
@@ -178,8 +188,9 @@ void Invariants::see_ready(const sim::Change& change) {
                        generation));
   }
   const auto readers = world_.object(kube::kStatefulSets, api::read_set_name(*cluster));
-  if (kube::number_at(readers, {"spec", "replicas"}) != api::read_replicas(*cluster) ||
-      kube::number_at(readers, {"status", "updatedReplicas"}) < api::read_replicas(*cluster)) {
+  const int read_replicas = api::follows_peer(*cluster) ? 0 : api::read_replicas(*cluster);
+  if (kube::number_at(readers, {"spec", "replicas"}) != read_replicas ||
+      kube::number_at(readers, {"status", "updatedReplicas"}) < read_replicas) {
     report(fmt::format("{}: Ready for generation {}, and the read replicas are not as it asks",
                        change.ref.key.text(),
                        generation));
@@ -239,6 +250,14 @@ void Invariants::see_workload_go(const sim::Change& change) {
   const auto* active = world_.fleet.active(std::string(World::kNamespace) + "/" + name);
   if (cluster.empty() || kube::is_deleting(cluster) || active == nullptr) {
     return;
+  }
+  const auto& recovery = kube::object_at(cluster, {"status", "recovery"});
+  const bool is_outdated =
+      recovery.contains("generation") &&
+      !kube::object_at(*change.object, {"spec", "template", "metadata", "labels"})
+           .contains("openbao.org/raft-generation");
+  if (kube::flag_at(recovery, {"rejoin"}) || is_outdated) {
+    return;  // a person has given up what these servers write
   }
   for (const auto& member : active->data().group->configuration()) {
     // Where the operator has no login, it leaves the entries of read replicas to autopilot.

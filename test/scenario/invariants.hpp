@@ -5,7 +5,8 @@
 //
 // - at most one voter of a cluster is down by our hand, and only while the others hold the quorum
 //   (of three or more)
-// - no template gets another image than the accepted release, which only changes under the lock
+// - no template gets another image than the accepted release, which only changes under the lock,
+//   in a standby or by a recovery
 // - no StatefulSet is deleted by our hand while a server of it is in Raft, except with its cluster
 // - none leaves the release that an upgrade began at before the snapshot that
 //   spec.upgrade.preUpgradeSnapshot asks for lies in the store, with its manifest

@@ -14,6 +14,18 @@ kube::Object parse_object(const std::string& text) {
   return value.get_object();
 }
 
+void merge(kube::Object& into, const kube::Object& patch) {
+  for (const auto& member : patch) {
+    if (member.value().is_object() && into[member.key()].is_object()) {
+      merge(into[member.key()].get_object(), member.value().get_object());
+    } else if (member.value().is_null()) {
+      into.erase(member.key());
+    } else {
+      into[member.key()] = member.value();
+    }
+  }
+}
+
 std::string rest_of(std::istringstream& arguments) {
   std::string rest;
   std::getline(arguments >> std::ws, rest);

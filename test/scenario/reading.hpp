@@ -9,6 +9,8 @@
 namespace baokeeper::scenario {
 
 kube::Object parse_object(const std::string& text);
+/// As a JSON merge patch does.
+void merge(kube::Object& into, const kube::Object& patch);
 std::string rest_of(std::istringstream& arguments);
 async::Duration duration_of(const std::string& text);
 /// An object of the stories' namespace.

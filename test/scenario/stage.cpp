@@ -3,6 +3,7 @@
 #include "scenario/commands/access_commands.hpp"
 #include "scenario/commands/change_commands.hpp"
 #include "scenario/commands/setup_commands.hpp"
+#include "scenario/commands/worst_day_commands.hpp"
 #include "scenario/hashed_names.hpp"
 #include "scenario/reading.hpp"
 #include "scenario/refusal.hpp"
@@ -22,18 +23,6 @@ namespace {
 
 constexpr const char* kMinimal = R"({"spec": {"version": "2.6.2", "profile": "Development",
   "replicas": 3, "storage": {"size": "1Gi"}, "tls": {"enabled": true}}})";
-
-void merge(kube::Object& into, const kube::Object& patch) {
-  for (const auto& member : patch) {
-    if (member.value().is_object() && into[member.key()].is_object()) {
-      merge(into[member.key()].get_object(), member.value().get_object());
-    } else if (member.value().is_null()) {
-      into.erase(member.key());
-    } else {
-      into[member.key()] = member.value();
-    }
-  }
-}
 
 /// A cluster that initialises itself gets a login, as everybody's has, unless the story has an
 /// empty list of requests or one that brings its own.
@@ -234,6 +223,7 @@ std::string Stage::perform(const std::string& line) {
     trace = trace ? trace : perform_access(world_, name, arguments);
     trace = trace ? trace : watches_.perform(name, arguments);
     trace = trace ? trace : perform_setup_command(*this, name, arguments);
+    trace = trace ? trace : perform_worst_day(*this, name, arguments);
     trace = trace ? trace : people_.perform(name, arguments);
     trace = trace ? trace : moves_.perform(name, arguments);
     trace = trace ? trace : taken_over_.perform(name, arguments);

@@ -206,6 +206,10 @@ Spec:
     moveFrom:
       $ref: MoveFrom
       $inPodHash: false
+    standby:
+      $ref: Standby
+      $inPodHash: false
+      $brief: true
     maintenance:
       $inPodHash: false
       description: Maintenance mode.

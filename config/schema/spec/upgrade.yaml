@@ -44,6 +44,7 @@ Upgrade:
         - PluginsMatch
         - TokenReviewAllowed
         - MountsReachable
+        - StandbyFirst
     preUpgradeSnapshot:
       description: >-
         true takes a snapshot with the settings of backup, which it needs, before an upgrade touches

@@ -105,8 +105,15 @@ Status:
     moveIn:
       $ref: MoveInStatus
       $brief: true
+    recovery:
+      $ref: RecoveryStatus
+      $brief: true
+    standby:
+      $ref: StandbyStatus
+      $brief: true
     backup:
       $ref: BackupStatus
+      $brief: true
     lastBackupTime:
       description: Older form of backup.lastBackupTime.
       type: string
@@ -135,7 +142,7 @@ Status:
         operation:
           description: What runs.
           type: string
-          enum: [Upgrade, Backup, Restore, MoveIn]
+          enum: [Upgrade, Backup, Restore, MoveIn, Recovery]
         holder:
           description: Who holds the lock, for example openbaocluster/upgrade or openbaorestore/<name>.
           type: string

@@ -122,6 +122,14 @@ WorkloadStatus:
         error:
           description: Why they could not be created then; empty when they were.
           type: string
+    loginMount:
+      description: Auth mount of those logins in a cluster that began as a standby; absent means jwt-operator.
+      type: string
+    highestIndex:
+      description: While no server leads, the highest Raft index that the operator has seen applied.
+      type: integer
+      format: int64
+      minimum: 0
     tokenReviewAccounts:
       description: ServiceAccounts that the operator has added to its binding for spec.serviceAccount.tokenReview.
       type: array

@@ -69,6 +69,16 @@ groups:
         An upgrade or a restore has stopped, or something else cannot go on by itself. The condition Degraded says
         what to do: kubectl -n {{ $labels.namespace }} describe openbaocluster {{ $labels.cluster }}
       runbook: docs/runbooks/needs-person.md
+  - alert: OpenBaoStandbyBehind
+    expr: baokeeper_cluster_standby_lag_seconds > 30
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: The standby {{ $labels.namespace }}/{{ $labels.cluster }} is {{ $value | humanizeDuration }} behind its primary.
+      description: >-
+        A promotion would lose the writes of that time. Check the link between the sites, then the primary:
+        kubectl -n {{ $labels.namespace }} describe openbaocluster {{ $labels.cluster }}
+      runbook: docs/operations/standby.md#watch-it
   - alert: OpenBaoPausedForLong
     expr: baokeeper_cluster_paused == 1
     for: 1d

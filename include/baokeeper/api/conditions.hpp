@@ -52,6 +52,8 @@ inline constexpr std::string_view kPaused = "Paused";
 inline constexpr std::string_view kRestoring = "Restoring";
 inline constexpr std::string_view kRestarting = "Restarting";
 inline constexpr std::string_view kMovingIn = "MovingIn";  // only where spec.moveFrom is, or was
+inline constexpr std::string_view kQuorumRecovery = "QuorumRecovery";  // from the first request on
+inline constexpr std::string_view kStandby = "Standby";                // only with a peer
 // What `kubectl wait`, Helm, Flux and Argo CD understand (kstatus).
 inline constexpr std::string_view kReady = "Ready";
 inline constexpr std::string_view kReconciling = "Reconciling";

@@ -13,6 +13,7 @@ inline constexpr std::string_view kExecutorContainer = "upgrade-executor";
 inline constexpr std::string_view kHookContainer = "validation";
 inline constexpr std::string_view kPullContainer = "pull";
 inline constexpr std::string_view kCanaryContainer = "canary";
+inline constexpr std::string_view kRecoveryContainer = "recovery";
 
 /// Each short-lived pod has exactly one of these.
 inline constexpr std::array kJobContainers{kBackupContainer,
@@ -20,6 +21,7 @@ inline constexpr std::array kJobContainers{kBackupContainer,
                                            kExecutorContainer,
                                            kHookContainer,
                                            kPullContainer,
-                                           kCanaryContainer};
+                                           kCanaryContainer,
+                                           kRecoveryContainer};
 
 }  // namespace baokeeper::api

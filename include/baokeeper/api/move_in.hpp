@@ -87,6 +87,8 @@ bool is_active(const MoveInStatus& status);
 bool is_moving_in(const Cluster& cluster);
 /// The data of this cluster is elsewhere, and is to come here: nobody may initialise its servers.
 bool awaits_data(const Cluster& cluster);
+/// The same where it comes by a move, and not from the peer of a standby.
+bool awaits_move(const Cluster& cluster);
 /// The step of a move in which the StatefulSet may be there: after the checks, and until a move
 /// that is taken back removes it. True without a move.
 bool may_have_servers(const Cluster& cluster);

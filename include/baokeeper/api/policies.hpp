@@ -9,6 +9,9 @@
 namespace baokeeper::api {
 
 std::string operator_policy();
+/// Beside the operator's policy, for one that logs in at `mount`: it may pass signing keys on
+/// there.
+std::string site_policy(std::string_view mount);
 std::string backup_policy();
 std::string upgrade_policy();
 std::string restore_policy();

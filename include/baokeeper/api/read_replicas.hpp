@@ -14,11 +14,14 @@ namespace baokeeper::api {
 int read_replicas(const Cluster& cluster);
 bool read_service_wanted(const Cluster& cluster);
 
-std::string read_set_name(const Cluster& cluster);  // <c>-read: the StatefulSet and the Service
+std::string read_service_name(const Cluster& cluster);  // <c>-read
+/// The same, and after a recovery its generation: old servers must not know the new ones' names.
+std::string read_set_name(const Cluster& cluster);
 std::string read_config_map_name(const Cluster& cluster);  // <c>-config-read
 std::string read_budget_name(const Cluster& cluster);      // <c>-read-pdb
 
-/// Whether a pod, or the Raft peer of that name, is a read replica of this cluster.
+/// Whether a pod, or the Raft peer of that name, is a read replica of this cluster, of any
+/// generation.
 bool is_read_replica(const Cluster& cluster, std::string_view name);
 
 /// The cluster as its read replicas see it: storage, resources and podMetadata have what

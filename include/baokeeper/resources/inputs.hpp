@@ -93,6 +93,8 @@ struct Inputs {
   std::string authority{};
   /// Of the certificates that spec.trust names; "" without any.
   std::string trust_hash{};
+  /// Where the logins of the operator and its Jobs are created; "" is the usual mount.
+  std::string login_mount{};
 };
 
 }  // namespace baokeeper::resources

@@ -4,6 +4,7 @@
 // only.
 #pragma once
 
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/async/clock.hpp"
 #include "baokeeper/async/task_group.hpp"
 #include "baokeeper/servers/operator_login.hpp"
@@ -47,9 +48,19 @@ inline constexpr async::Duration kPatience = std::chrono::seconds{2};
 /// By ordinal; only of servers that may answer.
 using Endpoints = std::map<int, bao::Endpoint>;
 
+/// "host" of "https://host:8201" or "host:8201".
+std::string host_in_raft(std::string_view address);
+
 bool may_answer(const PodView& pod);
 bao::Endpoint endpoint_of(const api::Cluster& cluster,
                           const PodView& pod,
+                          const std::shared_ptr<const std::string>& ca_pem);
+
+/// A server of the peer of a standby, by its pod's name; "" is whichever its headless Service
+/// gives.
+bao::Endpoint endpoint_of(const api::Cluster& cluster,
+                          const api::PeerSite& peer,
+                          std::string_view pod,
                           const std::shared_ptr<const std::string>& ca_pem);
 
 /// Health, and of an unsealed server who leads and how far it has come.

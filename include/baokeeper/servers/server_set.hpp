@@ -151,7 +151,8 @@ struct ServerView {
   std::optional<std::uint64_t> commit_after_start;
   bool changes_seal = false;  // opened with both seals, and none has led with the new one yet
   bool leads_between_seals = false;  // only sys/leader says so, because health fails
-  bool lacks_setup = false;  // a standby that has not completed its setup, where it was asked
+  bool lacks_setup = false;   // a standby that has not completed its setup, where it was asked
+  std::string leader_host{};  // in Raft, of the leader that it has heard from last
 
   bool operator==(const ServerView&) const = default;
 };

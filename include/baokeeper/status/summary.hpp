@@ -57,6 +57,26 @@ struct MovingIn {
   bool operator==(const MovingIn&) const = default;
 };
 
+/// A recovery from a surviving volume, under way or ended.
+struct Recovery {
+  Reason reason;  // of the condition; "" = nobody has ever asked for one
+  std::string message;
+  bool active = false;
+
+  bool operator==(const Recovery&) const = default;
+};
+
+/// The role beside spec.standby.peer.
+struct Standby {
+  Reason reason;  // of the condition; "" = there is no peer
+  std::string message;
+  bool follows = false;  // no server here is meant to lead
+  std::string leader;    // the peer's server that leads
+  api::Problem cut_off;  // why it has lacked the primary's writes for a while
+
+  bool operator==(const Standby&) const = default;
+};
+
 /// Signatures of images, where spec wants them checked.
 struct Images {
   bool wanted = false;
@@ -121,6 +141,8 @@ struct Facts {
   bool settings_fail = false;  // a server crashes with changed settings: `restarting` says it
   bool seal_changes = false;   // the data gets another seal, or the static seal another key
   MovingIn moving;
+  Recovery recovery;
+  Standby standby;
   Images images;
   ReadReplicas read_replicas;
   Ingress ingress = Ingress::Unwanted;

@@ -75,6 +75,8 @@ struct WorkloadStatus {
   std::string autopilot_hash;   // of the settings that the servers accepted last
   std::string login_keys;       // of the API server's signing keys that the login was given last
   LoginStatus login;
+  std::string login_mount;                         // api::login_mount(); "" = the usual one
+  std::uint64_t highest_index = 0;                 // that was seen applied; only while nobody leads
   std::vector<std::string> token_review_accounts;  // that the operator has added to its binding
   std::string trust_hash;                          // of the certificates that spec.trust names
   bool client_config_copied = false;               // other namespaces may have <c>-connection

@@ -1060,6 +1060,22 @@ constexpr MoveFrom::MoveFrom(const Field* up, const char* own_name) : Block(up, 
 {}
 constinit const MoveFrom kMoveFrom(nullptr, "");
 
+constexpr StandbyPeer::StandbyPeer(const Field* up, const char* own_name) : Block(up, own_name)
+  , name(this, "name")
+  , namespace_(this, "namespace")
+  , cidrs(this, "cidrs")
+  , caSecretRef(this, "caSecretRef")
+{}
+constinit const StandbyPeer kStandbyPeer(nullptr, "");
+
+constexpr Standby::Standby(const Field* up, const char* own_name) : Block(up, own_name)
+  , peer(this, "peer")
+  , startAs(this, "startAs")
+  , tokenSecretRef(this, "tokenSecretRef")
+  , maxLagSeconds(this, "maxLagSeconds")
+{}
+constinit const Standby kStandby(nullptr, "");
+
 constexpr SpecMaintenance::SpecMaintenance(const Field* up, const char* own_name) : Block(up, own_name)
   , enabled(this, "enabled")
   , restartAt(this, "restartAt")
@@ -1338,6 +1354,7 @@ constexpr Spec::Spec(const Field* up, const char* own_name) : Block(up, own_name
   , backup(this, "backup")
   , restore(this, "restore")
   , moveFrom(this, "moveFrom")
+  , standby(this, "standby")
   , maintenance(this, "maintenance")
   , runtime(this, "runtime")
   , probes(this, "probes")
@@ -1570,6 +1587,73 @@ constexpr MoveInStatus::MoveInStatus(const Field* up, const char* own_name) : Bl
 {}
 constinit const MoveInStatus kMoveInStatus(nullptr, "");
 
+constexpr RecoveryStatusVolumesItem::RecoveryStatusVolumesItem(const Field* up, const char* own_name) : Block(up, own_name)
+  , server(this, "server")
+  , claimUID(this, "claimUID")
+  , node(this, "node")
+  , state(this, "state")
+  , term(this, "term")
+  , index(this, "index")
+  , lastWrite(this, "lastWrite")
+  , setAside(this, "setAside")
+  , message(this, "message")
+{}
+constinit const RecoveryStatusVolumesItem kRecoveryStatusVolumesItem(nullptr, "");
+
+constexpr RecoveryStatus::RecoveryStatus(const Field* up, const char* own_name) : Block(up, own_name)
+  , phase(this, "phase")
+  , request(this, "request")
+  , operationID(this, "operationID")
+  , startTime(this, "startTime")
+  , generation(this, "generation")
+  , nextGeneration(this, "nextGeneration")
+  , rejoin(this, "rejoin")
+  , volumes(this, "volumes")
+  , proposed(this, "proposed")
+  , writesLostFrom(this, "writesLostFrom")
+  , highestIndex(this, "highestIndex")
+  , nonce(this, "nonce")
+  , refusedApproval(this, "refusedApproval")
+  , survivor(this, "survivor")
+  , approvedAt(this, "approvedAt")
+  , waitingFor(this, "waitingFor")
+  , waitingReason(this, "waitingReason")
+  , completedAt(this, "completedAt")
+  , message(this, "message")
+{}
+constinit const RecoveryStatus kRecoveryStatus(nullptr, "");
+
+constexpr StandbyStatusPeer::StandbyStatusPeer(const Field* up, const char* own_name) : Block(up, own_name)
+  , name(this, "name")
+  , namespace_(this, "namespace")
+  , cidrs(this, "cidrs")
+  , caSecret(this, "caSecret")
+{}
+constinit const StandbyStatusPeer kStandbyStatusPeer(nullptr, "");
+
+constexpr StandbyStatusPeerServersItem::StandbyStatusPeerServersItem(const Field* up, const char* own_name) : Block(up, own_name)
+  , name(this, "name")
+  , version(this, "version")
+{}
+constinit const StandbyStatusPeerServersItem kStandbyStatusPeerServersItem(nullptr, "");
+
+constexpr StandbyStatus::StandbyStatus(const Field* up, const char* own_name) : Block(up, own_name)
+  , phase(this, "phase")
+  , startTime(this, "startTime")
+  , nonce(this, "nonce")
+  , peer(this, "peer")
+  , peerLeader(this, "peerLeader")
+  , peerServers(this, "peerServers")
+  , lagMilliseconds(this, "lagMilliseconds")
+  , measuredAt(this, "measuredAt")
+  , behindSince(this, "behindSince")
+  , switchRequestedAt(this, "switchRequestedAt")
+  , waitingFor(this, "waitingFor")
+  , waitingReason(this, "waitingReason")
+  , message(this, "message")
+{}
+constinit const StandbyStatus kStandbyStatus(nullptr, "");
+
 constexpr BackupStatusLatestSnapshot::BackupStatusLatestSnapshot(const Field* up, const char* own_name) : Block(up, own_name)
   , clusterID(this, "clusterID")
   , version(this, "version")
@@ -1796,6 +1880,8 @@ constexpr WorkloadStatus::WorkloadStatus(const Field* up, const char* own_name) 
   , keptFields(this, "keptFields")
   , autopilotHash(this, "autopilotHash")
   , login(this, "login")
+  , loginMount(this, "loginMount")
+  , highestIndex(this, "highestIndex")
   , tokenReviewAccounts(this, "tokenReviewAccounts")
   , trustHash(this, "trustHash")
   , clientConfigCopied(this, "clientConfigCopied")
@@ -1855,6 +1941,8 @@ constexpr Status::Status(const Field* up, const char* own_name) : Block(up, own_
   , upgrade(this, "upgrade")
   , blueGreen(this, "blueGreen")
   , moveIn(this, "moveIn")
+  , recovery(this, "recovery")
+  , standby(this, "standby")
   , backup(this, "backup")
   , lastBackupTime(this, "lastBackupTime")
   , restore(this, "restore")

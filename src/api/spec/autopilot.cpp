@@ -1,5 +1,7 @@
 #include "baokeeper/api/autopilot.hpp"
 
+#include "baokeeper/api/raft/standby.hpp"
+
 #include <algorithm>
 
 namespace baokeeper::api {
@@ -20,7 +22,9 @@ Autopilot autopilot(const Cluster& cluster) {
   Autopilot settings;
   settings.min_quorum = number_at(
       wanted, schema::kAutopilot.minQuorum, std::max<std::int64_t>(1, cluster.replicas()));
+  // Autopilot would remove a standby after five minutes without the link.
   settings.cleanup_dead_servers = settings.min_quorum >= kLeastQuorumForCleanup &&
+                                  !standby_spec(cluster) &&
                                   flag_at(wanted, schema::kAutopilot.cleanupDeadServers, true);
   settings.dead_server_last_contact_threshold =
       text_or(wanted, schema::kAutopilot.deadServerLastContactThreshold, "5m");

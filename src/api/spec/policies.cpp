@@ -27,6 +27,9 @@ constexpr Rule kOperator[] = {
     {"sys/storage/raft/autopilot/state", R"("read")"},
     {"sys/storage/raft/configuration", R"("read")"},
     {"sys/storage/raft/remove-peer", R"("update")"},
+    // For a switch-over between a primary and its standby.
+    {"sys/storage/raft/promote", R"("update")"},
+    {"sys/storage/raft/demote", R"("update")"},
     // The API server's signing keys, when they change.
     {"auth/jwt-operator/config", R"("update")"},
     // What an upgrade has to know before it begins: which versions have led, and what is mounted
@@ -70,6 +73,12 @@ constexpr Rule kRestore[] = {{"sys/storage/raft/snapshot-force", R"("update")"},
 }  // namespace
 
 std::string operator_policy() { return policy_text(kOperator); }
+
+std::string site_policy(std::string_view mount) {
+  const std::string path = "auth/" + std::string(mount) + "/config";
+  const Rule rules[] = {{path, R"("update")"}};
+  return policy_text(rules);
+}
 
 std::string backup_policy() { return policy_text(kBackup); }
 

@@ -2,6 +2,8 @@
 
 #include "../validation/field_rules.hpp"
 
+#include "baokeeper/api/raft/recovery.hpp"
+#include "baokeeper/base/digits.hpp"
 #include "baokeeper/base/quantity.hpp"
 
 #include <fmt/format.h>
@@ -30,7 +32,12 @@ bool read_service_wanted(const Cluster& cluster) {
   return flag_at(read_spec(cluster), schema::kReadReplicas.service.enabled);
 }
 
-std::string read_set_name(const Cluster& cluster) { return cluster.key.name + "-read"; }
+std::string read_service_name(const Cluster& cluster) { return cluster.key.name + "-read"; }
+
+std::string read_set_name(const Cluster& cluster) {
+  const int generation = raft_generation(cluster);
+  return read_service_name(cluster) + (generation > 0 ? std::to_string(generation) : "");
+}
 
 std::string read_config_map_name(const Cluster& cluster) {
   return cluster.key.name + "-config-read";
@@ -39,9 +46,13 @@ std::string read_config_map_name(const Cluster& cluster) {
 std::string read_budget_name(const Cluster& cluster) { return cluster.key.name + "-read-pdb"; }
 
 bool is_read_replica(const Cluster& cluster, std::string_view name) {
-  const std::string start = read_set_name(cluster) + "-";
-  return name.size() > start.size() && name.starts_with(start) &&
-         name.find_first_not_of("0123456789", start.size()) == std::string_view::npos;
+  const std::string start = read_service_name(cluster);
+  const auto dash = name.rfind('-');
+  if (!name.starts_with(start) || dash < start.size()) {
+    return false;
+  }
+  const std::string_view generation = name.substr(start.size(), dash - start.size());
+  return (generation.empty() || is_digits(generation)) && is_digits(name.substr(dash + 1));
 }
 
 Cluster as_read_replicas(const Cluster& cluster) {

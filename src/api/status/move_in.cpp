@@ -2,6 +2,7 @@
 
 #include "phase_members.hpp"
 
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/api/status_tables.hpp"
 #include "baokeeper/base/digits.hpp"
@@ -109,14 +110,16 @@ bool is_active(const MoveInStatus& status) { return status.phase != BlueGreenPha
 
 bool is_moving_in(const Cluster& cluster) { return phase_in(cluster) != BlueGreenPhase::Idle; }
 
-bool awaits_data(const Cluster& cluster) {
+bool awaits_data(const Cluster& cluster) { return awaits_move(cluster) || awaits_peer(cluster); }
+
+bool awaits_move(const Cluster& cluster) {
   return !cluster.initialized() && !is_returning(cluster) &&
          (is_moving_in(cluster) || move_from(cluster));
 }
 
 bool may_have_servers(const Cluster& cluster) {
   return !are_servers_removed(cluster) &&
-         (!awaits_data(cluster) || phase_in(cluster) >= BlueGreenPhase::DeployingGreen);
+         (!awaits_move(cluster) || phase_in(cluster) >= BlueGreenPhase::DeployingGreen);
 }
 
 bool joins_without_seal(const Cluster& cluster) {
@@ -141,7 +144,7 @@ bool has_moved_votes(const Cluster& cluster) {
 }
 
 bool reaches_old_servers(const Cluster& cluster) {
-  return is_moving_in(cluster) || awaits_data(cluster);
+  return is_moving_in(cluster) || awaits_move(cluster);
 }
 
 bool is_undone_by_deletion(const Cluster& cluster, const MoveInStatus& status) {

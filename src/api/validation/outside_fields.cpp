@@ -84,6 +84,11 @@ void add_move_rules(FieldTable& table) {
       {kSpec.moveFrom.caSecretRef.name, check_dns_subdomain},
       {kSpec.moveFrom.tokenSecretRef.name, check_dns_subdomain},
       {kSpec.moveFrom.unsealKeysSecretRef.name, check_dns_subdomain},
+      {kSpec.standby.peer.name, check_dns_label},
+      {kSpec.standby.peer.namespace_, check_dns_label},
+      {kSpec.standby.peer.cidrs, check_source_ranges},
+      {kSpec.standby.peer.caSecretRef.name, check_dns_subdomain},
+      {kSpec.standby.tokenSecretRef.name, check_dns_subdomain},
   });
 }
 

@@ -1,8 +1,9 @@
 // The commands of `baokeeper pod` beside a server's start: tools for images without a shell, and
-// both ends of the check that a restored copy is isolated.
+// both ends of the check that a restored copy is isolated, and what a recovery runs on a volume.
 #include "commands.hpp"
 
 #include "baokeeper/pod/isolation.hpp"
+#include "baokeeper/pod/survivor.hpp"
 #include "baokeeper/pod/tools.hpp"
 
 #include <memory>
@@ -47,12 +48,32 @@ void add_isolation(CLI::App& pod, Chosen& chosen) {
       [&chosen, options] { chosen = [options] { return pod::check_isolation(*options); }; });
 }
 
+void add_survivor(CLI::App& pod, Chosen& chosen) {
+  auto options = std::make_shared<pod::SaveOptions>();
+  auto* survey = pod.add_subcommand("survey", "Prints term, index and last write of a data volume");
+  auto* save = pod.add_subcommand("save", "Copies a data volume for a server that leads alone");
+  for (auto* command : {survey, save}) {
+    command->add_option("--data-dir", options->source.data_directory, "It is only read")
+        ->required();
+    command->add_option("--message-file", options->source.report, "Where the report goes");
+  }
+  survey->add_flag("--stopped", options->source.stopped, "Wait until its server has ended");
+  survey->callback(
+      [&chosen, options] { chosen = [options] { return pod::survey(options->source); }; });
+  save->add_option("--to", options->target, "The new server's empty data directory")->required();
+  save->add_option("--server", options->server, "Its id in Raft")->required();
+  save->add_option("--address", options->address, "Its HOST:PORT in Raft")->required();
+  save->add_option("--request", options->request, "Names this recovery on the copy")->required();
+  save->callback([&chosen, options] { chosen = [options] { return pod::save(*options); }; });
+}
+
 }  // namespace
 
 void add_pod_tool_commands(CLI::App& pod, Chosen& chosen, std::vector<std::string> after_dashes) {
   add_env(pod, chosen, std::move(after_dashes));
   add_file_tools(pod, chosen);
   add_isolation(pod, chosen);
+  add_survivor(pod, chosen);
 }
 
 }  // namespace baokeeper::app

@@ -195,7 +195,8 @@ Step decide_idle(const Record& record, const Observation& seen) {
   const bool moved = window.next != instant(kept.next_scheduled);
   if (!window.due && (window.rescheduled || window.missed || moved)) {
     Step keep = step(StepKind::Schedule);
-    keep.window = window.next;
+    // A site that has just become the primary shows at once that its backups work.
+    keep.window = record.standby && !kept.next_scheduled ? instant(seen.now) : window.next;
     keep.missed = window.missed;
     keep.hash = hash;
     if (window.missed) {

@@ -42,7 +42,7 @@ void measure_for_alerts(const Teller& teller, const api::BackupStatus& backup) {
                unix_seconds(*backup.last_backup));
   }
   const auto spec = api::backup_spec(teller.cluster());
-  if (!spec) {
+  if (!spec || api::follows_peer(teller.cluster())) {
     teller.set(kDue, std::nullopt);
     teller.set(kFailures, std::nullopt);
     return;

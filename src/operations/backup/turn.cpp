@@ -57,7 +57,8 @@ Observation observe(const kube::Store& store,
   seen.paused = cluster.paused();
   seen.initialized = cluster.initialized();
   seen.initializing = cluster.phase() == "Initializing";
-  seen.spec = api::backup_spec(cluster);
+  // Only the primary takes backups; the schedule begins anew where that is after a switch-over.
+  seen.spec = api::follows_peer(cluster) ? std::nullopt : api::backup_spec(cluster);
   if (seen.spec) {
     const auto refused = api::validate(cluster);
     seen.refused_field = refusal_of_backups(refused);

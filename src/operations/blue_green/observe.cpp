@@ -208,6 +208,7 @@ Observation observe(const kube::Store& store,
   if (status.phase == api::BlueGreenPhase::Preflight && record.release &&
       seen.spec_problem.empty()) {
     seen.config_keys = resources::server_config_names(cluster, *record.release);
+    seen.standbys = record.standby.value_or(api::StandbyStatus{}).peer_servers;
     seen.has_seal_plugin = api::seal_plugin(cluster) != nullptr;
     seen.registration = upgrade::registration_change(cluster, record.release->version);
   }

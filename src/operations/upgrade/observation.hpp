@@ -108,6 +108,7 @@ struct BeforeStart {
   bool namespace_closed = false;  // sealed or locked, so its mounts cannot be listed
   Registration registration = Registration::Stays;
   std::optional<servers::PluginVerdict> plugins;  // nothing: they do not change, or nobody answered
+  std::vector<api::PeerServer> standbys{};        // status.standby.peerServers
 };
 
 /// An action that failed and is being retried.

@@ -218,6 +218,7 @@ Observation observe(const kube::Store& store,
       record.upgrade->phase.value_or(api::UpgradePhase::Preflight) == api::UpgradePhase::Preflight;
   if (starting && record.release && seen.spec_problem.empty()) {
     seen.config_keys = resources::server_config_names(cluster, *record.release);
+    seen.standbys = record.standby.value_or(api::StandbyStatus{}).peer_servers;
     seen.has_seal_plugin = api::seal_plugin(cluster) != nullptr;
     seen.registration = registration_change(cluster, record.release->version);
   }

@@ -17,7 +17,7 @@ constexpr bool kOverridable = true, kFixed = false;
 constexpr bool kAtStart = true, kAlways = false;
 
 // name, sentence, reason, transient, overridable, at start only, check
-constexpr std::array<CheckRow, 19> kChecks{{
+constexpr std::array<CheckRow, 20> kChecks{{
     {"VersionGrammar",
      "spec.version is a semantic version: MAJOR.MINOR.PATCH, with an optional leading v.",
      "InvalidVersion",
@@ -56,6 +56,13 @@ constexpr std::array<CheckRow, 19> kChecks{{
      kOverridable,
      kAlways,
      check_image_matches},
+    {"StandbyFirst",
+     "Every server of a standby runs the target or later, or it could never lead again.",
+     "StandbyNotUpgraded",
+     kTransient,
+     kOverridable,
+     kAtStart,
+     check_standby_first},
     {"PodsReady",
      "The StatefulSet is there and every pod of it is Ready.",
      "ClusterNotReady",

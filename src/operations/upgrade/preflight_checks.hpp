@@ -11,6 +11,7 @@ Finding check_version_grammar(const Checked& seen);
 Finding check_no_downgrade(const Checked& seen);
 Finding check_version_step(const Checked& seen);
 Finding check_forwarding(const Checked& seen);
+Finding check_standby_first(const Checked& seen);
 Finding check_image_matches(const Checked& seen);
 
 // The cluster as it runs (preflight_cluster.cpp).

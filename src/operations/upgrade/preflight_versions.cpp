@@ -90,6 +90,19 @@ Finding check_forwarding(const Checked& seen) {
                       seen.rolling ? "" : " and spec.upgrade.strategy to RollingUpdate")};
 }
 
+Finding check_standby_first(const Checked& seen) {
+  for (const api::PeerServer& server : seen.standbys) {
+    if (server.version.empty() || is_newer(seen.target_version, server.version)) {
+      return {api::CheckVerdict::Refused,
+              fmt::format("{} of the standby {}. Set spec.version of the standby to {} first.",
+                          server.name,
+                          server.version.empty() ? "has not answered" : "runs " + server.version,
+                          seen.target_version)};
+    }
+  }
+  return {};
+}
+
 Finding check_image_matches(const Checked& seen) {
   const auto& upgrade = seen;
   if (!is_reference(upgrade.target_image)) {

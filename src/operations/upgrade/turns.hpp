@@ -152,6 +152,9 @@ std::unique_ptr<Turn> begin_upgrade(const Services& services,
   if (cluster && api::reaches_old_servers(*cluster)) {
     return nullptr;  // the move goes first, and requests are for it
   }
+  if (cluster && (api::are_servers_fenced(*cluster) || api::follows_peer(*cluster))) {
+    return nullptr;  // no server runs, or operations/standby says which version does
+  }
   return cluster ? std::make_unique<UpgradeTurn>(services, std::move(cluster), memory) : nullptr;
 }
 

@@ -125,6 +125,17 @@ std::string backup_text(const Object& cluster, Time now) {
   return words;
 }
 
+std::string site_text(const api::StandbyStatus& role, Time now) {
+  const std::string peer = role.peer ? printable(role.peer->name) : "its peer";
+  if (role.phase == api::StandbyPhase::Leading) {
+    return "primary; " + peer + " follows with " + counted(std::ssize(role.peer_servers), "server");
+  }
+  return "standby of " + peer +
+         (role.behind_since  ? ", " + span(now - *role.behind_since) + " behind"
+          : role.measured_at ? ", at most " + std::to_string(role.lag_milliseconds) + " ms behind"
+                             : "");
+}
+
 std::string certificate_text(const Object& cluster, const View& view, Time now) {
   const auto end = parse_rfc3339(view.certificate_until);
   if (view.state == State::Paused) {
@@ -188,6 +199,9 @@ std::string status_page(const Seen& seen, const Style& style) {
   text += "\n";
   for (const auto& operation : view.operations) {
     text += operation_text(operation, view, seen.now, style);
+  }
+  if (const auto role = read_status(seen.cluster).standby) {
+    text += paragraph("site", site_text(*role, seen.now), kIndent);
   }
   text += paragraph("backup", backup_text(seen.cluster, seen.now), kIndent);
   text += paragraph("certificate", certificate_text(seen.cluster, view, seen.now), kIndent);

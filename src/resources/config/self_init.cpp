@@ -71,15 +71,15 @@ Payload sorted(const kube::Object& object) {
 /// The operator's JWT login and the roles that its Jobs will use.
 class Bootstrap {
  public:
-  explicit Bootstrap(const Inputs& inputs) : inputs_(inputs) {}
+  explicit Bootstrap(const Inputs& inputs)
+      : inputs_(inputs),
+        mount_(inputs.login_mount.empty() ? api::kLoginMount : inputs.login_mount) {}
 
   std::vector<LoginRequest> requests() && {
     update("enable-jwt-auth",
-           "sys/auth/" + std::string(api::kLoginMount),
+           "sys/auth/" + mount_,
            {{"type", "jwt"}, {"description", "Auth method for OpenBao Operator"}});
-    update("config-jwt-auth",
-           "auth/" + std::string(api::kLoginMount) + "/config",
-           login_configuration());
+    update("config-jwt-auth", "auth/" + mount_ + "/config", login_configuration());
     identity(kSubjects.operator_,
              "operator",
              "openbao-operator",
@@ -92,7 +92,9 @@ class Bootstrap {
     executor(kSubjects.backup, schema::kSpec.backup.jwtAuthRole, api::backup_policy());
     executor(kSubjects.upgrade, schema::kSpec.upgrade.jwtAuthRole, api::upgrade_policy());
     executor(kSubjects.restore, schema::kSpec.restore.jwtAuthRole, api::restore_policy());
-    if (reads_keys_itself()) {
+    if (mount_ != api::kLoginMount) {
+      own_keys();
+    } else if (reads_keys_itself()) {
       second_way_in();
     }
     return std::move(requests_);
@@ -134,6 +136,22 @@ class Bootstrap {
                 inputs_.operator_namespace,
                 inputs_.operator_service_account,
                 operator_audience()));
+  }
+
+  /// The policy that both sites share lets an operator write the signing keys of the first mount.
+  /// A standby gets the same right for its own, and no discovery: the leader would read the keys of
+  /// the other Kubernetes.
+  void own_keys() {
+    const std::string name = "openbao-operator-" + mount_;
+    update(
+        "create-site-policy", "sys/policies/acl/" + name, {{"policy", api::site_policy(mount_)}});
+    Payload both = role(kSubjects.operator_,
+                        name,
+                        inputs_.operator_namespace,
+                        inputs_.operator_service_account,
+                        operator_audience());
+    both["policies"] = both["token_policies"] = kube::json::array{"openbao-operator", name};
+    update("extend-operator-role", "auth/" + mount_ + "/role/openbao-operator", std::move(both));
   }
 
   Payload login_configuration() const {
@@ -203,11 +221,12 @@ class Bootstrap {
            "sys/policies/acl/" + policy_name,
            {{"policy", policy}});
     update("create-" + requests + "-role",
-           "auth/" + std::string(api::kLoginMount) + "/role/" + role_name,
+           "auth/" + mount_ + "/role/" + role_name,
            role(who, policy_name, ns, service_account, audience));
   }
 
   const Inputs& inputs_;
+  std::string mount_;
   std::vector<LoginRequest> requests_;
 };
 

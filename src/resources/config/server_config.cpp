@@ -13,6 +13,7 @@
 #include "setting.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/resources/audit_history.hpp"
 #include "baokeeper/resources/hcl.hpp"
 
@@ -183,9 +184,12 @@ void write_storage(HclWriter& hcl, const api::Cluster& cluster, const api::Relea
     hcl.attribute("autopilot_update_interval", "500ms");
   }
   hcl.begin("retry_join");
-  hcl.attribute("auto_join",
-                "provider=k8s namespace=" + cluster.key.namespace_ +
-                    " label_selector=\"openbao.org/cluster=" + cluster.key.name + "\"");
+  const int generation = api::raft_generation(cluster);
+  hcl.attribute(
+      "auto_join",
+      "provider=k8s namespace=" + cluster.key.namespace_ +
+          " label_selector=\"openbao.org/cluster=" + cluster.key.name +
+          (generation > 0 ? fmt::format(",{}={}", api::kGenerationLabel, generation) : "") + "\"");
   if (cluster.tls_enabled()) {
     hcl.attribute("leader_tls_servername", api::tls_server_name(cluster));
     hcl.attribute("leader_ca_cert_file", tls_file("ca.crt"));

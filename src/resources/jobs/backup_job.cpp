@@ -35,6 +35,7 @@ std::vector<std::string> arguments(const Inputs& inputs,
                                 "--type=" + order.type,
                                 fmt::format("--timeout={}s", time_for(inputs.cluster)),
                                 tls_argument(inputs.cluster)};
+  add_mount_argument(args, inputs.cluster);
   if (spec.max_count > 0) {
     args.push_back(fmt::format("--max-count={}", spec.max_count));
   }

@@ -59,6 +59,7 @@ array arguments(const Inputs& inputs, const Attempt& attempt, const ExecutorJob&
                                 "--cluster=" + cluster.key.name};
   args.insert(args.end(), job.arguments.begin(), job.arguments.end());
   args.push_back("--role=" + api::executor_role(cluster));
+  add_mount_argument(args, cluster);
   args.push_back(cluster.tls_enabled() ? "--server-name=" + api::tls_server_name(cluster)
                                        : "--no-tls");
   args.push_back("--timeout=" + std::to_string(job.timeout_seconds) + "s");

@@ -5,6 +5,7 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/mesh.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/quantity.hpp"
 
@@ -46,6 +47,12 @@ Object upgrade_annotations(const api::Cluster& cluster,
   return {{api::kOwnerUidAnnotation, cluster.uid},
           {api::kUpgradeActionAnnotation, action},
           {api::kUpgradeRunIdAnnotation, run_id(attempt)}};
+}
+
+void add_mount_argument(std::vector<std::string>& arguments, const api::Cluster& cluster) {
+  if (const std::string mount = api::login_mount(cluster); mount != api::kLoginMount) {
+    arguments.push_back("--mount=" + mount);
+  }
 }
 
 Object restricted_pod(const Inputs& inputs, int user) {

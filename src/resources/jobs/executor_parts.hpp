@@ -28,6 +28,9 @@ struct ExecutorJob {
 };
 Desired executor_job(const Inputs& inputs, const Attempt& attempt, ExecutorJob job);
 
+/// Adds the auth mount that a Job logs in at, unless it is the usual one.
+void add_mount_argument(std::vector<std::string>& arguments, const api::Cluster& cluster);
+
 /// Of the pod: Pod Security Standard "restricted". `user`: left to the platform where it chooses.
 Object restricted_pod(const Inputs& inputs, int user);
 /// Of the container: the same, and a root file system that cannot be written.

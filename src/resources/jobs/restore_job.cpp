@@ -123,6 +123,7 @@ std::vector<std::string> arguments(const Inputs& inputs,
                                 "--scratch=" + std::string(kScratch),
                                 fmt::format("--timeout={}s", transfer_time(largest).count()),
                                 tls_argument(inputs.cluster)};
+  add_mount_argument(args, inputs.cluster);
   if (!source.expected_digest.empty()) {
     args.push_back("--expected-digest=" + source.expected_digest);
   }

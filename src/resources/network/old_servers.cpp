@@ -74,7 +74,38 @@ array tcp_ports(std::set<int> numbers) {
   return list;
 }
 
+/// `direction`: "to" or "from".
+array peer_site_rules(const api::Cluster& cluster, std::string_view direction) {
+  const auto peer = api::peer_site(cluster);
+  if (!peer) {
+    return {};
+  }
+  array peers;
+  for (const std::string& range : peer->cidrs) {
+    peers.push_back(Object{{"ipBlock", {{"cidr", address_range(range)}}}});
+  }
+  if (peers.empty()) {
+    peers = old_peers({{.host = peer->domain()}});
+  }
+  return {Object{{direction, std::move(peers)},
+                 {"ports", tcp_ports({api::kApiPort, api::kClusterPort})}}};
+}
+
 }  // namespace
+
+std::string join_blocks(const api::PeerSite& peer, std::string_view ca_pem) {
+  HclWriter hcl(Placeholders::Literal);
+  hcl.begin("retry_join");
+  hcl.attribute(
+      "leader_api_addr",
+      fmt::format("{}://{}:{}", ca_pem.empty() ? "http" : "https", peer.domain(), api::kApiPort));
+  if (!ca_pem.empty()) {
+    hcl.attribute("leader_tls_servername", peer.server_name());
+    hcl.attribute("leader_ca_cert", ca_pem);
+  }
+  hcl.end();
+  return hcl.text();
+}
 
 std::string join_blocks(const api::MoveFrom& from, std::string_view ca_pem) {
   HclWriter hcl(Placeholders::Literal);
@@ -111,7 +142,7 @@ Object old_servers_dns(const api::Cluster& cluster, std::string_view usual) {
 array old_servers_egress(const api::Cluster& cluster) {
   const auto addresses = old_addresses(cluster);
   if (addresses.empty()) {
-    return {};
+    return peer_site_rules(cluster, "to");
   }
   std::set<int> numbers{api::kApiPort, api::kClusterPort};
   for (const auto& address : addresses) {
@@ -123,7 +154,7 @@ array old_servers_egress(const api::Cluster& cluster) {
 array old_servers_ingress(const api::Cluster& cluster) {
   const auto addresses = old_addresses(cluster);
   if (addresses.empty()) {
-    return {};
+    return peer_site_rules(cluster, "from");
   }
   return {Object{{"from", old_peers(addresses)},
                  {"ports", tcp_ports({api::kApiPort, api::kClusterPort})}}};

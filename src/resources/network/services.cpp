@@ -6,6 +6,7 @@
 #include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/api/read_replicas.hpp"
 
 namespace baokeeper::resources {
@@ -17,7 +18,9 @@ constexpr int kHttps = 443;
 /// Jobs carry the base labels too and must not answer for servers.
 Object selector(const Inputs& inputs) {
   const auto& name = inputs.cluster.key.name;
-  return inputs.pods_carry_component ? api::server_labels(name) : api::base_labels(name);
+  return api::with_generation(
+      inputs.pods_carry_component ? api::server_labels(name) : api::base_labels(name),
+      inputs.cluster);
 }
 
 kube::json::array api_port() {
@@ -147,9 +150,11 @@ Object service_of_read_replicas(const Inputs& inputs, bool by_voters) {
   // Without a shared cache only the leader has the certificate of an ACME directory.
   const bool lacks_acme = api::acme(cluster) && api::acme(cluster)->cache_claim.empty();
   return service_as_asked(cluster,
-                          api::read_set_name(cluster),
+                          api::read_service_name(cluster),
                           object_at(cluster.spec, schema::kSpec.readReplicas.service),
-                          by_voters ? client_selector(inputs) : api::read_labels(cluster.key.name),
+                          by_voters
+                              ? client_selector(inputs)
+                              : api::with_generation(api::read_labels(cluster.key.name), cluster),
                           lacks_acme ? api_port() : client_port(inputs, "api", api::kApiPort));
 }
 

@@ -8,6 +8,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/plugins.hpp"
 #include "baokeeper/api/pod_extras.hpp"
+#include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/resources/old_servers.hpp"
 
@@ -25,7 +26,8 @@ Object pod_metadata(const Inputs& inputs, const std::string& config_hash) {
   for (const auto& label : object_at(wanted, schema::kPodMetadata.labels)) {
     labels[label.key()] = label.value();
   }
-  for (const auto& label : api::server_labels(cluster.key.name, inputs.revision)) {
+  for (const auto& label :
+       api::with_generation(api::server_labels(cluster.key.name, inputs.revision), cluster)) {
     labels[label.key()] = label.value();
   }
   for (const auto& label : pod_selector(inputs)) {
@@ -49,9 +51,9 @@ Object pod_metadata(const Inputs& inputs, const std::string& config_hash) {
   return {{"labels", std::move(labels)}, {"annotations", std::move(annotations)}};
 }
 
-/// Non-root with the image's own ids, unless the platform chooses them; each member can be set in
-/// spec.
-Object security_context(const Inputs& inputs) {
+}  // namespace
+
+Object server_security_context(const Inputs& inputs) {
   const auto& spec = inputs.cluster.spec;
   Object context{{"runAsNonRoot", true}, {"seccompProfile", {{"type", "RuntimeDefault"}}}};
   if (inputs.platform == Platform::Kubernetes) {
@@ -75,8 +77,6 @@ Object security_context(const Inputs& inputs) {
   return context;
 }
 
-}  // namespace
-
 Object pod_template(const Inputs& inputs, const std::string& config_hash) {
   const auto& cluster = inputs.cluster;
   Object pod{{"serviceAccountName", api::service_account_name(cluster)},
@@ -84,7 +84,7 @@ Object pod_template(const Inputs& inputs, const std::string& config_hash) {
              {"shareProcessNamespace", false},
              {"enableServiceLinks", false},
              {"terminationGracePeriodSeconds", kGraceSeconds},
-             {"securityContext", security_context(inputs)},
+             {"securityContext", server_security_context(inputs)},
              {"initContainers", init_containers(inputs)},
              {"containers", kube::json::array{server_container(inputs)}},
              {"volumes", pod_volumes(inputs, config_hash)}};

@@ -50,8 +50,7 @@ bool needs_audit_claim(const Object& pods) {
 array claim_templates(const api::Cluster& cluster, const Object& pods) {
   const auto& size = at(cluster.spec, schema::kSpec.storage.size);
   array templates;
-  templates.push_back(claim_template(
-      cluster, "data", size, text_at(cluster.spec, schema::kSpec.storage.storageClassName)));
+  templates.push_back(data_claim_template(cluster));
   if (needs_audit_claim(pods)) {
     const auto& own = at(cluster.spec, schema::kSpec.auditFileStorage.size);
     templates.push_back(
@@ -116,6 +115,13 @@ Object update_strategy(const Inputs& inputs) {
 }
 
 }  // namespace
+
+Object data_claim_template(const api::Cluster& cluster) {
+  return claim_template(cluster,
+                        "data",
+                        at(cluster.spec, schema::kSpec.storage.size),
+                        text_at(cluster.spec, schema::kSpec.storage.storageClassName));
+}
 
 Object pod_selector(const Inputs& inputs) {
   if (inputs.read_replicas) {

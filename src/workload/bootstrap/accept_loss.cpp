@@ -146,21 +146,21 @@ async::Task<void> ask_about_loss(Pass& pass, bool lost) {
   const bool copies = !servers::read_replica_set(pass.services.store, pass.cluster).claims.empty();
   pass.problem(
       kDataLost,
-      fmt::format("{}Every {} found its volume empty, so the operator starts nothing. If the "
-                  "disks are only not mounted, mount them and delete the pods. If the data is "
-                  "lost, restore a snapshot into a new cluster. To {} instead: kubectl -n {} "
-                  "annotate --overwrite openbaocluster {} {}={}",
-                  copies ? "The read replicas may hold the last copy of the data: save a snapshot "
-                           "from one of them first (bao operator raft snapshot save), because an "
-                           "empty cluster deletes their volumes. "
-                         : "",
-                  copies ? "voter" : "server",
-                  would_move_in(pass.cluster) ? "move in from the servers in spec.moveFrom"
-                                              : "start again with an empty cluster",
-                  pass.cluster.key.namespace_,
-                  pass.cluster.key.name,
-                  api::kAcknowledgeLossAnnotation,
-                  word),
+      fmt::format(
+          "{}Every {} found its volume empty, so the operator starts nothing. If the "
+          "disks are only not mounted, mount them and delete the pods. If the data is "
+          "lost, restore a snapshot into a new cluster. To {} instead: kubectl -n {} "
+          "annotate --overwrite openbaocluster {} {}={}",
+          copies ? "The read replicas may hold the last copy of the data, and an empty cluster "
+                   "deletes their volumes: kubectl baokeeper recover goes on from one. "
+                 : "",
+          copies ? "voter" : "server",
+          would_move_in(pass.cluster) ? "move in from the servers in spec.moveFrom"
+                                      : "start again with an empty cluster",
+          pass.cluster.key.namespace_,
+          pass.cluster.key.name,
+          api::kAcknowledgeLossAnnotation,
+          word),
       true);
 }
 

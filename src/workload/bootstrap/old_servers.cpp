@@ -46,7 +46,7 @@ async::Task<std::optional<Sensitive<std::string>>> read_value(Pass& pass,
 
 async::Task<bool> name_old_servers(Pass& pass, resources::Inputs& inputs) {
   const auto from = api::move_from(pass.cluster);
-  if (!from || !api::awaits_data(pass.cluster) || !api::may_have_servers(pass.cluster)) {
+  if (!from || !api::awaits_move(pass.cluster) || !api::may_have_servers(pass.cluster)) {
     pass.memory.bootstrap.old_authority.reset();
     co_return true;
   }

@@ -4,6 +4,7 @@
 #include "baokeeper/async/clock.hpp"
 #include "baokeeper/base/sensitive.hpp"
 
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -18,6 +19,7 @@ struct BootstrapMemory {
   bool completion_untold = false;            // ... and not yet that it is over
   bool returned = false;                     // with the data of an earlier cluster of this name
   std::optional<std::string> old_authority;  // CA of the servers that spec.moveFrom names
+  std::shared_ptr<const std::string> peer_authority;  // of spec.standby.peer, while it leads
 };
 
 /// For later steps of the same pass.

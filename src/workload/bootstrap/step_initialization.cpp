@@ -10,6 +10,7 @@
 #include "../seal/seal_key_copy.hpp"
 #include "../seal/seal_refusal.hpp"
 #include "../secrets.hpp"
+#include "../standby/peer_site.hpp"
 #include "../steps.hpp"
 #include "complete_initialization.hpp"
 #include "decide_initialization.hpp"
@@ -17,6 +18,7 @@
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/async/backoff.hpp"
 #include "baokeeper/async/grace.hpp"
@@ -46,6 +48,7 @@ void tell_completion(Pass& pass) {
              "Initialize",
              pass.memory.bootstrap.returned
                  ? "The cluster runs again with the data of the earlier cluster of this name."
+             : api::follows_peer(pass.cluster) ? "The cluster has the data of its primary."
              : api::is_moving_in(pass.cluster)
                  ? "The cluster has the data of the servers that it moves from, and a login of the "
                    "operator's own."
@@ -419,6 +422,15 @@ async::Task<Next> step_initialization(Pass& pass) {
     }
     note_self_init_change(pass);
     co_await look_at_kept_token(pass);
+    co_return Next::Continue;
+  }
+  if (api::follows_peer(pass.cluster)) {
+    const bool joined = co_await has_joined_peer(pass);
+    if (joined && pass.workload.returning && pass.workload.self_init_applied) {
+      co_await accept_return(pass);
+    } else if (joined) {
+      co_await complete_initialization(pass, Completion::Brought);
+    }
     co_return Next::Continue;
   }
   if (api::awaits_data(pass.cluster)) {

@@ -1,6 +1,7 @@
 #include "deletion_in_move.hpp"
 
 #include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 
 #include <fmt/format.h>
 
@@ -13,6 +14,17 @@ constexpr std::chrono::minutes kTimeToLeaveRaft{1};
 }  // namespace
 
 bool waits_for_move(Pass& pass) {
+  const auto standby = api::standby_status(pass.cluster);
+  if (standby && standby->phase == api::StandbyPhase::TakingOver && pass.observe().stateful_set &&
+      pass.cluster.annotation(api::kDeleteDuringMoveAnnotation) != "true") {
+    pass.facts.progress = fmt::format(
+        "the switch-over to end, because the peer has no quorum without the servers here. To "
+        "delete it now: kubectl -n {} annotate openbaocluster {} {}=true",
+        pass.cluster.key.namespace_,
+        pass.cluster.key.name,
+        api::kDeleteDuringMoveAnnotation);
+    return true;
+  }
   const auto move = api::move_in_status(pass.cluster);
   if (!move || !api::is_undone_by_deletion(pass.cluster, *move)) {
     return false;

@@ -26,7 +26,7 @@ bool may_have_begun(const Pass& pass) {
                                move->completed_at.has_value());
   return pass.workload.initialized || pass.workload.returning ||
          !pass.workload.initialization_started_at.empty() || !pass.workload.accepted_loss.empty() ||
-         pass.cluster.self_init() || joined;
+         pass.cluster.self_init() || joined || pass.cluster.status.contains("standby");
 }
 
 bool is_proven_empty(const Observation& seen, const kube::Object& object) {

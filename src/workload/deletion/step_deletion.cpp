@@ -112,7 +112,8 @@ std::optional<std::pair<int, ClaimView>> claim_of_any_revision(const api::Cluste
     return std::nullopt;
   }
   if (api::is_read_replica(cluster, name.substr(kPrefix.size()))) {
-    return servers::view_claim(object, api::read_set_name(cluster));
+    return servers::view_claim(object,
+                               name.substr(kPrefix.size(), name.rfind('-') - kPrefix.size()));
   }
   const auto revision = api::revision_of_pod(cluster, name.substr(kPrefix.size()));
   return revision ? servers::view_claim(object, api::stateful_set_name(cluster, *revision))

@@ -7,6 +7,7 @@
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_change.hpp"
 #include "baokeeper/api/seal_location.hpp"
@@ -147,6 +148,11 @@ bool is_unheard(const Observation& seen, const PodView& pod) {
   return pod.ready && (server == seen.servers.end() || !server->second.answered);
 }
 
+std::string recover_command(const Observation& seen) {
+  return fmt::format(
+      "kubectl baokeeper recover {} -n {}", seen.cluster.key.name, seen.cluster.key.namespace_);
+}
+
 /// Half of the volumes or more are empty, so the other servers can never elect a leader, although
 /// they may have all data. Empty servers only join a leader.
 std::optional<api::Problem> lost_majority_of_volumes(const Observation& seen) {
@@ -165,7 +171,7 @@ std::optional<api::Problem> lost_majority_of_volumes(const Observation& seen) {
                           !seen.pods.at(0).ready;
   const std::string never_created = may_refuse
                                         ? fmt::format(
-                                              " Only if \"kubectl logs {0} -c openbao\" says "
+                                              ". Only if \"kubectl logs {0} -c openbao\" says "
                                               "\"self-initialization failed\", there is no "
                                               "data: correct spec.selfInit, then delete "
                                               "PersistentVolumeClaim data-{0} and pod {0}.",
@@ -176,10 +182,10 @@ std::optional<api::Problem> lost_majority_of_volumes(const Observation& seen) {
       fmt::format(
           "No server leads, and none can be elected: the volumes of {0} are empty. If those "
           "disks are only not mounted, mount them and delete the pods. Otherwise keep the "
-          "volume of {1}, which may hold newer data than any backup, and go on from it: "
-          "docs/recovery/from-a-survivor.md.{2}",
+          "volume of {1}, which may hold newer data than any backup, and go on from it: {2}{3}",
           listed(empty),
           listed(others),
+          recover_command(seen),
           never_created),
       true,
       "no leader"};
@@ -188,7 +194,8 @@ std::optional<api::Problem> lost_majority_of_volumes(const Observation& seen) {
 void add_lost_quorum(const Observation& seen, std::vector<api::Problem>& found) {
   const bool led = !active_pods(seen).empty();
   const bool has_data = seen.cluster.initialized() || seen.lived_before;
-  if (!has_data || led || !seen.stateful_set || !advice_for_refused_volume(seen).empty()) {
+  if (!has_data || led || !seen.stateful_set || api::follows_peer(seen.cluster) ||
+      !advice_for_refused_volume(seen).empty()) {
     return;
   }
   const std::vector<std::string> missing = away(seen);
@@ -224,9 +231,10 @@ void add_lost_quorum(const Observation& seen, std::vector<api::Problem>& found) 
   found.push_back(
       {"QuorumLost",
        fmt::format("No server leads, so nothing can be read or written: a majority of the servers "
-                   "has to run and to reach each other. {} Only when their volumes are lost for "
-                   "good, restore a snapshot into a new cluster.",
-                   who),
+                   "has to run and to reach each other. {} Only when they are gone for good, go on "
+                   "from a volume that is left: {}",
+                   who,
+                   recover_command(seen)),
        false,
        "no leader"});
 }
@@ -340,7 +348,8 @@ bool nobody_can_lead(const Observation& seen) {
     }
   }
   // In a move one of the old servers leads.
-  return unable > 0 && active_pods(seen).empty() && !api::awaits_data(seen.cluster);
+  return unable > 0 && active_pods(seen).empty() && !api::awaits_data(seen.cluster) &&
+         !api::follows_peer(seen.cluster);
 }
 
 std::vector<api::Problem> find_trouble(const Observation& seen) {

@@ -27,6 +27,7 @@ struct HealthMemory {
   std::map<int, ServerMemory> servers;
   std::map<int, ServerMemory> green_servers;  // of an upgrade under way
   bool asked_servers = false;                 // this process has, at least once
+  std::uint64_t highest_index = 0;            // that a server was seen to have applied
   unsigned waits = 0;  // passes in a row that waited for a server; spaces the questions out
 };
 

@@ -10,6 +10,7 @@
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/members.hpp"
 #include "baokeeper/servers/ask.hpp"
@@ -34,6 +35,8 @@ bool green_leader_changed(const Observation& seen) {
   });
 }
 
+int leaders_expected(const api::Cluster& cluster) { return api::has_no_votes(cluster) ? 0 : 1; }
+
 /// Something about the servers is unknown or on its way.
 bool unsettled(const Pass& pass, const Observation& seen) {
   const int replicas = api::serving_colour(pass.cluster).replicas;
@@ -53,7 +56,7 @@ bool unsettled(const Pass& pass, const Observation& seen) {
   }
   const bool restarting =
       seen.stateful_set && (!seen.stateful_set->status_is_current || rollout_pending(seen));
-  return labelled != 1 || restarting || green_leader_changed(seen);
+  return labelled != leaders_expected(pass.cluster) || restarting || green_leader_changed(seen);
 }
 
 /// `answer`, with what is known of the server from before it.
@@ -177,6 +180,20 @@ async::Task<void> note_trouble(Pass& pass) {
   }
 }
 
+/// With it a recovery can say that a survivor lacks entries. It reaches status only without a
+/// leader.
+void note_highest_index(Pass& pass) {
+  std::uint64_t& highest = pass.memory.health.highest_index;
+  const bool led = !pass.facts.active.empty();
+  highest = led ? 0 : std::max(highest, pass.workload.highest_index);
+  for (const auto& [ordinal, server] : pass.observe().servers) {
+    highest = std::max(highest, server.applied_index);
+  }
+  if (led || pass.facts.leaderless) {
+    pass.workload.highest_index = led ? 0 : highest;
+  }
+}
+
 /// A server that just started opens itself within seconds, and is not called sealed before.
 bool may_open(Pass& pass, const std::map<int, PodView>& pods, int ordinal, WallTime now) {
   constexpr std::chrono::seconds kTimeToOpen{10};
@@ -247,13 +264,15 @@ async::Task<Next> step_servers(Pass& pass) {
   }
   if (waiting) {
     pass.poll_after(next_question(pass.memory.health.waits++));
-  } else if (ask_all && pass.facts.active.size() != 1 && pass.workload.initialized) {
+  } else if (ask_all && std::ssize(pass.facts.active) != leaders_expected(pass.cluster) &&
+             pass.workload.initialized) {
     pass.poll_after(std::max<async::Duration>(std::chrono::seconds{1},
                                               next_question(pass.memory.health.waits++)));
   } else {
     pass.memory.health.waits = 0;
   }
   co_await note_trouble(pass);
+  note_highest_index(pass);
   co_return Next::Continue;
 }
 

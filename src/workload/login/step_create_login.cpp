@@ -120,6 +120,7 @@ async::Task<Result<std::string>> create_login(Pass& pass, bao::Endpoint leader, 
   const auto facts = co_await pass.services.oidc.facts();
   CO_RETURN_IF_ERROR(facts);
   resources::Inputs inputs = rendering_inputs(pass, api::serving_colour(pass.cluster), {});
+  inputs.login_mount = pass.workload.login_mount;
   inputs.oidc.issuer = facts->issuer;
   inputs.oidc.jwks_pems = facts->jwks_pems;
   std::vector<resources::LoginRequest> requests = resources::login_requests(inputs);

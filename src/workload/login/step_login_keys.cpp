@@ -7,11 +7,12 @@
 // OpenBao can also read the keys itself, with its provider `kubernetes`. But it asks the address
 // that the API server names, which on EKS no pod reaches. So that provider has a mount of its own,
 // which is never the only way in (docs/operations/login.md).
-#include "../health/active_server.hpp"
+#include "../standby/peer_site.hpp"
 #include "../steps.hpp"
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/policies.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 
 #include <fmt/format.h>
 
@@ -30,11 +31,12 @@ void note_trouble(Pass& pass, Reason reason, std::string message) {
 }
 
 /// A command that works in any shell: neither issuer nor keys can hold a quote.
-std::string give_keys(const OidcIssuer& issuer) {
+std::string give_keys(const api::Cluster& cluster, const OidcIssuer& issuer) {
   const kube::Object body{{"bound_issuer", issuer.issuer},
                           {"jwt_validation_pubkeys", kube::json::value_from(issuer.jwks_pems)}};
-  return fmt::format(
-      "printf %s '{}' | bao write auth/{}/config -", kube::json::serialize(body), api::kLoginMount);
+  return fmt::format("printf %s '{}' | bao write auth/{}/config -",
+                     kube::json::serialize(body),
+                     api::login_mount(cluster));
 }
 
 /// One line: conditions are read on a terminal.
@@ -49,11 +51,11 @@ std::string give_policies(std::vector<api::Policy> policies) {
 }
 
 /// Some clusters let the operator write its own policies. False: this one does not.
-async::Task<bool> write_policies(Pass& pass, PodView active, bao::Token token) {
+async::Task<bool> write_policies(Pass& pass, bao::Endpoint active, bao::Token token) {
   const auto policies = api::policies_to_replace();
   for (const auto& policy : policies) {
     const auto written = co_await pass.services.bao.write_policy(
-        pass.endpoint(active), token, std::string(policy.name), policy.text);
+        active, token, std::string(policy.name), policy.text);
     if (!written) {
       co_return false;
     }
@@ -88,7 +90,7 @@ void note_no_login(Pass& pass, const OidcIssuer& issuer, const Error& error) {
                   "cannot log in either. Most often the API server's signing keys have "
                   "changed: give OpenBao today's, with a token of your own: {}",
                   error.message,
-                  give_keys(issuer)));
+                  give_keys(pass.cluster, issuer)));
 }
 
 void note_refusal(Pass& pass, const Error& error) {
@@ -113,14 +115,14 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 4> kRightsOf
      {"sys/auth", "read"}}};
 
 /// The operator may not pass the keys on. Asks what else its token lacks, and names only that.
-async::Task<void> note_lacking_rights(Pass& pass, PodView active, bao::Token token) {
+async::Task<void> note_lacking_rights(Pass& pass, bao::Endpoint active, bao::Token token) {
   std::vector<std::string> paths;
   paths.reserve(kRightsOfChecks.size());
   for (const auto& right : kRightsOfChecks) {
     paths.emplace_back(right.first);
   }
-  const auto granted = co_await pass.services.bao.capabilities(
-      pass.endpoint(active), std::move(token), std::move(paths));
+  const auto granted =
+      co_await pass.services.bao.capabilities(active, std::move(token), std::move(paths));
   if (!granted && is_transient(granted.error().kind)) {
     pass.poll_after(std::chrono::seconds{2});
     co_return;
@@ -159,21 +161,20 @@ async::Task<void> note_lacking_rights(Pass& pass, PodView active, bao::Token tok
 
 /// Logs in, and gives OpenBao the keys. REQUIRES: `active` leads.
 /// True: OpenBao has them now.
-async::Task<bool> send(Pass& pass, PodView active, OidcIssuer issuer) {
-  auto token = co_await operator_token(pass, pass.endpoint(active));
+async::Task<bool> send(Pass& pass, bao::Endpoint active, OidcIssuer issuer) {
+  auto token = co_await operator_token(pass, active);
   if (!token) {
     note_no_login(pass, issuer, token.error());
     co_return false;
   }
   const std::string hash = issuer.hash();
   const bao::JwtIssuer wanted{std::move(issuer.issuer), std::move(issuer.jwks_pems)};
-  const std::string mount(api::kLoginMount);
-  auto sent =
-      co_await pass.services.bao.configure_jwt(pass.endpoint(active), *token, mount, wanted);
+  const std::string mount = api::login_mount(pass.cluster);
+  auto sent = co_await pass.services.bao.configure_jwt(active, *token, mount, wanted);
   if (sent.is(ErrorKind::Forbidden)) {
     const bool replaced = co_await write_policies(pass, active, *token);
     if (replaced) {
-      sent = co_await pass.services.bao.configure_jwt(pass.endpoint(active), *token, mount, wanted);
+      sent = co_await pass.services.bao.configure_jwt(active, *token, mount, wanted);
     }
   }
   if (sent) {
@@ -226,8 +227,7 @@ async::Task<bool> follow(Pass& pass, bool keys_in_doubt) {
   if (issuer->hash() == pass.workload.login_keys) {
     co_return true;
   }
-  const Observation& seen = pass.observe();
-  const auto active = active_pod(seen);
+  const auto active = leader_endpoint(pass);
   if (!active) {
     pass.poll_after(std::chrono::seconds{1});
     co_return false;

@@ -5,6 +5,7 @@
 #include "../steps.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 
 #include <fmt/format.h>
 
@@ -15,7 +16,8 @@ namespace {
 
 bool is_first_login(const bao::Mount& mount) {
   return mount.path == "token/" || mount.path == std::string(api::kLoginMount) + "/" ||
-         mount.path == std::string(api::kDiscoveryMount) + "/";
+         mount.path == std::string(api::kDiscoveryMount) + "/" ||
+         mount.path.starts_with(api::kSiteMountPrefix);
 }
 
 /// Looks for auth methods that came later. What cannot be read changes nothing.

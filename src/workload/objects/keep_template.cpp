@@ -6,6 +6,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/other_operator.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/servers/judge.hpp"
 
 #include <algorithm>
@@ -100,7 +101,8 @@ bool keeps_template(const api::Cluster& cluster,
   if (is_new_to_us(live)) {
     return true;  // accepted as it runs
   }
-  const bool upgrades = api::upgrade_status(cluster) && server_image(live.object) != image;
+  const bool upgrades = (api::upgrade_status(cluster) || api::follows_peer(cluster)) &&
+                        server_image(live.object) != image;
   if (upgrades && !is_frozen(cluster) && api::has_others_pods(live.object)) {
     return false;  // the pods change anyway, and get ours with it
   }

@@ -51,11 +51,13 @@ std::string fingerprint_of(const resources::Inputs& inputs) {
                read_replicas,
                domain,
                authority,
-               trust] = inputs;
+               trust,
+               login_mount] = inputs;
   std::string text;
   const auto add = [&text](const auto&... part) { ((text.append(part) += '\0'), ...); };
   add(authority,
       trust,
+      login_mount,
       release.version,
       release.image,
       image,

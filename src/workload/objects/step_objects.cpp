@@ -6,6 +6,7 @@
 #include "../bootstrap/old_servers.hpp"
 #include "../raft/decide_members.hpp"
 #include "../rollout/decide_rollout.hpp"
+#include "../standby/peer_site.hpp"
 #include "../steps.hpp"
 #include "../tls/client_authority.hpp"
 #include "decide_traffic.hpp"
@@ -17,6 +18,7 @@
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/base/members.hpp"
 #include "baokeeper/resources/catalog.hpp"
@@ -89,6 +91,14 @@ std::int64_t replicas_to_run(const Pass& pass, const LiveSet& live, const Observ
       frozen ? upgrade->replicas : api::serving_colour(pass.cluster).replicas;
   if (pass.raft.scale_to) {
     return *pass.raft.scale_to;
+  }
+  if (api::follows_peer(pass.cluster) && running > 0) {
+    if (!api::has_no_votes(pass.cluster)) {
+      return running;  // votes move between the sites
+    }
+    if (wanted < running) {
+      return wanted;  // no quorum needs them
+    }
   }
   // A server does not start on the volume of one that has left.
   std::int64_t replicas = running;
@@ -174,7 +184,8 @@ async::Task<Next> step_objects(Pass& pass) {
   inputs.members =
       decide_members(seen, pass.memory.raft.admitted, static_cast<int>(inputs.replicas));
   const bool joins_known = co_await name_old_servers(pass, inputs);
-  if (!joins_known) {
+  const bool peer_known = co_await name_peer_site(pass, inputs);
+  if (!joins_known || !peer_known) {
     co_return Next::Continue;
   }
   auto authority = co_await authority_for_clients(pass);

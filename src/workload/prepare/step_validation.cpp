@@ -15,6 +15,7 @@
 #include "baokeeper/api/kept_fields.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/base/image_reference.hpp"
@@ -211,6 +212,9 @@ void note_restore(Pass& pass) {
     pass.facts.restoring = {};  // a person is to check the data, and needs servers for that
   }
   pass.held = pass.facts.restoring.state != State::None;
+  if (api::follows_peer(pass.cluster)) {
+    pass.workload.autopilot_hash.clear();  // the peer sends its own meanwhile
+  }
   if (pass.held) {
     pass.workload.autopilot_hash.clear();
     pass.workload.login_keys.clear();  // a snapshot brings the keys of its time
@@ -290,11 +294,28 @@ async::Task<std::vector<api::FieldProblem>> problems_of_spec(Pass& pass) {
   co_return refused;
 }
 
+/// Whether spec lacks only what a standby needs to start without data. The manifest of a primary
+/// does, and is still good for the volumes of an earlier cluster of this name.
+bool is_good_with_data(const api::Cluster& cluster) {
+  api::Cluster primary = cluster;
+  put_at(primary.spec, schema::kSpec.standby.startAs) = "Primary";
+  return api::validate(primary).empty();
+}
+
 }  // namespace
 
 async::Task<Next> step_validation(Pass& pass) {
   pass.facts.paused = pass.cluster.paused();
   const auto problems = co_await problems_of_spec(pass);
+  if (!problems.empty() && api::awaits_peer(pass.cluster)) {
+    pass.derived().broken_rules.reset();  // they depend on status here
+    if (!pass.facts.paused && !pass.cluster.release() && is_good_with_data(pass.cluster)) {
+      const bool is_new = co_await step_return(pass);
+      if (!is_new) {
+        co_return Next::Stop;
+      }
+    }
+  }
   if (!problems.empty()) {
     pass.facts.refused = true;
     for (const auto& refused : problems) {
@@ -310,7 +331,7 @@ async::Task<Next> step_images_and_plugins(Pass& pass) {
     co_return Next::Continue;
   }
   bool may_start = co_await check_images(pass);
-  if (may_start) {
+  if (may_start && !api::follows_peer(pass.cluster)) {  // only a leader registers plugins
     may_start = co_await check_plugins(pass);
   }
   pass.as_accepted = !may_start && !pass.error && co_await take_accepted_spec(pass, {});

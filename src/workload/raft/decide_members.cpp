@@ -3,6 +3,8 @@
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/recovery.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/base/members.hpp"
 
 #include <fmt/format.h>
@@ -71,6 +73,12 @@ std::string decide_members(const Observation& seen,
   const api::Cluster& cluster = seen.cluster;
   const int running = seen.stateful_set ? seen.stateful_set->replicas : 0;
   std::set<std::string> names;
+  if (api::has_no_votes(cluster)) {
+    for (int ordinal = 0; ordinal < replicas; ++ordinal) {
+      names.insert(api::pod_name(cluster, ordinal) + std::string(kNonVoterMark));
+    }
+    return fmt::format("{}", fmt::join(names, " "));
+  }
   if (cluster.initialized()) {
     names = still_coming_in(seen, std::max(running, replicas));
     add_range(names, cluster, seen.stateful_set ? running : replicas, replicas);
@@ -88,6 +96,10 @@ std::string decide_members(const Observation& seen,
     for (int ordinal = 1; ordinal < std::max(running, replicas); ++ordinal) {
       names.insert(api::pod_name(cluster, ordinal) + std::string(kLaterMark));
     }
+  }
+  if (api::recovery_phase(cluster) == api::RecoveryPhase::Recovering) {
+    add_range(
+        names, cluster, 1, replicas);  // server 0 has the survivor's data, and is alone in Raft
   }
   for (const std::string& name : admitted) {
     if (ready_pod(seen, name) == nullptr) {

@@ -1,6 +1,7 @@
 #include "read_replica_facts.hpp"
 
 #include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/servers/read.hpp"
 
@@ -10,6 +11,9 @@ namespace {
 std::string why_stopped(const Pass& pass) {
   if (pass.held) {
     return "while a restore replaces the data";
+  }
+  if (api::follows_peer(pass.cluster)) {
+    return "while this cluster is the standby";
   }
   if (!pass.workload.initialized || api::is_moving_in(pass.cluster)) {
     return "until the voters have the data";
@@ -24,14 +28,15 @@ std::string why_stopped(const Pass& pass) {
 
 bool has_read_replicas(const Pass& pass) {
   const api::Cluster& cluster = pass.cluster;
-  const auto is_there = [&](const kube::Resource& resource) {
+  const auto is_there = [&](const kube::Resource& resource, std::string name) {
     const auto* found =
-        pass.services.store.find(resource, {cluster.key.namespace_, api::read_set_name(cluster)});
+        pass.services.store.find(resource, {cluster.key.namespace_, std::move(name)});
     return found != nullptr && cluster.has_uid(found->controller_uid());
   };
   return api::read_replicas(cluster) > 0 || api::read_service_wanted(cluster) ||
-         kube::at(cluster.status, {"readReplicas"}).is_object() || is_there(kube::kStatefulSets) ||
-         is_there(kube::kServices);
+         kube::at(cluster.status, {"readReplicas"}).is_object() ||
+         is_there(kube::kStatefulSets, api::read_set_name(cluster)) ||
+         is_there(kube::kServices, api::read_service_name(cluster));
 }
 
 ReadReplicas see_read_replicas(const Pass& pass) {
@@ -39,7 +44,7 @@ ReadReplicas see_read_replicas(const Pass& pass) {
   static_cast<ServerSet&>(seen) = servers::read_replica_set(pass.services.store, pass.cluster);
   seen.cluster = api::as_read_replicas(pass.cluster);
   seen.now = pass.services.clock.wall_now();
-  seen.wanted = api::read_replicas(pass.cluster);
+  seen.wanted = api::follows_peer(pass.cluster) ? 0 : api::read_replicas(pass.cluster);
   seen.stopped_for = why_stopped(pass);
   seen.frozen = is_frozen(pass.cluster);
   return seen;

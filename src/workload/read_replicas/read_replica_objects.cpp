@@ -125,7 +125,7 @@ async::Task<bool> are_claim_names_free(Pass& pass, int running, int replicas) {
 
 async::Task<void> write_read_service(Pass& pass, bool by_voters) {
   if (!api::read_service_wanted(pass.cluster)) {
-    co_await remove_if_ours(pass, pass.ref(kube::kServices, api::read_set_name(pass.cluster)));
+    co_await remove_if_ours(pass, pass.ref(kube::kServices, api::read_service_name(pass.cluster)));
     co_return;
   }
   const Observation& voters = pass.observe();

@@ -66,7 +66,8 @@ void measure_servers(const Gauges& gauges, const status::Facts& facts) {
     return;
   }
   gauges.set("baokeeper_cluster_servers_sealed", facts.sealed);
-  gauges.set("baokeeper_cluster_has_leader", !facts.active.empty() && facts.unserved.empty());
+  const bool led = !facts.active.empty() || !facts.standby.leader.empty();
+  gauges.set("baokeeper_cluster_has_leader", led && facts.unserved.empty());
   if (facts.active.size() < 2) {  // else leadership moves just now
     gauges.choose("baokeeper_cluster_leader", facts.active.empty() ? "" : facts.active.front());
   }

@@ -92,7 +92,7 @@ status::MovingIn move_facts(const api::Cluster& cluster) {
         "MoveTakenBack",
         fmt::format("{} To begin again: {}", move->failure->message, asking_for(cluster, "retry"))};
   }
-  if (api::awaits_data(cluster)) {
+  if (api::awaits_move(cluster)) {
     return {
         MoveState::Pending, "MovePending", "The move from the servers in spec.moveFrom begins."};
   }

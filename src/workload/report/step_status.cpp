@@ -7,6 +7,7 @@
 #include "backup_facts.hpp"
 #include "measure.hpp"
 #include "move_facts.hpp"
+#include "raft_facts.hpp"
 #include "upgrade_facts.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
@@ -425,6 +426,8 @@ async::Task<Next> step_status(Pass& pass) {
   if (auto trouble = move_trouble(pass.cluster)) {
     pass.problem(std::move(trouble->reason), std::move(trouble->message), true);
   }
+  note_recovery(pass);
+  note_standby(pass);
   remember_error(pass);
   pass.memory.report.troubled = !pass.problems.current().empty() || pass.error.has_value();
   const bool undecided = pass.facts.images.asking && pass.as_accepted;

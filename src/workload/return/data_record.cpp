@@ -2,6 +2,7 @@
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/base/version.hpp"
@@ -24,6 +25,7 @@ constexpr auto kWorkloadMembers = std::to_array<Member>({"replicas",
                                                          "sealKeyID",
                                                          "previousKeyID",
                                                          "keyRotation",
+                                                         "loginMount",
                                                          "audit"});
 constexpr auto kMoveMembers = std::to_array<Member>({"phase",
                                                      "operationID",
@@ -145,8 +147,22 @@ kube::Object recorded_move(const api::Cluster& cluster) {
   return kept;
 }
 
-/// Until a server leads, the record changes only where a person has let a later version start or
-/// has corrected a seal change, or where a move has gone on under an old server.
+/// Which generation of servers has the data, and whether they vote.
+void record_raft(DataRecord& record, const api::Cluster& cluster) {
+  if (const int generation = api::raft_generation(cluster); generation > 0) {
+    record.status["recovery"] = kube::Object{{"generation", generation}};
+  }
+  kube::Object role;
+  copy_members(
+      role, kube::object_at(cluster.status, {"standby"}), std::to_array<Member>({"phase", "peer"}));
+  if (!role.empty()) {
+    record.status["standby"] = std::move(role);
+  }
+}
+
+/// Until a server leads, the record changes only where a person has let a later version start, has
+/// recovered the cluster or has corrected a seal change, or where a move has gone on under an old
+/// server.
 DataRecord record_while_returning(const api::Cluster& cluster,
                                   const status::WorkloadStatus& workload,
                                   const api::Release& release,
@@ -158,6 +174,11 @@ DataRecord record_while_returning(const api::Cluster& cluster,
     }
     record.status["release"] = api::to_json(release);
   }
+  if (api::raft_generation(cluster) != api::raft_generation(as_recorded({}, before))) {
+    record.status["blueGreen"] = recorded_colours(cluster);
+    record.status.erase("breakGlass");
+  }
+  record_raft(record, cluster);
   if (api::is_moving_in(cluster)) {
     record.status["moveIn"] = recorded_move(cluster);
   }
@@ -267,6 +288,7 @@ std::optional<DataRecord> wanted_record(const api::Cluster& cluster,
   if (kube::Object colours = recorded_colours(cluster); !colours.empty()) {
     record.status["blueGreen"] = std::move(colours);
   }
+  record_raft(record, cluster);
   if (const auto glass = api::break_glass(cluster); glass && glass->active) {
     record.status["breakGlass"] = api::to_json(*glass);
   }

@@ -2,6 +2,8 @@
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/raft/recovery.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_location.hpp"
 #include "baokeeper/base/image_reference.hpp"
@@ -60,6 +62,15 @@ void resume_operations(kube::Object& fields, const api::Cluster& recorded, api::
   if (auto move = api::move_in_status(recorded)) {
     move->started_at = move->phase_started_at = second;
     fields["moveIn"] = api::to_json(*move);
+  }
+  api::RecoveryStatus recovery;
+  recovery.generation = api::raft_generation(recorded);
+  recovery.request = recorded.annotation(api::kRecoverAnnotation);
+  if (recovery != api::RecoveryStatus{}) {
+    fields["recovery"] = api::to_json(recovery);
+  }
+  if (const auto standby = api::standby_status(recorded)) {
+    fields["standby"] = api::to_json(*standby);
   }
   if (const auto glass = api::break_glass(recorded)) {
     fields["breakGlass"] = api::to_json(*glass);

@@ -3,10 +3,8 @@
 #include "baokeeper/api/names.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
-#include <vector>
 
 namespace baokeeper::workload {
 namespace {
@@ -19,30 +17,6 @@ std::string old_domain(const Observation& seen) {
     }
   }
   return {};
-}
-
-/// OpenBao takes the configuration from this file when it starts, and deletes it.
-constexpr std::string_view kPeersFile = "/bao/data/raft/peers.json";
-
-std::string way_out(const Observation& seen) {
-  std::vector<std::string> pods;
-  std::vector<std::string> peers;
-  for (const auto& [ordinal, pod] : seen.pods) {
-    pods.push_back(pod.name);
-    peers.push_back(fmt::format(R"({{"id":"{0}","address":"{0}.{1}:{2}"}})",
-                                pod.name,
-                                api::raft_domain(seen.cluster),
-                                api::kClusterPort));
-  }
-  return fmt::format(
-      "for pod in {0}; do echo '[{1}]' | kubectl -n {2} exec -i $pod -c {3} -- "
-      "/utils/baokeeper pod copy --from=/dev/stdin --to={4}; done; "
-      "kubectl -n {2} delete pod {0}",
-      fmt::join(pods, " "),
-      fmt::join(peers, ","),
-      seen.cluster.key.namespace_,
-      api::kServerContainer,
-      kPeersFile);
 }
 
 }  // namespace
@@ -79,10 +53,10 @@ std::string old_names_message(const Observation& seen) {
                 "(POD.{}).",
                 domain);
   return fmt::format(
-      "{} To give Raft the new names, which restarts the servers and loses nothing: "
-      "{}",
+      "{} To go on with new names, which loses nothing: kubectl baokeeper recover {} -n {}",
       why,
-      way_out(seen));
+      seen.cluster.key.name,
+      seen.cluster.key.namespace_);
 }
 
 }  // namespace baokeeper::workload

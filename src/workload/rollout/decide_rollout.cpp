@@ -5,6 +5,7 @@
 
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/servers/judge.hpp"
 
@@ -68,6 +69,8 @@ std::optional<RolloutDecision> reason_to_wait(const Observation& seen, int next)
   const auto candidate = seen.pods.find(next);
   const bool is_down = candidate != seen.pods.end() &&
                        (serves_nobody(seen, candidate->second) || nobody_can_lead(seen));
+  // A standby has neither a leader nor a quorum. Its servers only take turns, for their clients.
+  const bool in_quorum = set.replicas > 1 && !is_down && !api::has_no_votes(seen.cluster);
   for (int ordinal = is_down ? next + 1 : 0; ordinal < set.replicas; ++ordinal) {
     const auto found = seen.pods.find(ordinal);
     if (ordinal == next) {
@@ -81,7 +84,7 @@ std::optional<RolloutDecision> reason_to_wait(const Observation& seen, int next)
     if (ordinal > next && pod.revision != set.update_revision) {
       return wait("RestartingPods", fmt::format("{} is being replaced.", pod.name));
     }
-    if (!is_back(seen, pod, set.replicas > 1 && !is_down)) {
+    if (!is_back(seen, pod, in_quorum)) {
       return wait("ServerNotBack",
                   fmt::format("The next one waits until {} follows the leader again.", pod.name));
     }
@@ -90,7 +93,7 @@ std::optional<RolloutDecision> reason_to_wait(const Observation& seen, int next)
   for (const auto& [ordinal, server] : seen.servers) {
     active += server.answered && server.active ? 1 : 0;
   }
-  if (set.replicas > 1 && active != 1 && !is_down) {
+  if (in_quorum && active != 1) {
     return wait(
         "LeaderUnknown",
         fmt::format("{} servers say that they lead. The restart waits until exactly one does.",
@@ -312,7 +315,8 @@ RolloutDecision decide_rollout(const Observation& seen) {
   if (doubt) {
     return *doubt;
   }
-  const auto leading = doubt_of_leading(seen, next);
+  const auto leading =
+      api::has_no_votes(seen.cluster) ? std::nullopt : doubt_of_leading(seen, next);
   return leading ? *leading : RolloutDecision{RolloutDecision::Kind::Lower, next, 0, {}, {}};
 }
 

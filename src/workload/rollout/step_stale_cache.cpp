@@ -10,6 +10,7 @@
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/servers/ask.hpp"
 #include "baokeeper/servers/read.hpp"
@@ -43,7 +44,8 @@ bool is_about_to_restart(const ServerSet& set, const PodView& pod) {
 /// Who votes, as far as status tells.
 StaleCaches list_servers(const Pass& pass) {
   const Observation& seen = pass.observe();
-  const bool moves_in = api::awaits_data(pass.cluster) && !api::are_votes_moving(pass.cluster);
+  const bool moves_in = (api::awaits_move(pass.cluster) && !api::are_votes_moving(pass.cluster)) ||
+                        api::has_no_votes(pass.cluster);
   const bool green_votes = !votes_as_ever(pass.cluster);
   StaleCaches found;
   found.now = seen.now;
@@ -118,8 +120,9 @@ async::Task<std::optional<PodView>> choose_stale_pod(Pass& pass, StaleCaches see
     return is_stale(server) && !restarted_lately(pass, server.pod);
   };
   const auto leader = active_pod(pass.observe());
-  // The leader of servers that move in is not one of ours.
-  if (std::ranges::none_of(seen.servers, is_due) || (!leader && !api::awaits_data(pass.cluster))) {
+  // The leader of servers that move in, or of a standby, is not one of ours.
+  const bool led = leader || api::awaits_data(pass.cluster) || api::has_no_votes(pass.cluster);
+  if (std::ranges::none_of(seen.servers, is_due) || !led) {
     co_return std::nullopt;
   }
   co_await learn_voters(pass, seen);

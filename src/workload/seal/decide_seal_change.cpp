@@ -7,6 +7,7 @@
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_location.hpp"
 #include "baokeeper/servers/judge.hpp"
@@ -178,6 +179,10 @@ bool needs_dropped_seal(const Observation& seen, const status::WorkloadStatus& s
 std::string why_no_restarts(const Observation& seen) {
   if (const auto lock = api::operation_lock(seen.cluster)) {
     return lock->holder + " has reserved the cluster";
+  }
+  if (api::peer_site(seen.cluster)) {
+    return "the other site of spec.standby could not unseal afterwards. Delete the standby, remove "
+           "spec.standby here, and create it anew with the new seal";
   }
   if (api::upgrade_status(seen.cluster) || api::green_colour(seen.cluster)) {
     return "an upgrade is under way";

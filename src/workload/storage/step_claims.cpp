@@ -12,6 +12,7 @@
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/pod_extras.hpp"
+#include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/resources/unowned.hpp"
 
 namespace baokeeper::workload {
@@ -61,12 +62,22 @@ class DueRecord {
     }
     const auto revision = revision_of_claim(cluster_, kube::key_of(claim).name);
     const auto green = api::green_colour(cluster_);
-    if (revision == api::serving_revision(cluster_) || (green && revision == green->revision)) {
+    if (revision == api::serving_revision(cluster_) || (green && revision == green->revision) ||
+        (revision && is_from_before_recovery(claim))) {
       kube::make_at(metadata, {"annotations"})[kDataRecordAnnotation] = text_;
     }
   }
 
  private:
+  /// Such a volume learns of the recovery once. Otherwise it would bring its old servers back where
+  /// status and the new volumes are lost.
+  bool is_from_before_recovery(const kube::Object& claim) const {
+    const int generation = api::raft_generation(cluster_);
+    const auto record = generation > 0 ? record_on(claim) : std::nullopt;
+    return generation > 0 &&
+           (!record || api::raft_generation(as_recorded({}, *record)) < generation);
+  }
+
   const api::Cluster& cluster_;
   std::string text_;
 };
@@ -113,7 +124,8 @@ async::Task<Next> step_data_records(Pass& pass) {
   const DueRecord record(pass, claims);
   std::vector<kube::Object> patches;
   for (const kube::Object& claim : claims) {
-    if (!kube::annotation_of(claim, kDataRecordAnnotation).empty()) {
+    if (!kube::annotation_of(claim, kDataRecordAnnotation).empty() ||
+        api::raft_generation(pass.cluster) > 0) {
       kube::Object metadata;
       record.add(claim, metadata);
       add_patch(patches, claim, std::move(metadata));

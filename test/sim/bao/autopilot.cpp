@@ -25,7 +25,7 @@ async::Duration RaftGroup::stabilization_time() const {
   return parsed.ok() ? *parsed : async::Duration{std::chrono::seconds{10}};
 }
 
-std::optional<async::Duration> RaftGroup::cleanup_threshold() const {
+std::optional<async::Duration> RaftGroup::cleanup_threshold(const Member& entry) const {
   const auto stored = storage_.get(kConfiguration, committed_);
   if (!stored || !stored->is_object()) {
     return std::nullopt;
@@ -37,7 +37,8 @@ std::optional<async::Duration> RaftGroup::cleanup_threshold() const {
   }
   const auto voters = std::ranges::count_if(members_, [](const Member& m) { return m.voter; });
   const auto* min_quorum = object.if_contains("min_quorum");
-  if (min_quorum && min_quorum->is_int64() && voters <= min_quorum->get_int64()) {
+  const bool counts = entry.voter || entry.wished_voter;  // min_quorum protects no other
+  if (counts && min_quorum && min_quorum->is_int64() && voters <= min_quorum->get_int64()) {
     return std::nullopt;
   }
   const auto* text = object.if_contains("dead_server_last_contact_threshold");
@@ -51,7 +52,7 @@ std::optional<async::TimePoint> RaftGroup::due(const Member& entry) const {
   const auto now = context_.timeline.now();
   const auto* server = live(entry);
   if (entry.down_since) {
-    const auto threshold = cleanup_threshold();
+    const auto threshold = cleanup_threshold(entry);
     return threshold ? std::optional(std::max(now, *entry.down_since + *threshold)) : std::nullopt;
   }
   if (entry.wished_voter == entry.voter) {

@@ -126,7 +126,7 @@ async::Task<Result<bao::Answer>> BaoClient::exchange(bao::Request request, std::
   if (!server && fleet_.refuses(request.at.address)) {
     co_return unreachable(request, "connection refused");
   }
-  if (!server) {
+  if (!server || (fleet_.is_link_cut() && request.at.cluster.ends_with(" (peer)"))) {
     co_await clock.sleep_for(kConnectTimeout);
     co_return unreachable(request, "no answer");
   }

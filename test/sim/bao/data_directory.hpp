@@ -4,6 +4,7 @@
 
 #include "sim/bao/storage.hpp"
 
+#include <chrono>
 #include <memory>
 #include <string>
 #include <vector>
@@ -24,13 +25,18 @@ struct DataDirectory {
   bool used = false;                 // a server has started on it and left its files
   bool has_keys = false;  // the stored unseal keys have arrived; false for ever when killed in the
                           // first moment of joining
-  bool self_init_failed = false;    // every later start exits 1
-  std::string seal_type;            // that its keys are wrapped with
-  std::string seal_key;             // identity of the key that its keys are wrapped with
-  bool needs_people = false;        // who have unseal keys: no server of these data opens by itself
-  bool tears_in_move = false;       // of the next move to another seal it gets only a part
-  bool half_moved = false;          // that has happened: neither seal opens it
-  Index last_index = 0;             // durable log
+  bool self_init_failed = false;  // every later start exits 1
+  std::string seal_type;          // that its keys are wrapped with
+  std::string seal_key;           // identity of the key that its keys are wrapped with
+  bool needs_people = false;      // who have unseal keys: no server of these data opens by itself
+  bool tears_in_move = false;     // of the next move to another seal it gets only a part
+  bool half_moved = false;        // that has happened: neither seal opens it
+  Index last_index = 0;           // durable log
+  std::uint64_t term = 0;         // of its last entry
+  std::chrono::system_clock::time_point last_write{};  // the same
+  bool damaged = false;                                // a survey cannot read it
+  std::string recovered_for;  // the request for which it was copied from a survivor
+  std::string peers_file;  // raft/peers.json names this server alone; read and deleted at unsealing
   Index applied_index = 0;          // what reads see
   std::vector<Peer> configuration;  // the copy it last received
   int free_percent = 60;  // of the volume; at 0 no audit log can be written, and clients get errors

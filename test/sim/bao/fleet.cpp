@@ -71,6 +71,7 @@ Server& Fleet::start(ServerSpec spec) {
   server.traffic_keys.clear();
   server.exit_message.clear();
   server.setup_failures = &setup_failures_;
+  server.link_is_cut = &link_is_cut_;
   server.error_as_leader.clear();
   server.stale_cache = false;
   std::erase_if(directories_, [](const auto& directory) { return directory.expired(); });
@@ -221,6 +222,34 @@ std::shared_ptr<RaftGroup> Fleet::initialize(Server& server) {
   return group;
 }
 
+void Fleet::copy_for_recovery(const DataDirectory& from, DataDirectory& to) {
+  const RaftGroup& old = *from.group;
+  RaftGroup::Context context{
+      timeline_, monitor_, [this](Server& changed) { this->changed(changed); }};
+  to = from;
+  to.group =
+      std::make_shared<RaftGroup>(context, old.cluster(), old.cluster_name(), old.cluster_id());
+  to.group->continue_from(old, from.last_index);
+  to.free_percent = DataDirectory().free_percent;
+  groups_.push_back(to.group);
+}
+
+bool Fleet::is_open(const DataDirectory& data) const {
+  return std::ranges::any_of(servers_, [&data](const auto& entry) {
+    return entry.second->process != Server::Process::Exited && &entry.second->data() == &data;
+  });
+}
+
+void Fleet::cut_link(bool cut) {
+  link_is_cut_ = cut;
+  for (const auto& group : groups_) {
+    group->evaluate();
+  }
+  for (const auto& key : std::set(joining_)) {
+    later(*find(key), kJoinDelay, &Fleet::try_join);
+  }
+}
+
 std::string Fleet::next_token() { return fmt::format("s.simulated{:06}", ++tokens_); }
 
 std::string Fleet::root_token(RaftGroup& group, Index index) {
@@ -253,7 +282,7 @@ Server* Fleet::join_target(Server& server) {
   for (const auto& address : addresses) {
     auto* candidate = at(address);
     if (candidate && candidate != &server && candidate->participates() &&
-        candidate->data().group->leader()) {
+        candidate->data().group->leader() && server.reaches(*candidate->data().group->leader())) {
       return candidate;
     }
   }
@@ -311,6 +340,9 @@ void Fleet::unseal(Server& server) {
     return;
   }
   server.unsealed = true;
+  if (std::exchange(data.peers_file, {}) == server.node_id()) {
+    data.group->found(server, data.last_index);
+  }
   data.group->connect(server);
   changed(server);
 }
@@ -494,6 +526,15 @@ Server* Fleet::at(const std::string& address) {
     if (!address.empty() &&
         (spec.address == address || std::ranges::count(spec.names, address) > 0)) {
       return entry.second.get();
+    }
+  }
+  // The name of a headless Service leads to the first of its pods that answers.
+  for (const auto& [key, server] : servers_) {
+    const auto is_below = [&address](const std::string& name) {
+      return name.substr(name.find('.') + 1) == address;
+    };
+    if (server->serving() && std::ranges::any_of(server->spec.names, is_below)) {
+      return server.get();
     }
   }
   return nullptr;

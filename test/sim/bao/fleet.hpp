@@ -81,6 +81,14 @@ class Fleet {
   /// Makes a group with `server` as its only voter and unseals it. Its writes so far are in
   /// `storage` up to the group's first index.
   std::shared_ptr<RaftGroup> initialize(Server& server);
+  /// What OpenBao makes of a copy of a volume's files with a peers.json: the same cluster ID and
+  /// data, in a Raft cluster of its own.
+  void copy_for_recovery(const DataDirectory& from, DataDirectory& to);
+  /// Whether a process has the files of that directory open.
+  bool is_open(const DataDirectory& data) const;
+  /// While it is cut, servers and operators reach only the servers of their own cluster.
+  void cut_link(bool cut);
+  bool is_link_cut() const { return link_is_cut_; }
   /// A new token of the root policy, stored in the group.
   std::string root_token(RaftGroup& group, Index index);
   /// A name for the next token.
@@ -115,6 +123,7 @@ class Fleet {
   Timeline timeline_;
   Monitor monitor_;
   bool refuses_keys_ = false;
+  bool link_is_cut_ = false;
   std::map<std::string, std::unique_ptr<Server>> servers_;
   std::vector<std::shared_ptr<RaftGroup>> groups_;
   std::vector<std::weak_ptr<DataDirectory>> directories_;

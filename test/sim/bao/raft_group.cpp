@@ -76,6 +76,12 @@ void RaftGroup::found(Server& founder, Index first_index) {
   members_.push_back(self);
 }
 
+void RaftGroup::continue_from(const RaftGroup& other, Index last) {
+  storage_ = other.storage_;
+  storage_.truncate(last);
+  term_ = other.term_;
+}
+
 void RaftGroup::connect(Server& server) {
   const auto now = context_.timeline.now();
   connected_.push_back(&server);
@@ -148,6 +154,8 @@ async::Task<bool> RaftGroup::commit(std::function<void(Storage&, Index)> change)
 
 void RaftGroup::append(const std::function<void(Storage&, Index)>& change) {
   const auto index = ++leader_->data().last_index;
+  leader_->data().term = term_;
+  leader_->data().last_write = context_.timeline.clock().wall_now();
   change(storage_, index);
   replicate();
 }
@@ -173,7 +181,7 @@ bool RaftGroup::follows(const Server& server) const {
   }
   const auto* entry = find(server.node_id());
   return leader_ && entry && entry->server_key == server.spec.key && server.participates() &&
-         server.spec.data->group.get() == this && !server.cut_off &&
+         server.spec.data->group.get() == this && !server.cut_off && server.reaches(*leader_) &&
          server.traffic_keys == leader_->traffic_keys &&
          server.stalled_until <= context_.timeline.now();
 }
@@ -256,6 +264,8 @@ void RaftGroup::replicate() {
     if (follows(*server)) {
       auto& data = server->data();
       data.last_index = log.last_index;
+      data.term = log.term;
+      data.last_write = log.last_write;
       data.configuration.assign(members_.begin(), members_.end());
     }
   }
@@ -328,8 +338,9 @@ void RaftGroup::elect() {
   }
   const auto electable = [&](const Server* candidate) {
     const auto votes = std::ranges::count_if(voters, [&](const Server* voter) {
-      return voter->traffic_keys == candidate->traffic_keys &&
-             voter->data().last_index <= candidate->data().last_index;
+      return voter->traffic_keys == candidate->traffic_keys && voter->reaches(*candidate) &&
+             std::pair(voter->data().term, voter->data().last_index) <=
+                 std::pair(candidate->data().term, candidate->data().last_index);
     });
     return static_cast<std::size_t>(votes) >= majority() && can_activate(*candidate);
   };

@@ -50,6 +50,8 @@ class RaftGroup {
   /// Makes `founder` the only voter, with `first_index` entries in its log. It leads at the next
   /// election.
   void found(Server& founder, Index first_index);
+  /// Its log begins as a copy of the first `last` entries of another group's.
+  void continue_from(const RaftGroup& other, Index last);
   /// A server with this group's data has unsealed.
   void connect(Server& server);
   /// It is gone, sealed or stopping.
@@ -131,7 +133,7 @@ class RaftGroup {
   void schedule_tick();
   void tick();
   std::optional<async::TimePoint> due(const Member& member) const;
-  std::optional<async::Duration> cleanup_threshold() const;
+  std::optional<async::Duration> cleanup_threshold(const Member& entry) const;
 
   Context context_;
   std::string cluster_;

@@ -67,6 +67,7 @@ struct Server {
   /// with different ones refuse each other.
   std::string traffic_keys;
   const SetupFailures* setup_failures = nullptr;  // the Fleet's
+  const bool* link_is_cut = nullptr;              // the same
   std::string error_as_leader;  // why it gave up when it won an election, since it started
   bool stale_cache = false;     // it got a snapshot as a standby, and has not led since
   int exit_code = 0;
@@ -75,6 +76,10 @@ struct Server {
   const std::string& node_id() const { return config.node_id; }
   DataDirectory& data() const { return *spec.data; }
   bool serving() const { return process == Process::Serving && !hung; }
+  /// Servers of different clusters are at different sites.
+  bool reaches(const Server& other) const {
+    return link_is_cut == nullptr || !*link_is_cut || spec.cluster == other.spec.cluster;
+  }
   /// Whether it takes part in Raft.
   bool participates() const { return serving() && unsealed; }
 };

@@ -9,6 +9,8 @@
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/raft/recovery.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/status/workload_status.hpp"
@@ -173,6 +175,8 @@ TEST(StatusTables, OfSmallBlocksMatchTheCrd) {
 
 TEST(StatusTables, OfOperationsMatchTheCrd) {
   expect_match<MoveInStatus>(cluster_block("moveIn"));
+  expect_match<RecoveryStatus>(cluster_block("recovery"));
+  expect_match<StandbyStatus>(cluster_block("standby"));
   expect_match<BackupStatus>(cluster_block("backup"));
   // These are another operator's spellings.
   expect_match<UpgradeStatus>(cluster_block("upgrade"),

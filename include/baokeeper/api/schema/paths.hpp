@@ -1190,6 +1190,24 @@ struct MoveFrom : Block {
 };
 extern const MoveFrom kMoveFrom;
 
+struct StandbyPeer : Block {
+  constexpr StandbyPeer(const Field*, const char*);
+  Text name;
+  Text namespace_;
+  List cidrs;
+  MoveSecretRef caSecretRef;
+};
+extern const StandbyPeer kStandbyPeer;
+
+struct Standby : Block {
+  constexpr Standby(const Field*, const char*);
+  StandbyPeer peer;
+  Text startAs;
+  MoveSecretRef tokenSecretRef;
+  Integer maxLagSeconds;
+};
+extern const Standby kStandby;
+
 struct SpecMaintenance : Block {
   constexpr SpecMaintenance(const Field*, const char*);
   Flag enabled;
@@ -1496,6 +1514,7 @@ struct Spec : Block {
   Backup backup;
   SpecRestore restore;
   MoveFrom moveFrom;
+  Standby standby;
   SpecMaintenance maintenance;
   SpecRuntime runtime;
   Probes probes;
@@ -1740,6 +1759,78 @@ struct MoveInStatus : Block {
   Text completedAt;
 };
 extern const MoveInStatus kMoveInStatus;
+
+struct RecoveryStatusVolumesItem : Block {
+  constexpr RecoveryStatusVolumesItem(const Field*, const char*);
+  Text server;
+  Text claimUID;
+  Text node;
+  Text state;
+  Integer term;
+  Integer index;
+  Text lastWrite;
+  Flag setAside;
+  Text message;
+};
+extern const RecoveryStatusVolumesItem kRecoveryStatusVolumesItem;
+
+struct RecoveryStatus : Block {
+  constexpr RecoveryStatus(const Field*, const char*);
+  Text phase;
+  Text request;
+  Text operationID;
+  Text startTime;
+  Integer generation;
+  Integer nextGeneration;
+  Flag rejoin;
+  ListOf<RecoveryStatusVolumesItem> volumes;
+  Text proposed;
+  Text writesLostFrom;
+  Integer highestIndex;
+  Text nonce;
+  Text refusedApproval;
+  Text survivor;
+  Text approvedAt;
+  Text waitingFor;
+  Text waitingReason;
+  Text completedAt;
+  Text message;
+};
+extern const RecoveryStatus kRecoveryStatus;
+
+struct StandbyStatusPeer : Block {
+  constexpr StandbyStatusPeer(const Field*, const char*);
+  Text name;
+  Text namespace_;
+  List cidrs;
+  Text caSecret;
+};
+extern const StandbyStatusPeer kStandbyStatusPeer;
+
+struct StandbyStatusPeerServersItem : Block {
+  constexpr StandbyStatusPeerServersItem(const Field*, const char*);
+  Text name;
+  Text version;
+};
+extern const StandbyStatusPeerServersItem kStandbyStatusPeerServersItem;
+
+struct StandbyStatus : Block {
+  constexpr StandbyStatus(const Field*, const char*);
+  Text phase;
+  Text startTime;
+  Text nonce;
+  StandbyStatusPeer peer;
+  Text peerLeader;
+  ListOf<StandbyStatusPeerServersItem> peerServers;
+  Integer lagMilliseconds;
+  Text measuredAt;
+  Text behindSince;
+  Text switchRequestedAt;
+  Text waitingFor;
+  Text waitingReason;
+  Text message;
+};
+extern const StandbyStatus kStandbyStatus;
 
 struct BackupStatusLatestSnapshot : Block {
   constexpr BackupStatusLatestSnapshot(const Field*, const char*);
@@ -1991,6 +2082,8 @@ struct WorkloadStatus : Block {
   List keptFields;
   Text autopilotHash;
   WorkloadStatusLogin login;
+  Text loginMount;
+  Integer highestIndex;
   List tokenReviewAccounts;
   Text trustHash;
   Flag clientConfigCopied;
@@ -2054,6 +2147,8 @@ struct Status : Block {
   UpgradeStatus upgrade;
   BlueGreenStatus blueGreen;
   MoveInStatus moveIn;
+  RecoveryStatus recovery;
+  StandbyStatus standby;
   BackupStatus backup;
   Text lastBackupTime;
   StatusRestore restore;

@@ -3,6 +3,7 @@
 #include "sim/bao/audit.hpp"
 #include "sim/bao/node/isolation.hpp"
 #include "sim/bao/node/probe_schedule.hpp"
+#include "sim/bao/node/volume_program.hpp"
 #include "sim/kube/controllers/job_controller.hpp"
 #include "sim/kube/controllers/sidecar.hpp"
 
@@ -507,16 +508,17 @@ async::Task<void> PodWorker::run_program_into(std::optional<ProgramEnd>& end) {
   if (played) {
     co_await kubelet_.clock_.sleep_until(async::TimePoint::max());
   }
-  auto running = kubelet_.run_other_pod
-                     ? kubelet_.run_other_pod(pod_, files_)
-                     : run_program(Machine{.context = kubelet_.context_,
-                                           .clock = kubelet_.clock_,
-                                           .api = kubelet_.api_,
-                                           .bao = kubelet_.executors_,
-                                           .version = kubelet_.version_of(wanted_image()),
-                                           .objects = kubelet_.objects},
-                                   pod_,
-                                   files_);
+  auto running =
+      is_volume_pod(pod_)      ? run_volume_program(kubelet_, kubelet_.api_, kubelet_.fleet_, pod_)
+      : kubelet_.run_other_pod ? kubelet_.run_other_pod(pod_, files_)
+                               : run_program(Machine{.context = kubelet_.context_,
+                                                     .clock = kubelet_.clock_,
+                                                     .api = kubelet_.api_,
+                                                     .bao = kubelet_.executors_,
+                                                     .version = kubelet_.version_of(wanted_image()),
+                                                     .objects = kubelet_.objects},
+                                             pod_,
+                                             files_);
   end = co_await std::move(running);
   wake();
 }

@@ -49,6 +49,11 @@ bool has(const std::vector<std::string>& line, std::string_view word) {
   return std::ranges::count(line, word) > 0;
 }
 
+std::string login_mount_of(const std::vector<std::string>& line) {
+  const std::string given = flag(line, "mount");
+  return given.empty() ? job::LoginFlags().mount : given;
+}
+
 job::StepDownFlags step_down_flags(const std::vector<std::string>& line) {
   job::StepDownFlags flags;
   flags.operation = flag(line, "operation");
@@ -57,6 +62,7 @@ job::StepDownFlags step_down_flags(const std::vector<std::string>& line) {
   flags.stateful_set = flag(line, "stateful-set");
   flags.pod = flag(line, "pod");
   flags.role = flag(line, "role");
+  flags.mount = login_mount_of(line);
   flags.server_name = flag(line, "server-name");
   flags.tls = !has(line, "--no-tls");
   const auto servers = flag(line, "servers");
@@ -134,6 +140,7 @@ job::PeerFlags peer_flags(std::string_view action, const std::vector<std::string
   flags.servers.server_name = flag(line, "server-name");
   flags.servers.tls = !has(line, "--no-tls");
   flags.login.role = flag(line, "role");
+  flags.login.mount = login_mount_of(line);
   flags.blue = list(flag(line, "blue"));
   flags.green = list(flag(line, "green"));
   flags.remove = flag(line, "remove");
@@ -194,6 +201,7 @@ job::SnapshotFlags snapshot_flags(const kube::Object& pod, const std::vector<std
   flags.servers.tls = !has(line, "--no-tls");
   read_number(variable(pod, "CLUSTER_REPLICAS"), flags.servers.servers);
   flags.login.role = variable(pod, "BACKUP_JWT_AUTH_ROLE");
+  flags.login.mount = login_mount_of(line);
   flags.store.bucket = variable(pod, "BACKUP_BUCKET");
   flags.store.path_prefix = variable(pod, "BACKUP_PATH_PREFIX");
   read_number(flag(line, "max-count"), flags.retention_max_count);

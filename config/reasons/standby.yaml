@@ -1,0 +1,48 @@
+title: Standby
+reasons:
+  Following:
+    under: [Standby=True]
+    means: This cluster is the [standby](../operations/standby.md).
+  Leading:
+    under: [Standby=False]
+    means: This cluster is the primary.
+  JoiningPrimary:
+    under: [Standby=True, Reconciling=True, Ready=False]
+    means: &JoiningPrimary The servers join the primary, or the votes move between the sites.
+  SwitchingOver:
+    under: [Standby=True, Reconciling=True, Ready=False]
+    means: *JoiningPrimary
+  StandbyPhase:
+    under: [Event]
+    means: The cluster has another role, or the standby another version.
+  PrimaryUnreachable:
+    under: [Degraded=True, Available=False, Ready=False]
+    means: No server of the peer answers as leader. The link may be cut, or the primary gone.
+    do: Only if it is gone, [promote the standby](../operations/standby.md#promote-the-standby).
+  StandbyLagging:
+    under: [Degraded=True, Available=False, Ready=False]
+    means: The standby is more than `spec.standby.maxLagSeconds` behind.
+    do: Check port 8201 from the primary's servers to the standby's.
+  StandbyMissing:
+    under: [Degraded=True]
+    means: The primary has no standby in Raft, or cannot reach it. It serves as usual.
+  StandbyBlocked:
+    under: [Degraded=True]
+    means: A Secret is missing, the version is too old, a server does not join, or `spec.standby` was removed.
+    do: Make the edit in the message.
+  StandbyLoginRefused:
+    under: [Degraded=True]
+    means: OpenBao does not accept this site's operator.
+    do: Put an administrator's token into the Secret of `spec.standby.tokenSecretRef`.
+  SitesDiverged:
+    under: [Degraded=True, Stalled=True]
+    blocks_ready: true
+    means: The peer leads a Raft cluster without these servers, as after a promotion.
+    do: "[Rejoin](../operations/standby.md#the-old-primary-returns) the site whose writes you give up."
+  SwitchOverRefused:
+    under: [Event]
+    means: A switch-over or rejoin could not begin. Nothing has changed.
+  StandbyNotUpgraded:
+    under: [Upgrading=False, Degraded=True, Event]
+    means: The standby runs an earlier version than the upgrade's target, and could never lead again.
+    do: Upgrade the standby, then retry.

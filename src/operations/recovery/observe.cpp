@@ -1,0 +1,249 @@
+#include "observe.hpp"
+
+#include "../job/pod_trouble.hpp"
+#include "decide_survey.hpp"
+
+#include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/read_replicas.hpp"
+#include "baokeeper/api/restore.hpp"
+#include "baokeeper/api/returning.hpp"
+#include "baokeeper/base/duration.hpp"
+#include "baokeeper/servers/read.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+namespace baokeeper::operations::recovery {
+namespace {
+
+constexpr std::string_view kDataPrefix = "data-";
+
+bool is_server(const api::Cluster& cluster, std::string_view pod) {
+  return api::revision_of_pod(cluster, pod) || api::is_read_replica(cluster, pod);
+}
+
+Target target_of(const kube::Resource& kind,
+                 const api::Cluster& cluster,
+                 const kube::Cached& object) {
+  return {{kind, {cluster.key.namespace_, std::string(object.name())}}, std::string(object.uid())};
+}
+
+std::set<std::string> present_sets(const api::Cluster& cluster) {
+  std::set<std::string> names{api::stateful_set_name(cluster), api::read_set_name(cluster)};
+  if (const auto green = api::green_colour(cluster)) {
+    names.insert(api::stateful_set_name(cluster, green->revision));
+  }
+  return names;
+}
+
+std::optional<Volume> volume_of(const kube::Store& store,
+                                const api::Cluster& cluster,
+                                const kube::Cached& claim) {
+  const std::string_view name = claim.name();
+  if (!name.starts_with(kDataPrefix) || !is_server(cluster, name.substr(kDataPrefix.size()))) {
+    return std::nullopt;
+  }
+  Volume volume;
+  volume.server = name.substr(kDataPrefix.size());
+  const std::string set = volume.server.substr(0, volume.server.rfind('-'));
+  auto view = servers::view_claim(kube::Store::parse(claim), set);
+  if (!view) {
+    return std::nullopt;
+  }
+  volume.claim = std::move(view->second);
+  volume.set_aside = !present_sets(cluster).contains(set);
+  volume.known_empty = volume.claim.never_bound && !volume.claim.is_filled;
+  const auto* cached = store.find(kube::kPods, {cluster.key.namespace_, volume.server});
+  const auto pod =
+      cached == nullptr ? std::nullopt : servers::view_pod(kube::Store::parse(*cached), set);
+  if (pod) {
+    volume.node = pod->node;
+    volume.known_empty = volume.known_empty || pod->waits_for_name;
+    if (const auto started = parse_rfc3339(pod->started_at)) {
+      volume.running_since = *started;
+    }
+  }
+  return volume;
+}
+
+VolumePod read_volume_pod(const api::Cluster& cluster, const kube::Cached& cached) {
+  constexpr std::size_t kLongestWords = 300;
+  const kube::Object pod = kube::Store::parse(cached);
+  VolumePod found;
+  found.pod = target_of(kube::kPods, cluster, cached);
+  if (const auto created = parse_rfc3339(kube::text_at(pod, {"metadata", "creationTimestamp"}))) {
+    found.created_at = *created;
+  }
+  found.ended = work_has_ended(pod);
+  const kube::Object& end = termination_of(pod);
+  const std::string_view words = kube::text_at(end, {"message"});
+  if (!end.empty() && kube::number_at(end, {"exitCode"}) == 0) {
+    found.report = parse_volume_report(words);
+  }
+  if (const auto trouble = trouble_of(pod)) {
+    found.trouble = trouble->sentence.substr(0, kLongestWords);
+  } else if (found.ended && !found.report) {
+    found.trouble =
+        words.empty() ? "its pod ended without a report" : words.substr(0, kLongestWords);
+  }
+  found.trouble.erase(found.trouble.find_last_not_of(".\n") + 1);  // it stands inside a sentence
+  return found;
+}
+
+/// Gives each volume the pod of the present phase. All others are spent.
+void find_volume_pods(const kube::Store& store,
+                      const api::Cluster& cluster,
+                      const api::RecoveryStatus& status,
+                      Observation& seen) {
+  const bool reads =
+      status.phase == api::RecoveryPhase::Survey || status.phase == api::RecoveryPhase::Saving;
+  for (const auto* pod : store.of_cluster(cluster.key, kube::kPods)) {
+    if (pod->controller_uid() != cluster.uid ||
+        kube::label_of(kube::Store::parse(*pod), api::kComponentLabel) != api::kRecoveryComponent) {
+      continue;
+    }
+    const auto volume = std::ranges::find_if(seen.volumes, [&](const Volume& one) {
+      return reads && resources::volume_pod_name(cluster, task_for(status, one)) == pod->name();
+    });
+    if (volume != seen.volumes.end()) {
+      volume->reader = read_volume_pod(cluster, *pod);
+    } else if (!pod->deleting()) {
+      seen.spent_pods.push_back(target_of(kube::kPods, cluster, *pod));
+    }
+  }
+}
+
+/// While the servers are fenced that is every one; else those of earlier generations, which a
+/// backup tool or a person has brought back.
+std::vector<Target> find_old_servers(const kube::Store& store, const api::Cluster& cluster) {
+  const bool all = api::are_servers_fenced(cluster);
+  const std::string generation = std::to_string(api::raft_generation(cluster));
+  std::vector<Target> found;
+  if (!all && api::raft_generation(cluster) == 0) {
+    return found;
+  }
+  for (const kube::Resource& kind : {kube::kStatefulSets, kube::kPods}) {
+    const bool is_set = kind == kube::kStatefulSets;
+    for (const auto* cached : store.of_cluster(cluster.key, kind)) {
+      const std::string pod = std::string(cached->name()) + (is_set ? "-0" : "");
+      if (!is_server(cluster, pod)) {
+        continue;
+      }
+      const kube::Object object = kube::Store::parse(*cached);
+      const kube::Object& labelled =
+          is_set ? kube::object_at(object, {"spec", "template"}) : object;
+      // A pod on a node that is gone never ends by itself.
+      const bool goes =
+          cached->deleting() &&
+          (is_set || kube::number_at(object, {"metadata", "deletionGracePeriodSeconds"}) == 0);
+      if (!goes && (all || kube::label_of(labelled, api::kGenerationLabel) != generation)) {
+        found.push_back(target_of(kind, cluster, *cached));
+      }
+    }
+  }
+  return found;
+}
+
+std::string find_obstacle(const kube::Store& store,
+                          const api::Cluster& cluster,
+                          const std::string& spec_problem,
+                          int generation) {
+  constexpr std::size_t kLongestSetName = 52;  // with its hash it is the value of a label
+  if (!spec_problem.empty()) {
+    return "The new servers cannot be made from this spec: " + spec_problem;
+  }
+  if (api::is_moving_in(cluster)) {
+    return "The cluster is moving in, and the servers of spec.moveFrom share its data. Bring the "
+           "missing servers back instead.";
+  }
+  for (const auto* cached : store.of_cluster(cluster.key, kube::kOpenBaoRestores)) {
+    const auto restore = api::parse_restore(kube::Store::parse(*cached));
+    if (restore && restore->status.phase != api::RestorePhase::Completed &&
+        restore->status.phase != api::RestorePhase::Failed) {
+      return fmt::format(
+          "OpenBaoRestore {} has not ended, and could replace the recovered data. End it, or "
+          "delete it.",
+          cached->name());
+    }
+  }
+  if (!cluster.annotation(api::kRestoreHoldAnnotation).empty()) {
+    return fmt::format("A restore holds the cluster. Remove annotation {} to go on.",
+                       api::kRestoreHoldAnnotation);
+  }
+  if (api::stateful_set_name(cluster, api::revision_of_generation(generation)).size() >
+      kLongestSetName) {
+    return "The cluster's name is too long for the names of new servers. Restore a snapshot into a "
+           "new cluster instead.";
+  }
+  return {};
+}
+
+}  // namespace
+
+const Volume* Observation::volume(std::string_view server) const {
+  const auto found = std::ranges::find(volumes, server, &Volume::server);
+  return found == volumes.end() ? nullptr : &*found;
+}
+
+int free_generation(const kube::Store& store, const api::Cluster& cluster) {
+  const auto claims = store.of_cluster(cluster.key, kube::kPersistentVolumeClaims);
+  for (int generation = api::raft_generation(cluster) + 1;; ++generation) {
+    const std::string start =
+        fmt::format("{}{}-",
+                    kDataPrefix,
+                    api::stateful_set_name(cluster, api::revision_of_generation(generation)));
+    const auto has_name = [&start](const kube::Cached* claim) {
+      return claim->name().starts_with(start);
+    };
+    if (std::ranges::none_of(claims, has_name)) {
+      return generation;
+    }
+  }
+}
+
+Observation observe(const kube::Store& store,
+                    const api::Cluster& cluster,
+                    const std::string& spec_problem,
+                    WallTime now) {
+  const auto status = api::recovery_status(cluster).value_or(api::RecoveryStatus{});
+  Observation seen;
+  seen.cluster = cluster.key.name;
+  seen.namespace_ = cluster.key.namespace_;
+  seen.cluster_uid = cluster.uid;
+  seen.now = now;
+  seen.deleting = cluster.deleting;
+  seen.paused = cluster.paused();
+  seen.has_data = cluster.initialized() || api::is_returning(cluster);
+  seen.request = cluster.annotation(api::kRecoverAnnotation);
+  seen.approval = cluster.annotation(api::kRecoverFromAnnotation);
+  seen.highest_index =
+      static_cast<std::uint64_t>(number_at(cluster.status, schema::kStatus.workload.highestIndex));
+  seen.free_generation = free_generation(store, cluster);
+  seen.obstacle = find_obstacle(store, cluster, spec_problem, seen.free_generation);
+  if (const auto standby = api::standby_status(cluster); standby && api::follows_peer(cluster)) {
+    seen.leader = standby->peer_leader;
+  }
+  for (const auto* claim : store.of_cluster(cluster.key, kube::kPersistentVolumeClaims)) {
+    auto volume = volume_of(store, cluster, *claim);
+    const bool is_copy =
+        volume && volume->set_aside && !status.operation_id.empty() &&
+        kube::annotation_of(kube::Store::parse(*claim), api::kUpgradeOperationAnnotation) ==
+            status.operation_id;
+    if (is_copy && !claim->deleting()) {
+      seen.copy = target_of(kube::kPersistentVolumeClaims, cluster, *claim);
+    } else if (volume && !(volume->set_aside && claim->deleting())) {
+      seen.volumes.push_back(std::move(*volume));
+    }
+  }
+  std::ranges::sort(seen.volumes, {}, &Volume::server);
+  find_volume_pods(store, cluster, status, seen);
+  seen.old_servers = find_old_servers(store, cluster);
+  seen.servers = servers::read_set(store, cluster, api::serving_revision(cluster));
+  seen.replicas = static_cast<int>(cluster.replicas());
+  return seen;
+}
+
+}  // namespace baokeeper::operations::recovery

@@ -1,0 +1,340 @@
+#include "decide.hpp"
+
+#include "../recovery/decide.hpp"
+#include "next_status.hpp"
+
+#include "baokeeper/servers/judge.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace baokeeper::operations::standby {
+namespace {
+
+using api::StandbyPhase;
+using api::StandbyStatus;
+
+/// How long a request waits for servers that are not fit, before it is refused.
+constexpr std::chrono::seconds kSwitchPatience{30};
+/// So long the site that takes the votes may also give them back undisturbed.
+constexpr std::chrono::minutes kHandOverPatience{1};
+/// Each rejoin leaves volumes behind, so one that does not help is not repeated unasked.
+constexpr std::chrono::hours kBetweenRejoins{1};
+
+Step move_peers(Record record, std::string action) {
+  Step step = go_on(std::move(record));
+  step.act = Act::MovePeers;
+  step.subject = std::move(action);
+  return step;
+}
+
+Step refuse(Record record, const Observation& seen, const std::string& why) {
+  StandbyStatus& status = standby_of(record);
+  status.nonce = recovery::new_nonce(seen.cluster_uid, status.nonce, seen.now);
+  status.switch_requested_at.reset();
+  status.message = why;
+  return go_on(std::move(record), "SwitchOverRefused", why + " Nothing has changed.");
+}
+
+bool any_votes(const std::vector<bao::RaftServer>& entries) {
+  return std::ranges::any_of(entries, &bao::RaftServer::voter);
+}
+
+/// Autopilot gives a vote to a server that joined at the same moment as another, and to all of
+/// them after the restore of a snapshot from before they joined.
+bool is_vote_due(const Observation& seen) {
+  const auto ids = seen.our_ids();
+  const auto wished = [&ids](const bao::AutopilotServer& server) {
+    return server.wanted == "voter" && std::ranges::count(ids, server.id) > 0;
+  };
+  return any_votes(seen.listed(seen.domain)) ||
+         (seen.autopilot && std::ranges::any_of(seen.autopilot->servers, wished));
+}
+
+bool all_ours_listed(const Observation& seen, bool as_voters) {
+  return std::ranges::all_of(seen.our_ids(), [&](const std::string& id) {
+    const auto* entry = seen.raft ? seen.raft->find(id) : nullptr;
+    return entry != nullptr && (entry->voter || !as_voters);
+  });
+}
+
+bool has_other_data(const Observation& seen) {
+  const std::string& theirs = seen.theirs.at(seen.peer_leader).cluster_id;
+  return std::ranges::any_of(seen.ours.servers, [&theirs](const auto& entry) {
+    return !entry.second.cluster_id.empty() && entry.second.cluster_id != theirs;
+  });
+}
+
+Step rejoin(Record record, const Observation& seen, std::string_view why) {
+  StandbyStatus& status = standby_of(record);
+  status.nonce = recovery::new_nonce(seen.cluster_uid, status.nonce, seen.now);
+  return go_on(
+      recovery::with_rejoin(std::move(record), seen.free_generation, seen.now),
+      "StandbyPhase",
+      fmt::format("{} The servers stop, their volumes are kept aside, and new ones join.", why));
+}
+
+/// The peer leads without our servers.
+Step decide_diverged(Record record, const Observation& seen) {
+  if (seen.rejoin_request == standby_of(record).nonce) {
+    return rejoin(std::move(record), seen, "A person made this site the standby.");
+  }
+  const std::string state =
+      has_other_data(seen) ? fmt::format("{} leads a cluster with other data.", seen.peer_leader)
+      : seen.our_leader.empty()
+          ? fmt::format("{} leads without the servers here.", seen.peer_leader)
+          : fmt::format(
+                "Both sites lead and take writes: {} here, and {}. Their data cannot be merged.",
+                seen.our_leader,
+                seen.peer_leader);
+  return wait(std::move(record),
+              "SitesDiverged",
+              fmt::format("{} On the site whose writes you give up, run kubectl baokeeper rejoin. "
+                          "Here that is: kubectl baokeeper rejoin {} -n {}",
+                          state,
+                          seen.cluster,
+                          seen.namespace_));
+}
+
+Step await_login(Record record, const Observation& seen) {
+  return seen.login_trouble.empty()
+             ? go_on(std::move(record))
+             : wait(std::move(record),
+                    "StandbyLoginRefused",
+                    fmt::format(
+                        "The operator cannot read Raft's members: {}. Put an administrator's "
+                        "token into a Secret, under the key token, and name it in "
+                        "spec.standby.tokenSecretRef.",
+                        seen.login_trouble));
+}
+
+Step decide_leading(Record record, const api::PeerSite& peer, const Observation& seen) {
+  const StandbyStatus& status = standby_of(record);
+  if (seen.switch_request == status.nonce) {
+    return refuse(std::move(record), seen, "This cluster is the primary: ask the standby.");
+  }
+  if (!seen.peer_leader.empty()) {
+    const std::string host = seen.peer_leader + "." + peer.domain();
+    const bool follows = std::ranges::any_of(
+        seen.ours.servers, [&host](const auto& entry) { return entry.second.leader_host == host; });
+    return follows && seen.our_leader.empty() ? advance(std::move(record),
+                                                        StandbyPhase::HandingOver,
+                                                        seen,
+                                                        seen.peer_leader + " leads now.")
+                                              : decide_diverged(std::move(record), seen);
+  }
+  if (seen.our_leader.empty() || !seen.raft) {
+    return await_login(std::move(record), seen);
+  }
+  if (status.peer_servers.empty()) {
+    return wait(
+        std::move(record),
+        "StandbyMissing",
+        fmt::format("No server of {} is in Raft, so this cluster has no standby. Create it, "
+                    "or read its conditions.",
+                    peer.name));
+  }
+  if (std::ranges::none_of(seen.theirs, [](const auto& entry) { return entry.second.answered; })) {
+    return wait(
+        std::move(record),
+        "StandbyMissing",
+        fmt::format("No server of {} answers the operator. {}", peer.name, seen.peer_trouble));
+  }
+  return go_on(std::move(record));
+}
+
+Step decide_taking_over(Record record, const api::PeerSite& peer, const Observation& seen) {
+  if (!seen.raft) {
+    return wait(
+        std::move(record),
+        "StandbyBlocked",
+        "Both sites may have votes, and no leader answers. The switch-over goes on when the "
+        "link is back.");
+  }
+  const bool we_lead = !seen.our_leader.empty();
+  if (we_lead && !any_votes(seen.listed(peer.domain()))) {
+    return advance(std::move(record),
+                   StandbyPhase::Leading,
+                   seen,
+                   seen.our_leader + " leads, and only the servers here vote.");
+  }
+  if (!seen.deleting && !seen.switch_request.empty()) {
+    return move_peers(std::move(record), all_ours_listed(seen, true) ? "demote" : "promote");
+  }
+  return we_lead || is_vote_due(seen)
+             ? move_peers(std::move(record), "repair-consensus")
+             : advance(std::move(record),
+                       StandbyPhase::Following,
+                       seen,
+                       "The switch-over was taken back, and only the peer's servers vote.");
+}
+
+Step await_primary(Record record, const api::PeerSite& peer, const Observation& seen) {
+  const std::string promote =
+      !seen.initialized
+          ? std::string()
+          : fmt::format(" Only if the primary is gone for good: kubectl baokeeper recover {} -n {}",
+                        seen.cluster,
+                        seen.namespace_);
+  return wait(
+      std::move(record),
+      "PrimaryUnreachable",
+      fmt::format(
+          "No server of {} answers as leader. {}{}", peer.name, seen.peer_trouble, promote));
+}
+
+Step report_lag(Record record) {
+  return wait(std::move(record),
+              "StandbyLagging",
+              "The standby is more than spec.standby.maxLagSeconds behind. Check that the "
+              "primary's servers reach the servers here on port 8201.");
+}
+
+bool has_outsider(const Observation& seen) {
+  return std::ranges::any_of(seen.ours.servers, [&seen](const auto& entry) {
+    const ServerView& server = entry.second;
+    return entry.first < seen.replicas && server.answered && !server.sealed && seen.raft &&
+           seen.raft->find(seen.ours.pod_name(entry.first)) == nullptr;
+  });
+}
+
+/// A person asks for the votes.
+Step decide_switch(Record record, const Observation& seen) {
+  StandbyStatus& status = standby_of(record);
+  const std::string why = why_no_switch(seen);
+  if (why.empty()) {
+    return advance(std::move(record),
+                   StandbyPhase::TakingOver,
+                   seen,
+                   "A person asked for a switch-over. The votes move to the servers here.");
+  }
+  const WallTime asked =
+      status.switch_requested_at.value_or(std::chrono::floor<std::chrono::seconds>(seen.now));
+  status.switch_requested_at = asked;
+  return seen.now - asked >= kSwitchPatience ? refuse(std::move(record), seen, why)
+                                             : wait(std::move(record), {}, why);
+}
+
+/// Joining, Following and HandingOver, while a server of the peer leads.
+Step decide_led(Record record, const Observation& seen) {
+  const StandbyStatus status = standby_of(record);
+  const bool rejoined_lately = record.recovery && record.recovery->rejoin &&
+                               seen.now - record.recovery->phase_started_at < kBetweenRejoins;
+  if (has_other_data(seen) ||
+      (has_outsider(seen) && (rejoined_lately || status.phase == StandbyPhase::HandingOver))) {
+    return decide_diverged(std::move(record), seen);
+  }
+  if (!seen.raft) {
+    auto joining = seen.initialized ? std::nullopt : decide_servers(record, seen);
+    return joining ? std::move(*joining) : await_login(std::move(record), seen);
+  }
+  if (has_outsider(seen)) {
+    return rejoin(std::move(record), seen, "The primary no longer lists the servers here.");
+  }
+  if (is_vote_due(seen)) {
+    const bool waits = status.phase == StandbyPhase::HandingOver &&
+                       seen.now - status.phase_started_at < kHandOverPatience;
+    return waits ? go_on(std::move(record)) : move_peers(std::move(record), "join");
+  }
+  if (status.phase == StandbyPhase::HandingOver) {
+    record.upgrade.reset();  // it would wait for a leader here, and hold every restart back
+    release_upgrade_lock(record);
+    return advance(
+        std::move(record), StandbyPhase::Following, seen, "No server here votes any more.");
+  }
+  if (auto step = decide_servers(record, seen)) {
+    return std::move(*step);
+  }
+  if (status.phase == StandbyPhase::Joining) {
+    for (int ordinal = 0; ordinal < seen.replicas; ++ordinal) {
+      if (servers::not_up(seen.ours, ordinal) || !all_ours_listed(seen, false)) {
+        return go_on(std::move(record));
+      }
+    }
+    return advance(std::move(record),
+                   StandbyPhase::Following,
+                   seen,
+                   "Every server has joined without a vote.");
+  }
+  return status.behind_since ? report_lag(std::move(record)) : go_on(std::move(record));
+}
+
+Step decide_following(Record record, const api::PeerSite& peer, const Observation& seen) {
+  StandbyStatus& status = standby_of(record);
+  if (!seen.our_leader.empty()) {
+    return advance(std::move(record), StandbyPhase::Leading, seen, seen.our_leader + " leads.");
+  }
+  if (!seen.spec) {
+    return wait(
+        std::move(record),
+        "StandbyBlocked",
+        "spec.standby was removed, and no server here has a vote. Put it back. To make this "
+        "cluster the primary, switch over first.");
+  }
+  if (seen.switch_request == status.nonce) {
+    const bool lags = status.behind_since.has_value();
+    Step step = decide_switch(std::move(record), seen);
+    // A request does not make a standby healthy.
+    if (seen.peer_leader.empty()) {
+      step.next = await_primary(std::move(step.next), peer, seen).next;
+    } else if (lags && standby_of(step.next).phase == StandbyPhase::Following) {
+      step.next = report_lag(std::move(step.next)).next;
+    }
+    return step;
+  }
+  status.switch_requested_at.reset();
+  auto release = decide_release(record, seen);
+  if (release && !release->event.empty()) {
+    return std::move(*release);
+  }
+  if (seen.peer_leader.empty()) {
+    return await_primary(std::move(record), peer, seen);
+  }
+  Step step = decide_led(std::move(record), seen);
+  const bool is_quiet =
+      step.act == Act::None && step.event.empty() && standby_of(step.next).waiting_reason.empty();
+  return is_quiet && release ? std::move(*release) : std::move(step);
+}
+
+}  // namespace
+
+Step decide(const Record& before, const Observation& seen) {
+  Record record = before;
+  if (!seen.peer) {
+    record.standby.reset();
+    return go_on(std::move(record));
+  }
+  if (!record.standby || record.standby->nonce.empty()) {
+    if (!record.standby && !seen.awaits_peer && !seen.initialized && !seen.returning) {
+      return go_on(std::move(record));  // a primary that is being created
+    }
+    const StandbyPhase first = record.standby     ? record.standby->phase
+                               : seen.awaits_peer ? StandbyPhase::Joining
+                                                  : StandbyPhase::Leading;
+    standby_of(record).peer = seen.peer;
+    return advance(
+        std::move(record), first, seen, fmt::format("The peer is {}.", seen.peer->domain()));
+  }
+  StandbyStatus& status = standby_of(record);
+  // While both sites vote, a cut link stops both. So neither a pause nor a deletion holds that up.
+  if (status.phase != StandbyPhase::TakingOver && (seen.paused || seen.deleting)) {
+    return go_on(std::move(record));
+  }
+  note_observation(status, seen);
+  const bool diverged = before.standby && before.standby->waiting_reason == "SitesDiverged";
+  if (seen.rejoin_request == status.nonce && !diverged) {
+    return refuse(
+        std::move(record), seen, "The sites have not diverged, so there is nothing to rejoin.");
+  }
+  switch (status.phase) {
+    case StandbyPhase::Leading:
+      return decide_leading(std::move(record), *seen.peer, seen);
+    case StandbyPhase::TakingOver:
+      return decide_taking_over(std::move(record), *seen.peer, seen);
+    default:
+      return decide_following(std::move(record), *seen.peer, seen);
+  }
+}
+
+}  // namespace baokeeper::operations::standby

@@ -1,0 +1,185 @@
+#include "baokeeper/pod/survivor.hpp"
+
+#include "atomic_file.hpp"
+#include "countdown.hpp"
+#include "descriptor.hpp"
+#include "start_permission.hpp"
+
+#include "baokeeper/pod/raft_files.hpp"
+
+#include <boost/json.hpp>
+
+#include <array>
+#include <cstdio>
+#include <fcntl.h>
+#include <filesystem>
+#include <fstream>
+#include <sys/file.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <thread>
+#include <unistd.h>
+
+namespace baokeeper::pod {
+namespace {
+
+constexpr std::array<const char*, 2> kDatabases{"/raft/raft.db", "/vault.db"};
+constexpr const char* kUnfinishedMark = "/recovery-unfinished";
+constexpr const char* kFinishedMark = "/recovered";
+
+/// A database, mapped so that only the pages that are looked at are read. A missing one is empty.
+class Database {
+ public:
+  Database() = default;
+  Database(const Database&) = delete;
+  Database& operator=(const Database&) = delete;
+  Database(Database&&) = delete;
+  Database& operator=(Database&&) = delete;
+  ~Database() {
+    if (mapping_ != nullptr) {
+      ::munmap(mapping_, size_);
+    }
+  }
+
+  /// bbolt holds an exclusive flock while its server runs; ours lasts as long as this object.
+  Result<Done> open(const std::string& path, const Countdown* until_stopped) {
+    constexpr std::chrono::milliseconds kLockRetry{20};
+    file_ = Descriptor(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
+    if (file_.get() < 0) {
+      return errno == ENOENT ? Result<Done>(Done{}) : system_error("cannot open " + path);
+    }
+    while (until_stopped != nullptr && ::flock(file_.get(), LOCK_SH | LOCK_NB) != 0) {
+      if (errno != EWOULDBLOCK) {
+        return system_error("cannot lock " + path);
+      }
+      if (until_stopped->over()) {
+        return make_error(ErrorKind::Conflict, "a server still has " + path + " open");
+      }
+      std::this_thread::sleep_for(kLockRetry);
+    }
+    struct stat found{};
+    if (::fstat(file_.get(), &found) != 0) {
+      return system_error("cannot read " + path);
+    }
+    if (found.st_size == 0) {
+      return Done{};
+    }
+    const auto size = static_cast<std::size_t>(found.st_size);
+    void* mapped = ::mmap(nullptr, size, PROT_READ, MAP_SHARED, file_.get(), 0);
+    if (mapped == MAP_FAILED) {
+      return system_error("cannot map " + path);
+    }
+    mapping_ = mapped;
+    size_ = size;
+    return Done{};
+  }
+
+  std::string_view bytes() const { return {static_cast<const char*>(mapping_), size_}; }
+
+ private:
+  Descriptor file_;
+  void* mapping_ = nullptr;
+  std::size_t size_ = 0;
+};
+
+using Databases = std::array<Database, kDatabases.size()>;
+
+Result<VolumeReport> open_volume(const SurveyOptions& options, Databases& files) {
+  const Countdown patience(options.patience);
+  for (std::size_t index = 0; index < files.size(); ++index) {
+    const auto opened = files.at(index).open(options.data_directory + kDatabases.at(index),
+                                             options.stopped ? &patience : nullptr);
+    RETURN_IF_ERROR(opened);
+  }
+  if (files[0].bytes().empty() && files[1].bytes().empty()) {
+    return VolumeReport{};
+  }
+  return read_raft_position(files[0].bytes(), files[1].bytes());
+}
+
+/// Synced piece by piece, because unwritten pages count towards the pod's memory limit.
+Result<Done> write_synced(const std::string& path, std::string_view bytes) {
+  constexpr std::size_t kPiece = std::size_t{32} << 20U;
+  const Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
+  if (file.get() < 0) {
+    return system_error("cannot create " + path);
+  }
+  while (!bytes.empty()) {
+    const auto written = ::write(file.get(), bytes.data(), std::min(bytes.size(), kPiece));
+    if (written < 0 || ::fdatasync(file.get()) != 0) {
+      return system_error("cannot write " + path);
+    }
+    bytes.remove_prefix(static_cast<std::size_t>(written));
+  }
+  return Done{};
+}
+
+Result<Done> sync_directory(const std::string& path) {
+  const Descriptor directory(::open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  return ::fsync(directory.get()) == 0 ? Result<Done>(Done{}) : system_error("cannot sync " + path);
+}
+
+Result<VolumeReport> copy_volume(const SaveOptions& options) {
+  const std::string unfinished = options.target + kUnfinishedMark;
+  const std::string start = options.request + " ";
+  if (const auto mark = read_file(options.target + kFinishedMark);
+      mark && mark->starts_with(start)) {
+    if (const auto report = parse_volume_report(std::string_view(*mark).substr(start.size()))) {
+      return *report;
+    }
+  }
+  if (!is_empty(options.target) && !std::filesystem::exists(unfinished)) {
+    return make_error(ErrorKind::Conflict, "the new volume is not empty, so it is left alone");
+  }
+  SurveyOptions source = options.source;
+  source.stopped = true;
+  Databases files;
+  auto report = open_volume(source, files);
+  if (!report || report->index == 0) {
+    return report;
+  }
+  auto done = write_synced(unfinished, start + report->text());
+  RETURN_IF_ERROR(done);
+  done = sync_directory(options.target);
+  RETURN_IF_ERROR(done);
+  const std::string raft = options.target + "/raft";
+  if (::mkdir(raft.c_str(), 0700) != 0 && errno != EEXIST) {
+    return system_error("cannot create " + raft);
+  }
+  for (std::size_t index = 0; index < files.size(); ++index) {
+    done = write_synced(options.target + kDatabases.at(index), files.at(index).bytes());
+    RETURN_IF_ERROR(done);
+  }
+  const boost::json::object alone{
+      {"id", options.server}, {"address", options.address}, {"non_voter", false}};
+  done = write_synced(raft + "/peers.json", "[" + boost::json::serialize(alone) + "]");
+  RETURN_IF_ERROR(done);
+  done = sync_directory(raft);
+  RETURN_IF_ERROR(done);
+  if (::rename(unfinished.c_str(), (options.target + kFinishedMark).c_str()) != 0) {
+    return system_error("cannot rename " + unfinished);
+  }
+  done = sync_directory(options.target);
+  RETURN_IF_ERROR(done);
+  return report;
+}
+
+int end_with(const Result<VolumeReport>& report, const std::string& file) {
+  const std::string words = report ? report->text() : report.error().message;
+  std::ofstream(file) << words;
+  std::fputs((words + "\n").c_str(), report ? stdout : stderr);
+  return report ? 0 : 1;
+}
+
+}  // namespace
+
+int survey(const SurveyOptions& options) {
+  Databases files;
+  return end_with(open_volume(options, files), options.report);
+}
+
+int save(const SaveOptions& options) {
+  return end_with(copy_volume(options), options.source.report);
+}
+
+}  // namespace baokeeper::pod
