@@ -26,6 +26,7 @@ ORDER = [
     "restore",
     "memory",
     "handover",
+    "worst-day",
     "image",
     "build",
     "reconcile",

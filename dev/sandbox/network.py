@@ -13,7 +13,8 @@ from dev.stage import NODE_ADDRESS
 
 from . import API_ADDRESS
 
-PODS = "10.244.0.0/16"
+NETWORK = os.environ.get("SANDBOX_NETWORK", "10.244")  # the second site has another
+PODS = f"{NETWORK}.0.0/16"
 GATEWAY = "169.254.1.1"  # needs no owner: its hardware address is told to each pod
 # Pods are then known by an IPv6 address alone. They keep the other one for the API server and Services.
 IPV6 = os.environ.get("SANDBOX_IPV6") == "1"
@@ -63,7 +64,7 @@ class Attachment:
     def __init__(self, settings=None):
         number = next(_numbers)
         self.name = f"pod{number}"
-        self.address = f"10.244.{number // 250}.{number % 250 + 1}"
+        self.address = f"{NETWORK}.{number // 250}.{number % 250 + 1}"
         gateway = f"02:00:00:00:{number // 256:02x}:{number % 256:02x}"
         subprocess.run(["ip", "netns", "add", self.name], check=True, capture_output=True)
         _ip(

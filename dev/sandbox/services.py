@@ -8,9 +8,12 @@ the file again after five seconds: an old answer lasts as long as one from that 
 import asyncio
 import contextlib
 import functools
+import json
 import os
 import random
 import threading
+import time
+from pathlib import Path
 
 from dev.stage.clients import api
 from dev.stage.clients.cluster import is_ready
@@ -19,6 +22,7 @@ from . import DATA, HOSTS
 from .network import add_address, remove_address
 
 BUFFER_BYTES = 1 << 16
+EXCHANGE_SECONDS = 0.1
 CLUSTER_DOMAIN = os.environ.get("CLUSTER_DOMAIN", "cluster.local")  # the operator reads it, too
 DOMAIN = f"svc.{CLUSTER_DOMAIN}"
 ROOT_SEARCH = (CLUSTER_DOMAIN,)  # of this machine
@@ -92,6 +96,7 @@ class Services(threading.Thread):
         self._loop = asyncio.new_event_loop()
         self._targets, self._open = {}, {}  # by (address, port)
         self._files, self._records = {ROOT_SEARCH: HOSTS}, []
+        self._far_records: list[tuple[str, list[str]]] = []  # of another site
         self._writing = threading.Lock()
 
     def run(self):
@@ -108,10 +113,24 @@ class Services(threading.Thread):
 
     def _write(self, search):
         # In place: containers have the file itself mounted.
-        path, text = self._files[search], hosts(self._records, search)
+        path, text = self._files[search], hosts(self._records + self._far_records, search)
         with open(path, "r+" if path.exists() else "w", encoding="ascii") as file:
             file.write(text)
             file.truncate(len(text))
+
+    def share(self, ours: Path, theirs: Path) -> None:
+        """Exchanges the names of pods with another site through two files, for ever."""
+        while True:
+            with contextlib.suppress(OSError):
+                ours.with_suffix(".new").write_text(json.dumps([one for one in self._records if len(one[1]) > 1]))
+                ours.with_suffix(".new").replace(ours)
+                far = json.loads(theirs.read_text())
+                with self._writing:
+                    if far != self._far_records:
+                        self._far_records = far
+                        for search in self._files:
+                            self._write(search)
+            time.sleep(EXCHANGE_SECONDS)
 
     def see(self, services, pods):
         with self._writing:

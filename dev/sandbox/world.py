@@ -12,6 +12,7 @@ import socket
 import subprocess
 import sys
 import tempfile
+import threading
 from pathlib import Path
 
 from dev.stage import STATE, installation, phase
@@ -103,15 +104,20 @@ def running(find_server):
         ways = {"SANDBOX_API": lambda: (LOOPBACK, port)}
         ways["SANDBOX_BAO"] = lambda: (find_server(), SERVER_PORT)
         for name, find in ways.items():
-            listener = socket.socket(fileno=int(os.environ[name]))
-            node.services.publish(listener, find)
+            if name in os.environ:  # a second site has no way in from outside
+                node.services.publish(socket.socket(fileno=int(os.environ[name])), find)
         start = functools.partial(sandbox.operator, logs, kubeconfig, api_address=API_ADDRESS)
         with contextlib.ExitStack() as program:
-            _operator.update(program=program, start=start)
+            _operator.update(program=program, start=start, node=node)
             _operator["process"] = program.enter_context(start())
             installation.operator_log = logs / "operator.log"
             yield logs
     shutil.rmtree(logs)
+
+
+def share_names(ours: Path, theirs: Path) -> None:
+    """From now on pods resolve the names of another site's pods. REQUIRES: within running()."""
+    threading.Thread(target=_operator["node"].services.share, args=(ours, theirs), daemon=True).start()
 
 
 def outer_address(name):

@@ -1,11 +1,9 @@
 """A backup tool restores a namespace under another name: Raft knows the servers by their old ones."""
 
-import json
-import re
 import subprocess
 
 from dev.sandbox.volumes import CLAIMS
-from dev.stage.clients import api
+from dev.stage.clients import api, recovering
 from dev.stage.clients.cluster import Cluster
 from test.live.live_story import LiveStory, main
 
@@ -47,17 +45,10 @@ class Renamed(LiveStory):
         self.assertIn(f"POD.vault.{self.vault.namespace}.svc", found["message"])
         self.assertEqual(restored.condition("Available")["status"], "False")
 
-        # The commands of the message: there is no kubectl here.
-        peers = re.search(r"echo '(\[.*?\])'", found["message"])[1]
-        self.assertEqual(len(json.loads(peers)), 3)
-        self.assertIn("pod copy --from=/dev/stdin --to=/bao/data/raft/peers.json", found["message"])
-        for claim in restored.claims().values():
-            raft = CLAIMS / claim["metadata"]["uid"] / "raft"
-            (raft / "peers.json").write_text(peers)
-            subprocess.run(["chown", "--reference", raft, raft / "peers.json"], check=True)
-        for pod in restored.pods():
-            api.delete("Pod", restored.namespace, pod["metadata"]["name"])
-
+        self.assertIn(f"kubectl baokeeper recover vault -n {restored.namespace}", found["message"])
+        recovering.survey(restored)
+        recovering.approve(restored)
+        recovering.wait_over(restored)
         restored.wait_running()
         restored.wait_voters(3)
         self.assertEqual(restored.read(restored.leader_endpoint(), "kept"), "yes")

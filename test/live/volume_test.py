@@ -1,9 +1,6 @@
 """Volumes that are gone: a server without its data comes back as a new one, and never as a second cluster."""
 
-import json
-
-from dev.sandbox.volumes import CLAIMS
-from dev.stage.clients import api
+from dev.stage.clients import api, recovering
 from dev.stage.waiting import until
 from test.live.live_story import LiveStory, main
 
@@ -59,17 +56,17 @@ class Volume(LiveStory):
         self.check_whole()
 
     def test_two_at_once(self):
-        """Nobody leads any more. Then docs/recovery/from-a-survivor.md, step by step."""
+        """Nobody leads any more. The survey reads from the files what the server itself says."""
         self.wipe(1, 2)
-        found = self.vault.wait_condition("Stalled", "QuorumLost", "True", 180)
-        self.assertIn("docs/recovery/from-a-survivor.md", found["message"])
+        self.vault.wait_condition("Stalled", "QuorumLost", "True", 180)
         self.assertEqual(self.vault.leaders(), [])
 
-        address = f"vault-0.vault.{self.vault.namespace}.svc:8201"
-        volume = CLAIMS / self.vault.claims()["data-vault-0"]["metadata"]["uid"]
-        peers = [{"id": "vault-0", "address": address, "non_voter": False}]
-        (volume / "raft" / "peers.json").write_text(json.dumps(peers))
-        api.delete("Pod", self.vault.namespace, "vault-0")
+        volume = recovering.survey(self.vault)["volumes"][0]
+        self.assertEqual(volume["index"], self.vault.server(0).call("GET", "sys/leader")[1]["raft_committed_index"])
+        self.assertGreater(volume["term"], 0)
+        self.assertGreaterEqual(volume["lastWrite"], self.vault.object()["metadata"]["creationTimestamp"])
+        recovering.approve(self.vault)
+        recovering.wait_over(self.vault)
         self.check_whole()
 
 

@@ -4,12 +4,14 @@ Objects are plain dictionaries. Every thread has its own connection. A write is 
 repeated over a broken connection.
 """
 
+import contextlib
 import http.client
 import json
 import os
 import threading
 import time
 import urllib.parse
+from collections.abc import Iterator
 
 from dev.cluster.cluster_api import APPLY, JSON, MERGE_PATCH, Connection
 from dev.stage import CLUSTER_DIR
@@ -84,6 +86,17 @@ def disconnect():
     if hasattr(_thread, "connection"):
         _thread.connection.connection.close()
         del _thread.connection
+
+
+@contextlib.contextmanager
+def through(connection: Connection) -> Iterator[None]:
+    """In the block this thread speaks to another API server."""
+    before, _thread.connection = _connection(), connection
+    try:
+        yield
+    finally:
+        _thread.connection = before
+        connection.connection.close()
 
 
 def call(method, where, body=None, kind=JSON):

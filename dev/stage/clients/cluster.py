@@ -10,7 +10,7 @@ from dev.stage.clients.servers import Servers
 from dev.stage.waiting import until
 
 OLDER_VERSION, VERSION, NEWER_VERSION = "2.6.1", "2.6.2", "2.7.2"
-JOBS = ("upgrade", "backup", "restore", "validation-hook")  # components that are no servers
+JOBS = ("upgrade", "backup", "restore", "recovery", "validation-hook")  # components that are no servers
 CLUSTER_LABEL = "openbao.org/cluster"
 # Everything rendered that carries the cluster's label.
 OWNED_KINDS = (
@@ -79,8 +79,10 @@ class Cluster(Servers):
 
     def touch(self):
         """What a person does who wants everything looked at now."""
-        touched = {"annotations": {"example.org/touched": str(time.time_ns())}}
-        api.merge("OpenBaoCluster", self.namespace, self.name, {"metadata": touched})
+        self.annotate("example.org/touched", str(time.time_ns()))
+
+    def annotate(self, name: str, value: str | None) -> None:
+        api.merge("OpenBaoCluster", self.namespace, self.name, {"metadata": {"annotations": {name: value}}})
 
     def delete(self, propagation="Background"):
         api.delete("OpenBaoCluster", self.namespace, self.name, propagation=propagation)

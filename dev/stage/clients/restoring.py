@@ -57,7 +57,7 @@ def create_fresh(cluster, name, store, key, lifecycle, **more):
 
 
 def copy_seal_key(source, target):
-    """What a person does before a restore into a new cluster, as docs/recovery/quorum-lost.md says."""
+    """What a person does before a restore into a new cluster, so that it can open the snapshot."""
     old = source.secret("-unseal-key")
     metadata = {
         "name": f"{target.name}-unseal-key",

@@ -13,8 +13,9 @@ KEYS = 50
 class Writer:
     """Writes from __enter__ to __exit__. REQUIRES: kv/ is mounted."""
 
-    def __init__(self, cluster, suffix="-active", period=PERIOD_SECONDS):
-        cluster.enable_store()
+    def __init__(self, cluster, suffix="-active", period=PERIOD_SECONDS, mounted=False):
+        if not mounted:  # which takes a leader
+            cluster.enable_store()
         self._period = period
         self._endpoint, self._token = cluster.service(suffix), cluster.token()
         self.succeeded, self.failed = [], []

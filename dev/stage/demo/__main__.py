@@ -13,11 +13,10 @@ import subprocess
 import sys
 
 from dev import ROOT
-from dev.sandbox import live
+from dev.sandbox import link, live
 from dev.stage import bring_up, installation, machine, network
 from dev.stage.clients.cluster import Cluster
-from dev.stage.demo import scenes, showing
-from dev.stage.services import sandbox
+from dev.stage.demo import scenes, showing, simulated
 from dev.stage.waiting import until
 
 NAMESPACE, NAME = "demo", "vault"
@@ -113,10 +112,14 @@ def main():
     if wanted.scenario in scenes.NEED_JOBS and wanted.simulated:
         print(f"dev/demo: scenario {wanted.scenario} needs real servers", file=sys.stderr)
         return 2
+    if wanted.scenario in scenes.NEED_TWO_SITES and (wanted.node or link.lacks()):
+        why = "--node is one Kubernetes" if wanted.node else link.lacks()
+        print(f"dev/demo: scenario {wanted.scenario} needs two sites, and {why}", file=sys.stderr)
+        return 2 if wanted.node else 77
     if wanted.node:
         return on_a_node(wanted)
     if wanted.simulated:
-        return sandbox.show(wanted)
+        return simulated.show(wanted)
     return live.run(wanted)
 
 

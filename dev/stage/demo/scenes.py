@@ -6,6 +6,7 @@ from dev.stage.clients import api, backing_up, blue_green, drilling, restoring, 
 from dev.stage.clients import self_init as login
 from dev.stage.clients.cluster import NEWER_VERSION, VERSION, Cluster
 from dev.stage.clients.writer import Writer
+from dev.stage.demo import worst_day_scenes
 from dev.stage.demo.move_scene import move_in
 from dev.stage.demo.scene_parts import POINT_SECONDS, nothing_lost, timed
 from dev.stage.services.key_store import KeyStore, wait_sealed_with
@@ -307,10 +308,17 @@ SCENARIOS = {
     "grow": ("one server becomes three while a client writes", grow),
     "seal": ("three servers get another seal while a client writes", seal),
     "backup": ("three servers are backed up, lose their data, get it back, and test that", backup),
+    "quorum": ("two of three volumes are lost; the cluster goes on from the third", worst_day_scenes.quorum),
+    "standby": (
+        "a second Kubernetes follows, takes over and hands back; then the link is cut and it is promoted",
+        worst_day_scenes.standby,
+    ),
 }
 NEED_NEWER = {"rolling", "blue-green"}
 NEED_A_STORE = {"backup"}
-NEED_JOBS = {"blue-green", "backup", "move-in"}  # which are programs: not where servers are simulated
+NEED_TWO_SITES = {"standby"}
+# Jobs are programs: not where servers are simulated.
+NEED_JOBS = {"blue-green", "backup", "move-in", "quorum", "standby"}
 
 
 def play(scenario, screen, cluster: Cluster):

@@ -7,6 +7,7 @@ import shutil
 import sys
 import threading
 import time
+from typing import Any
 
 from dev.stage.clients import api, blue_green
 from dev.stage.clients.cluster import is_ready
@@ -69,22 +70,24 @@ class Screen:
             self._tell(facts)
 
     def _facts(self):
-        status = self.cluster.status()
+        cluster = self.cluster  # a scene may turn to another one meanwhile
+        status = cluster.status()
         conditions = status.get("conditions", [])
         colours = status.get("blueGreen", {})
         two = colours.get("phase", "Idle") != "Idle"
         return {
+            "cluster": str(cluster),
             "status": status,
-            "pods": [_pod_facts(pod, status.get("activeLeader")) for pod in self.cluster.pods()],
+            "pods": [_pod_facts(pod, status.get("activeLeader")) for pod in cluster.pods()],
             "colours": colours if two else {},
-            "mesh": blue_green.mesh(self.cluster) if two else {},
-            "services": [name for _kind, name in self.cluster.owned(("Service",))],
+            "mesh": blue_green.mesh(cluster) if two else {},
+            "services": [name for _kind, name in cluster.owned(("Service",))],
             "not good": [
                 f"{c['type']}={c['status']} {c['reason']}: {c['message']}"
                 for c in conditions
                 if _is_bad(c)
             ],
-            "events": self.cluster.events(),
+            "events": cluster.events(),
         }
 
     def _draw(self, facts):
@@ -109,6 +112,7 @@ class Screen:
             lines.append(self._style("ask", f"Upgrade   {_blue_green_words(facts['colours'])}"))
         if status.get("moveIn"):
             lines.append(self._style("ask", f"Move      {_move_words(status['moveIn'])}"))
+        lines += [self._style("ask", f"{title:10}{words}") for title, words in _worst_day_words(status).items()]
         pod_width = max([10, *(len(name) for name, *_more in facts["pods"])]) + 2
         head = f"{'POD':{pod_width}}{'STATE':26}{'ROLE':10}{'RESTARTS':10}{'AGE':8}"
         lines += ["", self._style("soft", head + ("COLOUR  IN RAFT" if facts["mesh"] else ""))]
@@ -142,6 +146,8 @@ class Screen:
             now["upgrade"] = f"upgrade {_blue_green_words(facts['colours'])}"
         if facts["status"].get("moveIn"):
             now["move"] = f"move {_move_words(facts['status']['moveIn'])}"
+        for title, words in _worst_day_words(facts["status"]).items():
+            now[title] = f"{title.lower()} {words}"
         for name, place in facts["mesh"].items():
             side = blue_green.colour_of(name, self.cluster, facts["colours"])
             now["mesh " + name] = f"raft {name} ({side}): {_mesh_words(place, about=True)}"
@@ -152,13 +158,14 @@ class Screen:
         for event in facts["events"]:
             words = f"Event {event['reason']}: {event.get('note', '')}"
             now[event["metadata"]["name"]] = words
+        known = self._known.get(facts["cluster"], {})
         for key, words in now.items():
-            if self._known.get(key) != words:
+            if known.get(key) != words:
                 self._line(words)
-        for key in set(self._known) - set(now):
+        for key in set(known) - set(now):
             if key.startswith(("pod ", "service ")):
                 self._line(f"{key}: gone")
-        self._known = now
+        self._known[facts["cluster"]] = now
 
     def __enter__(self):
         if self.terminal:
@@ -218,6 +225,11 @@ def _move_words(found):
     if found.get("phase", "Idle") == "Idle":
         return "over"
     return found["phase"] + (f", waits: {found['waitingFor']}" if found.get("waitingFor") else "")
+
+
+def _worst_day_words(status: dict[str, Any]) -> dict[str, str]:
+    blocks = {"Recovery": status.get("recovery"), "Standby": status.get("standby")}
+    return {title: _move_words(found) for title, found in blocks.items() if found}
 
 
 def _mesh_words(place, about=False):

@@ -10,8 +10,6 @@ import http.client
 import os
 import re
 import subprocess
-import tempfile
-import time
 import urllib.parse
 from pathlib import Path
 
@@ -20,7 +18,6 @@ from dev.cluster.cluster_api import Connection
 from dev.stage import STATE, phase
 from dev.stage.clients import api
 from dev.stage.clients.cluster import Cluster
-from dev.stage.demo import showing
 from dev.stage.waiting import until
 
 NAMESPACE = "demo"
@@ -147,25 +144,3 @@ def build() -> bool:
     STATE.mkdir(parents=True, exist_ok=True)
     command = ["dev/build", "--preset", "dev", "baokeeper", "baokeeper-sandbox"]
     return bool(PREBUILT) or phase.run("build the operator and the sandbox", command, STATE / "build-sandbox.log")
-
-
-def show(wanted):
-    """Builds both programs, runs them, and plays the scenario; the exit code of dev/demo."""
-    if not build():
-        return 1
-    directory = Path(tempfile.mkdtemp(prefix="baokeeper-demo-"))
-    with api_server(directory) as kubeconfig, operator(directory, kubeconfig):
-        cluster = SandboxCluster(NAMESPACE, "vault")
-        logs = f"; logs are in {directory}"
-        shown = showing.show(wanted.scenario, cluster, "Baokeeper (in memory)", logs)
-        if wanted.keep:
-            _wait_for_person(kubeconfig)
-    return 0 if shown else 1
-
-
-def _wait_for_person(kubeconfig):
-    print(f"\nIt goes on until Ctrl-C. In another terminal:\n  export KUBECONFIG={kubeconfig}")
-    print(f"  kubectl -n {NAMESPACE} get openbaoclusters,pods,services")
-    with contextlib.suppress(KeyboardInterrupt):
-        while True:
-            time.sleep(1)

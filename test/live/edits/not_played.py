@@ -25,6 +25,7 @@ REASONS = {
     "configuration.plugin.directory": "it needs another image of the server, which installations_test.py has",
     "plugins[].command": "it needs another image of the server, which plugins_test.py has",
     "selfInit": "servers read it at their first start only; copied_test.py plays that",
+    "standby": "it needs a second site, which standby_test.py has",
     "telemetry.circonus*": "the server would call a service that the sandbox has no stand-in for",
     "telemetry.stackdriver*": "the server would ask Google's metadata service for credentials",
     "tls.acme": "it needs an ACME directory, which acme_test.py has",
