@@ -88,6 +88,13 @@ reasons:
   RestoreDeleted:
     under: [status.backup.restoreTest, OpenBaoRestore]
     means: Somebody deleted the restore.
+  NoSnapshot:
+    under: [Job]
+    means: The store has no snapshot with a manifest that fits `source.select`.
+    do: Check `pathPrefix`, the cluster's name and namespace, and the time.
+  TargetNotEmpty:
+    under: [Job]
+    means: The restore was created for `spec.restoreFrom`, and the cluster has data by now. Nothing was sent.
   ManifestMissing:
     under: [Job]
     means: &ManifestMissing "`KEY.json` is missing or describes other bytes."

@@ -14,9 +14,13 @@ struct Candidate {
 };
 
 std::vector<Candidate> newest_first(const KeyScope& scope,
-                                    const std::vector<StoredObject>& objects) {
+                                    const std::vector<StoredObject>& objects,
+                                    const std::string& origin) {
   std::vector<Candidate> candidates;
   for (const auto& object : objects) {
+    if ((object.manifest ? object.manifest->origin : std::string()) != origin) {
+      continue;
+    }
     if (const auto parts = parse_object_key(scope, object.key)) {
       const bool verified = is_verified(scope, object);
       const bool pre_upgrade = verified ? object.manifest->type == SnapshotType::PreUpgrade
@@ -75,7 +79,7 @@ std::vector<Deletion> decide_retention(const KeyScope& scope,
                                        const std::set<std::string>& in_use,
                                        const RetentionPolicy& policy,
                                        std::chrono::sys_seconds now) {
-  const auto candidates = newest_first(scope, objects);
+  const auto candidates = newest_first(scope, objects, policy.origin);
   const auto newest_verified = std::find_if(
       candidates.begin(), candidates.end(), [](const auto& one) { return one.verified; });
   if (newest_verified == candidates.end()) {
@@ -92,7 +96,9 @@ std::vector<Deletion> decide_retention(const KeyScope& scope,
     newer += candidate.verified ? 1 : 0;
   }
   std::reverse(deletions.begin(), deletions.end());
-  add_lonely_manifests(scope, objects, in_use, deletions);
+  if (policy.origin.empty()) {
+    add_lonely_manifests(scope, objects, in_use, deletions);
+  }
   return deletions;
 }
 

@@ -42,6 +42,11 @@ class Reader {
     return number;
   }
 
+  std::string optional_text(std::string_view name) const {
+    const auto* value = object_.if_contains(name);
+    return value != nullptr && value->is_string() ? std::string(value->get_string()) : "";
+  }
+
   bool right() const { return right_; }
 
  private:
@@ -88,6 +93,12 @@ std::string to_text(const Manifest& manifest) {
                        {"operationID", manifest.operation_id},
                        {"type", to_string(manifest.type)},
                        {"operatorVersion", manifest.operator_version}};
+  if (!manifest.origin.empty()) {
+    members["origin"] = manifest.origin;
+  }
+  if (!manifest.recovery_login.empty()) {
+    members["recoveryLogin"] = manifest.recovery_login;
+  }
   const std::string without_audit = json::serialize(members) + "\n";
   members["audit"] = to_json(manifest.audit);
   const std::string whole = json::serialize(members) + "\n";
@@ -124,6 +135,8 @@ std::optional<Manifest> parse_manifest(std::string_view text) {
   }
   manifest.taken_at = std::chrono::floor<std::chrono::seconds>(*taken_at);
   manifest.type = *type;
+  manifest.origin = reader.optional_text("origin");
+  manifest.recovery_login = reader.optional_text("recoveryLogin");
   if (const auto* audit = value.get_object().if_contains("audit")) {
     manifest.audit = audit_devices_from(*audit);
   }

@@ -78,6 +78,16 @@ std::optional<std::string_view> take_last(std::string_view& text, std::size_t le
 
 }  // namespace
 
+std::optional<KeyScope> scope_of(std::string_view path_prefix, std::string_view cluster) {
+  const auto slash = cluster.find('/');
+  if (std::ranges::count(cluster, '/') != 1 || slash == 0 || slash + 1 == cluster.size()) {
+    return std::nullopt;
+  }
+  return KeyScope{std::string(path_prefix),
+                  std::string(cluster.substr(0, slash)),
+                  std::string(cluster.substr(slash + 1))};
+}
+
 std::string list_prefix(const KeyScope& scope) {
   std::string prefix(without_slashes(scope.path_prefix));
   if (!prefix.empty()) {

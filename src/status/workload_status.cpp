@@ -52,12 +52,24 @@ void describe_login(MemberTable& table, LoginStatus& login) {
   table.add(key.error, login.error);
 }
 
+void describe_restore_from(MemberTable& table, RestoreFromStatus& status) {
+  const auto& key = schema::kWorkloadStatus.restoreFrom;
+  table.add(key.stage, status.stage);
+  table.add(key.origin, status.origin);
+  table.add(key.madeWith, status.made_with);
+  table.add(key.former, status.former);
+  table.add(key.snapshotKey, status.snapshot_key);
+  table.add(key.recoveryLogin, status.recovery_login);
+}
+
 void describe_workload(MemberTable& table, WorkloadStatus& status) {
   const auto& key = schema::kWorkloadStatus;
   const bool begun = !status.initialization_started_at.empty();
   table.add(key.autopilotHash, status.autopilot_hash);
   table.add(key.loginKeysHash, status.login_keys);
   table.add_group(key.login, status.login, describe_login);
+  table.add(key.recoveryLogin, status.recovery_login);
+  table.add_group(key.restoreFrom, status.restore_from, describe_restore_from);
   table.add(key.tokenReviewAccounts, status.token_review_accounts);
   table.add(key.trustHash, status.trust_hash);
   table.add(key.clientConfigCopied, status.client_config_copied);

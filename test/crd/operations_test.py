@@ -41,6 +41,7 @@ FOR_GOOD = (
     "selfInit",
     "recoveryKeys",
     "moveFrom",
+    "restoreFrom",
     "controllerJWTMode",
 )
 # They begin something, which has stories of its own.

@@ -206,6 +206,10 @@ Spec:
     moveFrom:
       $ref: MoveFrom
       $inPodHash: false
+    restoreFrom:
+      $ref: RestoreFrom
+      $inPodHash: false
+      $brief: true
     maintenance:
       $inPodHash: false
       description: Maintenance mode.

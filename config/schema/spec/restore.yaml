@@ -132,7 +132,11 @@ RestoreSpec:
 RestoreSource:
   description: The snapshot.
   type: object
-  required: [key, target]
+  required: [target]
+  x-kubernetes-validations:
+  - rule: has(self.key) != has(self.select) || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: needs either key or select
   properties:
     target:
       $ref: StoreTarget
@@ -144,6 +148,28 @@ RestoreSource:
       type: string
       minLength: 1
       maxLength: 1024
+    select:
+      description: >-
+        Instead of key: the Job takes the newest snapshot of a cluster that has a manifest, below
+        target.pathPrefix. status.snapshotKey and status.snapshotTime then name it.
+      type: object
+      required: [cluster]
+      properties:
+        cluster:
+          description: Name of the cluster that the snapshot was taken from.
+          type: string
+          minLength: 1
+          maxLength: 253
+        namespace:
+          description: Namespace of that cluster; absent means the restore's own.
+          type: string
+          maxLength: 63
+        before:
+          description: >-
+            Only snapshots taken at or before this time count, for example 2027-01-15T03:00:00Z; absent means the
+            latest.
+          type: string
+          format: date-time
     expectedClusterID:
       description: Cluster id that the restored data must have; needed with clusterTemplate.
       type: string

@@ -34,6 +34,10 @@ RestoreStatus:
     snapshotKey:
       description: Object key of the snapshot.
       type: string
+    snapshotTime:
+      description: When the snapshot that source.select chose was taken.
+      type: string
+      format: date-time
     snapshotSize:
       description: Bytes of the snapshot.
       type: integer
@@ -116,6 +120,16 @@ RestoreStatus:
           type: string
         targetClusterID:
           description: Id that OpenBao gave the cluster's data before the restore.
+          type: string
+        key:
+          description: Object key of the snapshot, where source.select chose it.
+          type: string
+        takenAt:
+          description: When that snapshot was taken.
+          type: string
+          format: date-time
+        recoveryLogin:
+          description: What the snapshot's manifest says of the operator's login, for spec.restoreFrom of a cluster.
           type: string
         digest:
           description: SHA-256 of the bytes that are sent.

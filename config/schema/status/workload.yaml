@@ -122,6 +122,33 @@ WorkloadStatus:
         error:
           description: Why they could not be created then; empty when they were.
           type: string
+    recoveryLogin:
+      description: What an operator in another Kubernetes needs to log in to this data, besides the key.
+      type: string
+    restoreFrom:
+      description: How far spec.restoreFrom has come.
+      $brief: true
+      type: object
+      nullable: true
+      properties:
+        stage:
+          description: Empty until the data is there, Restored until the logins are rebound, then Done.
+          type: string
+        origin:
+          description: Cluster id of the empty server. Backups carry it, and retention deletes no others.
+          type: string
+        madeWith:
+          description: Hash of the seal and the version that the empty server has.
+          type: string
+        former:
+          description: Namespace and name of the former cluster.
+          type: string
+        snapshotKey:
+          description: Object key of the snapshot.
+          type: string
+        recoveryLogin:
+          description: What the snapshot's manifest says of the operator's login.
+          type: string
     tokenReviewAccounts:
       description: ServiceAccounts that the operator has added to its binding for spec.serviceAccount.tokenReview.
       type: array

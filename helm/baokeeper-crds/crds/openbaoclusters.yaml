@@ -5453,6 +5453,188 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 253
+              restoreFrom:
+                description: >-
+                  Backups of a former cluster that this cluster starts from. It has an effect only while the cluster
+                  has no data, so it may stay in the manifest.
+                type: object
+                required: [cluster]
+                properties:
+                  cluster:
+                    type: string
+                    minLength: 1
+                    maxLength: 253
+                  namespace:
+                    type: string
+                    maxLength: 63
+                  snapshot:
+                    type: string
+                    maxLength: 1024
+                  target:
+                    type: object
+                    required: [bucket]
+                    x-kubernetes-validations:
+                    - rule: >-
+                        self.provider != 's3' || (has(self.endpoint) && self.endpoint != '') || (oldSelf.hasValue()
+                        && self == oldSelf.value())
+                      optionalOldSelf: true
+                      message: provider s3 needs endpoint, for example https://s3.eu-central-1.amazonaws.com
+                      fieldPath: .endpoint
+                    - rule: >-
+                        self.provider == 'gcs' || !has(self.gcs) || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
+                      message: the block gcs belongs to provider gcs; remove it or change provider
+                      fieldPath: .gcs
+                    - rule: >-
+                        self.provider == 'azure' || !has(self.azure) || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
+                      message: the block azure belongs to provider azure; remove it or change provider
+                      fieldPath: .azure
+                    - rule: >-
+                        self.provider == 's3' || !has(self.objectLock) || (oldSelf.hasValue() && self == oldSelf.value())
+                      optionalOldSelf: true
+                      message: only provider s3 takes objectLock; set a retention policy on the bucket instead
+                      fieldPath: .objectLock
+                    - rule: >-
+                        self.provider == 's3' || !has(self.roleArn) || self.roleArn == '' || (oldSelf.hasValue() &&
+                        self == oldSelf.value())
+                      optionalOldSelf: true
+                      message: only provider s3 takes roleArn; use workloadIdentity
+                      fieldPath: .roleArn
+                    properties:
+                      provider:
+                        type: string
+                        default: s3
+                        enum: [s3, gcs, azure]
+                      bucket:
+                        type: string
+                        minLength: 1
+                        maxLength: 255
+                      endpoint:
+                        type: string
+                        maxLength: 2048
+                      pathPrefix:
+                        type: string
+                        maxLength: 1024
+                      credentialsSecretRef:
+                        type: object
+                        x-kubernetes-map-type: atomic
+                        properties:
+                          name:
+                            type: string
+                            default: ''
+                          namespace:
+                            type: string
+                      workloadIdentity:
+                        type: object
+                        properties:
+                          serviceAccountAnnotations:
+                            type: object
+                            additionalProperties:
+                              type: string
+                          podLabels:
+                            type: object
+                            additionalProperties:
+                              type: string
+                      region:
+                        type: string
+                        default: us-east-1
+                        maxLength: 64
+                      roleArn:
+                        type: string
+                        maxLength: 2048
+                      s3:
+                        type: object
+                        properties:
+                          region:
+                            type: string
+                            maxLength: 64
+                          usePathStyle:
+                            type: boolean
+                          roleArn:
+                            type: string
+                            maxLength: 2048
+                      usePathStyle:
+                        type: boolean
+                        default: false
+                      storageClass:
+                        type: string
+                        maxLength: 64
+                      encryptionKey:
+                        type: string
+                        maxLength: 2048
+                      objectLock:
+                        type: object
+                        required: [retainFor]
+                        properties:
+                          mode:
+                            type: string
+                            default: Governance
+                            enum: [Governance, Compliance]
+                          retainFor:
+                            type: string
+                            minLength: 1
+                            maxLength: 64
+                            x-kubernetes-validations:
+                            - rule: >-
+                                self.matches('^(([0-9]+(\\.[0-9]+)?(ns|us|ms|s|m|h))+)?$') || (oldSelf.hasValue()
+                                && self == oldSelf.value())
+                              optionalOldSelf: true
+                              message: must be a duration of numbers with the units h, m or s, for example 30s, 5m
+                                or 720h
+                      httpsProxy:
+                        type: string
+                        maxLength: 2048
+                      gcs:
+                        type: object
+                        properties:
+                          project:
+                            type: string
+                          workloadIdentityProvider:
+                            type: string
+                            maxLength: 512
+                          serviceAccount:
+                            type: string
+                            maxLength: 256
+                      azure:
+                        type: object
+                        properties:
+                          storageAccount:
+                            type: string
+                            minLength: 1
+                            maxLength: 64
+                          container:
+                            type: string
+                            maxLength: 255
+                          clientID:
+                            type: string
+                            maxLength: 64
+                          tenantID:
+                            type: string
+                            maxLength: 64
+                      partSize:
+                        type: integer
+                        format: int64
+                        default: 10485760
+                        minimum: 5242880
+                      concurrency:
+                        type: integer
+                        format: int32
+                        default: 3
+                        minimum: 1
+                        maximum: 10
+                      insecureSkipVerify:
+                        type: boolean
+                  maxSnapshotSizeBytes:
+                    type: integer
+                    format: int64
+                    minimum: 1
+                    maximum: 5497558138880
+                  scratchVolume:
+                    type: object
+                    properties:
+                      storageClassName:
+                        type: string
               maintenance:
                 description: Maintenance mode.
                 type: object
@@ -8550,6 +8732,24 @@ spec:
                       request:
                         type: string
                       error:
+                        type: string
+                  recoveryLogin:
+                    type: string
+                  restoreFrom:
+                    type: object
+                    nullable: true
+                    properties:
+                      stage:
+                        type: string
+                      origin:
+                        type: string
+                      madeWith:
+                        type: string
+                      former:
+                        type: string
+                      snapshotKey:
+                        type: string
+                      recoveryLogin:
                         type: string
                   tokenReviewAccounts:
                     type: array

@@ -123,7 +123,11 @@ spec:
               source:
                 description: The snapshot.
                 type: object
-                required: [key, target]
+                required: [target]
+                x-kubernetes-validations:
+                - rule: has(self.key) != has(self.select) || (oldSelf.hasValue() && self == oldSelf.value())
+                  optionalOldSelf: true
+                  message: needs either key or select
                 properties:
                   target:
                     description: Object store that holds the snapshot.
@@ -354,6 +358,28 @@ spec:
                     type: string
                     minLength: 1
                     maxLength: 1024
+                  select:
+                    description: >-
+                      Instead of key: the Job takes the newest snapshot of a cluster that has a manifest, below target.pathPrefix.
+                      status.snapshotKey and status.snapshotTime then name it.
+                    type: object
+                    required: [cluster]
+                    properties:
+                      cluster:
+                        description: Name of the cluster that the snapshot was taken from.
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                      namespace:
+                        description: Namespace of that cluster; absent means the restore's own.
+                        type: string
+                        maxLength: 63
+                      before:
+                        description: >-
+                          Only snapshots taken at or before this time count, for example 2027-01-15T03:00:00Z; absent
+                          means the latest.
+                        type: string
+                        format: date-time
                   expectedClusterID:
                     description: Cluster id that the restored data must have; needed with clusterTemplate.
                     type: string
@@ -2602,6 +2628,10 @@ spec:
               snapshotKey:
                 description: Object key of the snapshot.
                 type: string
+              snapshotTime:
+                description: When the snapshot that source.select chose was taken.
+                type: string
+                format: date-time
               snapshotSize:
                 description: Bytes of the snapshot.
                 type: integer
@@ -2684,6 +2714,17 @@ spec:
                     type: string
                   targetClusterID:
                     description: Id that OpenBao gave the cluster's data before the restore.
+                    type: string
+                  key:
+                    description: Object key of the snapshot, where source.select chose it.
+                    type: string
+                  takenAt:
+                    description: When that snapshot was taken.
+                    type: string
+                    format: date-time
+                  recoveryLogin:
+                    description: >-
+                      What the snapshot's manifest says of the operator's login, for spec.restoreFrom of a cluster.
                     type: string
                   digest:
                     description: SHA-256 of the bytes that are sent.

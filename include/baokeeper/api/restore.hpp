@@ -26,6 +26,9 @@ inline constexpr std::string_view kRestoreFinalizer = "openbao.org/openbaorestor
 inline constexpr std::string_view kRestoreHoldAnnotation = "openbao.org/restore-hold";
 /// On the restore: "<uid>/Resume" or "<uid>/Abandon", a person's word after Unknown.
 inline constexpr std::string_view kRestoreAcknowledgeAnnotation = "openbao.org/restore-acknowledge";
+/// On the restore that a cluster's spec.restoreFrom makes: OpenBao's id of the empty data. The
+/// restore replaces no other.
+inline constexpr std::string_view kRestoreReplacesAnnotation = "openbao.org/restore-replaces";
 inline constexpr std::string_view kRestoreComponent = "restore";
 /// The lock's name for restores; its holder is restore_holder().
 inline constexpr std::string_view kRestoreOperation = "Restore";
@@ -57,6 +60,14 @@ std::string_view to_string(ExecutionStage stage);
 std::string_view to_string(ExecutionResult result);
 std::string_view to_string(Disposition disposition);
 
+/// spec.source.select, with its defaults.
+struct SnapshotSelection {
+  ClusterKey cluster;
+  std::optional<WallTime> before;
+
+  bool operator==(const SnapshotSelection&) const = default;
+};
+
 /// spec.source.
 struct RestoreSource {
   StoreTarget target;
@@ -67,6 +78,10 @@ struct RestoreSource {
   std::int64_t largest_size = 0;  // maxSnapshotSizeBytes
   std::string expected_cluster_id;
   std::string expected_version;
+  std::optional<SnapshotSelection> select{};  // instead of `key`
+
+  /// The key, or "the latest snapshot of ns/name" and the like. It never changes.
+  std::string description() const;
 
   bool operator==(const RestoreSource&) const = default;
 };
@@ -99,6 +114,10 @@ struct SubmissionClaim {
   std::int64_t size = 0;
   WallTime claimed_at{};
   std::string target_cluster_id;  // OpenBao's own, before the restore; "" = not told
+  // Only with source.select.
+  std::string key{};
+  std::optional<WallTime> taken_at{};
+  std::string recovery_login{};  // only for a cluster's spec.restoreFrom
 
   bool operator==(const SubmissionClaim&) const = default;
 };
@@ -146,6 +165,7 @@ struct RestoreStatus {
   std::optional<RestoreTarget> target;
   std::optional<Disposition> administrator_disposition;
   std::vector<Condition> conditions;
+  std::optional<WallTime> snapshot_time{};
 
   /// Completed or Failed: nothing is ever done about it again.
   bool finished() const;
@@ -172,6 +192,9 @@ struct Restore {
   bool override_lock() const;
   /// spec.clusterTemplate is there: it restores into a cluster that it makes.
   bool fresh() const;
+  /// The id of the empty data that it replaces, where a cluster's spec.restoreFrom made it; else
+  /// "".
+  std::string replaces() const;
   /// That cluster goes when the restore is over.
   bool disposable() const;
   std::chrono::seconds cleanup_after() const;

@@ -19,11 +19,13 @@
 #include "baokeeper/job/store_inputs.hpp"
 #include "baokeeper/kube/api.hpp"
 #include "baokeeper/objectstore/store.hpp"
+#include "baokeeper/snapshot/object_key.hpp"
 
 #include <boost/asio/io_context.hpp>
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 namespace baokeeper::job {
@@ -49,6 +51,9 @@ struct RestoreFlags {
   std::string scratch = "/var/lib/openbao-restore";
   std::string timeout = "30m";
   std::string audit{};  // the cluster's devices: snapshot/audit.hpp
+  // Instead of `key`: the newest good snapshot of NAMESPACE/CLUSTER, at or before a time.
+  std::string select{};
+  std::string before{};
 };
 
 /// What a snapshot must be, as far as somebody said it.
@@ -58,6 +63,12 @@ struct Expected {
   std::string cluster_id;
   std::string version;
   std::uint64_t largest = kUsualSnapshot;
+};
+
+/// Which snapshot to take where no key is given.
+struct Selection {
+  snapshot::KeyScope scope;
+  std::optional<async::WallTime> before;
 };
 
 struct RestoreInputs {
@@ -76,6 +87,7 @@ struct RestoreInputs {
   std::string scratch;
   async::Duration timeout{};
   std::string audit{};
+  std::optional<Selection> select{};
 };
 
 /// Checks the flags. `ca_pem`: of the servers; null without TLS. The error's message names the

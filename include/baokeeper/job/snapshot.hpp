@@ -40,6 +40,9 @@ struct SnapshotFlags {
   std::vector<std::string> keep;         // keys that retention must not touch
   std::string timeout = "30m";
   std::string audit{};  // the cluster's devices: snapshot/audit.hpp
+  // For the manifest.
+  std::string origin{};
+  std::string recovery_login{};
 };
 
 struct SnapshotInputs {
@@ -54,6 +57,7 @@ struct SnapshotInputs {
   std::set<std::string> in_use;
   async::Duration timeout{};
   std::string audit{};
+  std::string recovery_login{};
 };
 
 /// Checks the flags. `ca_pem`: of the servers; null without TLS. The error's message names the

@@ -19,6 +19,9 @@ namespace baokeeper::snapshot {
 struct RetentionPolicy {
   std::int64_t max_count = 0;                   // 0: any number
   std::optional<std::chrono::seconds> max_age;  // none: any age
+  /// Set in a cluster that began from a snapshot. It may share its keys' prefix with the former
+  /// cluster, so each deletes only what has its own origin in the manifest.
+  std::string origin{};
 };
 
 /// An object that a list of the store showed.

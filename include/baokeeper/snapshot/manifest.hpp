@@ -35,6 +35,8 @@ struct Manifest {
   SnapshotType type = SnapshotType::Scheduled;
   std::string operator_version;
   std::vector<AuditDevice> audit{};  // empty also where the manifest does not say
+  std::string origin{};              // of a cluster that began from a snapshot: RetentionPolicy
+  std::string recovery_login{};      // api/restore_from/recovery_login.hpp; no secret
 
   bool operator==(const Manifest&) const = default;
 };

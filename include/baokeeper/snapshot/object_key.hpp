@@ -30,6 +30,9 @@ struct KeyParts {
   bool operator==(const KeyParts&) const = default;
 };
 
+/// `cluster` is "NAMESPACE/NAME"; nothing for any other text.
+std::optional<KeyScope> scope_of(std::string_view path_prefix, std::string_view cluster);
+
 /// What every key of the scope begins with; ends in "/". Of other clusters, whose name begins with
 /// this one's, no key begins with it.
 std::string list_prefix(const KeyScope& scope);

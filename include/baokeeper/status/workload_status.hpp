@@ -46,6 +46,17 @@ struct LoginStatus {
   bool operator==(const LoginStatus&) const = default;
 };
 
+/// How far spec.restoreFrom has come (workload/restore_from/step_restore_from.cpp).
+struct RestoreFromStatus {
+  std::string stage;      // api/restore_from/restore_from.hpp; "" = the cluster began otherwise
+  std::string origin;     // OpenBao's id of the empty data
+  std::string made_with;  // hash of the seal and the version that the empty server has
+  std::string former;     // NAMESPACE/NAME
+  std::string snapshot_key;
+  std::string recovery_login;  // of the snapshot
+  bool operator==(const RestoreFromStatus&) const = default;
+};
+
 struct WorkloadStatus {
   bool initialized = false;
   bool self_initialized = false;
@@ -75,6 +86,8 @@ struct WorkloadStatus {
   std::string autopilot_hash;   // of the settings that the servers accepted last
   std::string login_keys;       // of the API server's signing keys that the login was given last
   LoginStatus login;
+  std::string recovery_login;  // api/restore_from/recovery_login.hpp
+  RestoreFromStatus restore_from;
   std::vector<std::string> token_review_accounts;  // that the operator has added to its binding
   std::string trust_hash;                          // of the certificates that spec.trust names
   bool client_config_copied = false;               // other namespaces may have <c>-connection

@@ -1060,6 +1060,16 @@ constexpr MoveFrom::MoveFrom(const Field* up, const char* own_name) : Block(up, 
 {}
 constinit const MoveFrom kMoveFrom(nullptr, "");
 
+constexpr RestoreFrom::RestoreFrom(const Field* up, const char* own_name) : Block(up, own_name)
+  , cluster(this, "cluster")
+  , namespace_(this, "namespace")
+  , snapshot(this, "snapshot")
+  , target(this, "target")
+  , maxSnapshotSizeBytes(this, "maxSnapshotSizeBytes")
+  , scratchVolume(this, "scratchVolume")
+{}
+constinit const RestoreFrom kRestoreFrom(nullptr, "");
+
 constexpr SpecMaintenance::SpecMaintenance(const Field* up, const char* own_name) : Block(up, own_name)
   , enabled(this, "enabled")
   , restartAt(this, "restartAt")
@@ -1338,6 +1348,7 @@ constexpr Spec::Spec(const Field* up, const char* own_name) : Block(up, own_name
   , backup(this, "backup")
   , restore(this, "restore")
   , moveFrom(this, "moveFrom")
+  , restoreFrom(this, "restoreFrom")
   , maintenance(this, "maintenance")
   , runtime(this, "runtime")
   , probes(this, "probes")
@@ -1737,6 +1748,16 @@ constexpr WorkloadStatusLogin::WorkloadStatusLogin(const Field* up, const char* 
 {}
 constinit const WorkloadStatusLogin kWorkloadStatusLogin(nullptr, "");
 
+constexpr WorkloadStatusRestoreFrom::WorkloadStatusRestoreFrom(const Field* up, const char* own_name) : Block(up, own_name)
+  , stage(this, "stage")
+  , origin(this, "origin")
+  , madeWith(this, "madeWith")
+  , former(this, "former")
+  , snapshotKey(this, "snapshotKey")
+  , recoveryLogin(this, "recoveryLogin")
+{}
+constinit const WorkloadStatusRestoreFrom kWorkloadStatusRestoreFrom(nullptr, "");
+
 constexpr WorkloadStatusImagesItem::WorkloadStatusImagesItem(const Field* up, const char* own_name) : Block(up, own_name)
   , image(this, "image")
   , digest(this, "digest")
@@ -1796,6 +1817,8 @@ constexpr WorkloadStatus::WorkloadStatus(const Field* up, const char* own_name) 
   , keptFields(this, "keptFields")
   , autopilotHash(this, "autopilotHash")
   , login(this, "login")
+  , recoveryLogin(this, "recoveryLogin")
+  , restoreFrom(this, "restoreFrom")
   , tokenReviewAccounts(this, "tokenReviewAccounts")
   , trustHash(this, "trustHash")
   , clientConfigCopied(this, "clientConfigCopied")
@@ -1873,9 +1896,17 @@ constexpr OpenBaoCluster::OpenBaoCluster(const Field* up, const char* own_name) 
 {}
 constinit const OpenBaoCluster kOpenBaoCluster(nullptr, "");
 
+constexpr RestoreSourceSelect::RestoreSourceSelect(const Field* up, const char* own_name) : Block(up, own_name)
+  , cluster(this, "cluster")
+  , namespace_(this, "namespace")
+  , before(this, "before")
+{}
+constinit const RestoreSourceSelect kRestoreSourceSelect(nullptr, "");
+
 constexpr RestoreSource::RestoreSource(const Field* up, const char* own_name) : Block(up, own_name)
   , target(this, "target")
   , key(this, "key")
+  , select(this, "select")
   , expectedClusterID(this, "expectedClusterID")
   , expectedVersion(this, "expectedVersion")
   , expectedDigest(this, "expectedDigest")
@@ -1923,6 +1954,9 @@ constexpr RestoreStatusSubmissionClaim::RestoreStatusSubmissionClaim(const Field
   , targetPodIP(this, "targetPodIP")
   , targetContainerID(this, "targetContainerID")
   , targetClusterID(this, "targetClusterID")
+  , key(this, "key")
+  , takenAt(this, "takenAt")
+  , recoveryLogin(this, "recoveryLogin")
   , digest(this, "digest")
   , size(this, "size")
   , claimedAt(this, "claimedAt")
@@ -1958,6 +1992,7 @@ constexpr RestoreStatus::RestoreStatus(const Field* up, const char* own_name) : 
   , startTime(this, "startTime")
   , completionTime(this, "completionTime")
   , snapshotKey(this, "snapshotKey")
+  , snapshotTime(this, "snapshotTime")
   , snapshotSize(this, "snapshotSize")
   , execution(this, "execution")
   , submissionClaim(this, "submissionClaim")

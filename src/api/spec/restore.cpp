@@ -7,6 +7,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/program_image.hpp"
 #include "baokeeper/api/restore_target.hpp"
+#include "baokeeper/base/duration.hpp"
 
 #include <algorithm>
 
@@ -17,7 +18,27 @@ using kube::object_at;
 
 constexpr std::string_view kUsualRole = "openbao-operator-restore";
 
+std::optional<SnapshotSelection> selection_of(const Restore& restore) {
+  const auto& field = schema::kRestoreSpec.source.select;
+  if (!at(restore.spec, field).is_object()) {
+    return std::nullopt;
+  }
+  const std::string ns = text(restore.spec, field.namespace_);
+  const auto before = parse_rfc3339(text_at(restore.spec, field.before));
+  return SnapshotSelection{
+      {ns.empty() ? restore.key.namespace_ : ns, text(restore.spec, field.cluster)},
+      before ? std::optional<WallTime>(*before) : std::nullopt};
+}
+
 }  // namespace
+
+std::string RestoreSource::description() const {
+  if (!select) {
+    return key;
+  }
+  return "the latest snapshot of " + select->cluster.namespace_ + "/" + select->cluster.name +
+         (select->before ? " at or before " + format_rfc3339(*select->before) : "");
+}
 
 ClusterKey Restore::cluster() const {
   return {key.namespace_, std::string(text_at(spec, schema::kRestoreSpec.cluster))};
@@ -31,7 +52,8 @@ RestoreSource Restore::source() const {
           .expected_size = count(from, schema::kRestoreSource.expectedSize),
           .largest_size = count(from, schema::kRestoreSource.maxSnapshotSizeBytes),
           .expected_cluster_id = text(from, schema::kRestoreSource.expectedClusterID),
-          .expected_version = plain_version(text(from, schema::kRestoreSource.expectedVersion))};
+          .expected_version = plain_version(text(from, schema::kRestoreSource.expectedVersion)),
+          .select = selection_of(*this)};
 }
 
 bool Restore::force() const { return flag_at(spec, schema::kRestoreSpec.force); }
@@ -41,6 +63,11 @@ bool Restore::override_lock() const {
 }
 
 bool Restore::fresh() const { return at(spec, schema::kRestoreSpec.clusterTemplate).is_object(); }
+
+std::string Restore::replaces() const {
+  const auto found = annotations.find(std::string(kRestoreReplacesAnnotation));
+  return found == annotations.end() ? std::string() : found->second;
+}
 
 bool Restore::disposable() const {
   return fresh() && text_at(spec, schema::kRestoreSpec.targetLifecycle) == "Disposable";

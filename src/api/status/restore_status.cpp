@@ -78,6 +78,9 @@ void describe(MemberTable& table, SubmissionClaim& claim) {
   table.add(key.size, claim.size, Write::Always);
   table.add(key.claimedAt, claim.claimed_at);
   table.add(key.targetClusterID, claim.target_cluster_id);
+  table.add(key.key, claim.key);
+  table.add(key.takenAt, claim.taken_at);
+  table.add(key.recoveryLogin, claim.recovery_login);
 }
 
 void describe(MemberTable& table, RestartedPod& pod) {
@@ -110,6 +113,7 @@ void describe(MemberTable& table, RestoreStatus& status) {
   table.add(key.startTime, status.start_time);
   table.add(key.completionTime, status.completion_time);
   table.add(key.snapshotKey, status.snapshot_key);
+  table.add(key.snapshotTime, status.snapshot_time);
   table.add(key.snapshotSize, status.snapshot_size);
   table.add(key.execution, status.execution);
   table.add(key.submissionClaim, status.submission_claim, Write::Never);  // the Job writes it

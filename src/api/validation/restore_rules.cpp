@@ -9,6 +9,7 @@
 #include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/base/digits.hpp"
+#include "baokeeper/base/duration.hpp"
 
 namespace baokeeper::api {
 namespace {
@@ -38,6 +39,10 @@ std::string check_server_version(const kube::json::value& value) {
                                                   : "must have at most 64 characters";
 }
 
+std::string check_snapshot_time(const kube::json::value& value) {
+  return parse_rfc3339(text_of(value)) ? "" : "must be a time such as 2027-01-15T03:00:00Z";
+}
+
 std::string check_cleanup(const kube::json::value& value) {
   const auto seconds = value.to_number<double>();
   return seconds >= 0 && seconds <= kLongestCleanup ? "" : "must be from 0 to 86400 seconds";
@@ -48,6 +53,9 @@ FieldTable make_restore_fields() {
   table.add({
       {kRestoreSpec.cluster, check_dns_subdomain},
       {kRestoreSpec.source.key, check_object_key},
+      {kRestoreSpec.source.select.cluster, check_dns_subdomain},
+      {kRestoreSpec.source.select.namespace_, check_dns_subdomain},
+      {kRestoreSpec.source.select.before, check_snapshot_time},
       {kRestoreSpec.source.expectedDigest, check_snapshot_digest},
       {kRestoreSpec.source.expectedSize, check_snapshot_size},
       {kRestoreSpec.source.maxSnapshotSizeBytes, check_snapshot_size},
@@ -115,8 +123,17 @@ std::vector<FieldProblem> validate(const Restore& restore) {
   if (is_missing(restore.spec, kRestoreSpec.cluster)) {
     invalid(problems, "spec.cluster", "is needed: the name of a cluster in the same namespace");
   }
-  if (is_missing(restore.spec, kRestoreSpec.source.key)) {
+  const bool selects = at(restore.spec, kRestoreSpec.source.select).is_object();
+  if (!selects && is_missing(restore.spec, kRestoreSpec.source.key)) {
     invalid(problems, "spec.source.key", "is needed: the whole key of the snapshot");
+  }
+  if (selects && !is_missing(restore.spec, kRestoreSpec.source.key)) {
+    invalid(problems, "spec.source.select", "excludes spec.source.key; remove one of them");
+  }
+  if (selects && is_missing(restore.spec, kRestoreSpec.source.select.cluster)) {
+    invalid(problems,
+            "spec.source.select.cluster",
+            "is needed: the cluster that the snapshot was taken from");
   }
   check_store_target(object_at(restore.spec, kRestoreSpec.source.target),
                      "spec.source.target",

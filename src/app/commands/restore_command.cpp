@@ -91,6 +91,9 @@ void add_request_flags(CLI::App& command, job::RestoreFlags& flags) {
   command.add_option("--request", flags.request, "Name of the OpenBaoRestore")
       ->envname("RESTORE_REQUEST_NAME");
   command.add_option("--key", flags.key, "Key of the snapshot to restore")->envname("RESTORE_KEY");
+  command.add_option(
+      "--select", flags.select, "Instead of --key: the newest snapshot of NAMESPACE/CLUSTER");
+  command.add_option("--before", flags.before, "With --select: latest time (RFC 3339) that counts");
   command.add_option("--audit", flags.audit, "The cluster's audit devices, as JSON")
       ->envname(kAuditSummaryVariable);
   command.add_option(

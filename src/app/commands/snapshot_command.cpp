@@ -68,6 +68,11 @@ void add_snapshot(CLI::App& job, Chosen& chosen) {
   command->add_option("--key", flags->key, "Key of the object to store")->envname("BACKUP_KEY");
   command->add_option("--audit", flags->audit, "The cluster's audit devices, as JSON")
       ->envname(kAuditSummaryVariable);
+  command
+      ->add_option("--origin", flags->origin, "For the manifest; retention deletes no other origin")
+      ->envname("BACKUP_ORIGIN");
+  command->add_option("--recovery-login", flags->recovery_login, "For the manifest; no secret")
+      ->envname("BACKUP_RECOVERY_LOGIN");
   add_server_flags(*command, flags->servers);
   add_login_flags(*command, flags->login);
   add_store_flags(*command, flags->store);

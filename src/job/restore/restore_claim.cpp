@@ -66,7 +66,8 @@ RestoreOutcome doubt_of_request(const api::Restore& restore,
     return no_claim("RequestDeleted", "the restore is being deleted");
   }
   const auto source = restore.source();
-  if (source.key != inputs.key || restore.skips_seal_check() != inputs.force) {
+  if (source.key != inputs.key || source.select.has_value() != inputs.select.has_value() ||
+      restore.skips_seal_check() != inputs.force) {
     return no_claim(
         "RequestChanged",
         "the restore asks for another snapshot or another spec.force than this Job does");
@@ -128,7 +129,19 @@ async::Task<RestoreOutcome> RestoreClaim::make(Receiver target, Staged staged) {
   if (auto doubt = doubt_of_request(*request, inputs_, staged, clock_.wall_now())) {
     co_return doubt;
   }
+  const std::string replaces = request->replaces();
+  if (!replaces.empty() && replaces != target.cluster_id) {
+    co_return no_claim("TargetNotEmpty",
+                       "the restore is for an empty cluster, and this one has other data by now");
+  }
   claim_ = std::move(claim).value();
+  if (inputs_.select) {
+    claim_.key = staged.key;
+    claim_.taken_at = staged.taken_at;
+  }
+  if (!replaces.empty()) {
+    claim_.recovery_login = staged.recovery_login;
+  }
   claim_.pod_uid = inputs_.pod_uid;
   claim_.target_cluster_id = std::move(target.cluster_id);
   claim_.digest = staged.digest;

@@ -21,6 +21,10 @@ namespace baokeeper::job {
 struct Staged {
   std::string digest;
   std::uint64_t size = 0;
+  std::string key{};
+  // As far as a manifest tells.
+  std::optional<async::WallTime> taken_at{};
+  std::string recovery_login{};
 };
 
 /// The server that it is sent to.

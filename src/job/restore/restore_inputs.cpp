@@ -27,6 +27,28 @@ std::optional<Error> missing(const RestoreFlags& flags) {
   return std::nullopt;
 }
 
+Result<std::optional<Selection>> make_selection(const RestoreFlags& flags) {
+  if (flags.select.empty()) {
+    if (!objectstore::is_key(flags.key)) {
+      return bad_input("--key: \"" + flags.key + "\" is not a key of an object");
+    }
+    return std::optional<Selection>();
+  }
+  auto scope = snapshot::scope_of(flags.store.path_prefix, flags.select);
+  if (!scope || !flags.key.empty()) {
+    return bad_input("--select must be NAMESPACE/CLUSTER, and excludes --key");
+  }
+  Selection selection{std::move(*scope), std::nullopt};
+  if (!flags.before.empty()) {
+    const auto before = parse_rfc3339(flags.before);
+    if (!before.ok()) {
+      return bad_input("--before: " + flags.before + " is not a time such as 2027-01-15T03:00:00Z");
+    }
+    selection.before = *before;
+  }
+  return std::optional(std::move(selection));
+}
+
 }  // namespace
 
 Result<RestoreInputs> make_inputs(const RestoreFlags& flags,
@@ -37,9 +59,8 @@ Result<RestoreInputs> make_inputs(const RestoreFlags& flags,
   }
   auto servers = make_servers(flags.servers, ca_pem);
   RETURN_IF_ERROR(servers);
-  if (!objectstore::is_key(flags.key)) {
-    return bad_input("--key: \"" + flags.key + "\" is not a key of an object");
-  }
+  auto selection = make_selection(flags);
+  RETURN_IF_ERROR(selection);
   if (!flags.expected_digest.empty() && !snapshot::is_digest(flags.expected_digest)) {
     return bad_input("--expected-digest must be \"sha256:\" and 64 hex digits");
   }
@@ -68,7 +89,8 @@ Result<RestoreInputs> make_inputs(const RestoreFlags& flags,
                        .pod_uid = flags.pod_uid,
                        .scratch = flags.scratch,
                        .timeout = timeout.value(),
-                       .audit = flags.audit};
+                       .audit = flags.audit,
+                       .select = std::move(selection).value()};
 }
 
 Result<RestoreInputs> read_inputs(const RestoreFlags& flags) {

@@ -3,6 +3,7 @@
 #include "../common/patience.hpp"
 #include "../common/sign_in.hpp"
 #include "../common/small_objects.hpp"
+#include "../common/stored_snapshots.hpp"
 #include "../snapshot/check_beside.hpp"
 
 #include "baokeeper/async/deadline.hpp"
@@ -148,7 +149,7 @@ RestoreReport RestoreSteps::report(const RestoreOutcome& trouble) const {
                        .submission = submission_,
                        .verified = !trouble,
                        .target = leader_.pod,
-                       .key = inputs_.key,
+                       .key = stored_.key,
                        .digest = staged_.digest,
                        .size = staged_.size,
                        .version = leader_.health.version};
@@ -163,7 +164,15 @@ RestoreReport RestoreSteps::report(const RestoreOutcome& trouble) const {
 }
 
 async::Task<RestoreOutcome> RestoreSteps::look() {
-  const auto found = co_await store_.head(inputs_.key);
+  if (inputs_.select) {
+    auto choosing = choose_snapshot(store_, *inputs_.select);
+    auto chosen = co_await std::move(choosing);
+    if (!chosen.ok()) {
+      co_return trouble_of(RestoreFailure::Storage, chosen.error());
+    }
+    stored_.key = std::move(chosen).value();
+  }
+  const auto found = co_await store_.head(stored_.key);
   if (!found.ok()) {
     co_return trouble_of(RestoreFailure::Storage, found.error());
   }
@@ -177,7 +186,7 @@ async::Task<RestoreOutcome> RestoreSteps::look() {
 }
 
 async::Task<RestoreOutcome> RestoreSteps::look_at_manifest() {
-  auto reading = get_text(store_, snapshot::manifest_key(inputs_.key), snapshot::kLargestManifest);
+  auto reading = get_text(store_, snapshot::manifest_key(stored_.key), snapshot::kLargestManifest);
   const auto text = co_await std::move(reading);
   if (text.ok()) {
     stored_.has_manifest = true;
@@ -206,7 +215,7 @@ async::Task<RestoreOutcome> RestoreSteps::stage() {
 }
 
 async::Task<RestoreOutcome> RestoreSteps::download() {
-  const auto source = co_await store_.get_stream(inputs_.key);
+  const auto source = co_await store_.get_stream(stored_.key);
   if (!source.ok()) {
     co_return trouble_of(RestoreFailure::Storage, source.error());
   }
@@ -305,6 +314,11 @@ async::Task<RestoreOutcome> RestoreSteps::check_time() {
 }
 
 async::Task<RestoreOutcome> RestoreSteps::claim() {
+  staged_.key = stored_.key;
+  if (const auto* manifest = fitting_manifest(stored_)) {
+    staged_.taken_at = manifest->taken_at;
+    staged_.recovery_login = manifest->recovery_login;
+  }
   auto making = claim_.make({leader_.pod, leader_.health.cluster_id}, staged_);
   auto trouble = co_await std::move(making);
   co_return trouble;

@@ -55,6 +55,7 @@ Result<SnapshotInputs> make_inputs(const SnapshotFlags& flags,
   }
   auto policy = make_policy(flags);
   RETURN_IF_ERROR(policy);
+  policy->origin = flags.origin;
   const auto timeout = parse_timeout(flags.timeout);
   RETURN_IF_ERROR(timeout);
   return SnapshotInputs{.operation = flags.operation,
@@ -67,7 +68,8 @@ Result<SnapshotInputs> make_inputs(const SnapshotFlags& flags,
                         .retention = *policy,
                         .in_use = {flags.keep.begin(), flags.keep.end()},
                         .timeout = timeout.value(),
-                        .audit = flags.audit};
+                        .audit = flags.audit,
+                        .recovery_login = flags.recovery_login};
 }
 
 Result<SnapshotInputs> read_inputs(const SnapshotFlags& flags) {

@@ -86,7 +86,7 @@ lock::Claim claim_of(const api::Restore& restore) {
   return {std::string(api::kRestoreOperation),
           api::restore_holder(restore),
           restore.uid,
-          fmt::format("Restore of {}.", restore.source().key)};
+          fmt::format("Restore of {}.", restore.source().description())};
 }
 
 bool holds(const api::Restore& restore, const Observation& seen) {

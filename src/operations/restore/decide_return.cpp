@@ -61,7 +61,7 @@ std::optional<Step> decide_repetition(const api::Restore& restore, const Observa
                   "restore waits. If a tool created it again, delete it and remove it from Git. "
                   "To restore the snapshot again: kubectl -n {} annotate openbaorestore {} "
                   "--overwrite {}={}",
-                  restore.source().key,
+                  restore.source().description(),
                   restore.key.namespace_,
                   restore.key.name,
                   kRepeatAnnotation,

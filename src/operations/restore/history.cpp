@@ -12,7 +12,9 @@ constexpr std::size_t kRequestDigits = 16;
 constexpr std::size_t kLongestHistory = 256;
 
 std::string request_of(const api::Restore& restore) {
-  return sha256_hex(restore.key.name + "\n" + restore.source().key).substr(0, kRequestDigits) + "/";
+  return sha256_hex(restore.key.name + "\n" + restore.source().description())
+             .substr(0, kRequestDigits) +
+         "/";
 }
 
 std::string_view annotation_on(const api::Restore& restore, std::string_view name) {

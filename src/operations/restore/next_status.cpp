@@ -200,6 +200,16 @@ void abandoned(Draft& draft) {
       api::condition::kRecoveryReleased, ConditionStatus::True, "Abandoned", draft.status.message);
 }
 
+/// What source.select chose: from the claim, or from the report of a Job that did not get so far.
+void note_choice(RestoreStatus& status, const Observation& seen) {
+  if (status.submission_claim && !status.submission_claim->key.empty()) {
+    status.snapshot_key = status.submission_claim->key;
+    status.snapshot_time = status.submission_claim->taken_at;
+  } else if (status.snapshot_key.empty() && seen.report) {
+    status.snapshot_key = seen.report->key;
+  }
+}
+
 /// Ready, Reconciling and Stalled, from which Flux, Argo CD and `kubectl wait` know how it stands.
 void tell_tools(Draft& draft) {
   namespace condition = api::condition;
@@ -351,6 +361,7 @@ RestoreStatus next_status(const api::Restore& restore,
       break;
   }
   if (step.change != Change::None) {
+    note_choice(status, seen);
     tell_tools(draft);
   }
   return status;

@@ -128,7 +128,7 @@ void tell(const Services& services,
       teller.event(false,
                    "RestoreValidationStarted",
                    fmt::format("The restore of {} begins with checks; nothing changes yet.",
-                               after.snapshot_key));
+                               restore.source().description()));
       for (const auto& notice : api::notices(restore)) {
         teller.event(true, notice.reason, notice.message);
       }

@@ -67,7 +67,8 @@ std::uint64_t scratch_mebibytes(std::uint64_t largest) {
 std::uint64_t known_size(const api::Restore& restore, const api::Cluster& cluster) {
   const auto source = restore.source();
   const auto backup = api::backup_status(cluster);
-  const std::int64_t of_last = source.key == backup.last_backup_name ? backup.last_backup_size : 0;
+  const std::int64_t of_last =
+      !source.select && source.key == backup.last_backup_name ? backup.last_backup_size : 0;
   return static_cast<std::uint64_t>(
       std::max<std::int64_t>(0, source.expected_size > 0 ? source.expected_size : of_last));
 }
@@ -123,6 +124,12 @@ std::vector<std::string> arguments(const Inputs& inputs,
                                 "--scratch=" + std::string(kScratch),
                                 fmt::format("--timeout={}s", transfer_time(largest).count()),
                                 tls_argument(inputs.cluster)};
+  if (const auto& select = source.select) {
+    args.push_back(fmt::format("--select={}/{}", select->cluster.namespace_, select->cluster.name));
+    if (select->before) {
+      args.push_back("--before=" + format_rfc3339(*select->before));
+    }
+  }
   if (!source.expected_digest.empty()) {
     args.push_back("--expected-digest=" + source.expected_digest);
   }

@@ -1190,6 +1190,17 @@ struct MoveFrom : Block {
 };
 extern const MoveFrom kMoveFrom;
 
+struct RestoreFrom : Block {
+  constexpr RestoreFrom(const Field*, const char*);
+  Text cluster;
+  Text namespace_;
+  Text snapshot;
+  StoreTarget target;
+  Integer maxSnapshotSizeBytes;
+  ScratchVolume scratchVolume;
+};
+extern const RestoreFrom kRestoreFrom;
+
 struct SpecMaintenance : Block {
   constexpr SpecMaintenance(const Field*, const char*);
   Flag enabled;
@@ -1496,6 +1507,7 @@ struct Spec : Block {
   Backup backup;
   SpecRestore restore;
   MoveFrom moveFrom;
+  RestoreFrom restoreFrom;
   SpecMaintenance maintenance;
   SpecRuntime runtime;
   Probes probes;
@@ -1925,6 +1937,17 @@ struct WorkloadStatusLogin : Block {
 };
 extern const WorkloadStatusLogin kWorkloadStatusLogin;
 
+struct WorkloadStatusRestoreFrom : Block {
+  constexpr WorkloadStatusRestoreFrom(const Field*, const char*);
+  Text stage;
+  Text origin;
+  Text madeWith;
+  Text former;
+  Text snapshotKey;
+  Text recoveryLogin;
+};
+extern const WorkloadStatusRestoreFrom kWorkloadStatusRestoreFrom;
+
 struct WorkloadStatusImagesItem : Block {
   constexpr WorkloadStatusImagesItem(const Field*, const char*);
   Text image;
@@ -1991,6 +2014,8 @@ struct WorkloadStatus : Block {
   List keptFields;
   Text autopilotHash;
   WorkloadStatusLogin login;
+  Text recoveryLogin;
+  WorkloadStatusRestoreFrom restoreFrom;
   List tokenReviewAccounts;
   Text trustHash;
   Flag clientConfigCopied;
@@ -2073,10 +2098,19 @@ struct OpenBaoCluster : Block {
 };
 extern const OpenBaoCluster kOpenBaoCluster;
 
+struct RestoreSourceSelect : Block {
+  constexpr RestoreSourceSelect(const Field*, const char*);
+  Text cluster;
+  Text namespace_;
+  Text before;
+};
+extern const RestoreSourceSelect kRestoreSourceSelect;
+
 struct RestoreSource : Block {
   constexpr RestoreSource(const Field*, const char*);
   StoreTarget target;
   Text key;
+  RestoreSourceSelect select;
   Text expectedClusterID;
   Text expectedVersion;
   Text expectedDigest;
@@ -2127,6 +2161,9 @@ struct RestoreStatusSubmissionClaim : Block {
   Text targetPodIP;
   Text targetContainerID;
   Text targetClusterID;
+  Text key;
+  Text takenAt;
+  Text recoveryLogin;
   Text digest;
   Integer size;
   Text claimedAt;
@@ -2166,6 +2203,7 @@ struct RestoreStatus : Block {
   Text startTime;
   Text completionTime;
   Text snapshotKey;
+  Text snapshotTime;
   Integer snapshotSize;
   RestoreStatusExecution execution;
   RestoreStatusSubmissionClaim submissionClaim;

@@ -186,6 +186,8 @@ job::SnapshotFlags snapshot_flags(const kube::Object& pod, const std::vector<std
   flags.operation = flag(line, "operation");
   flags.type = flag(line, "type");
   flags.key = variable(pod, "BACKUP_KEY");
+  flags.origin = variable(pod, "BACKUP_ORIGIN");
+  flags.recovery_login = variable(pod, "BACKUP_RECOVERY_LOGIN");
   flags.audit = variable(pod, "BAOKEEPER_AUDIT");
   flags.servers.ns = variable(pod, "CLUSTER_NAMESPACE");
   flags.servers.cluster = variable(pod, "CLUSTER_NAME");
@@ -259,6 +261,9 @@ job::RestoreFlags restore_flags(const kube::Object& pod, const std::vector<std::
   flags.servers = common.servers;
   flags.login = common.login;
   flags.key = variable(pod, "RESTORE_KEY");
+  flags.store = common.store;
+  flags.select = flag(line, "select");
+  flags.before = flag(line, "before");
   flags.audit = variable(pod, "BAOKEEPER_AUDIT");
   flags.expected_digest = flag(line, "expected-digest");
   read_number(flag(line, "expected-size"), flags.expected_size);

@@ -1,0 +1,35 @@
+# The snapshot that a cluster without data starts from.
+
+RestoreFrom:
+  description: >-
+    Backups of a former cluster that this cluster starts from. It has an effect only while the cluster has no
+    data, so it may stay in the manifest.
+  type: object
+  required: [cluster]
+  properties:
+    cluster:
+      description: Name of the former cluster, which may be this cluster's own.
+      type: string
+      minLength: 1
+      maxLength: 253
+    namespace:
+      description: Namespace of the former cluster; absent means this cluster's own.
+      type: string
+      maxLength: 63
+    snapshot:
+      description: >-
+        latest; or a time such as 2027-01-15T03:00:00Z, for the newest snapshot at or before it; or the full
+        key of a snapshot. Absent means latest.
+      type: string
+      maxLength: 1024
+    target:
+      $ref: StoreTarget
+      description: Object store with the former cluster's snapshots; absent means spec.backup.target.
+    maxSnapshotSizeBytes:
+      description: Largest snapshot in bytes that is fetched; absent means 8589934592 (8 GiB).
+      type: integer
+      format: int64
+      minimum: 1
+      maximum: 5497558138880
+    scratchVolume:
+      $ref: ScratchVolume
