@@ -1,6 +1,7 @@
 #include "baokeeper/api/names.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 
 namespace baokeeper::api {
 namespace {
@@ -181,7 +182,9 @@ std::string unseal_key_next_copy_name(const Cluster& cluster) {
   return unseal_key_copy_name(cluster) + "-next";
 }
 
-std::string root_token_name(const Cluster& cluster) { return cluster.key.name + "-root-token"; }
+std::string root_token_name(const Cluster& cluster) {
+  return awaits_snapshot(cluster) ? interim_token_name(cluster) : cluster.key.name + "-root-token";
+}
 
 std::string login_token_name(const Cluster& cluster) { return cluster.key.name + "-login-token"; }
 

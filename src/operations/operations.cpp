@@ -1,5 +1,6 @@
 #include "baokeeper/operations/operations.hpp"
 
+#include "backup/listing.hpp"
 #include "backup/turn.hpp"
 #include "blue_green/turn.hpp"
 #include "move_in/turn.hpp"
@@ -72,8 +73,9 @@ async::Task<Result<async::Duration>> Operations::reconcile(ClusterKey key) {
   const auto restore = co_await kinds_->restores.reconcile(key);
   const auto drill = co_await kinds_->drills.reconcile(key);
   const auto trial = co_await kinds_->trials.reconcile(key);
+  const auto listing = co_await backup::start_listing(services_, key);
   async::Duration after = kNever;
-  for (const auto& rest : {move, upgrade, two_colours, backup, restore, drill, trial}) {
+  for (const auto& rest : {move, upgrade, two_colours, backup, restore, drill, trial, listing}) {
     CO_RETURN_IF_ERROR(rest);
     after = std::min(after, *rest);
   }

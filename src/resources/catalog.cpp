@@ -12,6 +12,7 @@
 #include "baokeeper/api/audit_storage.hpp"
 #include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/resources/accepted.hpp"
 #include "baokeeper/resources/self_init.hpp"
 
@@ -42,7 +43,9 @@ struct Row {
 };
 
 bool is_due(const Row& row, const Inputs& inputs) {
-  return row.wanted(inputs) && (!row.only_with_data || inputs.cluster.initialized());
+  const bool for_restore =
+      row.resource == kube::kNetworkPolicies && api::awaits_snapshot(inputs.cluster);
+  return row.wanted(inputs) && (!row.only_with_data || inputs.cluster.initialized() || for_restore);
 }
 
 bool always(const Inputs&) { return true; }

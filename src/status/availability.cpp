@@ -1,6 +1,8 @@
 // Condition Available: whether clients are served, and what is missing where they are not. Pure.
 #include "make_condition.hpp"
 
+#include "baokeeper/api/restore_from/restore_from.hpp"
+
 #include <fmt/format.h>
 
 namespace baokeeper::status {
@@ -39,6 +41,12 @@ Condition available(const api::Cluster& cluster, const Facts& facts) {
   if (facts.paused) {
     return paused(condition::kAvailable,
                   "spec.paused is true, so the operator does nothing. Set it to false to go on.");
+  }
+  if (api::awaits_snapshot(cluster)) {
+    return make_condition(condition::kAvailable,
+                          ConditionStatus::False,
+                          "NotReady",
+                          "The cluster serves nobody until it has the data of spec.restoreFrom.");
   }
   if (!facts.unserved.empty()) {
     return make_condition(

@@ -4,6 +4,7 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/base/members.hpp"
 #include "baokeeper/servers/ask.hpp"
@@ -158,6 +159,7 @@ bool has_lived_before(const Pass& pass, const Observation& seen) {
   // Who accepted the loss of what was there begins anew among the same volumes. A restore that
   // makes its own cluster has looked that nothing is there, and brings the key of the snapshot.
   const bool begins_anew = pass.workload.initialized || !pass.workload.accepted_loss.empty() ||
+                           api::awaits_snapshot(pass.cluster) ||
                            !pass.cluster.annotation(api::kRestoreTargetAnnotation).empty();
   const auto is_of_another = [&pass](const auto& entry) {
     return !pass.cluster.has_uid(entry.second.owner_uid);

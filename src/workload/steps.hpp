@@ -31,6 +31,8 @@ async::Task<Next> step_restore_hold(Pass& pass);
 async::Task<Next> step_finalizer(Pass& pass);
 /// Records the version that the pods run, or recovers status from the volumes.
 async::Task<Next> step_release(Pass& pass);
+/// Decides whether spec.restoreFrom acts, and starts over after a correction.
+async::Task<Next> step_prepare_restore_from(Pass& pass);
 /// Moves the data to another seal. It stops while the servers' seal is not known.
 async::Task<Next> step_seal_change(Pass& pass);
 /// Updates the records on the data PVCs, before any server changes.
@@ -68,6 +70,8 @@ async::Task<Next> step_missing_pods(Pass& pass);
 async::Task<Next> step_empty_volumes(Pass& pass);
 /// Reports full volumes, and moves leadership away from them.
 async::Task<Next> step_room(Pass& pass);
+/// Restores the snapshot of spec.restoreFrom into the empty server.
+async::Task<Next> step_restore_from(Pass& pass);
 /// Initializes the cluster, once.
 async::Task<Next> step_initialization(Pass& pass);
 /// Repairs or reports servers that cannot join by themselves.
@@ -76,6 +80,8 @@ async::Task<Next> step_membership(Pass& pass);
 async::Task<Next> step_shrink(Pass& pass);
 /// Creates the logins of the operator and its Jobs where no self-initialisation did.
 async::Task<Next> step_create_login(Pass& pass);
+/// Makes the logins in the data of spec.restoreFrom trust this Kubernetes.
+async::Task<Next> step_rebind_logins(Pass& pass);
 /// Sends the Raft autopilot settings.
 async::Task<Next> step_autopilot(Pass& pass);
 /// Sends the API server's signing keys to the operator's login.

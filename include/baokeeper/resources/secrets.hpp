@@ -65,4 +65,7 @@ Desired root_token_secret(const api::Cluster& cluster,
                           const Sensitive<std::string>& recovery_key,
                           const std::string& volume_uid);
 
+/// What the recovery login follows from where the seal is not static.
+Desired recovery_login_secret(const api::Cluster& cluster, const Sensitive<std::string>& key);
+
 }  // namespace baokeeper::resources

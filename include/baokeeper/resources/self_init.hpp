@@ -22,6 +22,10 @@ struct LoginRequest {
 /// an issuer.
 std::vector<LoginRequest> login_requests(const Inputs& inputs);
 
+/// The roles among these, with only what says whose tokens they take: as much as the operator's own
+/// policy may write.
+std::vector<LoginRequest> rebinding_requests(const Inputs& inputs);
+
 /// The file's text; "" when spec.selfInit is off. With oidc the operator's login, its policies and
 /// the executors' roles come first. REQUIRES: api::validate() found nothing; with oidc, inputs.oidc
 /// holds keys and an issuer.

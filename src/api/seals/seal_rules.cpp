@@ -19,6 +19,8 @@ constexpr std::string_view kOwnSecrets[] = {"-unseal-key",
                                             "-seal-credentials",
                                             "-root-token",
                                             "-login-token",
+                                            "-interim-token",
+                                            "-recovery-login",
                                             "-tls-ca",
                                             "-tls-server"};
 

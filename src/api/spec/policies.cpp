@@ -8,6 +8,7 @@ namespace {
 struct Rule {
   std::string_view path;
   std::string_view capabilities;  // as they stand between the brackets
+  std::string_view parameters{};  // the only ones that a request may have; "" = any
 };
 
 std::string policy_text(std::span<const Rule> rules) {
@@ -15,10 +16,20 @@ std::string policy_text(std::span<const Rule> rules) {
   for (const auto& rule : rules) {
     text += text.empty() ? "" : "\n";
     text += "path \"" + std::string(rule.path) + "\" { capabilities = [" +
-            std::string(rule.capabilities) + "] }";
+            std::string(rule.capabilities) + "]";
+    if (!rule.parameters.empty()) {
+      text += " allowed_parameters = { " + std::string(rule.parameters) + " }";
+    }
+    text += " }";
   }
   return text;
 }
+
+/// Whose tokens a role takes, and not what it grants. Who may set the signing keys decides that
+/// already.
+constexpr std::string_view kBinding =
+    R"("role_type" = ["jwt"], "user_claim" = ["sub"], )"
+    R"("bound_audiences" = [], "bound_subject" = [], "bound_claims" = [])";
 
 constexpr Rule kOperator[] = {
     {"sys/health", R"("read")"},
@@ -29,6 +40,9 @@ constexpr Rule kOperator[] = {
     {"sys/storage/raft/remove-peer", R"("update")"},
     // The API server's signing keys, when they change.
     {"auth/jwt-operator/config", R"("update")"},
+    // Other ServiceAccounts, in a cluster that starts from a snapshot of this one.
+    {"auth/jwt-operator/role/*", R"("update")", kBinding},
+    {"auth/jwt-operator-discovery/role/openbao-operator", R"("update")", kBinding},
     // What an upgrade has to know before it begins: which versions have led, and what is mounted
     // that the next one may lack. `+` is one namespace; deeper ones than three stay unread, and the
     // check says so.

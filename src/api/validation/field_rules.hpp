@@ -49,6 +49,7 @@ void check_audit(const Cluster& cluster, Problems& problems);
 void check_self_init(const Cluster& cluster, Problems& problems);
 void check_recovery_keys(const Cluster& cluster, Problems& problems);
 void check_move(const Cluster& cluster, Problems& problems);  // moveFrom
+void check_restore_from(const Cluster& cluster, Problems& problems);
 void notice_move(const Cluster& cluster, Problems& notices);
 void check_image_verification(const Cluster& cluster, Problems& problems);
 

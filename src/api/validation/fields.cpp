@@ -180,6 +180,7 @@ FieldTable make_spec_fields() {
   add_observability_rules(table);
   add_network_rules(table);
   add_move_rules(table);
+  add_restore_from_rules(table);
   add_listener_rules(table);
   add_pod_extra_rules(table);
   add_read_replica_rules(table);

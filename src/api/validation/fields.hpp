@@ -67,6 +67,7 @@ const FieldTable& spec_fields();
 void add_observability_rules(FieldTable& table);
 void add_network_rules(FieldTable& table);
 void add_move_rules(FieldTable& table);
+void add_restore_from_rules(FieldTable& table);
 // Those beside their rules between fields.
 void add_listener_rules(FieldTable& table);
 void add_pod_extra_rules(FieldTable& table);

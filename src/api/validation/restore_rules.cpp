@@ -7,6 +7,7 @@
 #include "value_checks.hpp"
 
 #include "baokeeper/api/exposure.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/base/digits.hpp"
 #include "baokeeper/base/duration.hpp"
@@ -177,7 +178,12 @@ std::vector<FieldProblem> restore_obstacles(const Restore& restore, const Cluste
           "a Hardened cluster needs spec.network.egressRules that let it reach the object store");
     }
   }
-  if (!restore.force() && !cluster->initialized()) {
+  if (awaits_snapshot(*cluster) && restore.replaces().empty()) {
+    obstacle(problems,
+             "spec.cluster",
+             "ClusterNotInitialized",
+             "the cluster waits for the snapshot of its spec.restoreFrom; name the snapshot there");
+  } else if (!restore.force() && !cluster->initialized() && restore.replaces().empty()) {
     obstacle(problems,
              "spec.cluster",
              "ClusterNotInitialized",

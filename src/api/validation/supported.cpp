@@ -111,6 +111,7 @@ std::vector<FieldProblem> broken_rules(const Cluster& cluster) {
   check_image_verification(cluster, problems);
   check_backup(cluster, problems);
   check_move(cluster, problems);
+  check_restore_from(cluster, problems);
   return problems;
 }
 

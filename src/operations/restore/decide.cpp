@@ -93,7 +93,9 @@ bool holds(const api::Restore& restore, const Observation& seen) {
   return seen.cluster && seen.cluster->hold == restore.uid;
 }
 
-Step decide(const api::Restore& restore, const Observation& seen) {
+namespace {
+
+Step decide_any(const api::Restore& restore, const Observation& seen) {
   // Also one that is deleted at once must first learn that the copy is its own.
   if (seen.came_back && (!restore.deleting || left_its_copy(restore, seen))) {
     return decide_return(restore, seen);
@@ -144,6 +146,20 @@ Step decide(const api::Restore& restore, const Observation& seen) {
   return doubt(
       "This operator does not know the stage in status.execution.stage. A newer operator may have "
       "written it.");
+}
+
+}  // namespace
+
+Step decide(const api::Restore& restore, const Observation& seen) {
+  Step step = decide_any(restore, seen);
+  if (step.change == Change::Doubt && !restore.replaces().empty()) {
+    // An empty cluster has nothing to lose, and its id tells the workload pass what came of it.
+    return change(Change::Fail,
+                  "RestoreUnverified",
+                  "The Job could not confirm the restore. The cluster goes on if its server has "
+                  "the snapshot's data, and tries again otherwise.");
+  }
+  return step;
 }
 
 std::string_view to_string(Act act) { return enum_name(act); }

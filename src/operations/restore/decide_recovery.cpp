@@ -125,6 +125,12 @@ Step decide_recovery(const api::Restore& restore, const Observation& seen) {
   if (holds(restore, seen)) {
     return act(Act::Unhold);  // what was sent is known: repairs may help again
   }
+  if (!restore.replaces().empty()) {
+    // Restart and login are the cluster's own next steps: workload/restore_from/.
+    return restore.status.execution->result == api::ExecutionResult::Failed
+               ? change(Change::Fail, "RestoreNotRestored", restore.status.message)
+               : change(Change::Complete);
+  }
   if (auto restarting = decide_new_keys(restore, seen)) {
     return *restarting;
   }

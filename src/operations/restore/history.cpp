@@ -32,6 +32,9 @@ enum class Effect { NotKnown, MayHaveReplaced, ReplacedNothing };
 
 Effect effect_on(const api::Restore& restore, std::string_view cluster_uid) {
   const auto& status = restore.status;
+  if (!restore.replaces().empty()) {
+    return Effect::NotKnown;  // it replaces only an empty server's data
+  }
   if (restore.fresh()) {
     return Effect::NotKnown;  // it never runs on a cluster or a volume that exists
   }

@@ -162,7 +162,9 @@ void complete(Draft& draft,
             "RestoreSucceeded",
             "The snapshot was restored, and the servers have its data.");
   const bool left = !step.reason.empty();
-  const std::string well = restore.disposable() ? "The new cluster serves the restored data."
+  const bool first_data = !restore.replaces().empty();
+  const std::string well = first_data             ? "The cluster starts with the restored data."
+                           : restore.disposable() ? "The new cluster serves the restored data."
                            : seen.login == Login::Works
                                ? "Every server serves, and the operator can log in."
                                : "Every server serves.";
@@ -171,8 +173,9 @@ void complete(Draft& draft,
             left ? step.reason : "Recovered",
             left ? step.message : well);
   draft.end(RestorePhase::Completed,
-            left ? "The snapshot was restored. " + step.message
-                 : "The snapshot was restored, and every server serves.");
+            left         ? "The snapshot was restored. " + step.message
+            : first_data ? "The snapshot was restored, and the cluster starts with it."
+                         : "The snapshot was restored, and every server serves.");
 }
 
 void resumed(Draft& draft, const api::Restore& restore, const Step& step) {

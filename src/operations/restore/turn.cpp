@@ -59,7 +59,8 @@ bool judges_isolation(const api::Restore& restore, const Step& step, const Obser
 bool asks_servers(const api::Restore& restore, const Observation& seen) {
   const auto& status = restore.status;
   const bool unknown = status.phase == api::RestorePhase::Unknown;
-  if (!seen.cluster || restore.settled() || (restore.deleting && !unknown) ||
+  if (!seen.cluster || restore.settled() || !restore.replaces().empty() ||
+      (restore.deleting && !unknown) ||
       (status.execution && seen.cluster->uid != status.execution->target_uid)) {
     return false;
   }

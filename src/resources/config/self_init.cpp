@@ -6,6 +6,7 @@
 #include "baokeeper/api/init_values.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/policies.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/base/version.hpp"
 #include "baokeeper/resources/hcl.hpp"
 
@@ -304,6 +305,27 @@ std::vector<LoginRequest> login_requests(const Inputs& inputs) {
   return Bootstrap(inputs).requests();
 }
 
+std::vector<LoginRequest> rebinding_requests(const Inputs& inputs) {
+  std::vector<LoginRequest> requests;
+  for (LoginRequest& request : login_requests(inputs)) {
+    if (request.path.find("/role/") == std::string::npos) {
+      continue;
+    }
+    // A write keeps what it does not name, and a role with both would demand both.
+    Payload binding{{"bound_subject", ""}, {"bound_claims", kube::Object{}}};
+    for (const auto* name :
+         {"role_type", "user_claim", "bound_audiences", "bound_subject", "bound_claims"}) {
+      if (const auto* value = request.data.if_contains(name)) {
+        binding[name] = *value;
+      }
+    }
+    request.data = std::move(binding);
+    request.may_fail = request.path.find(api::kDiscoveryMount) != std::string::npos;
+    requests.push_back(std::move(request));
+  }
+  return requests;
+}
+
 std::string self_init(const Inputs& inputs) {
   const auto& cluster = inputs.cluster;
   if (!cluster.self_init()) {
@@ -316,6 +338,9 @@ std::string self_init(const Inputs& inputs) {
       write_request(hcl, request.name, "update", request.path, request.may_fail, request.data);
     }
     hcl.end();
+  }
+  if (api::awaits_snapshot(cluster)) {
+    return hcl.text();  // the snapshot replaces it all, and no client may log in before
   }
   bool configures_autopilot = false;
   for (const auto& element : array_at(cluster.spec, schema::kSpec.selfInit.requests)) {

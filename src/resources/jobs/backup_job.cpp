@@ -8,6 +8,7 @@
 #include "baokeeper/api/job_containers.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/base/audit_files.hpp"
 #include "baokeeper/resources/audit_history.hpp"
 
@@ -87,6 +88,9 @@ Desired snapshot_job(const Inputs& inputs,
   job.annotations = upgrade_annotations(cluster, kSnapshotAction, order.attempt);
   job.arguments = arguments(inputs, spec, order, in_use);
   job.environment.add("BACKUP_KEY", order.key);
+  job.environment.add("BACKUP_ORIGIN", api::backup_origin(cluster));
+  job.environment.add("BACKUP_RECOVERY_LOGIN",
+                      std::string(text_at(cluster.status, schema::kStatus.workload.recoveryLogin)));
   job.environment.add(kAuditSummaryVariable, audit_summary(cluster));
   job.role = api::backup_role(cluster);
   job.token_secret = api::backup_token_secret(cluster);

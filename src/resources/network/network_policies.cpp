@@ -119,6 +119,9 @@ array store_ports(const api::Cluster& cluster) {
   const auto& backup = object_at(cluster.spec, schema::kSpec.backup);
   ports.insert(api::store_port(text_at(backup, schema::kBackup.target.endpoint)));
   ports.insert(api::store_port(text_at(backup, schema::kBackup.target.httpsProxy)));
+  const auto& former = schema::kSpec.restoreFrom.target;
+  ports.insert(api::store_port(text_at(cluster.spec, former.endpoint)));
+  ports.insert(api::store_port(text_at(cluster.spec, former.httpsProxy)));
   // Of a cluster that a restore made: the store is the restore's.
   const std::string port_of_restore(cluster.annotation(api::kStorePortAnnotation));
   ports.insert(api::store_port(":" + port_of_restore));

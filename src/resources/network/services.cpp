@@ -7,6 +7,7 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/read_replicas.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 
 namespace baokeeper::resources {
 namespace {
@@ -71,6 +72,15 @@ Object client_selector(const Inputs& inputs) {
   return servers;
 }
 
+/// No pod has this label, so nobody reaches the empty server of a cluster whose data is still to
+/// come.
+Object unless_empty(Object pods, const api::Cluster& cluster) {
+  if (api::awaits_snapshot(cluster)) {
+    pods["openbao.org/awaits-snapshot"] = "never";
+  }
+  return pods;
+}
+
 /// `wanted`: the block of spec that describes it.
 Object service_as_asked(const api::Cluster& cluster,
                         const std::string& name,
@@ -84,7 +94,7 @@ Object service_as_asked(const api::Cluster& cluster,
   }
   const auto type = text_at(wanted, schema::kService.type);
   object["spec"] = {{"type", type.empty() ? "ClusterIP" : type},
-                    {"selector", std::move(pods)},
+                    {"selector", unless_empty(std::move(pods), cluster)},
                     {"ports", std::move(ports)}};
   for (const auto field :
        {name_of(schema::kService.ipFamilyPolicy), name_of(schema::kService.ipFamilies)}) {
@@ -167,7 +177,7 @@ Object active_service(const Inputs& inputs) {
       new_object(kube::kServices, inputs.cluster, api::active_service_name(inputs.cluster));
   object["spec"] = {
       {"type", "ClusterIP"},
-      {"selector", leader_selector(inputs)},
+      {"selector", unless_empty(leader_selector(inputs), inputs.cluster)},
       {"ports", with_extra_ports(client_port(inputs, "api", api::kApiPort), inputs.cluster)}};
   return object;
 }

@@ -4,6 +4,7 @@
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_from/recovery_login.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/resources/unowned.hpp"
 
@@ -158,6 +159,12 @@ bool has_keys_of(const Object& copy, const Object& other) {
   return std::all_of(others.begin(), others.end(), [&data](const auto& member) {
     return !is_key(member) || has(data, member);
   });
+}
+
+Desired recovery_login_secret(const api::Cluster& cluster, const Sensitive<std::string>& key) {
+  Object object = lasting_secret(cluster, api::recovery_login_name(cluster));
+  add_key(object, key, {});
+  return sealed(kube::kSecrets, std::move(object));
 }
 
 Desired root_token_secret(const api::Cluster& cluster,

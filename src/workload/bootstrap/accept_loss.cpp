@@ -7,6 +7,7 @@
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/resources/unowned.hpp"
 #include "baokeeper/servers/read.hpp"
@@ -81,7 +82,12 @@ async::Task<bool> put_token_aside(Pass& pass) {
 
 /// What status says of the old life goes; the seal key stays, and fits copies of it.
 async::Task<void> begin_anew(Pass& pass) {
-  const bool aside = co_await put_token_aside(pass);
+  // The data that spec.restoreFrom brings knows the same root token.
+  const bool restores = api::restore_from(pass.cluster).has_value();
+  bool aside = true;
+  if (!restores) {
+    aside = co_await put_token_aside(pass);
+  }
   if (!aside) {
     co_return;
   }
@@ -90,6 +96,7 @@ async::Task<void> begin_anew(Pass& pass) {
   fresh.seal_key = pass.workload.seal_key;
   fresh.former_uids = pass.workload.former_uids;
   fresh.replicas = pass.workload.replicas;
+  fresh.restore_from.stage = restores ? api::kStageEmpty : "";
   auto written = co_await pass.services.status.write(
       pass.cluster, std::string(status::kWorkloadManager), status::to_json(fresh));
   if (!written) {
@@ -103,7 +110,8 @@ async::Task<void> begin_anew(Pass& pass) {
   pass.event(true,
              "DataLossAccepted",
              "Initialize",
-             would_move_in(pass.cluster)
+             restores ? "A person accepted the loss of all data, so spec.restoreFrom acts now."
+             : would_move_in(pass.cluster)
                  ? "A person accepted that the volumes are empty, so the move begins now."
                  : "A person accepted the loss of all data, so an empty cluster starts now.");
   pass.outdated = true;
@@ -155,8 +163,9 @@ async::Task<void> ask_about_loss(Pass& pass, bool lost) {
                            "empty cluster deletes their volumes. "
                          : "",
                   copies ? "voter" : "server",
-                  would_move_in(pass.cluster) ? "move in from the servers in spec.moveFrom"
-                                              : "start again with an empty cluster",
+                  api::restore_from(pass.cluster) ? "restore the snapshot of spec.restoreFrom here"
+                  : would_move_in(pass.cluster)   ? "move in from the servers in spec.moveFrom"
+                                                  : "start again with an empty cluster",
                   pass.cluster.key.namespace_,
                   pass.cluster.key.name,
                   api::kAcknowledgeLossAnnotation,

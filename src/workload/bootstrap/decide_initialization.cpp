@@ -6,6 +6,7 @@
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/seal.hpp"
 
 #include <fmt/format.h>
@@ -103,7 +104,8 @@ InitializationDecision decide_on_old_volumes(const Observation& seen) {
 
 bool wants_initialize_block(const Observation& seen) {
   return seen.cluster.self_init() && !seen.cluster.initialized() && !seen.lived_before &&
-         !api::awaits_data(seen.cluster) && !others_may_have_data(seen);
+         api::backup_origin(seen.cluster).empty() && !api::awaits_data(seen.cluster) &&
+         !others_may_have_data(seen);
 }
 
 InitializationDecision decide_initialization(const Observation& seen, TokenSecret secret) {

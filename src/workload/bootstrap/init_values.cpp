@@ -3,12 +3,16 @@
 #include "../secrets.hpp"
 
 #include "baokeeper/api/init_values.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 
 #include <fmt/format.h>
 
 namespace baokeeper::workload {
 
 async::Task<bool> has_init_values(Pass& pass) {
+  if (api::awaits_snapshot(pass.cluster)) {
+    co_return true;  // no request of spec runs
+  }
   for (const auto& [name, keys] : api::init_value_secrets(pass.cluster)) {
     const auto found = co_await pass.services.api.get(pass.ref(kube::kSecrets, name));
     if (!found && !found.is(ErrorKind::NotFound)) {

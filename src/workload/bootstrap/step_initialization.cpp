@@ -6,6 +6,7 @@
 // The Secret of the root token is created even when this process has lost leadership meanwhile:
 // nobody else has that token, and a create overwrites nothing.
 #include "../raft/replace_volume.hpp"
+#include "../restore_from/own_restore.hpp"
 #include "../return/step_return.hpp"
 #include "../seal/seal_key_copy.hpp"
 #include "../seal/seal_refusal.hpp"
@@ -17,6 +18,7 @@
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/async/backoff.hpp"
 #include "baokeeper/async/grace.hpp"
@@ -41,6 +43,14 @@ void tell_completion(Pass& pass) {
   const bool self = pass.workload.self_initialized;
   pass.memory.bootstrap.completion_untold = false;
   audit(pass, "InitCompleted", {{"self_init_enabled", self ? "true" : "false"}});
+  if (pass.workload.restore_from.stage == api::kStageRestored) {
+    pass.event(false,
+               "RestoredFromBucket",
+               "Initialize",
+               fmt::format("The cluster has the data of snapshot {}.",
+                           pass.workload.restore_from.snapshot_key));
+    return;
+  }
   pass.event(false,
              "Initialized",
              "Initialize",
@@ -62,6 +72,10 @@ void remember_seal_key(Pass& pass) {
 }
 
 async::Task<void> complete(Pass& pass, bool self) {
+  if (api::awaits_snapshot(pass.cluster)) {
+    co_await note_empty_server(pass);
+    co_return;
+  }
   co_await complete_initialization(pass, self ? Completion::BySelf : Completion::ByOperator);
 }
 
@@ -381,8 +395,10 @@ void note_self_init_change(Pass& pass) {
 
 async::Task<void> complete_initialization(Pass& pass, Completion how) {
   const bool self = how != Completion::ByOperator;
-  const bool gets_login = !self && !pass.workload.returning && !pass.memory.bootstrap.returned &&
-                          api::will_get_login(pass.cluster);
+  // Its logins are in the data, and step_rebind_logins sees to them.
+  const bool restored = pass.workload.restore_from.stage == api::kStageRestored;
+  const bool gets_login = !self && !restored && !pass.workload.returning &&
+                          !pass.memory.bootstrap.returned && api::will_get_login(pass.cluster);
   pass.workload.initialized = true;
   remember_seal_key(pass);
   pass.workload.self_initialized = self;
@@ -395,7 +411,7 @@ async::Task<void> complete_initialization(Pass& pass, Completion how) {
   if (!std::exchange(pass.workload.returning, std::nullopt) || !pass.workload.self_init_applied) {
     pass.workload.self_init_applied = api::self_init_record(pass.cluster);
   }
-  if (how == Completion::Brought || gets_login) {
+  if (how == Completion::Brought || gets_login || (restored && api::will_get_login(pass.cluster))) {
     pass.workload.self_init_applied->oidc = true;  // whatever spec says, the login is there
   }
   pass.workload.login.pending = gets_login;  // ... or will be in a moment
@@ -419,6 +435,9 @@ async::Task<Next> step_initialization(Pass& pass) {
     }
     note_self_init_change(pass);
     co_await look_at_kept_token(pass);
+    co_return Next::Continue;
+  }
+  if (api::awaits_snapshot(pass.cluster) && !pass.workload.restore_from.origin.empty()) {
     co_return Next::Continue;
   }
   if (api::awaits_data(pass.cluster)) {

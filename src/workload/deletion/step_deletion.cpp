@@ -14,6 +14,8 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/read_replicas.hpp"
+#include "baokeeper/api/restore_from/recovery_login.hpp"
+#include "baokeeper/api/seal.hpp"
 #include "baokeeper/servers/read.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
@@ -25,14 +27,18 @@ namespace {
 
 /// The Secrets that have no owner, and so stay until they are deleted here.
 std::vector<std::string> lasting_secrets(const api::Cluster& cluster) {
-  return {api::root_token_name(cluster),
-          api::tls_ca_name(cluster),
-          api::unseal_key_name(cluster),
-          api::unseal_key_next_name(cluster),
-          api::unseal_key_previous_name(cluster),
-          api::seal_credentials_name(cluster),
-          api::unseal_key_copy_name(cluster),
-          api::unseal_key_next_copy_name(cluster)};
+  std::vector<std::string> names{api::root_token_name(cluster),
+                                 api::tls_ca_name(cluster),
+                                 api::unseal_key_name(cluster),
+                                 api::unseal_key_next_name(cluster),
+                                 api::unseal_key_previous_name(cluster),
+                                 api::seal_credentials_name(cluster),
+                                 api::unseal_key_copy_name(cluster),
+                                 api::unseal_key_next_copy_name(cluster)};
+  if (!api::has_static_seal(cluster) && api::wants_recovery_login(cluster)) {
+    names.push_back(api::recovery_login_name(cluster));
+  }
+  return names;
 }
 
 /// The seal key whose Secret is gone while the operator still knows it, or its copy is there: the

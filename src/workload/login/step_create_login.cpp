@@ -8,6 +8,7 @@
 #include "../secrets.hpp"
 #include "../steps.hpp"
 #include "create_login.hpp"
+#include "recovery_login.hpp"
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/async/deadline.hpp"
@@ -119,9 +120,11 @@ async::Task<void> handle_login(Pass& pass, bao::Endpoint leader, std::string req
 async::Task<Result<std::string>> create_login(Pass& pass, bao::Endpoint leader, bao::Token token) {
   const auto facts = co_await pass.services.oidc.facts();
   CO_RETURN_IF_ERROR(facts);
+  const auto trust = co_await login_trust(pass, *facts);
+  CO_RETURN_IF_ERROR(trust);
   resources::Inputs inputs = rendering_inputs(pass, api::serving_colour(pass.cluster), {});
   inputs.oidc.issuer = facts->issuer;
-  inputs.oidc.jwks_pems = facts->jwks_pems;
+  inputs.oidc.jwks_pems = trust->issuer.jwks_pems;
   std::vector<resources::LoginRequest> requests = resources::login_requests(inputs);
   async::Clock& clock = pass.services.clock;
   for (auto& request : requests) {
@@ -134,7 +137,8 @@ async::Task<Result<std::string>> create_login(Pass& pass, bao::Endpoint leader, 
       co_return written.error();
     }
   }
-  co_return facts->hash();
+  pass.workload.recovery_login = trust->recovery_login;
+  co_return trust->issuer.hash();
 }
 
 async::Task<Next> step_create_login(Pass& pass) {

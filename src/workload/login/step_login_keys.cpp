@@ -9,6 +9,7 @@
 // which is never the only way in (docs/operations/login.md).
 #include "../health/active_server.hpp"
 #include "../steps.hpp"
+#include "recovery_login.hpp"
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/policies.hpp"
@@ -159,14 +160,14 @@ async::Task<void> note_lacking_rights(Pass& pass, PodView active, bao::Token tok
 
 /// Logs in, and gives OpenBao the keys. REQUIRES: `active` leads.
 /// True: OpenBao has them now.
-async::Task<bool> send(Pass& pass, PodView active, OidcIssuer issuer) {
+async::Task<bool> send(Pass& pass, PodView active, OidcIssuer issuer, LoginTrust trust) {
   auto token = co_await operator_token(pass, pass.endpoint(active));
   if (!token) {
     note_no_login(pass, issuer, token.error());
     co_return false;
   }
-  const std::string hash = issuer.hash();
-  const bao::JwtIssuer wanted{std::move(issuer.issuer), std::move(issuer.jwks_pems)};
+  const std::string hash = trust.issuer.hash();
+  const bao::JwtIssuer wanted{std::move(trust.issuer.issuer), std::move(trust.issuer.jwks_pems)};
   const std::string mount(api::kLoginMount);
   auto sent =
       co_await pass.services.bao.configure_jwt(pass.endpoint(active), *token, mount, wanted);
@@ -178,6 +179,7 @@ async::Task<bool> send(Pass& pass, PodView active, OidcIssuer issuer) {
   }
   if (sent) {
     pass.workload.login_keys = hash;
+    pass.workload.recovery_login = std::move(trust.recovery_login);
     co_return true;
   }
   if (sent.is(ErrorKind::NotFound) && pass.cluster.has_login_beside_root()) {
@@ -223,7 +225,13 @@ async::Task<bool> follow(Pass& pass, bool keys_in_doubt) {
     pass.poll_after(kRetry);
     co_return false;
   }
-  if (issuer->hash() == pass.workload.login_keys) {
+  auto trust = co_await login_trust(pass, *issuer);
+  if (!trust) {
+    pass.failed(trust.error(), "The recovery login could not be prepared");
+    co_return false;
+  }
+  if (trust->issuer.hash() == pass.workload.login_keys) {
+    pass.workload.recovery_login = trust->recovery_login;
     co_return true;
   }
   const Observation& seen = pass.observe();
@@ -232,7 +240,7 @@ async::Task<bool> follow(Pass& pass, bool keys_in_doubt) {
     pass.poll_after(std::chrono::seconds{1});
     co_return false;
   }
-  co_return co_await send(pass, *active, std::move(issuer).value());
+  co_return co_await send(pass, *active, std::move(issuer).value(), std::move(trust).value());
 }
 
 }  // namespace
@@ -241,15 +249,16 @@ async::Task<Next> step_login_keys(Pass& pass) {
   const bool has_login = pass.workload.initialized && pass.cluster.oidc() &&
                          pass.workload.self_init_applied && pass.workload.self_init_applied->oidc &&
                          !pass.workload.login.pending;
-  if (!has_login) {
+  if (!has_login || awaits_rebinding(pass)) {
     co_return Next::Continue;
   }
   Problems& problems = pass.problems;
   auto& next_try = pass.memory.login.next_keys_try;
   const bool failing =
       problems.is_reported("LoginKeysNotFollowed") || problems.is_reported("OperatorLoginRefused");
-  const bool due = failing ? !next_try || pass.services.clock.now() >= *next_try
-                           : next_try || pass.workload.login_keys.empty();
+  const bool due =
+      failing ? !next_try || pass.services.clock.now() >= *next_try
+              : next_try || pass.workload.login_keys.empty() || is_recovery_login_outdated(pass);
   const bool keys_in_doubt = job_has_failed(pass) || pass.asked;
   const std::size_t known = problems.current().size();
   if (pass.full || due || keys_in_doubt) {

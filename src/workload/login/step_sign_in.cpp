@@ -51,6 +51,9 @@ std::string example(const api::Cluster& cluster, const std::string& audience) {
 }  // namespace
 
 async::Task<Next> step_sign_in(Pass& pass) {
+  if (!pass.workload.restore_from.stage.empty()) {
+    co_return Next::Continue;  // its logins are the snapshot's
+  }
   // Requests are not kept with the accepted spec.
   if (pass.as_accepted || !pass.cluster.self_init() || api::creates_login(pass.cluster)) {
     co_return Next::Continue;

@@ -2,6 +2,7 @@
 // remembered in status by its hash. Where the operator has no login, a person sends them, and says
 // so in an annotation.
 #include "../health/active_server.hpp"
+#include "../login/recovery_login.hpp"
 #include "../steps.hpp"
 
 #include "baokeeper/api/autopilot.hpp"
@@ -131,7 +132,7 @@ void note_refusal(Pass& pass,
 }  // namespace
 
 async::Task<Next> step_autopilot(Pass& pass) {
-  if (!pass.workload.initialized || is_frozen(pass.cluster)) {
+  if (!pass.workload.initialized || is_frozen(pass.cluster) || awaits_rebinding(pass)) {
     co_return Next::Continue;  // what an upgrade counts on stays as it is
   }
   const api::Autopilot settings = api::autopilot(pass.cluster);

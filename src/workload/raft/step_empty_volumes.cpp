@@ -137,6 +137,11 @@ async::Task<Next> step_empty_volumes(Pass& pass) {
   });
   const bool lost = is_everything_lost(seen);
   co_await ask_about_loss(pass, lost);
+  if (const auto& from = pass.workload.restore_from;
+      !from.stage.empty() && from.made_with.empty()) {
+    pass.requeue_after(async::Duration::zero());  // the loss was accepted, and a snapshot comes
+    co_return Next::Stop;
+  }
   if (lost || !pass.workload.initialized || !votes_as_ever(pass.cluster)) {
     co_return Next::Continue;
   }

@@ -3,6 +3,7 @@
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/restore.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/base/version.hpp"
 
@@ -24,6 +25,7 @@ constexpr auto kWorkloadMembers = std::to_array<Member>({"replicas",
                                                          "sealKeyID",
                                                          "previousKeyID",
                                                          "keyRotation",
+                                                         "restoreFrom",
                                                          "audit"});
 constexpr auto kMoveMembers = std::to_array<Member>({"phase",
                                                      "operationID",
@@ -243,13 +245,15 @@ std::optional<DataRecord> wanted_record(const api::Cluster& cluster,
   }
   const auto move = api::move_in_status(cluster);
   const bool moves = move && move->phase >= api::BlueGreenPhase::DeployingGreen;
-  if (!release || (!workload.initialized && !moves)) {
+  const bool awaits_snapshot = !workload.initialized && !workload.restore_from.stage.empty();
+  if (!release || (!workload.initialized && !moves && !awaits_snapshot)) {
     return std::nullopt;
   }
   DataRecord record;
   record.uids = uids_of_data(cluster, workload.former_uids);
   record.unseal = recorded_unseal(cluster, workload, before);
-  record.restoring = cluster.deleting && !cluster.annotation(api::kRestoreHoldAnnotation).empty();
+  record.restoring = cluster.deleting && !awaits_snapshot &&
+                     !cluster.annotation(api::kRestoreHoldAnnotation).empty();
   record_release(record, cluster, *release);
 
   const kube::Object written = status::to_json(workload);

@@ -2,6 +2,7 @@
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_location.hpp"
 #include "baokeeper/base/image_reference.hpp"
@@ -103,7 +104,8 @@ ReturnDecision decide_return(const api::Cluster& cluster,
   decision.workload.former_uids = std::move(uids);
   // A move that had not made the operator's login yet goes on as a move, and makes it.
   const bool awaits_data = !decision.workload.initialized && decision.operations.contains("moveIn");
-  if (!awaits_data) {
+  // The volumes of a cluster that still waited for its snapshot hold nothing to return to.
+  if (!awaits_data && decision.workload.restore_from.stage != api::kStageEmpty) {
     decision.workload.returning = std::move(returning);
   }
   decision.workload.initialized = false;

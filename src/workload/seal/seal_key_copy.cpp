@@ -5,6 +5,7 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
@@ -174,6 +175,9 @@ bool seals_moved_data(const Pass& pass) {
 }
 
 bool wants_seal_key_copy(const Pass& pass) {
+  if (pass.workload.restore_from.stage == api::kStageEmpty) {
+    return false;  // it may be the wrong key, and a person has it
+  }
   return seals_moved_data(pass) || pass.cluster.self_init() ||
          !pass.workload.initialization_started_at.empty() || pass.workload.initialized ||
          !pass.workload.seal_key.empty() || pass.observe().lived_before;

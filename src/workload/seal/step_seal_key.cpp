@@ -16,6 +16,7 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_change.hpp"
@@ -271,6 +272,7 @@ async::Task<void> keep_static_key(Pass& pass) {
   }
   const Observation& seen = pass.observe();
   const bool may_have_data = (pass.cluster.initialized() || !seen.claims.empty()) &&
+                             pass.workload.restore_from.stage != api::kStageEmpty &&
                              pass.workload.seal.empty();  // else another seal has it
   const bool news = !std::exchange(pass.memory.seal.key_changed, false);
   if (read.state == SecretRead::State::Ours) {

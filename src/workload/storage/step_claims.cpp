@@ -12,6 +12,7 @@
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/pod_extras.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/resources/unowned.hpp"
 
 namespace baokeeper::workload {
@@ -27,7 +28,7 @@ bool proves_names(const Pass& pass) {
 bool begins(const Pass& pass) {
   const std::string phase = pass.cluster.phase();
   return !pass.cluster.deleting && !api::is_moving_in(pass.cluster) &&
-         (phase.empty() || phase == "Initializing") &&
+         !api::awaits_snapshot(pass.cluster) && (phase.empty() || phase == "Initializing") &&
          !(pass.workload.initialized && pass.facts.active.size() == 1);
 }
 

@@ -114,6 +114,14 @@ LogicalWrite plan_auth(const Storage& storage,
   if (path.find("/role/") != std::string_view::npos && !bound) {
     return refuse(400, "must have at least one bound constraint when creating/updating a role");
   }
+  if (const auto role = storage.get(path, applied);
+      role && role->is_object() && path.find("/role/") != std::string_view::npos) {
+    json::object merged = role->get_object();  // a role keeps what a write does not name
+    for (const auto& member : data) {
+      merged[member.key()] = member.value();
+    }
+    return {.status = 204, .error = {}, .stored = std::move(merged)};
+  }
   return {.status = 204, .error = {}, .stored = data};
 }
 

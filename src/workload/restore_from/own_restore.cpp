@@ -1,0 +1,58 @@
+#include "own_restore.hpp"
+
+#include "../read_again.hpp"
+
+#include "baokeeper/resources/restore_from.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::workload {
+
+std::optional<api::Restore> own_restore(const Pass& pass) {
+  const kube::Ref ref = pass.ref(kube::kOpenBaoRestores, api::restore_from_name(pass.cluster));
+  const auto* cached = pass.services.store.find(ref.resource, ref.key);
+  if (cached == nullptr) {
+    return std::nullopt;
+  }
+  auto restore = api::parse_restore(kube::Store::parse(*cached));
+  return restore && !restore->replaces().empty() ? std::optional(std::move(restore).value())
+                                                 : std::nullopt;
+}
+
+bool is_wanted(const Pass& pass, const api::Restore& restore) {
+  const std::string& origin = pass.workload.restore_from.origin;
+  const auto from = api::restore_from(pass.cluster);
+  if (!from || restore.replaces() != origin) {
+    return restore.replaces() == origin;
+  }
+  const auto wish = restore.annotations.find(std::string(resources::kRestoreWishAnnotation));
+  const resources::Desired wanted = resources::restore_of_former(pass.cluster, *from, origin);
+  return wish != restore.annotations.end() &&
+         wish->second == kube::annotation_of(wanted.body, resources::kRestoreWishAnnotation);
+}
+
+async::Task<bool> remove_by_uid(Pass& pass, kube::Ref ref, std::string uid) {
+  kube::DeleteOptions options;
+  options.uid = std::move(uid);
+  options.propagation = "Background";
+  const auto gone = co_await pass.services.api.remove(ref, std::move(options));
+  if (!gone && !gone.is(ErrorKind::NotFound)) {
+    pass.failed(gone.error(), ref.text() + " could not be deleted");
+    co_return false;
+  }
+  co_await read_again(pass, std::move(ref));
+  co_return true;
+}
+
+void note_field_removed(Pass& pass) {
+  pass.problem(
+      "RestoreFromRemoved",
+      fmt::format("spec.restoreFrom was removed before the data had arrived, and the "
+                  "operator does not open an empty cluster to clients in its place. Put "
+                  "the field back. For an empty cluster, delete OpenBaoCluster {0} and its "
+                  "PersistentVolumeClaims (data-{0}-0 and so on), and apply it again.",
+                  pass.cluster.key.name),
+      true);
+}
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,32 @@
+// The OpenBaoRestore that spec.restoreFrom makes, and what both of its steps ask. Lifetime: as
+// Pass.
+#pragma once
+
+#include "../pass.hpp"
+
+#include "baokeeper/api/restore.hpp"
+
+#include <optional>
+#include <string>
+
+namespace baokeeper::workload {
+
+/// In status.workload.restoreFrom.madeWith: no spec has this hash, so the cluster starts over.
+inline constexpr std::string_view kStartOver = "outdated";
+
+/// As the watch shows it. One of that name that a person made is not it.
+std::optional<api::Restore> own_restore(const Pass& pass);
+
+/// Whether it was made for this empty server and for what spec.restoreFrom says now. Without the
+/// field it counts as wanted: an edit that may be a mistake cancels nothing.
+bool is_wanted(const Pass& pass, const api::Restore& restore);
+
+/// Deletes exactly this object. One that is gone is a success; a failure is noted.
+async::Task<bool> remove_by_uid(Pass& pass, kube::Ref ref, std::string uid);
+
+void note_field_removed(Pass& pass);
+
+/// The empty server is initialized. Once it leads, its id is recorded.
+async::Task<void> note_empty_server(Pass& pass);
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,191 @@
+// Brings the snapshot of spec.restoreFrom into the empty server, by an ordinary OpenBaoRestore.
+// The cluster counts as initialized only afterwards, so until then the other servers wait, and
+// there are no clients, backups or upgrades.
+//
+// Whether the data has arrived is read from the server: its cluster id is no longer the one that it
+// had when it was empty (status.workload.restoreFrom.origin). The restore replaces only data with
+// that id. So a failed one may be made again, even where nobody knows what it did.
+//
+// Each stage is on the volume before the next effect. A cluster that loses its status therefore
+// neither takes the empty server for its data, nor discards data that clients have written to.
+#include "../bootstrap/complete_initialization.hpp"
+#include "../health/active_server.hpp"
+#include "../return/data_record.hpp"
+#include "../steps.hpp"
+#include "own_restore.hpp"
+
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/seal.hpp"
+#include "baokeeper/resources/restore_from.hpp"
+#include "baokeeper/telemetry/log.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::workload {
+namespace {
+
+constexpr Reason kRestoreFromFailed = "RestoreFromFailed";
+constexpr std::chrono::minutes kRestoreAgain{2};
+constexpr std::chrono::milliseconds kAwaitLeader{200};
+constexpr std::chrono::seconds kAwaitCorrection{10};
+
+/// Of server 0 while it leads; else "".
+std::string id_of_data(const Pass& pass) {
+  const Observation& seen = pass.observe();
+  const auto leader = active_pod(seen);
+  const auto server = seen.servers.find(0);
+  const bool leads = leader && leader->ordinal == 0 && !leader->deleting;
+  return leads && server != seen.servers.end() ? server->second.cluster_id : std::string();
+}
+
+bool is_on_volume(const Pass& pass) {
+  const auto* claim = pass.services.store.find(
+      kube::kPersistentVolumeClaims,
+      {pass.cluster.key.namespace_, api::volume_claim_name(pass.cluster, 0)});
+  const auto record = claim == nullptr ? std::nullopt : record_on(kube::Store::parse(*claim));
+  return record &&
+         status::parse_workload_status(record->status).restore_from == pass.workload.restore_from;
+}
+
+std::string way_out(const Pass& pass, const api::Restore& restore) {
+  // The Job's own words advise against spec.force, which this restore does not have.
+  if (restore.status.message.find("needs another seal key") == std::string::npos) {
+    return restore.status.message;
+  }
+  const auto named = text_at(pass.cluster.spec, schema::kSpec.unseal.credentialsSecretRef.name);
+  return fmt::format(
+      "Snapshot {} needs another seal key. {}",
+      pass.workload.restore_from.snapshot_key,
+      api::has_static_seal(pass.cluster)
+          ? fmt::format("Replace Secret {} with the one from the former cluster's recovery kit.",
+                        named.empty() ? api::unseal_key_name(pass.cluster) : std::string(named))
+          : "Set spec.unseal to the seal and the key that the former cluster had.");
+}
+
+void note_failure(Pass& pass, const api::Restore& restore) {
+  pass.problem(kRestoreFromFailed,
+               fmt::format("The snapshot of spec.restoreFrom was not restored, so the cluster "
+                           "serves nobody. The operator tries again after an edit, and every two "
+                           "minutes. {}",
+                           way_out(pass, restore)),
+               true);
+}
+
+async::Task<void> create_restore(Pass& pass, api::RestoreFrom from) {
+  status::RestoreFromStatus& state = pass.workload.restore_from;
+  state.former = from.former.namespace_ + "/" + from.former.name;
+  resources::Desired desired = resources::restore_of_former(pass.cluster, from, state.origin);
+  const auto made = co_await pass.services.api.create(
+      desired.ref,
+      std::move(desired.body),
+      kube::WriteOptions{std::string(status::kWorkloadManager), {}, false, false});
+  if (made) {
+    pass.services.store.write_through(kube::kOpenBaoRestores, made.value(), 0);
+  } else if (!made.is(ErrorKind::AlreadyExists)) {
+    pass.failed(made.error(), "The OpenBaoRestore for spec.restoreFrom could not be created");
+  } else if (pass.services.store.find(desired.ref.resource, desired.ref.key) != nullptr &&
+             !own_restore(pass)) {
+    pass.problem(kRestoreFromFailed,
+                 fmt::format("spec.restoreFrom needs the name of OpenBaoRestore {}, which somebody "
+                             "else has created. Delete it.",
+                             desired.ref.key.name),
+                 true);
+  }
+}
+
+/// The server is still empty.
+async::Task<void> ask_for_snapshot(Pass& pass, std::optional<api::Restore> restore) {
+  auto from = api::restore_from(pass.cluster);
+  if (!from) {
+    note_field_removed(pass);
+    co_return;
+  }
+  pass.requeue_after(kAwaitCorrection);  // no watch tells of the seal key
+  if (!restore) {
+    if (is_on_volume(pass)) {
+      co_await create_restore(pass, std::move(*from));
+    } else {
+      pass.poll_after(kAwaitLeader);
+    }
+    co_return;
+  }
+  if (restore->deleting || restore->status.phase != api::RestorePhase::Failed) {
+    pass.poll_after(kAwaitLeader);
+  } else {
+    note_failure(pass, *restore);
+  }
+  const api::WallTime now = pass.services.clock.wall_now();
+  if (!restore->deleting && restore->status.finished() &&
+      now >= restore->status.completion_time.value_or(now) + kRestoreAgain) {
+    co_await remove_by_uid(pass, pass.ref(kube::kOpenBaoRestores, restore->key.name), restore->uid);
+  }
+}
+
+/// The server keeps the empty cluster's keys for the traffic between servers until it restarts, and
+/// would refuse the others (operations/restore/decide_restart.cpp). A second restart does no harm.
+async::Task<void> accept_data(Pass& pass) {
+  const PodView pod = pass.observe().pods.at(0);
+  telemetry::audit("PodDeleted",
+                   pass.cluster.key.namespace_,
+                   pass.cluster.key.name,
+                   {{"pod", pod.name}, {"reason", "RestoredFromBucket"}});
+  const bool restarts = co_await remove_by_uid(pass, pass.ref(kube::kPods, pod.name), pod.uid);
+  if (restarts) {
+    pass.memory.health.servers.clear();
+    pass.workload.restore_from.stage = api::kStageRestored;
+    co_await persist(pass);
+  }
+}
+
+}  // namespace
+
+async::Task<void> note_empty_server(Pass& pass) {
+  pass.memory.bootstrap.new_root_token = {};  // the snapshot ends it
+  pass.poll_after(kAwaitLeader);
+  status::RestoreFromStatus& state = pass.workload.restore_from;
+  state.origin = id_of_data(pass);
+  if (!state.origin.empty()) {
+    co_await persist(pass);
+  }
+}
+
+async::Task<Next> step_restore_from(Pass& pass) {
+  status::RestoreFromStatus& state = pass.workload.restore_from;
+  if (!api::awaits_snapshot(pass.cluster) || state.origin.empty()) {
+    co_return Next::Continue;
+  }
+  pass.facts.progress = "The cluster gets its data from the snapshot that spec.restoreFrom names.";
+  const Observation& seen = pass.observe();
+  const auto server = seen.servers.find(0);
+  const std::string id = id_of_data(pass);
+  auto restore = own_restore(pass);
+  if (server != seen.servers.end() && server->second.answered && !server->second.initialized) {
+    state.stage = api::kStageEmpty;  // its volume was lost
+    state.made_with = kStartOver;
+    co_await persist(pass);
+    pass.requeue_after(kAwaitLeader);
+  } else if (id == state.origin) {
+    co_await ask_for_snapshot(pass, std::move(restore));
+  } else if (id.empty() || (restore && !restore->settled())) {
+    pass.problems.unchanged(kRestoreFromFailed);
+    pass.poll_after(kAwaitLeader);
+  } else if (state.snapshot_key.empty()) {
+    pass.problem(kRestoreFromFailed,
+                 fmt::format("Server {0} has data that spec.restoreFrom did not bring. To start "
+                             "over, delete PersistentVolumeClaim data-{0} and pod {0}.",
+                             api::pod_name(pass.cluster, 0)),
+                 true);
+    pass.poll_after(kAwaitCorrection);
+  } else if (state.stage == api::kStageEmpty) {
+    co_await accept_data(pass);
+    pass.poll_after(kAwaitLeader);
+  } else if (is_on_volume(pass)) {
+    co_await complete_initialization(
+        pass, pass.cluster.self_init() ? Completion::BySelf : Completion::ByOperator);
+  } else {
+    pass.poll_after(kAwaitLeader);
+  }
+  co_return Next::Continue;
+}
+
+}  // namespace baokeeper::workload
