@@ -13,7 +13,7 @@ NAMESPACE = "bench-restore"
 RUNS = 3
 
 
-def _backed_up(store):
+def backed_up(store):
     """A cluster, and the key of its snapshot. The login is older than that, so that it lives on."""
     installation.ensure_namespace(NAMESPACE)
     store.credentials(NAMESPACE)
@@ -44,7 +44,7 @@ class Run:
         self.sent, self.by_job = restoring.requests(since, cluster)
 
 
-def _remove(cluster):
+def remove(cluster):
     cluster.delete()
     cluster.wait_gone()
     until("its pods to be gone", lambda: not cluster.pods() and not cluster.claims())
@@ -57,12 +57,12 @@ def measure(table):
         if store.lacks:
             print(f"  not measured: {store.lacks}")
             return
-        cluster, key = _backed_up(store)
+        cluster, key = backed_up(store)
         size = store.path(key).stat().st_size
         try:
             runs = [Run(cluster, store, key, f"undo-{number}") for number in range(RUNS)]
         finally:
-            _remove(cluster)
+            remove(cluster)
     seconds = statistics.median(run.seconds for run in runs)
     words = f"median of {RUNS}, {size / 1000:.0f} kB"
     table.add("small restore, request to healthy voters", seconds, "s", 60, words)

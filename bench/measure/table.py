@@ -24,6 +24,7 @@ ORDER = [
     "blue-green",
     "upgrades",
     "restore",
+    "from-bucket",
     "memory",
     "handover",
     "image",

@@ -84,6 +84,22 @@ def without_operator():
     _operator["process"] = _operator["program"].enter_context(_operator["start"]())
 
 
+def is_running():
+    """Whether this process is within running(), and not on a node."""
+    return bool(_operator)
+
+
+def become_another_kubernetes(account):
+    """Tokens get another issuer and signing key, and a new operator runs as `account`.
+
+    REQUIRES: within running(), and no pod runs.
+    """
+    with without_operator():
+        api.must("POST", "/sandbox/another-kubernetes", {})
+        api.apply({"kind": "ServiceAccount", "metadata": {"name": account, "namespace": sandbox.OPERATOR_NAMESPACE}})
+        os.environ["OPERATOR_SERVICE_ACCOUNT_NAME"] = account
+
+
 @contextlib.contextmanager
 def running(find_server):
     """The world around a block, which gets the directory of its logs; they stay where it fails.
@@ -97,6 +113,7 @@ def running(find_server):
     more = ["--pods", "elsewhere", "--logs", logs]
     more += ["--secure", f"{API_ADDRESS}:{API_PORT}", "--ca-file", CA_FILE]
     with sandbox.api_server(logs, more=more) as kubeconfig:
+        os.environ["KUBECONFIG"] = str(kubeconfig)  # for stories that run the plugin
         node = Node(Images(sandbox.PROGRAMS / "baokeeper"), logs)
         node.start()
         port = api.connect().connection.port

@@ -55,8 +55,9 @@ int run(World& world, const Result<Request>& request) {
     world.out << help_text(named ? request->names.front() : request->command);
     return kDone;
   }
-  if (const auto limit = request->flag("timeout");
-      !limit.empty() && !request->has("wait") && request->command != "create-login") {
+  if (const auto limit = request->flag("timeout"); !limit.empty() && !request->has("wait") &&
+                                                   request->command != "create-login" &&
+                                                   request->command != "backups") {
     return fail(world, "--timeout limits --wait: add that, or leave both out", kMistyped);
   }
   constexpr std::pair<std::string_view, Runner> kRunners[] = {{"status", run_status},
@@ -64,6 +65,8 @@ int run(World& world, const Result<Request>& request) {
                                                               {"upgrade", run_upgrade},
                                                               {"backup", run_backup},
                                                               {"restore", run_restore},
+                                                              {"backups", run_backups},
+                                                              {"recovery-kit", run_recovery_kit},
                                                               {"report", run_report},
                                                               {"pause", run_pause},
                                                               {"resume", run_resume},

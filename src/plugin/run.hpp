@@ -13,6 +13,8 @@ int run_doctor(World& world, const Request& request);
 int run_upgrade(World& world, const Request& request);
 int run_backup(World& world, const Request& request);
 int run_restore(World& world, const Request& request);
+int run_backups(World& world, const Request& request);
+int run_recovery_kit(World& world, const Request& request);
 int run_report(World& world, const Request& request);
 int run_pause(World& world, const Request& request);
 int run_resume(World& world, const Request& request);

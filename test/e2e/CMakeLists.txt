@@ -20,7 +20,7 @@ set(side_by_side access upgrade upgrade_disturbed restore refusal drill isolatio
 # These hurt the operator or the node of all, or measure them.
 set(alone create cured drain login_keys operator_loss operator_upgrade operator_rollback upgrade_operator_killed backup_operator_killed
     restore_operator_killed drill_operator_killed blue_green_operator_killed one_namespace uninstall
-    flux argocd release_files take_over tenants openshift registry chaos installations imported)
+    flux argocd release_files take_over tenants openshift registry chaos installations imported from_bucket)
 foreach(story ${side_by_side} ${alone})
   file(GLOB file ${CMAKE_CURRENT_SOURCE_DIR}/*/${story}_test.py)
   if(NOT file)
@@ -31,7 +31,7 @@ foreach(story ${side_by_side} ${alone})
 endforeach()
 # The first time they build Flux, Argo CD or a release.
 set_tests_properties(e2e_flux e2e_argocd e2e_waiting_tools e2e_release_files e2e_external_secrets e2e_imported PROPERTIES TIMEOUT 3600)
-set_tests_properties(e2e_chaos PROPERTIES TIMEOUT 1800)
+set_tests_properties(e2e_chaos e2e_from_bucket PROPERTIES TIMEOUT 1800)
 baokeeper_label(quiet e2e_chaos)
 baokeeper_label(needs=flux e2e_flux)
 baokeeper_label(needs=argocd e2e_argocd)

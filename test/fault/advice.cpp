@@ -174,6 +174,13 @@ bool Advice::follow_reason(const std::string& reason) {
         desk_.perform(fmt::format("acknowledge {} Resume", kube::key_of(*restore).name));
       }
     }
+  } else if (reason == "RestoreFromRemoved") {
+    return correct_spec();
+  } else if (reason == "RestoreFromFailed") {
+    desk_.perform("run 3m");  // the operator tries again by itself
+  } else if (reason == "RestoredLoginMissing") {
+    desk_.perform(fmt::format("login-token {} root", desk_.name()));
+    annotate("openbao.org/create-login", fmt::format(R"("{}")", desk_.new_token()));
   } else if (reason == "RestoreHoldOrphaned") {
     annotate(api::kRestoreHoldAnnotation, "null");
   } else if (reason == "DeletionDuringMove") {

@@ -1,6 +1,7 @@
 #include "fault/client.hpp"
 
 #include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/restore_target.hpp"
 
 #include <fmt/format.h>
@@ -16,6 +17,11 @@ constexpr const char* kOldServers = "vault-old/openbao";  // of the command old-
 
 bool has_key(const sim::Server& server, const std::string& key) {
   return server.data().group->storage().get(key, server.data().applied_index).has_value();
+}
+
+bool awaits_snapshot(kube::Object object) {
+  const auto cluster = api::parse_cluster(std::move(object));
+  return cluster && api::awaits_snapshot(*cluster);
 }
 
 }  // namespace
@@ -94,6 +100,9 @@ void Client::write() {
         !world.object(kube::kSecrets, cluster + "-root-token").empty();
     if (!ledger.has_login) {
       continue;
+    }
+    if (awaits_snapshot(world.object(kube::kOpenBaoClusters, cluster))) {
+      continue;  // no Service leads there
     }
     account_for_restores(cluster, ledger);
     for (sim::Server* server : leaders(cluster, ledger)) {

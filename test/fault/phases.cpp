@@ -90,6 +90,7 @@ std::vector<std::string> all_phases() {
     add(operation,
         {"Pending", "Validating", "Prepared", "Committed", "Created", "TerminalObserved"});
   }
+  add("from bucket", {"Empty", "Restored"});
   add("restore", {"Unknown"});
   add("restore test", {"Begun", "Cleanup"});
   return all;
@@ -100,6 +101,10 @@ std::string phase_of(scenario::World& world, const std::string& cluster) {
   const kube::Object& status = kube::object_at(object, {"status"});
   if (auto phase = phase_of_restores(world, cluster); !phase.empty()) {
     return phase;
+  }
+  if (const auto stage = text_at(status, {"workload", "restoreFrom", "stage"});
+      !stage.empty() && stage != "Done") {
+    return named("from bucket", stage);
   }
   if (const auto phase = phase_of_two_sets(kube::object_at(status, {"moveIn"})); !phase.empty()) {
     return named("move-in", phase);

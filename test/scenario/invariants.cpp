@@ -240,6 +240,9 @@ void Invariants::see_workload_go(const sim::Change& change) {
   if (cluster.empty() || kube::is_deleting(cluster) || active == nullptr) {
     return;
   }
+  if (kube::text_at(cluster, {"status", "workload", "restoreFrom", "stage"}) == "Empty") {
+    return;  // no client has reached that server
+  }
   for (const auto& member : active->data().group->configuration()) {
     // Where the operator has no login, it leaves the entries of read replicas to autopilot.
     const bool counts = member.voter || change.ref.key.name != name + "-read";

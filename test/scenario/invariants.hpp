@@ -7,6 +7,7 @@
 //   (of three or more)
 // - no template gets another image than the accepted release, which only changes under the lock
 // - no StatefulSet is deleted by our hand while a server of it is in Raft, except with its cluster
+//   or while that waits for the snapshot of spec.restoreFrom
 // - none leaves the release that an upgrade began at before the snapshot that
 //   spec.upgrade.preUpgradeSnapshot asks for lies in the store, with its manifest
 // - a running pod gets another image only under the upgrade's own lock

@@ -190,6 +190,7 @@ std::string Stage::perform(const std::string& line) {
       {"interrupt-join", &Stage::interrupt_join},
       {"jump", &Stage::jump},
       {"signing-key", &Stage::signing_key},
+      {"another-kubernetes", &Stage::another_kubernetes},
       {"wipe", &Stage::wipe},
       {"accept-loss", &Stage::accept_loss},
       {"initialize", &Stage::initialize},

@@ -64,6 +64,7 @@ class Stage {
   std::string registries(Arguments& arguments);
   std::string images(Arguments& arguments);
   std::string signing_key(Arguments& arguments);
+  std::string another_kubernetes(Arguments& arguments);
   std::string jump(Arguments& arguments);
   std::string until(Arguments& arguments);
   std::string restart(Arguments& arguments);

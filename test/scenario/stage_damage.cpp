@@ -387,4 +387,19 @@ std::string Stage::signing_key(Arguments& arguments) {
   return {};
 }
 
+/// another-kubernetes [ACCOUNT]: tokens have another issuer and signing key from now on. The
+/// operator is a new one, with this ServiceAccount if one is named.
+std::string Stage::another_kubernetes(Arguments& arguments) {
+  world_.server.tokens().become_another();
+  world_.fleet.give_up_volumes();
+  if (std::string account; arguments >> account) {
+    world_.options.settings.operator_service_account = account;
+    world_.server.add(
+        {kube::kServiceAccounts, {world_.options.settings.operator_namespace, account}},
+        kube::Object{},
+        "somebody");
+  }
+  return perform("restart-operator");
+}
+
 }  // namespace baokeeper::scenario

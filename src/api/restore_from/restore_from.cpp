@@ -36,6 +36,10 @@ std::string backup_origin(const Cluster& cluster) {
   return std::string(text_at(cluster.status, schema::kStatus.workload.restoreFrom.origin));
 }
 
+std::string first_backup_request(const Cluster& cluster) {
+  return "restored-" + backup_origin(cluster);
+}
+
 std::string restore_from_name(const Cluster& cluster) { return cluster.key.name + "-from-bucket"; }
 
 std::string interim_token_name(const Cluster& cluster) {

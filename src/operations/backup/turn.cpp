@@ -14,6 +14,7 @@
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/restore.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/async/task.hpp"
 #include "baokeeper/kube/api.hpp"
 #include "baokeeper/kube/store.hpp"
@@ -64,6 +65,9 @@ Observation observe(const kube::Store& store,
     seen.spec_refused = !refused.empty();
   }
   seen.trigger = api::manual_trigger(cluster);
+  if (seen.initializing && seen.trigger == api::first_backup_request(cluster)) {
+    seen.trigger.clear();  // it waits for the other servers, which is nothing to warn of
+  }
   seen.can_log_in =
       !api::backup_role(cluster).empty() || !api::backup_token_secret(cluster).empty();
   seen.wanted_version = cluster.version();

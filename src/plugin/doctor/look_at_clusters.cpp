@@ -1,3 +1,4 @@
+#include "../bucket/recovery_kit.hpp"
 #include "../view.hpp"
 #include "cluster_status.hpp"
 #include "findings.hpp"
@@ -110,6 +111,29 @@ void look_at_backups(const Object& cluster, const std::string& subject, Findings
   }
 }
 
+void look_at_kit(const Object& object,
+                 const std::string& subject,
+                 const std::string& flags,
+                 Findings& found) {
+  const auto cluster = api::parse_cluster(object);
+  if (!cluster || !cluster->initialized() || !at(cluster->spec, schema::kSpec.backup).is_object()) {
+    return;
+  }
+  const std::string_view taken = cluster->annotation(kRecoveryKitAnnotation);
+  if (!taken.starts_with(kit_mark(*cluster) + " ")) {
+    found.push_back(
+        {Grade::Look,
+         subject,
+         taken.empty()
+             ? "Nobody has taken a recovery kit. If this Kubernetes cluster is lost, its backups "
+               "may be useless."
+             : "Nobody has taken a recovery kit since the key changed, so the last one does not "
+               "fit new backups.",
+         "Take one, and keep it elsewhere: " +
+             command_for("recovery-kit", cluster->key.name, flags)});
+  }
+}
+
 /// A refused field that status does not report, because the operator cannot write it, for example.
 void look_at_spec(const Object& object, const std::string& subject, Findings& found) {
   const auto cluster = api::parse_cluster(object);
@@ -143,6 +167,8 @@ Findings look_at_clusters(const kube::json::array& clusters,
       look_at_storage(cluster, subject, *storage_classes, found);
     }
     look_at_backups(cluster, subject, found);
+    const std::string ns(text_at(cluster, {"metadata", "namespace"}));
+    look_at_kit(cluster, subject, everywhere ? " -n " + ns + flags : flags, found);
   }
   return found;
 }

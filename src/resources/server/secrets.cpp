@@ -5,6 +5,7 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/restore_from/recovery_login.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/resources/unowned.hpp"
 
@@ -172,7 +173,8 @@ Desired root_token_secret(const api::Cluster& cluster,
                           const Sensitive<std::string>& recovery_key,
                           const std::string& volume_uid) {
   Object object = lasting_secret(cluster, api::root_token_name(cluster));
-  object["immutable"] = true;
+  // A kubelet keeps an immutable Secret by its name, and each empty server has another token.
+  object["immutable"] = !api::awaits_snapshot(cluster);
   kube::make_at(object, {"metadata", "annotations"})[api::kVolumeUidAnnotation] = volume_uid;
   Object data{{"token", base64_encode(token.reveal())}};
   if (!recovery_key.empty()) {

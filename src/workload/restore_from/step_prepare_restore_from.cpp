@@ -6,6 +6,7 @@
 // the bucket lacks. That makes every correction simple: after an edit of what the server was made
 // with (seal, key, version, audit files), or when the cluster has lost its status, server 0 gets a
 // new volume and everything begins again.
+#include "../objects/write_object.hpp"
 #include "../return/data_record.hpp"
 #include "../seal/brought_keys.hpp"
 #include "../secrets.hpp"
@@ -166,9 +167,9 @@ async::Task<bool> discard_server(Pass& pass) {
   }
   const Observation& seen = pass.observe();
   if (seen.stateful_set) {
-    co_await remove_by_uid(pass,
-                           pass.ref(kube::kStatefulSets, api::stateful_set_name(pass.cluster)),
-                           seen.stateful_set->uid);
+    kube::Ref set = pass.ref(kube::kStatefulSets, api::stateful_set_name(pass.cluster));
+    forget_made(pass, set);
+    co_await remove_by_uid(pass, std::move(set), seen.stateful_set->uid);
     co_return false;
   }
   for (const auto& [ordinal, pod] : seen.pods) {

@@ -158,7 +158,7 @@ async::Task<void> finish_restore_from(Pass& pass) {
     if (asked) {
       asked = co_await annotate_cluster(pass,
                                         std::string(api::kTriggerBackupAnnotation),
-                                        "restored-" + pass.workload.restore_from.origin);
+                                        api::first_backup_request(pass.cluster));
     }
     if (!asked) {
       co_return;

@@ -153,7 +153,8 @@ std::vector<std::string> expected_secrets(const api::Cluster& cluster,
     names.push_back(api::tls_ca_name(cluster));
   }
   const auto workload = status::parse_workload_status(record ? record->status : kube::Object());
-  if (workload.seal.empty() && !workload.seal_key.empty()) {
+  const bool awaits_snapshot = !workload.initialized && !workload.restore_from.stage.empty();
+  if (workload.seal.empty() && !workload.seal_key.empty() && !awaits_snapshot) {
     names.push_back(api::unseal_key_copy_name(cluster));
   }
   if (!workload.previous_key_id.empty()) {

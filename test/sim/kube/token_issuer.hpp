@@ -34,6 +34,11 @@ class TokenIssuer {
   /// published, then it signs, then the first is no longer published.
   enum class KeyChange { None, Published, Signs, Done };
   KeyChange key_change = KeyChange::None;
+  /// As the API server of another Kubernetes cluster: nothing of before is trusted or published.
+  void become_another() {
+    key_change = key_change == KeyChange::Done ? KeyChange::None : KeyChange::Done;
+    issuer += "/another";
+  }
 
   /// /.well-known/openid-configuration and /openid/v1/jwks: the RSA keys of now, and one EC key.
   Object discovery() const;

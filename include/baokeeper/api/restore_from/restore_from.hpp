@@ -35,6 +35,8 @@ std::optional<RestoreFrom> restore_from(const Cluster& cluster);
 bool awaits_snapshot(const Cluster& cluster);
 /// What tells this cluster's snapshots from the former's; "" for a cluster that began otherwise.
 std::string backup_origin(const Cluster& cluster);
+/// The value of kTriggerBackupAnnotation by which the operator asks for its first backup.
+std::string first_backup_request(const Cluster& cluster);
 
 /// The OpenBaoRestore that the operator makes for it.
 std::string restore_from_name(const Cluster& cluster);

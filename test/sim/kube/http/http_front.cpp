@@ -166,6 +166,10 @@ std::optional<net::HttpReply> HttpFront::sandbox_reply(const net::HttpRequest& r
     options_.latency = std::chrono::milliseconds{std::atoi(request.body.c_str())};
     return http_reply({});
   }
+  if (request.target == "/sandbox/another-kubernetes") {
+    server_.tokens().become_another();
+    return http_reply({});
+  }
   if (request.target != "/sandbox/requests") {
     return std::nullopt;
   }

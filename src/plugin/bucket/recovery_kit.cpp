@@ -1,0 +1,233 @@
+#include "recovery_kit.hpp"
+
+#include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_from/recovery_login.hpp"
+#include "baokeeper/api/seal.hpp"
+#include "baokeeper/api/supported.hpp"
+#include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/hash.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace baokeeper::plugin {
+namespace {
+
+using kube::Object;
+using schema::kSpec;
+
+/// What servers call a static key whose Secret and status name none.
+constexpr std::string_view kFirstKeyId = "operator-generated-v1";
+constexpr std::size_t kMarkDigits = 12;
+
+std::string seal_key_id(const api::Cluster& cluster) {
+  const auto id = text_at(cluster.status, schema::kStatus.workload.sealKeyID);
+  return std::string(id.empty() ? kFirstKeyId : id);
+}
+
+/// The operator keeps the key from before a rotation, and spec names no other.
+bool keeps_previous_key(const api::Cluster& cluster) {
+  return api::has_static_seal(cluster) &&
+         !text_at(cluster.status, schema::kStatus.workload.previousKeyID).empty() &&
+         text_at(cluster.spec, kSpec.unseal.static_.previousKeySecretRef.name).empty();
+}
+
+/// The operator finds these by the cluster's name.
+std::vector<KitSecret> own_secrets(const api::Cluster& cluster) {
+  std::vector<KitSecret> own;
+  if (api::has_static_seal(cluster)) {
+    own.push_back({api::unseal_key_name(cluster), "the seal key", true});
+  } else {
+    const bool prepared = !text_at(cluster.status, schema::kStatus.workload.recoveryLogin).empty();
+    own.push_back({api::recovery_login_name(cluster), "the new operator's login", prepared});
+  }
+  if (keeps_previous_key(cluster)) {
+    own.push_back({api::unseal_key_previous_name(cluster), "the seal key of older snapshots"});
+  }
+  own.push_back({api::root_token_name(cluster), "the root token and the recovery key"});
+  if (cluster.tls_enabled() && cluster.tls_mode() == api::TlsMode::OperatorManaged) {
+    own.push_back({api::tls_ca_name(cluster), "the CA that clients trust"});
+  }
+  return own;
+}
+
+bool has_named(const std::vector<KitSecret>& secrets, std::string_view name) {
+  return std::ranges::any_of(secrets, [name](const KitSecret& one) { return one.name == name; });
+}
+
+std::string name_in_kit(const api::Cluster& cluster,
+                        const KitOrder& order,
+                        const std::string& name) {
+  if (name == api::unseal_key_previous_name(cluster)) {
+    return order.name + "-former-seal-key";  // spec may not name a Secret of the operator's
+  }
+  return has_named(own_secrets(cluster), name) ? order.name + name.substr(cluster.key.name.size())
+                                               : name;
+}
+
+Object kept_secret(const api::Cluster& cluster, const KitOrder& order, const Object& live) {
+  const std::string name = kube::key_of(live).name;
+  Object metadata{{"name", name_in_kit(cluster, order, name)},
+                  {"namespace", cluster.key.namespace_}};
+  if (has_named(own_secrets(cluster), name)) {
+    kube::make_at(metadata, {"labels"})[api::kClusterLabel] = order.name;
+  }
+  Object data = kube::object_at(live, {"data"});
+  if (name == api::unseal_key_name(cluster)) {
+    data.emplace("key-id", base64_encode(seal_key_id(cluster)));
+  }
+  const auto type = kube::text_at(live, {"type"});
+  return {{"apiVersion", "v1"},
+          {"kind", "Secret"},
+          {"metadata", std::move(metadata)},
+          {"type", type.empty() ? "Opaque" : type},
+          {"data", std::move(data)}};
+}
+
+/// Snapshots may have audit devices that spec no longer shows, and no server leads unless it can
+/// open their files.
+void add_audit_files(api::Cluster& cluster) {
+  const std::size_t problems = api::validate(cluster).size();
+  for (const auto& file : array_at(cluster.status, schema::kStatus.workload.audit.files)) {
+    const Object before = cluster.spec;
+    kube::json::array files = array_at(cluster.spec, kSpec.formerAuditFiles);
+    const bool named =
+        kube::json::serialize(at(cluster.spec, kSpec.audit)).find(kube::json::serialize(file)) !=
+        std::string::npos;
+    if (named || std::ranges::count(files, file) > 0) {
+      continue;
+    }
+    files.push_back(file);
+    put_at(cluster.spec, kSpec.formerAuditFiles) = std::move(files);
+    if (api::validate(cluster).size() > problems) {
+      cluster.spec = before;  // a directory that the operator only guessed
+    }
+  }
+}
+
+Object spec_in_kit(const api::Cluster& live, const KitOrder& order) {
+  api::Cluster cluster = live;
+  // These were meant for a moment that will have passed.
+  for (const auto* field : schema::Fields{&kSpec.moveFrom,
+                                          &kSpec.restoreFrom,
+                                          &kSpec.paused,
+                                          &kSpec.breakGlassAck,
+                                          &kSpec.upgrade.requests}) {
+    erase_at(cluster.spec, *field);
+  }
+  add_audit_files(cluster);
+  Object spec = std::move(cluster.spec);
+  put_at(spec, kSpec.restoreFrom.cluster) = live.key.name;
+  put_at(spec, kSpec.restoreFrom.namespace_) = live.key.namespace_;
+  put_at(spec, kSpec.restoreFrom.snapshot) = "latest";
+  if (flag_at(spec, kSpec.selfInit.enabled)) {
+    put_at(spec, kSpec.selfInit.oidc.enabled) = true;
+  }
+  if (const std::string token(text_at(spec, kSpec.backup.tokenSecretRef.name)); !token.empty()) {
+    put_at(spec, kSpec.backup.tokenSecretRef.name) = name_in_kit(live, order, token);
+  }
+  const std::string previous = api::unseal_key_previous_name(live);
+  if (keeps_previous_key(live) && order.secrets.contains(previous)) {
+    put_at(spec, kSpec.unseal.static_.previousKeySecretRef.name) =
+        name_in_kit(live, order, previous);
+    put_at(spec, kSpec.unseal.static_.previousKeyID) =
+        text_at(live.status, schema::kStatus.workload.previousKeyID);
+  }
+  return spec;
+}
+
+/// `field` is the member that holds `value`, or the list that does.
+void collect_secret_names(std::string_view field,
+                          const kube::json::value& value,
+                          std::set<std::string>& names) {
+  if (const auto* text = value.if_string(); text != nullptr && field.ends_with("ecretName")) {
+    names.emplace(*text);
+  } else if (const auto* list = value.if_array()) {
+    for (const auto& item : *list) {
+      collect_secret_names(field, item, names);
+    }
+  } else if (const auto* object = value.if_object()) {
+    if (field.ends_with("SecretRef") || field == "secretKeyRef" || field == "imagePullSecrets") {
+      names.emplace(kube::text_at(*object, {"name"}));
+    }
+    for (const auto& member : *object) {
+      collect_secret_names(member.key(), member.value(), names);
+    }
+  }
+}
+
+}  // namespace
+
+std::vector<KitSecret> kit_secrets(const api::Cluster& cluster) {
+  std::vector<KitSecret> all = own_secrets(cluster);
+  const std::pair<const schema::Text*, const char*> named[] = {
+      {&kSpec.unseal.credentialsSecretRef.name, "the seal's credentials"},
+      {&kSpec.unseal.static_.previousKeySecretRef.name, "the seal key of older snapshots"},
+      {&kSpec.backup.target.credentialsSecretRef.name, "the object store's credentials"},
+      {&kSpec.backup.tokenSecretRef.name, "the token of backups"}};
+  for (const auto& [field, purpose] : named) {
+    std::string name(text_at(cluster.spec, *field));
+    if (!name.empty() && !has_named(all, name)) {
+      all.push_back({std::move(name), purpose, field != &kSpec.backup.tokenSecretRef.name});
+    }
+  }
+  return all;
+}
+
+std::vector<std::string> secrets_outside_kit(const api::Cluster& cluster) {
+  Object spec = cluster.spec;
+  for (const auto* field :
+       schema::Fields{&kSpec.moveFrom, &kSpec.restoreFrom, &kSpec.selfInit.requests}) {
+    erase_at(spec, *field);  // the new cluster reads none of theirs
+  }
+  std::set<std::string> names;
+  collect_secret_names({}, spec, names);
+  if (cluster.tls_enabled() && cluster.tls_mode() == api::TlsMode::External) {
+    names.insert({api::tls_ca_name(cluster), api::tls_server_secret_name(cluster)});
+  }
+  const auto kept = kit_secrets(cluster);
+  std::erase_if(names,
+                [&kept](const std::string& name) { return name.empty() || has_named(kept, name); });
+  return {names.begin(), names.end()};
+}
+
+std::string kit_mark(const api::Cluster& cluster) {
+  const auto& workload = schema::kStatus.workload;
+  std::string what = seal_key_id(cluster);
+  if (!api::has_static_seal(cluster)) {
+    const auto login = api::parse_recovery_login(text_at(cluster.status, workload.recoveryLogin));
+    what = api::seal_name(cluster) + "\n" +
+           std::string(text_at(cluster.status, workload.sealKeyLocation)) + "\n" +
+           (login ? login->secret_id : "");
+  }
+  return sha256_hex(what).substr(0, kMarkDigits);
+}
+
+std::vector<Object> kit_objects(const api::Cluster& cluster, const KitOrder& order) {
+  std::vector<Object> objects;
+  objects.push_back({{"apiVersion", "v1"},
+                     {"kind", "Namespace"},
+                     {"metadata", Object{{"name", cluster.key.namespace_}}}});
+  for (const auto& [name, live] : order.secrets) {
+    objects.push_back(kept_secret(cluster, order, live));
+  }
+  Object metadata{{"name", order.name}, {"namespace", cluster.key.namespace_}};
+  Object& annotations = kube::make_at(metadata, {"annotations"});
+  annotations[kRecoveryKitAnnotation] = order.annotation;
+  for (const auto& [name, refusal] :
+       {std::pair{api::kRecoveryLoginAnnotation, std::string_view("false")},
+        std::pair{api::kCreateLoginAnnotation, api::kNoLogin}}) {
+    if (cluster.annotation(name) == refusal) {
+      annotations[name] = refusal;
+    }
+  }
+  objects.push_back({{"apiVersion", order.api_version},
+                     {"kind", "OpenBaoCluster"},
+                     {"metadata", std::move(metadata)},
+                     {"spec", spec_in_kit(cluster, order)}});
+  return objects;
+}
+
+}  // namespace baokeeper::plugin
