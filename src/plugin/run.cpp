@@ -71,6 +71,8 @@ int run(World& world, const Result<Request>& request) {
                                                               {"recover", run_recover},
                                                               {"switch-over", run_switch_over},
                                                               {"rejoin", run_rejoin},
+                                                              {"backups", run_backups},
+                                                              {"recovery-kit", run_recovery_kit},
                                                               {"report", run_report},
                                                               {"pause", run_pause},
                                                               {"resume", run_resume},

@@ -1,6 +1,7 @@
 #include "fault/client.hpp"
 
 #include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/restore_target.hpp"
 
 #include <fmt/format.h>
@@ -35,6 +36,11 @@ bool may_diverge(World& world, const std::string& cluster, const std::string& pe
   return world.fleet.is_link_cut() || recovers(cluster) || recovers(peer) ||
          (promoted(cluster) && !promoted(peer) && leads(peer)) ||
          (promoted(peer) && !promoted(cluster) && leads(cluster));
+}
+
+bool awaits_snapshot(kube::Object object) {
+  const auto cluster = api::parse_cluster(std::move(object));
+  return cluster && api::awaits_snapshot(*cluster);
 }
 
 }  // namespace
@@ -120,6 +126,9 @@ void Client::write() {
         !world.object(kube::kSecrets, cluster + "-root-token").empty();
     if (!ledger.has_login || (!ledger.peer.empty() && may_diverge(world, cluster, ledger.peer))) {
       continue;
+    }
+    if (awaits_snapshot(world.object(kube::kOpenBaoClusters, cluster))) {
+      continue;  // no Service leads there
     }
     account_for_restores(cluster, ledger);
     for (sim::Server* server : leaders(cluster, ledger)) {

@@ -92,6 +92,7 @@ std::vector<std::string> all_phases() {
   }
   add("recovery", {"Survey", "AwaitingApproval", "Fencing", "Saving", "Recovering", "Regrowing"});
   add("standby", {"Joining", "TakingOver"});
+  add("from bucket", {"Empty", "Restored"});
   add("restore", {"Unknown"});
   add("restore test", {"Begun", "Cleanup"});
   return all;
@@ -110,6 +111,10 @@ std::string phase_of(scenario::World& world, const std::string& cluster) {
   if (const auto phase = text_at(status, {"standby", "phase"});
       phase == "Joining" || phase == "TakingOver") {
     return named("standby", phase);
+  }
+  if (const auto stage = text_at(status, {"workload", "restoreFrom", "stage"});
+      !stage.empty() && stage != "Done") {
+    return named("from bucket", stage);
   }
   if (const auto phase = phase_of_two_sets(kube::object_at(status, {"moveIn"})); !phase.empty()) {
     return named("move-in", phase);

@@ -208,6 +208,8 @@ Spec:
       $inPodHash: false
     standby:
       $ref: Standby
+    restoreFrom:
+      $ref: RestoreFrom
       $inPodHash: false
       $brief: true
     maintenance:

@@ -1821,6 +1821,16 @@ constexpr WorkloadStatusLogin::WorkloadStatusLogin(const Field* up, const char* 
 {}
 constinit const WorkloadStatusLogin kWorkloadStatusLogin(nullptr, "");
 
+constexpr WorkloadStatusRestoreFrom::WorkloadStatusRestoreFrom(const Field* up, const char* own_name) : Block(up, own_name)
+  , stage(this, "stage")
+  , origin(this, "origin")
+  , madeWith(this, "madeWith")
+  , former(this, "former")
+  , snapshotKey(this, "snapshotKey")
+  , recoveryLogin(this, "recoveryLogin")
+{}
+constinit const WorkloadStatusRestoreFrom kWorkloadStatusRestoreFrom(nullptr, "");
+
 constexpr WorkloadStatusImagesItem::WorkloadStatusImagesItem(const Field* up, const char* own_name) : Block(up, own_name)
   , image(this, "image")
   , digest(this, "digest")
@@ -1961,9 +1971,17 @@ constexpr OpenBaoCluster::OpenBaoCluster(const Field* up, const char* own_name) 
 {}
 constinit const OpenBaoCluster kOpenBaoCluster(nullptr, "");
 
+constexpr RestoreSourceSelect::RestoreSourceSelect(const Field* up, const char* own_name) : Block(up, own_name)
+  , cluster(this, "cluster")
+  , namespace_(this, "namespace")
+  , before(this, "before")
+{}
+constinit const RestoreSourceSelect kRestoreSourceSelect(nullptr, "");
+
 constexpr RestoreSource::RestoreSource(const Field* up, const char* own_name) : Block(up, own_name)
   , target(this, "target")
   , key(this, "key")
+  , select(this, "select")
   , expectedClusterID(this, "expectedClusterID")
   , expectedVersion(this, "expectedVersion")
   , expectedDigest(this, "expectedDigest")
@@ -2011,6 +2029,9 @@ constexpr RestoreStatusSubmissionClaim::RestoreStatusSubmissionClaim(const Field
   , targetPodIP(this, "targetPodIP")
   , targetContainerID(this, "targetContainerID")
   , targetClusterID(this, "targetClusterID")
+  , key(this, "key")
+  , takenAt(this, "takenAt")
+  , recoveryLogin(this, "recoveryLogin")
   , digest(this, "digest")
   , size(this, "size")
   , claimedAt(this, "claimedAt")
@@ -2046,6 +2067,7 @@ constexpr RestoreStatus::RestoreStatus(const Field* up, const char* own_name) : 
   , startTime(this, "startTime")
   , completionTime(this, "completionTime")
   , snapshotKey(this, "snapshotKey")
+  , snapshotTime(this, "snapshotTime")
   , snapshotSize(this, "snapshotSize")
   , execution(this, "execution")
   , submissionClaim(this, "submissionClaim")

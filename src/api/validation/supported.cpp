@@ -112,6 +112,7 @@ std::vector<FieldProblem> broken_rules(const Cluster& cluster) {
   check_backup(cluster, problems);
   check_move(cluster, problems);
   check_standby(cluster, problems);
+  check_restore_from(cluster, problems);
   return problems;
 }
 

@@ -12,7 +12,9 @@ constexpr std::size_t kRequestDigits = 16;
 constexpr std::size_t kLongestHistory = 256;
 
 std::string request_of(const api::Restore& restore) {
-  return sha256_hex(restore.key.name + "\n" + restore.source().key).substr(0, kRequestDigits) + "/";
+  return sha256_hex(restore.key.name + "\n" + restore.source().description())
+             .substr(0, kRequestDigits) +
+         "/";
 }
 
 std::string_view annotation_on(const api::Restore& restore, std::string_view name) {
@@ -30,6 +32,9 @@ enum class Effect { NotKnown, MayHaveReplaced, ReplacedNothing };
 
 Effect effect_on(const api::Restore& restore, std::string_view cluster_uid) {
   const auto& status = restore.status;
+  if (!restore.replaces().empty()) {
+    return Effect::NotKnown;  // it replaces only an empty server's data
+  }
   if (restore.fresh()) {
     return Effect::NotKnown;  // it never runs on a cluster or a volume that exists
   }

@@ -162,7 +162,9 @@ void complete(Draft& draft,
             "RestoreSucceeded",
             "The snapshot was restored, and the servers have its data.");
   const bool left = !step.reason.empty();
-  const std::string well = restore.disposable() ? "The new cluster serves the restored data."
+  const bool first_data = !restore.replaces().empty();
+  const std::string well = first_data             ? "The cluster starts with the restored data."
+                           : restore.disposable() ? "The new cluster serves the restored data."
                            : seen.login == Login::Works
                                ? "Every server serves, and the operator can log in."
                                : "Every server serves.";
@@ -171,8 +173,9 @@ void complete(Draft& draft,
             left ? step.reason : "Recovered",
             left ? step.message : well);
   draft.end(RestorePhase::Completed,
-            left ? "The snapshot was restored. " + step.message
-                 : "The snapshot was restored, and every server serves.");
+            left         ? "The snapshot was restored. " + step.message
+            : first_data ? "The snapshot was restored, and the cluster starts with it."
+                         : "The snapshot was restored, and every server serves.");
 }
 
 void resumed(Draft& draft, const api::Restore& restore, const Step& step) {
@@ -198,6 +201,16 @@ void abandoned(Draft& draft) {
       "to false.";
   draft.set(
       api::condition::kRecoveryReleased, ConditionStatus::True, "Abandoned", draft.status.message);
+}
+
+/// What source.select chose: from the claim, or from the report of a Job that did not get so far.
+void note_choice(RestoreStatus& status, const Observation& seen) {
+  if (status.submission_claim && !status.submission_claim->key.empty()) {
+    status.snapshot_key = status.submission_claim->key;
+    status.snapshot_time = status.submission_claim->taken_at;
+  } else if (status.snapshot_key.empty() && seen.report) {
+    status.snapshot_key = seen.report->key;
+  }
 }
 
 /// Ready, Reconciling and Stalled, from which Flux, Argo CD and `kubectl wait` know how it stands.
@@ -351,6 +364,7 @@ RestoreStatus next_status(const api::Restore& restore,
       break;
   }
   if (step.change != Change::None) {
+    note_choice(status, seen);
     tell_tools(draft);
   }
   return status;

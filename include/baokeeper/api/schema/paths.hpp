@@ -2016,6 +2016,17 @@ struct WorkloadStatusLogin : Block {
 };
 extern const WorkloadStatusLogin kWorkloadStatusLogin;
 
+struct WorkloadStatusRestoreFrom : Block {
+  constexpr WorkloadStatusRestoreFrom(const Field*, const char*);
+  Text stage;
+  Text origin;
+  Text madeWith;
+  Text former;
+  Text snapshotKey;
+  Text recoveryLogin;
+};
+extern const WorkloadStatusRestoreFrom kWorkloadStatusRestoreFrom;
+
 struct WorkloadStatusImagesItem : Block {
   constexpr WorkloadStatusImagesItem(const Field*, const char*);
   Text image;
@@ -2168,10 +2179,19 @@ struct OpenBaoCluster : Block {
 };
 extern const OpenBaoCluster kOpenBaoCluster;
 
+struct RestoreSourceSelect : Block {
+  constexpr RestoreSourceSelect(const Field*, const char*);
+  Text cluster;
+  Text namespace_;
+  Text before;
+};
+extern const RestoreSourceSelect kRestoreSourceSelect;
+
 struct RestoreSource : Block {
   constexpr RestoreSource(const Field*, const char*);
   StoreTarget target;
   Text key;
+  RestoreSourceSelect select;
   Text expectedClusterID;
   Text expectedVersion;
   Text expectedDigest;
@@ -2222,6 +2242,9 @@ struct RestoreStatusSubmissionClaim : Block {
   Text targetPodIP;
   Text targetContainerID;
   Text targetClusterID;
+  Text key;
+  Text takenAt;
+  Text recoveryLogin;
   Text digest;
   Integer size;
   Text claimedAt;
@@ -2261,6 +2284,7 @@ struct RestoreStatus : Block {
   Text startTime;
   Text completionTime;
   Text snapshotKey;
+  Text snapshotTime;
   Integer snapshotSize;
   RestoreStatusExecution execution;
   RestoreStatusSubmissionClaim submissionClaim;
