@@ -4,13 +4,31 @@ import statistics
 import time
 
 from dev.stage import installation
-from dev.stage.clients import api, audit, backing_up, restoring, self_init
+from dev.stage.clients import api, audit, backing_up, one_secret, plugin, restoring, self_init
 from dev.stage.clients.cluster import Cluster
 from dev.stage.clients.writer import Writer
 from dev.stage.waiting import until
 
 NAMESPACE = "bench-restore"
 RUNS = 3
+SECRET = "secret/data/db"
+
+
+def _write_secret(cluster: Cluster, password: str) -> bool:
+    body = {"data": {"password": password}}
+    return bool(cluster.leader_endpoint().call("POST", SECRET, body, cluster.token())[0] == 200)
+
+
+def _one_secret(cluster: Cluster) -> float:
+    """Seconds of the whole command."""
+    until("the secret to be changed", lambda: _write_secret(cluster, "new"), 30)
+    began = time.monotonic()
+    done = one_secret.Person(cluster, cluster.token()).restore("--path", "secret/db", "--yes")
+    seconds = time.monotonic() - began
+    if "is back" not in done.stdout:
+        raise RuntimeError(done.stdout + done.stderr)
+    until("the copy to be gone", lambda: not one_secret.left(cluster), 120)
+    return seconds
 
 
 def _backed_up(store):
@@ -23,6 +41,8 @@ def _backed_up(store):
     cluster.wait_running()
     cluster.wait_voters(3)
     cluster.wait_following()
+    cluster.leader_endpoint().call("POST", "sys/mounts/secret", {"type": "kv-v2"}, cluster.token())
+    until("the secret to be written", lambda: _write_secret(cluster, "old"), 30)
     backing_up.ask(cluster, "now")
     return cluster, backing_up.wait_good(cluster, 1)["lastBackupName"]
 
@@ -57,9 +77,11 @@ def measure(table):
         if store.lacks:
             print(f"  not measured: {store.lacks}")
             return
+        plugin.build()
         cluster, key = _backed_up(store)
         size = store.path(key).stat().st_size
         try:
+            secrets = [_one_secret(cluster) for _ in range(RUNS)]
             runs = [Run(cluster, store, key, f"undo-{number}") for number in range(RUNS)]
         finally:
             _remove(cluster)
@@ -71,6 +93,7 @@ def measure(table):
     most = max(len(run.sent) for run in runs)
     table.add("... API requests", most, "", None, "the most of any run")
     table.add("... of the Job", max(len(run.by_job) for run in runs))
+    table.add("one secret back, the whole command", statistics.median(secrets), "s", 30, words)
     table.detail(
         seconds=[run.seconds for run in runs],
         gaps=[run.gap for run in runs],

@@ -10,5 +10,6 @@ from pathlib import Path
 
 DATA = Path("/run/sandbox")  # a tmpfs inside the space
 HOSTS = DATA / "hosts"
+ENTRIES = DATA / "entries"  # for kubectl exec: NAMESPACE_POD_CONTAINER
 CA_FILE = DATA / "ca.crt"
 API_ADDRESS, API_PORT = "10.96.0.1", 443  # what pods know as their API server

@@ -105,13 +105,15 @@ class Container:
         silent = self._limit and self.exit_code() == 128 + signal.SIGSEGV
         return "OOMKilled" if silent or any(w in said for w in OUT_OF_MEMORY) else "Error"
 
-    def execute(self, command):
-        """Starts a command inside, as a probe is.
+    def leave_entry(self, path):
+        """Writes how another process runs a command inside: for dev/stage/clients/kubectl."""
+        path.parent.mkdir(exist_ok=True)
+        path.write_text(json.dumps({"enter": self._enter(), "environment": self._environment}))
 
-        With --root, because the namespace's own root is another one where we run in a chroot.
-        """
+    def _enter(self):
+        """With --root, because the namespace's own root is another one where we run in a chroot."""
         rights = [] if is_root() else ["--user", "--preserve-credentials"]
-        enter = [
+        return [
             "nsenter",
             "--target",
             str(self.pid),
@@ -122,8 +124,11 @@ class Container:
             *rights,
             "--",
         ]
+
+    def execute(self, command):
+        """Starts a command inside, as a probe is."""
         return subprocess.Popen(
-            [*enter, *command],
+            [*self._enter(), *command],
             env=self._environment,
             stdin=subprocess.DEVNULL,
             stdout=subprocess.DEVNULL,

@@ -7,7 +7,7 @@ import time
 from dev.stage import NODE_ADDRESS
 from dev.stage.clients import api
 
-from . import DATA
+from . import DATA, ENTRIES
 from .container import ANY_USER, Container
 from .network import Attachment
 from .server import Server, now
@@ -168,7 +168,9 @@ class Life(threading.Thread):
         user = rules.get("runAsUser", ANY_USER), rules.get("runAsGroup", ANY_USER)
         log = self._logs / f"{'_'.join(self.key)}_{spec['name']}.log"
         message = self._home / f"{spec['name']}.message"
-        return Container(spec, user, root, mounts, self._attachment, variables, log, message)
+        container = Container(spec, user, root, mounts, self._attachment, variables, log, message)
+        container.leave_entry(ENTRIES / log.stem)
+        return container
 
     # --- what it says -----------------------------------------------------------------------
 

@@ -55,8 +55,9 @@ int run(World& world, const Result<Request>& request) {
     world.out << help_text(named ? request->names.front() : request->command);
     return kDone;
   }
-  if (const auto limit = request->flag("timeout");
-      !limit.empty() && !request->has("wait") && request->command != "create-login") {
+  if (const auto limit = request->flag("timeout"); !limit.empty() && !request->has("wait") &&
+                                                   !request->has("path") &&
+                                                   request->command != "create-login") {
     return fail(world, "--timeout limits --wait: add that, or leave both out", kMistyped);
   }
   constexpr std::pair<std::string_view, Runner> kRunners[] = {{"status", run_status},

@@ -32,6 +32,8 @@ Object service_of_read_replicas(const Inputs& inputs, bool by_voters);
 /// For the servers; for the Jobs of backup and restore.
 Object network_policy(const Inputs& inputs);
 Object jobs_network_policy(const Inputs& inputs);
+/// Their rule for DNS.
+Object dns_egress(const Inputs& inputs);
 
 Object accepted_map(const Inputs& inputs, const Accepted& accepted);
 Object stateful_set(const Inputs& inputs, const Accepted& accepted);

@@ -12,6 +12,7 @@
 #include "baokeeper/api/audit_storage.hpp"
 #include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/one_secret/copy.hpp"
 #include "baokeeper/resources/accepted.hpp"
 #include "baokeeper/resources/self_init.hpp"
 
@@ -42,6 +43,11 @@ struct Row {
 };
 
 bool is_due(const Row& row, const Inputs& inputs) {
+  const bool of_account = row.resource == kube::kServiceAccounts || row.resource == kube::kRoles ||
+                          row.resource == kube::kRoleBindings;
+  if (of_account && api::borrows_account(inputs.cluster)) {
+    return false;  // they are another cluster's, so they are not deleted either
+  }
   return row.wanted(inputs) && (!row.only_with_data || inputs.cluster.initialized());
 }
 

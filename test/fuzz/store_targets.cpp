@@ -1,6 +1,7 @@
 // What object stores, identity services and registries answer, what lies in a store, and keys.
 #include "api/validation/pgp_key.hpp"
 #include "fuzz/target.hpp"
+#include "job/one_secret/raw_json.hpp"
 #include "objectstore/azure/azure_answers.hpp"
 #include "objectstore/gcs/gcs_answers.hpp"
 #include "objectstore/gcs/google_tokens.hpp"
@@ -14,11 +15,13 @@
 #include "registry/signature.hpp"
 #include "unit/snapshot/archive.hpp"
 
+#include "baokeeper/api/one_secret/exchange.hpp"
 #include "baokeeper/pki/chain.hpp"
 #include "baokeeper/pki/issue.hpp"
 #include "baokeeper/pki/jwks.hpp"
 #include "baokeeper/pki/key.hpp"
 #include "baokeeper/snapshot/container_check.hpp"
+#include "baokeeper/snapshot/graft.hpp"
 #include "baokeeper/snapshot/manifest.hpp"
 #include "baokeeper/snapshot/object_key.hpp"
 
@@ -130,6 +133,42 @@ void check_archive(std::string_view bytes) {
   check_snapshot(snapshot::gzip(archive));
 }
 
+/// The bytes are a snapshot's state.bin.
+void graft_entries(std::string_view state) {
+  const std::string bytes = snapshot::gzip(snapshot::tar(snapshot::files_of(std::string(state))));
+  snapshot::Surveyor surveyor;
+  const auto survey = surveyor.feed(bytes) ? surveyor.finish() : Result<snapshot::Survey>();
+  if (survey) {
+    snapshot::Graft graft(*survey, survey->recovery);
+    std::size_t size = 0;
+    in_pieces(bytes, [&](std::string_view piece) { size += graft.feed(piece)->size(); });
+    require(size + graft.finish()->size() == graft.size(), "a graft has not the size that it says");
+  }
+}
+
+Seeds storage_entries() {
+  return {
+      "\x08\x0a\x03k/a\x12\x01v\x0b\x0a\x06"
+      "auth/a\x12\x01v"};
+}
+
+/// What the plugin, a copy's reader and the servers say to each other.
+void secret_exchange(std::string_view text) {
+  (void)api::parse_secret_request(text);
+  (void)api::parse_secret_answer(text);
+  (void)job::raw_members(text);
+}
+
+Seeds secret_messages() {
+  api::SecretAnswer answer;
+  answer.secrets.resize(1);
+  api::SecretRequest request;
+  request.token = Sensitive<std::string>("token");
+  request.path = "secret/a";
+  request.agreed[request.path] = "stamp";
+  return {api::to_text(request).reveal(), api::to_text(answer).reveal()};
+}
+
 void manifest(std::string_view text) {
   if (const auto read = snapshot::parse_manifest(text)) {
     require(snapshot::parse_manifest(snapshot::to_text(*read)) == read,
@@ -197,6 +236,8 @@ Targets store_targets() {
       {"credentials", "", credentials, lent_credentials},
       {"snapshot", "", check_snapshot, snapshots},
       {"snapshot_archive", "", check_archive, archives},
+      {"snapshot_entries", "", graft_entries, storage_entries},
+      {"secret_exchange", "", secret_exchange, secret_messages},
       {"snapshot_manifest", "parse_manifest", manifest},
       {"object_key",
        "parse_object_key",

@@ -21,6 +21,10 @@ foreach(story sick_pods backup backup_load backup_trouble restore drill quorum_l
     LABELS live TIMEOUT 900 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 endforeach()
 
+add_test(NAME live_one_secret COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/story_test.py one_secret 2.6.2 2.7.2)
+set_tests_properties(live_one_secret PROPERTIES
+  LABELS live TIMEOUT 1500 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+
 # An image without a shell, and the check that a restored copy is isolated.
 foreach(story distroless isolation)
   add_test(NAME live_${story} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)

@@ -30,6 +30,14 @@ class Watcher:
         self._values = {}
         self._words = {}
 
+    def know(self, what: str, value: str) -> None:
+        """A value that is in no Secret, and must not show either."""
+        self._values["of the story", what] = value.encode()
+
+    def hear(self, where: str, text: str) -> None:
+        """One more place in which no value may show."""
+        self._words[where, str(len(self._words))] = text
+
     def look(self):
         """Takes in the Secrets, the words of all containers, and command lines, as they are now."""
         for secret in api.items("Secret", self._namespace):

@@ -89,13 +89,13 @@ spec:
               message: has no use with clusterTemplate; remove it
               fieldPath: .overrideOperationLock
             - rule: >-
-                !has(self.clusterTemplate) || (has(self.source.expectedClusterID) && self.source.expectedClusterID
+                !has(self.clusterTemplate) || has(self.secretsFor) || (has(self.source.expectedClusterID) && self.source.expectedClusterID
                 != '') || (oldSelf.hasValue() && self == oldSelf.value())
               optionalOldSelf: true
               message: expectedClusterID is needed with clusterTemplate
               fieldPath: .source
             - rule: >-
-                !has(self.clusterTemplate) || (has(self.source.expectedVersion) && has(self.clusterTemplate.version)
+                !has(self.clusterTemplate) || has(self.secretsFor) || (has(self.source.expectedVersion) && has(self.clusterTemplate.version)
                 && self.source.expectedVersion == self.clusterTemplate.version) || (oldSelf.hasValue() && self ==
                 oldSelf.value())
               optionalOldSelf: true
@@ -112,6 +112,10 @@ spec:
               optionalOldSelf: true
               message: 'needs clusterTemplate and targetLifecycle: Disposable'
               fieldPath: .cleanupAfterSeconds
+            - rule: >-
+                !has(self.secretsFor) || (has(self.targetLifecycle) && self.targetLifecycle == 'Disposable')
+              message: 'needs clusterTemplate and targetLifecycle: Disposable'
+              fieldPath: .secretsFor
             properties:
               cluster:
                 description: >-
@@ -2558,6 +2562,14 @@ spec:
                   needed with clusterTemplate.
                 type: string
                 enum: [Retain, Disposable]
+              secretsFor:
+                description: >-
+                  Name of a live cluster in this namespace; kubectl baokeeper restore --path sets it. The Disposable
+                  cluster then gets that cluster's static key and no login, and a pod that gives people the secrets
+                  that the live cluster lets them read. The restore deletes itself with its copy.
+                type: string
+                minLength: 1
+                maxLength: 253
               isolation:
                 description: >-
                   A restored copy revokes leases and rotates passwords of the original if it can reach their systems.

@@ -54,6 +54,7 @@ struct RestoreFlags {
   // Instead of `key`: the newest good snapshot of NAMESPACE/CLUSTER, at or before a time.
   std::string select{};
   std::string before{};
+  bool for_reader = false;  // into a copy for single secrets: snapshot/graft.hpp
 };
 
 /// What a snapshot must be, as far as somebody said it.
@@ -88,6 +89,7 @@ struct RestoreInputs {
   async::Duration timeout{};
   std::string audit{};
   std::optional<Selection> select{};
+  bool for_reader = false;
 };
 
 /// Checks the flags. `ca_pem`: of the servers; null without TLS. The error's message names the

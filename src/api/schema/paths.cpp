@@ -1926,6 +1926,7 @@ constexpr RestoreSpec::RestoreSpec(const Field* up, const char* own_name) : Bloc
   , image(this, "image")
   , clusterTemplate(this, "clusterTemplate")
   , targetLifecycle(this, "targetLifecycle")
+  , secretsFor(this, "secretsFor")
   , isolation(this, "isolation")
   , scratchVolume(this, "scratchVolume")
   , cleanupAfterSeconds(this, "cleanupAfterSeconds")

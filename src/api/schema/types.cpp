@@ -1989,6 +1989,7 @@ std::span<const FieldType> restore_spec_types() {
       {"clusterTemplate.imagePullSecrets", Shape::Objects},
       {"clusterTemplate.imagePullSecrets[].name", Shape::Text},
       {"targetLifecycle", Shape::Text, "Retain|Disposable"},
+      {"secretsFor", Shape::Text},
       {"isolation", Shape::Object},
       {"isolation.acceptRisk", Shape::Flag},
       {"isolation.kmsCIDRs", Shape::Texts},

@@ -6,6 +6,7 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/mesh.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/one_secret/copy.hpp"
 #include "baokeeper/api/plugins.hpp"
 #include "baokeeper/api/store_target.hpp"
 
@@ -55,6 +56,9 @@ void check_beside_template(const Restore& restore, std::vector<FieldProblem>& pr
             "spec.overrideOperationLock",
             "has no use with clusterTemplate, because no other operation can hold the new cluster; "
             "remove it");
+  }
+  if (!secrets_for(restore).empty()) {
+    return;  // any snapshot of the live cluster will do, also one of an earlier version
   }
   if (is_missing(source, schema::kRestoreSource.expectedClusterID)) {
     invalid(problems,
@@ -109,6 +113,9 @@ Cluster restore_target(const Restore& restore) {
   if (restore.disposable()) {
     erase_at(cluster.spec, schema::kSpec.serviceAccount.tokenReview);  // nobody logs in to a copy
     let_node_pull_plugins(cluster);
+  }
+  if (!secrets_for(restore).empty()) {
+    prepare_for_reader(cluster);
   }
   return cluster;
 }

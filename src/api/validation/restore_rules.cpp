@@ -7,6 +7,7 @@
 #include "value_checks.hpp"
 
 #include "baokeeper/api/exposure.hpp"
+#include "baokeeper/api/one_secret/copy.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/base/digits.hpp"
 #include "baokeeper/base/duration.hpp"
@@ -70,6 +71,7 @@ FieldTable make_restore_fields() {
       // Its members are those of a cluster; see restore_target.hpp.
       {.field = kRestoreSpec.clusterTemplate, .opaque = true},
       {kRestoreSpec.cleanupAfterSeconds, check_cleanup},
+      {kRestoreSpec.secretsFor, check_dns_subdomain},
   });
   add_target_rules(table, kRestoreSpec.source.target);
   return table;
@@ -102,6 +104,9 @@ void check_target(const Restore& restore, Problems& problems) {
   }
   if (!object_at(restore.spec, kRestoreSpec.isolation).empty() && !restore.disposable()) {
     invalid(problems, "spec.isolation", "needs clusterTemplate and targetLifecycle: Disposable");
+  }
+  if (!secrets_for(restore).empty() && !restore.disposable()) {
+    invalid(problems, "spec.secretsFor", "needs clusterTemplate and targetLifecycle: Disposable");
   }
   if (restore.cleanup_after() > std::chrono::seconds{0} && !restore.disposable()) {
     invalid(problems,

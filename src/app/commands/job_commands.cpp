@@ -76,6 +76,7 @@ void add_job_commands(CLI::App& root, Chosen& chosen) {
   add_peer_actions(*job, chosen);
   add_snapshot(*job, chosen);
   add_restore(*job, chosen);
+  add_secrets(*job, chosen);
   add_take_over(*job, chosen);
 }
 

@@ -25,6 +25,8 @@ void add_peer_actions(CLI::App& job, Chosen& chosen);
 void add_snapshot(CLI::App& job, Chosen& chosen);
 /// `baokeeper job restore`
 void add_restore(CLI::App& job, Chosen& chosen);
+/// `baokeeper job secrets|idle`
+void add_secrets(CLI::App& job, Chosen& chosen);
 /// `baokeeper job take-over|give-back`
 void add_take_over(CLI::App& job, Chosen& chosen);
 

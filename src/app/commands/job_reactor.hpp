@@ -19,7 +19,7 @@ class JobProcess {
  public:
   boost::asio::io_context& context() { return context_; }
   async::Clock& clock() { return clock_; }
-  bao::Client& bao() { return bao_; }
+  bao::HttpClient& bao() { return bao_; }
 
   /// Runs `task` to its end.
   void run(std::string name, async::Task<void> task) {

@@ -110,6 +110,9 @@ void add_request_flags(CLI::App& command, job::RestoreFlags& flags) {
                      "Version that the snapshot must have; \"\": any");
   command.add_flag("--force", flags.force, "The server does not check whether its seal key fits")
       ->envname("RESTORE_FORCE");
+  command.add_flag("--for-reader",
+                   flags.for_reader,
+                   "Send the data with the empty server's recovery key, and without logins");
   command.add_option("--deadline", flags.deadline, "Time (RFC 3339) after which nothing is sent")
       ->envname("RESTORE_PREPARATION_DEADLINE");
   command.add_option("--pod-name", flags.pod_name, "Name of this Job's pod")->envname("POD_NAME");

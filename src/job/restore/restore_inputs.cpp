@@ -90,7 +90,8 @@ Result<RestoreInputs> make_inputs(const RestoreFlags& flags,
                        .scratch = flags.scratch,
                        .timeout = timeout.value(),
                        .audit = flags.audit,
-                       .select = std::move(selection).value()};
+                       .select = std::move(selection).value(),
+                       .for_reader = flags.for_reader};
 }
 
 Result<RestoreInputs> read_inputs(const RestoreFlags& flags) {

@@ -85,6 +85,7 @@ constexpr RestoreSteps::Step RestoreSteps::kSteps[] = {
     {&RestoreSteps::log_in, RestoreFailure::Login, "logging in"},
     {&RestoreSteps::probe, RestoreFailure::Login, "looking up its own login"},
     {&RestoreSteps::check_time, RestoreFailure::Leader, "measuring how fast it reaches the server"},
+    {&RestoreSteps::graft, RestoreFailure::Verification, "preparing the snapshot for the copy"},
     {&RestoreSteps::claim, RestoreFailure::Claim, "writing its claim into the restore's status"},
     {&RestoreSteps::submit, RestoreFailure::Leader, "sending the snapshot"},
     {&RestoreSteps::verify, RestoreFailure::Unverified, "waiting for the server to restore it"},
@@ -124,6 +125,7 @@ async::Task<RestoreOutcome> RestoreSteps::run() {
       break;
     }
   }
+  grafted_ = {};
   file_.reset();
   token_ = {};
   co_return trouble;
@@ -182,7 +184,8 @@ async::Task<RestoreOutcome> RestoreSteps::look() {
   if (!trouble) {
     trouble = doubt_of(stored_, inputs_.expected, inputs_.force);
   }
-  co_return trouble ? trouble : doubt_of_audit(stored_, inputs_.audit);
+  // A copy for a reader gets none of the snapshot's audit devices.
+  co_return trouble || inputs_.for_reader ? trouble : doubt_of_audit(stored_, inputs_.audit);
 }
 
 async::Task<RestoreOutcome> RestoreSteps::look_at_manifest() {
@@ -313,6 +316,18 @@ async::Task<RestoreOutcome> RestoreSteps::check_time() {
   co_return trouble;
 }
 
+async::Task<RestoreOutcome> RestoreSteps::graft() {
+  if (!inputs_.for_reader) {
+    co_return std::nullopt;
+  }
+  auto made = co_await graft_for(client_, leader_.at, token_, *file_);
+  if (!made.ok()) {
+    co_return trouble_of(RestoreFailure::Verification, made.error());
+  }
+  grafted_ = std::move(made).value();
+  co_return std::nullopt;
+}
+
 async::Task<RestoreOutcome> RestoreSteps::claim() {
   staged_.key = stored_.key;
   if (const auto* manifest = fitting_manifest(stored_)) {
@@ -345,7 +360,10 @@ async::Task<RestoreOutcome> RestoreSteps::submit() {
                   {"digest", staged_.digest},
                   {"size", std::to_string(staged_.size)}});
   const auto content = file_->read();
-  auto sending = client_.restore(at, token_, *content, staged_.size, inputs_.force);
+  // A grafted snapshot has no sealed checksums. Its seal was checked before.
+  auto sending = grafted_.content
+                     ? client_.restore(at, token_, *grafted_.content, grafted_.size, true)
+                     : client_.restore(at, token_, *content, staged_.size, inputs_.force);
   const auto answer = co_await std::move(sending);
   co_return answered(answer);
 }

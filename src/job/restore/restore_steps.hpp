@@ -8,6 +8,7 @@
 #include "restore_checks.hpp"
 #include "restore_claim.hpp"
 #include "restore_effect.hpp"
+#include "restore_graft.hpp"
 #include "restore_trouble.hpp"
 #include "staged_file.hpp"
 
@@ -48,6 +49,7 @@ class RestoreSteps {
   async::Task<RestoreOutcome> log_in();
   async::Task<RestoreOutcome> probe();
   async::Task<RestoreOutcome> check_time();
+  async::Task<RestoreOutcome> graft();
   async::Task<RestoreOutcome> claim();
   async::Task<RestoreOutcome> submit();
   async::Task<RestoreOutcome> verify();
@@ -70,6 +72,7 @@ class RestoreSteps {
   StoredSnapshot stored_;
   std::unique_ptr<StagedFile> file_;
   Staged staged_;
+  Grafted grafted_;  // where it has content, that is sent
   Leader leader_;
   bao::Token token_;
   bool may_ask_ = false;    // any number of requests

@@ -93,7 +93,9 @@ bool holds(const api::Restore& restore, const Observation& seen) {
   return seen.cluster && seen.cluster->hold == restore.uid;
 }
 
-Step decide(const api::Restore& restore, const Observation& seen) {
+namespace {
+
+Step decide_by_stage(const api::Restore& restore, const Observation& seen) {
   // Also one that is deleted at once must first learn that the copy is its own.
   if (seen.came_back && (!restore.deleting || left_its_copy(restore, seen))) {
     return decide_return(restore, seen);
@@ -144,6 +146,13 @@ Step decide(const api::Restore& restore, const Observation& seen) {
   return doubt(
       "This operator does not know the stage in status.execution.stage. A newer operator may have "
       "written it.");
+}
+
+}  // namespace
+
+Step decide(const api::Restore& restore, const Observation& seen) {
+  Step step = decide_by_stage(restore, seen);
+  return seen.reader.wanted ? decide_with_reader(restore, seen, std::move(step)) : step;
 }
 
 std::string_view to_string(Act act) { return enum_name(act); }

@@ -34,6 +34,9 @@ Step decide_arrival(const api::Restore& restore, const Observation& seen);
 /// Until nothing of a Disposable cluster is left; it has been let go. Nothing: none is owed.
 std::optional<Step> decide_cleanup(const api::Restore& restore, const Observation& seen);
 
+/// With spec.secretsFor: what becomes of the step that any other Disposable restore would take.
+Step decide_with_reader(const api::Restore& restore, const Observation& seen, Step usual);
+
 /// It came back without its status.
 Step decide_return(const api::Restore& restore, const Observation& seen);
 /// Whether the cluster is the Disposable one that it made before it lost its status.

@@ -83,7 +83,8 @@ Step decide_bootstrap(const api::Restore& restore, const Observation& seen) {
     return not_ready(restore, seen);
   }
   const auto source = restore.source();
-  if (api::plain_version(server->version) != source.expected_version) {
+  // A copy for secrets runs the live cluster's version, and the Job refuses a newer snapshot.
+  if (!seen.reader.wanted && api::plain_version(server->version) != source.expected_version) {
     return change(Change::Fail,
                   "TargetVersionMismatch",
                   fmt::format("The image of the new cluster has version {}, and the snapshot is of "
@@ -132,6 +133,12 @@ Step decide_restored_server(const api::Restore& restore, const Observation& seen
     return report("VoterHealthUnavailable", fmt::format("{} does not lead yet.", server.name));
   }
   const auto source = restore.source();
+  if (seen.reader.wanted) {
+    return server.cluster_id != restore.status.target->bootstrap_cluster_id
+               ? Step{}
+               : report("VoterHealthUnavailable",
+                        fmt::format("{} does not serve the restored data yet.", server.name));
+  }
   if (server.cluster_id != source.expected_cluster_id ||
       api::plain_version(server.version) != source.expected_version) {
     return report("VoterHealthUnavailable",

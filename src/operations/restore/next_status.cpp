@@ -249,6 +249,8 @@ Step came_to(const Step& step, const Outcome& outcome) {
   switch (step.act) {
     case Act::CreateCanary:
       return change(Change::Fail, "TargetRefused", refused("the canary of the isolation check"));
+    case Act::CreateReader:
+      return change(Change::Fail, "TargetRefused", refused("the pod that reads the copy"));
     case Act::CreateTarget:
       return change(Change::Fail, "TargetRefused", refused("the new cluster"));
     case Act::GrantAccess:

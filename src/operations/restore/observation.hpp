@@ -66,6 +66,13 @@ struct IsolationView {
   std::vector<std::string> other_policies;  // that let the server out; asked before they count
 };
 
+/// Of a restore with spec.secretsFor: reader/reader.hpp.
+struct ReaderView {
+  bool wanted = false;
+  bool live_exists = false;  // the cluster that the field names, and it is not being deleted
+  bool exists = false;       // the reader's pod
+};
+
 struct Observation {
   WallTime now{};
   std::optional<ClusterView> cluster;
@@ -83,6 +90,7 @@ struct Observation {
   std::optional<api::FieldProblem> in_the_way;  // asked only before it is reserved
   std::optional<servers::ClaimView> claim;      // of its first volume
   IsolationView isolation;
+  ReaderView reader;
   bool read_replicas_run = false;  // the workload pass stops them once the cluster is held
   // Of the Job.
   JobReading job;

@@ -2,6 +2,7 @@
 
 #include "../job/pod_trouble.hpp"
 #include "isolation.hpp"
+#include "reader/reader.hpp"
 #include "volume_history.hpp"
 
 #include "baokeeper/api/labels.hpp"
@@ -216,6 +217,7 @@ Observation observe(const kube::Store& store,
   observe_history(store, restore, seen);
   if (restore.fresh()) {
     seen.isolation = observe_isolation(store, restore);
+    seen.reader = observe_reader(store, restore);
     const auto target = api::restore_target(restore);
     const auto* cached = store.find(kube::kPersistentVolumeClaims,
                                     {target.key.namespace_, api::volume_claim_name(target, 0)});

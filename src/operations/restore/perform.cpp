@@ -5,6 +5,7 @@
 #include "decide.hpp"
 #include "isolation.hpp"
 #include "perform_target.hpp"
+#include "reader/reader.hpp"
 #include "volume_history.hpp"
 
 #include "baokeeper/api/names.hpp"
@@ -223,6 +224,12 @@ async::Task<Outcome> perform(const Services& services,
       break;
     case Act::CreateTarget:
       outcome = co_await create_target(services, std::move(restore), seen.isolation.canary_address);
+      break;
+    case Act::CreateReader:
+      outcome = co_await create_reader(services, std::move(restore), std::move(cluster));
+      break;
+    case Act::DeleteRestore:
+      outcome = co_await delete_restore(services, std::move(restore));
       break;
     case Act::DeleteTarget:
       outcome = co_await delete_target(services, std::move(restore));

@@ -1,8 +1,10 @@
 #include "perform_target.hpp"
 
 #include "../job/make_once.hpp"
+#include "reader/reader.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/one_secret/copy.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/resources/restore_target.hpp"
 #include "baokeeper/telemetry/log.hpp"
@@ -53,12 +55,18 @@ async::Task<Outcome> confirm(const Services& services, RestorePtr restore) {
 async::Task<Outcome> create_target(const Services& services,
                                    RestorePtr restore,
                                    std::string canary) {
+  auto desired = resources::restore_target(*restore);
+  if (!api::secrets_for(*restore).empty()) {
+    auto prepared = co_await prepare_copy(services, restore, kube::make_at(desired.body, {"spec"}));
+    if (!prepared.done()) {
+      co_return prepared;
+    }
+  }
   auto confirming = confirm(services, restore);
   auto confirmed = co_await std::move(confirming);
   if (confirmed.kind != Outcome::Kind::Done) {
     co_return confirmed;
   }
-  auto desired = resources::restore_target(*restore);
   if (!canary.empty()) {
     kube::make_at(desired.body, {"metadata", "annotations"})[api::kCanaryAnnotation] = canary;
   }

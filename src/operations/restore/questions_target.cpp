@@ -170,6 +170,9 @@ async::Task<Result<AskedCluster>> ask_before_target(kube::Api& api,
   if (!api::has_static_seal(target)) {
     co_return asked;  // whether its key opens the snapshot, only the servers can tell
   }
+  if (asked.seen.reader.wanted) {
+    co_return asked;  // the operator copies the key when it makes the cluster
+  }
   const auto key =
       co_await find(api, kube::kSecrets, target.key.namespace_, api::unseal_key_name(target));
   CO_RETURN_IF_ERROR(key);

@@ -21,6 +21,7 @@ BOOST_DEFINE_ENUM_CLASS(
     CreateCanary,  // pod and NetworkPolicy, for the check that the new cluster is isolated
     DeleteCanary,
     CreateTarget,  // the cluster of spec.clusterTemplate, unless it is there
+    CreateReader,  // pod and NetworkPolicy, with spec.secretsFor
     TakeLock,      // on a live read of it
     Hold,          // the annotation that stops everything else
     GrantAccess,   // the note on the data PVCs; account, Role and binding of the Job
@@ -30,8 +31,9 @@ BOOST_DEFINE_ENUM_CLASS(
     Unhold,
     PauseAndUnhold,  // in one write: nothing may begin to manage the cluster in between
     ReleaseLock,
-    DeleteTarget,  // the cluster with the UID that was noted
-    DeleteClaim,   // its volume, with the UID that was noted
+    DeleteTarget,   // the cluster with the UID that was noted
+    DeleteClaim,    // its volume, with the UID that was noted
+    DeleteRestore,  // itself, with spec.secretsFor
     RemoveFinalizer)
 
 /// What is written once the effect is done.

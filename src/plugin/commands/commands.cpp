@@ -57,10 +57,20 @@ const std::vector<Command>& commands() {
        1},
       {"restore",
        "NAME",
-       "replace all data of a cluster by that of a snapshot",
-       "Says what will be overwritten, and asks. Without --key it takes the newest good backup.",
-       "restore vault --wait",
+       "bring back all data of a cluster, or one secret, from a snapshot",
+       "Says what will be overwritten, and asks. Without --key or --at it takes the newest good "
+       "backup. "
+       "With --path it puts back one KV secret or a subtree and leaves the rest as it is. That "
+       "needs BAO_TOKEN in your "
+       "environment, and gives only what this token may read and write today. BAO_NAMESPACE is "
+       "used too.",
+       "restore vault --path secret/shop/db --at 2027-01-15T03:00:00Z",
        {{"key", "KEY", "the snapshot's key in the object store of spec.backup"},
+        {"at", "TIME", "the newest snapshot up to this time, or so long ago, such as 36h"},
+        {"path", "PATH", "only this KV secret, or all below it"},
+        {"print", "", "with --path: print the old values as JSON, and write nothing"},
+        {"kms-cidrs", "NETWORKS", "with --path: where the copy finds its KMS, with commas between"},
+        {"accept-risk", "", "with --path: do not prove that the copy is isolated"},
         {"role", "ROLE", "the JWT role that the restore signs in with"},
         {"token-secret", "SECRET", "a Secret with a token to sign in with, under the key token"},
         kYes,

@@ -1,10 +1,12 @@
 // kubectl baokeeper restore: says what is lost, asks, makes the OpenBaoRestore, and sees it
 // through.
 #include "../kubectl/api_group.hpp"
+#include "../one_secret/secret_command.hpp"
 #include "../run.hpp"
 #include "../world.hpp"
 #include "cluster_status.hpp"
 #include "follow.hpp"
+#include "snapshot_choice.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/duration.hpp"
@@ -30,29 +32,18 @@ struct RestorePlan {
 using kube::Object;
 using kube::text_at;
 
-/// Keys end as 2027-01-16T03-00-00Z-7ec464ae.snap; "" where this one does not.
-std::string time_in_key(std::string_view key) {
-  constexpr std::size_t kTime = std::string_view("2027-01-16T03-00-00Z").size();
-  for (auto at = key.find("T"); at != std::string_view::npos; at = key.find("T", at + 1)) {
-    if (at >= 10 && at - 10 + kTime <= key.size()) {
-      std::string time(key.substr(at - 10, kTime));
-      time[13] = time[16] = ':';
-      if (parse_rfc3339(time)) {
-        return time;
-      }
-    }
-  }
-  return {};
-}
-
 std::string digits_of(Time now) {
   std::string text = format_rfc3339(now);
   std::erase_if(text, [](char letter) { return letter < '0' || letter > '9'; });
   return text;
 }
 
-std::string what_is_lost(std::string_view key, Time now) {
-  const auto taken = time_in_key(key);
+std::string what_is_lost(const SnapshotChoice& snapshot, Time now) {
+  if (snapshot.key.empty()) {
+    return "What was written since it was taken is lost, so at least all since " + snapshot.before +
+           ".";
+  }
+  const auto taken = time_in_key(snapshot.key);
   const auto age = since(taken, now);
   return age.empty() ? "What was written since it was taken is lost."
                      : "What was written since " + taken + " (" + age + " ago) is lost.";
@@ -64,19 +55,9 @@ Result<RestorePlan> plan_restore(const Object& cluster, const Request& request, 
   const auto invalid = [](std::string message) {
     return make_error(ErrorKind::Invalid, std::move(message));
   };
-  if (!at(cluster, schema::kOpenBaoCluster.spec.backup.target).is_object()) {
-    return invalid(name +
-                   " has no spec.backup.target, so the plugin does not know where snapshots are. "
-                   "Write an OpenBaoRestore "
-                   "that names the object store: config/samples/restore.yaml");
-  }
+  const auto snapshot = choose_snapshot(cluster, request, now);
+  RETURN_IF_ERROR(snapshot);
   const ClusterStatus status = read_status(cluster);
-  const std::string& newest = status.backup.last_backup_name;
-  const std::string key = request.has("key") ? request.flag("key") : newest;
-  if (key.empty()) {
-    return invalid(
-        name + " has no good backup yet. Name a snapshot that is in its object store: --key KEY");
-  }
   if (request.has("role") && request.has("token-secret")) {
     return invalid("--role and --token-secret are two ways to sign in. Give one of them");
   }
@@ -88,13 +69,7 @@ Result<RestorePlan> plan_restore(const Object& cluster, const Request& request, 
   metadata["namespace"] = text_at(cluster, {"metadata", "namespace"});
   Object& spec = make_at(plan.object, schema::kOpenBaoRestore.spec);
   put_at(spec, schema::kRestoreSpec.cluster) = name;
-  Object& source = make_at(spec, schema::kRestoreSpec.source);
-  put_at(source, schema::kRestoreSource.target) =
-      at(cluster, schema::kOpenBaoCluster.spec.backup.target);
-  put_at(source, schema::kRestoreSource.key) = key;
-  if (key == newest && status.backup.latest_snapshot) {
-    put_at(source, schema::kRestoreSource.expectedDigest) = status.backup.latest_snapshot->digest;
-  }
+  put_at(spec, schema::kRestoreSpec.source) = snapshot->source;
   if (request.has("role")) {
     put_at(spec, schema::kRestoreSpec.jwtAuthRole) = request.flag("role");
   } else if (request.has("token-secret")) {
@@ -103,7 +78,7 @@ Result<RestorePlan> plan_restore(const Object& cluster, const Request& request, 
   plan.warning = "All data of " + name + " in " +
                  std::string(text_at(cluster, {"metadata", "namespace"})) +
                  " will be replaced: secrets, logins, policies and tokens. " +
-                 what_is_lost(key, now) + "\nSnapshot: " + key;
+                 what_is_lost(*snapshot, now) + "\nSnapshot: " + snapshot->words();
   if (!status.lock.operation.empty()) {
     plan.warning += "\nIt begins when what runs now has ended: " + status.lock.operation + ".";
   }
@@ -186,6 +161,12 @@ int run_restore(World& world, const Request& request) {
   const std::string& name = request.names.front();
   if (const auto limit = timeout_of(request); !limit) {
     return fail(world, limit.error().message, kMistyped);
+  }
+  if (const auto problem = restore_flags_problem(request, world.now()); !problem.empty()) {
+    return fail(world, problem, kMistyped);
+  }
+  if (request.has("path")) {
+    return run_restore_secret(world, request);
   }
   const auto cluster = read_cluster(world, request, name);
   if (!cluster) {

@@ -10,6 +10,7 @@
 #include "baokeeper/api/job_containers.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/one_secret/copy.hpp"
 #include "baokeeper/base/audit_files.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
@@ -144,6 +145,9 @@ std::vector<std::string> arguments(const Inputs& inputs,
   }
   if (!source.expected_version.empty()) {
     args.push_back("--expected-version=" + source.expected_version);
+  }
+  if (!api::secrets_for(restore).empty()) {
+    args.emplace_back("--for-reader");
   }
   return args;
 }

@@ -192,6 +192,8 @@ Object in_mode(Object policy, const api::Cluster& cluster) {
 
 }  // namespace
 
+Object dns_egress(const Inputs& inputs) { return common_egress(inputs).front().as_object(); }
+
 Object network_policy(const Inputs& inputs) {
   const auto& cluster = inputs.cluster;
   Object object = new_object(kube::kNetworkPolicies, cluster, api::network_policy_name(cluster));

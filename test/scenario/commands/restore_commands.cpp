@@ -2,9 +2,11 @@
 
 #include "scenario/refusal.hpp"
 #include "scenario/stage.hpp"
+#include "sim/bao/restore.hpp"
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/one_secret/copy.hpp"
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/snapshot/manifest.hpp"
@@ -73,6 +75,7 @@ std::optional<std::string> RestoreCommands::perform(const std::string& name,
   static const std::map<std::string, Command> commands = {
       {"ask-restore", &RestoreCommands::ask},
       {"ask-fresh", &RestoreCommands::ask_fresh},
+      {"ask-secrets", &RestoreCommands::ask_secrets},
       {"copy-secret", &RestoreCommands::copy_secret},
       {"restore-jobs", &RestoreCommands::ends},
       {"claim-restore", &RestoreCommands::claim},
@@ -159,6 +162,35 @@ std::string RestoreCommands::ask_fresh(Arguments& arguments) {
   return ask(asked);
 }
 
+/// ask-secrets NAME CLUSTER KEY|newest [JSON]: what `kubectl baokeeper restore CLUSTER --path`
+/// creates. The copy is called NAME too. Its Job cannot run really, because a simulated snapshot
+/// has no storage entries; one that ends well gives the copy the data, if its seal fits.
+std::string RestoreCommands::ask_secrets(Arguments& arguments) {
+  std::string name, cluster, key, more;
+  arguments >> name >> cluster >> key;
+  std::getline(arguments >> std::ws, more);
+  const auto live = api::parse_cluster(world().object(kube::kOpenBaoClusters, cluster));
+  if (!live) {
+    return "not there\n";
+  }
+  json::object spec = kube::parse_or_null(more.empty() ? "{}" : more).get_object();
+  spec.emplace("secretsFor", cluster);
+  spec.emplace("force", true);
+  spec.emplace("targetLifecycle", "Disposable");
+  spec.emplace("cleanupAfterSeconds", 900);
+  spec.emplace("clusterTemplate", api::copy_template(*live));
+  std::istringstream asked(fmt::format("{0} {0} {1} {2}", name, key, json::serialize(spec)));
+  return ask(asked);
+}
+
+void RestoreCommands::fill_copy(const std::string& copy, const std::string& key) {
+  const auto object = world().objects.objects().find(key);
+  sim::Server* server = world().fleet.active(fmt::format("{}/{}", World::kNamespace, copy));
+  if (server != nullptr && object != world().objects.objects().end()) {
+    sim::restore_snapshot(world().fleet, *server, object->second.bytes, false);
+  }
+}
+
 /// copy-secret FROM TO CLUSTER: a person copies a Secret's data, for that cluster.
 std::string RestoreCommands::copy_secret(Arguments& arguments) {
   std::string from, to, cluster;
@@ -203,7 +235,9 @@ std::string RestoreCommands::claim(Arguments& arguments) {
 }
 
 std::optional<sim::JobOutcome> RestoreCommands::outcome_of(const kube::Object& job) {
-  if (kube::label_of(job, api::kComponentLabel) != api::kRestoreComponent || end_ == "really") {
+  const bool for_reader = json::serialize(job).find("--for-reader") != std::string::npos;
+  if (kube::label_of(job, api::kComponentLabel) != api::kRestoreComponent ||
+      (end_ == "really" && !for_reader)) {
     return std::nullopt;
   }
   const std::string restore = variable(job, "RESTORE_REQUEST_NAME");
@@ -214,7 +248,12 @@ std::optional<sim::JobOutcome> RestoreCommands::outcome_of(const kube::Object& j
   if (end_ == "unsent" || end_ == "stalled") {
     report = report_of(job, RestoreFailure::Storage, reason_, "The object store does not give it.");
   } else if (end_ != "wordless") {
-    outcome.begins = [this, restore](const std::string& pod_uid) { write_claim(restore, pod_uid); };
+    outcome.begins = [this, restore, for_reader, key = report.key](const std::string& pod_uid) {
+      write_claim(restore, pod_uid);
+      if (for_reader) {
+        fill_copy(restore, key);
+      }
+    };
     sent(report, Submission::Accepted);
     report.verified = true;
     report.message = "The snapshot was restored, and the login from before is dead.";

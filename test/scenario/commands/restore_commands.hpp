@@ -41,6 +41,7 @@ class RestoreCommands {
   std::string stored(const std::string& key);
   std::string ask(Arguments& arguments);
   std::string ask_fresh(Arguments& arguments);
+  std::string ask_secrets(Arguments& arguments);
   std::string copy_secret(Arguments& arguments);
   std::string ends(Arguments& arguments);
   std::string claim(Arguments& arguments);
@@ -55,6 +56,7 @@ class RestoreCommands {
   std::string until(const std::function<bool()>& over,
                     const std::string& what,
                     std::istringstream& arguments);
+  void fill_copy(const std::string& copy, const std::string& key);
   void write_claim(const std::string& restore, const std::string& pod_uid);
 
   Stage& stage_;

@@ -2131,6 +2131,7 @@ struct RestoreSpec : Block {
   Text image;
   ClusterTemplate clusterTemplate;
   Text targetLifecycle;
+  Text secretsFor;
   Isolation isolation;
   ScratchVolume scratchVolume;
   Integer cleanupAfterSeconds;

@@ -330,7 +330,7 @@ async::Task<ProgramEnd> run_program(Machine machine, kube::Object pod, PodFiles 
         .exit_code = 128,
         .message = fmt::format("exec: \"{}\": executable file not found in $PATH", line.front())};
   }
-  if (has(line, "pod") && has(line, "canary")) {
+  if ((has(line, "pod") && has(line, "canary")) || (has(line, "job") && has(line, "idle"))) {
     co_await machine.clock.sleep_until(async::TimePoint::max());
   }
   if (has(line, "job") && has(line, "step-down")) {

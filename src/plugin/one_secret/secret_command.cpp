@@ -1,0 +1,286 @@
+#include "secret_command.hpp"
+
+#include "../commands/follow.hpp"
+#include "../kubectl/api_group.hpp"
+#include "plan_copy.hpp"
+#include "secret_page.hpp"
+
+#include "baokeeper/api/one_secret/copy.hpp"
+#include "baokeeper/base/sentences.hpp"
+#include "baokeeper/kube/resource.hpp"
+
+#include <algorithm>
+#include <istream>
+#include <optional>
+#include <ostream>
+
+namespace baokeeper::plugin {
+namespace {
+
+constexpr std::chrono::milliseconds kCopyPollPause{500};
+
+/// One run of the command, from the moment at which its restore exists. Progress goes to standard
+/// error, so that --print can be piped.
+class SecretSession {
+ public:
+  SecretSession(World& world, const Request& request, std::string copy)
+      : world_(world),
+        request_(request),
+        copy_(std::move(copy)),
+        flags_(repeated_flags(request)),
+        begun_(world.now()) {}
+
+  int run();
+  void delete_copy();
+
+ private:
+  /// Each gives an exit code where the command ends there.
+  std::optional<int> await(std::optional<int> (SecretSession::*look)());
+  std::optional<int> look_at_restore();
+  std::optional<int> look_at_reader();
+  void tell_progress(const std::string& words);
+  std::optional<api::SecretAnswer> ask(api::SecretAction action,
+                                       std::map<std::string, std::string> agreed = {});
+  int print();
+  int put_back();
+
+  World& world_;
+  const Request& request_;
+  std::string copy_;
+  std::string flags_;
+  Time begun_;
+  std::string told_;
+};
+
+void SecretSession::tell_progress(const std::string& words) {
+  if (words != told_ && !words.empty()) {
+    told_ = words;
+    world_.err << paragraph("[" + span(world_.now() - begun_) + "]", printable(words), 7)
+               << std::flush;
+  }
+}
+
+/// `look` gives nothing while it has to be asked again.
+std::optional<int> SecretSession::await(std::optional<int> (SecretSession::*look)()) {
+  const auto limit = *timeout_of(request_);
+  while (world_.now() - begun_ < limit) {
+    if (const auto code = (this->*look)()) {
+      return *code == kDone ? std::nullopt : code;
+    }
+    world_.wait(kCopyPollPause);
+  }
+  return fail(world_,
+              "The copy was not ready after " + span(limit) +
+                  ". Nothing was changed. Try again with a longer --timeout.",
+              kTimedOut);
+}
+
+/// The operator's message names fields of a restore that the person has not written.
+std::string flags_for_isolation(std::string_view message) {
+  if (message.find("isolation.kmsCIDRs") != std::string_view::npos) {
+    return "\nFor this command, those fields are --kms-cidrs and --accept-risk.";
+  }
+  return message.find("isolation.acceptRisk") == std::string_view::npos
+             ? ""
+             : "\nFor this command, that field is --accept-risk.";
+}
+
+std::optional<int> SecretSession::look_at_restore() {
+  const auto answer =
+      world_.kubectl.run({"get", full_name(kube::kOpenBaoRestores), copy_, "--output=json"});
+  const auto parsed = kube::parse_or_null(answer.out);
+  if (answer.err.find("NotFound") != std::string::npos) {
+    return fail(world_, "The restore " + copy_ + " is gone: somebody deleted it.");
+  }
+  if (!missing_right(answer).empty()) {
+    return fail(world_, explain(answer, "read the restore", flags_));
+  }
+  if (!answer.ok() || !parsed.is_object()) {
+    return std::nullopt;
+  }
+  const auto& status = object_at(parsed.get_object(), schema::kOpenBaoRestore.status);
+  const auto phase = text_at(status, schema::kRestoreStatus.phase);
+  const std::string message(text_at(status, schema::kRestoreStatus.message));
+  if (phase == "Failed" || phase == "Unknown") {
+    return fail(world_,
+                "The copy could not be made, and the live cluster was not touched. " +
+                    harmless(as_sentence(message)) + flags_for_isolation(message));
+  }
+  if (phase != "Completed") {
+    tell_progress(message);
+    return std::nullopt;
+  }
+  const std::string key(text_at(status, schema::kRestoreStatus.snapshotKey));
+  const auto age = since(time_in_key(key), world_.now());
+  world_.err << "Snapshot: " << printable(key) << (age.empty() ? "" : " (" + age + " old)")
+             << "\n\n";
+  return kDone;
+}
+
+std::optional<int> SecretSession::look_at_reader() {
+  const std::string pod = api::reader_name(copy_);
+  const auto answer = world_.kubectl.run({"get", "pod", pod, "--output=json"});
+  const auto parsed = kube::parse_or_null(answer.out);
+  if (answer.err.find("NotFound") != std::string::npos || !missing_right(answer).empty()) {
+    return fail(world_, explain(answer, "find the pod " + pod, flags_));
+  }
+  const auto phase = parsed.is_object() ? kube::text_at(parsed.get_object(), {"status", "phase"})
+                                        : std::string_view();
+  if (phase == "Failed" || phase == "Succeeded") {
+    return fail(world_, "The pod " + pod + " has ended. Run the command again.");
+  }
+  if (phase == "Running") {
+    return kDone;
+  }
+  tell_progress("The reader does not run yet. See why: kubectl describe pod " + pod + flags_);
+  return std::nullopt;
+}
+
+/// Nothing after a failure, which was told. Token and path go through standard input: the words of
+/// a command are in the API server's audit log.
+std::optional<api::SecretAnswer> SecretSession::ask(api::SecretAction action,
+                                                    std::map<std::string, std::string> agreed) {
+  const api::SecretRequest question{Sensitive<std::string>(world_.variable("BAO_TOKEN")),
+                                    world_.variable("BAO_NAMESPACE"),
+                                    request_.flag("path"),
+                                    action,
+                                    std::move(agreed)};
+  const auto called = world_.kubectl.run({"exec",
+                                          api::reader_name(copy_),
+                                          "--container=" + std::string(api::kReaderContainer),
+                                          "--stdin",
+                                          "--",
+                                          "/baokeeper",
+                                          "job",
+                                          "secrets"},
+                                         api::to_text(question).reveal());
+  if (!called.ok()) {
+    const std::string more = action != api::SecretAction::Write
+                                 ? ""
+                                 : "\nA copy stays for " + span(kCopyLifetime) +
+                                       ". Run the command again to see what is back.";
+    fail(world_, explain(called, "ask the reader", flags_) + more);
+    return std::nullopt;
+  }
+  auto answer = api::parse_secret_answer(called.out);
+  if (!answer || !answer->error.empty()) {
+    fail(world_, answer ? printable(answer->error) : answer.error().message);
+    return std::nullopt;
+  }
+  return std::move(answer).value();
+}
+
+int SecretSession::print() {
+  const auto answer = ask(api::SecretAction::Print);
+  if (!answer) {
+    return kNotDone;
+  }
+  const std::string values = old_values(*answer);
+  world_.out << values << std::flush;
+  world_.err << left_out_page(*answer);
+  return values.empty() ? kNotDone : kDone;
+}
+
+int SecretSession::put_back() {
+  const auto compared = ask(api::SecretAction::Compare);
+  if (!compared) {
+    return kNotDone;
+  }
+  world_.out << secrets_page(*compared);
+  std::map<std::string, std::string> agreed;
+  bool hindered = false;
+  bool any_same = false;
+  for (const auto& secret : compared->secrets) {
+    if (secret.can_be_put_back()) {
+      agreed.emplace(secret.path, secret.stamp);
+    }
+    hindered = hindered || !secret.obstacle.empty();
+    any_same = any_same || secret.state == api::SecretState::Same;
+  }
+  if (agreed.empty()) {
+    world_.out << "\nNothing was written.\n";
+    return any_same && !hindered ? kDone : kNotDone;
+  }
+  const std::string what = counted(static_cast<std::int64_t>(agreed.size()), "secret");
+  if (!request_.has("yes")) {
+    world_.out << "\nPut back " << what << "? [y/N] " << std::flush;
+    std::string word;
+    std::getline(world_.in, word);
+    if (word != "y" && word != "yes") {
+      return fail(world_, "Nothing was written.");
+    }
+  }
+  const std::size_t wanted = agreed.size();
+  const auto written = ask(api::SecretAction::Write, std::move(agreed));
+  if (!written) {
+    return kNotDone;
+  }
+  world_.out << "\n" << secrets_page(*written);
+  const auto back =
+      std::ranges::count(written->secrets, api::SecretState::Written, &api::SecretOutcome::state);
+  return static_cast<std::size_t>(back) == wanted && !hindered ? kDone : kNotDone;
+}
+
+int SecretSession::run() {
+  for (const auto look : {&SecretSession::look_at_restore, &SecretSession::look_at_reader}) {
+    if (const auto code = await(look)) {
+      return *code;
+    }
+  }
+  return request_.has("print") ? print() : put_back();
+}
+
+void SecretSession::delete_copy() {
+  const auto answer = world_.kubectl.run(
+      {"delete", full_name(kube::kOpenBaoRestores), copy_, "--wait=false", "--ignore-not-found"});
+  if (!answer.ok()) {
+    fail(world_,
+         explain(answer, "delete the copy", flags_) + "\nThe operator deletes it within " +
+             span(kCopyLifetime) + ".");
+  }
+}
+
+}  // namespace
+
+int run_restore_secret(World& world, const Request& request) {
+  if (world.variable("BAO_TOKEN").empty()) {
+    return fail(world,
+                "--path needs your own token, because you get only what you may read today. Log "
+                "in, and then: export BAO_TOKEN=$(bao print token)",
+                kMistyped);
+  }
+  if (!request.has("yes") && !request.has("print") && !world.terminal) {
+    return fail(world,
+                "Nothing was done: there is nobody to ask. Add --yes to write without a question, "
+                "or --print to get the old values",
+                kMistyped);
+  }
+  const auto cluster = read_cluster(world, request, request.names.front());
+  if (!cluster) {
+    return kNotDone;
+  }
+  const auto snapshot = choose_snapshot(*cluster, request, world.now());
+  if (!snapshot) {
+    return fail(world, snapshot.error().message);
+  }
+  const auto restore = plan_copy(*cluster, *snapshot, request, world.token());
+  if (!restore) {
+    return fail(world, restore.error().message);
+  }
+  const auto made = world.kubectl.run({"create", "--filename=-"}, kube::json::serialize(*restore));
+  if (!made.ok()) {
+    return fail(world, explain(made, "ask for a copy", repeated_flags(request)));
+  }
+  const std::string copy(kube::text_at(*restore, {"metadata", "name"}));
+  world.err << paragraph("",
+                         "The operator restores the snapshot into a copy, " + copy +
+                             ". If you interrupt this, it deletes the copy after " +
+                             span(kCopyLifetime) + ".",
+                         0);
+  SecretSession session(world, request, copy);
+  const int code = session.run();
+  session.delete_copy();
+  return code;
+}
+
+}  // namespace baokeeper::plugin

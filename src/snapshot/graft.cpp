@@ -1,0 +1,158 @@
+#include "baokeeper/snapshot/graft.hpp"
+
+#include "archive_writer.hpp"
+#include "entry_reader.hpp"
+
+#include "baokeeper/base/hash.hpp"
+#include "baokeeper/base/sha256.hpp"
+
+#include <boost/json.hpp>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace baokeeper::snapshot {
+namespace {
+
+constexpr std::string_view kRecoveryKeyEntry = "core/recovery-key";
+constexpr std::string_view kRecoveryConfigEntry = "core/recovery-config";
+/// Beginnings of keys, in every namespace.
+constexpr std::array<std::string_view, 10> kNotForCopy{kRecoveryKeyEntry,
+                                                       kRecoveryConfigEntry,
+                                                       "auth/",
+                                                       "sys/token/id/",
+                                                       "sys/token/accessor/",
+                                                       "sys/token/parent/",
+                                                       "sys/expire/",
+                                                       "sys/quotas/",
+                                                       "core/audit",
+                                                       "core/local-audit"};
+
+Error not_graftable(const Finding& finding) {
+  return make_error(ErrorKind::Malformed, finding.message);
+}
+
+std::string meta_with_size(const std::string& meta, std::uint64_t size) {
+  boost::json::error_code error;
+  auto parsed = boost::json::parse(meta, error);
+  if (auto* object = parsed.if_object()) {
+    (*object)["Size"] = size;
+  }
+  return boost::json::serialize(parsed);
+}
+
+std::string sums_file(const std::string& of_meta, const std::string& of_state) {
+  return of_meta + "  meta.json\n" + of_state + "  state.bin\n";
+}
+
+}  // namespace
+
+bool is_for_copy(std::string_view key) {
+  constexpr std::string_view kNamespaces = "namespaces/";
+  if (const auto end = key.find('/', kNamespaces.size());
+      key.starts_with(kNamespaces) && end != std::string_view::npos) {
+    key.remove_prefix(end + 1);
+  }
+  return std::ranges::none_of(kNotForCopy,
+                              [key](std::string_view start) { return key.starts_with(start); });
+}
+
+struct Surveyor::State {
+  void see(std::string_view key, std::string_view stored) {
+    survey.kept_size += is_for_copy(key) ? stored.size() : 0;
+    if (key == kRecoveryKeyEntry || key == kRecoveryConfigEntry) {
+      survey.recovery += stored;
+    }
+    has_key = has_key || key == kRecoveryKeyEntry;
+  }
+
+  Survey survey;
+  bool has_key = false;
+  EntryReader reader{[this](std::string_view key, std::string_view stored) { see(key, stored); }};
+};
+
+Surveyor::Surveyor() : state_(std::make_unique<State>()) {}
+Surveyor::~Surveyor() = default;
+
+Result<Done> Surveyor::feed(std::string_view bytes) {
+  const Finding finding = state_->reader.feed(bytes);
+  return finding.ok() ? Result<Done>(Done{}) : not_graftable(finding);
+}
+
+Result<Survey> Surveyor::finish() {
+  if (const Finding finding = state_->reader.finish(); !finding.ok()) {
+    return not_graftable(finding);
+  }
+  Survey survey = state_->survey;
+  survey.meta = state_->reader.small_file("meta.json");
+  survey.sums = state_->reader.small_file("SHA256SUMS");
+  survey.sealed_sums = state_->reader.small_file("SHA256SUMS.sealed");
+  if (!state_->has_key) {
+    survey.recovery.clear();
+  }
+  return survey;
+}
+
+std::string seal_probe(const Survey& survey) {
+  ArchiveWriter writer;
+  writer.whole_file("meta.json", "{}");
+  writer.whole_file("state.bin", "");
+  writer.whole_file("SHA256SUMS", survey.sums);
+  writer.whole_file("SHA256SUMS.sealed", survey.sealed_sums);
+  return writer.finish();
+}
+
+struct Graft::State {
+  void add(std::string_view stored) {
+    hash.update(stored);
+    writer.data(stored);
+  }
+
+  std::string meta;
+  std::string recovery;
+  std::uint64_t state_size = 0;
+  Sha256 hash;
+  ArchiveWriter writer;
+  EntryReader reader{[this](std::string_view key, std::string_view stored) {
+    if (is_for_copy(key)) {
+      add(stored);
+    }
+  }};
+};
+
+Graft::Graft(const Survey& survey, std::string recovery) : state_(std::make_unique<State>()) {
+  state_->state_size = survey.kept_size + recovery.size();
+  state_->recovery = std::move(recovery);
+  state_->meta = meta_with_size(survey.meta, state_->state_size);
+  state_->writer.whole_file("meta.json", state_->meta);
+  state_->writer.begin("state.bin", state_->state_size);
+}
+
+Graft::~Graft() = default;
+
+std::uint64_t Graft::size() const {
+  const std::string any_sum = sha256_hex("");
+  return ArchiveWriter::size_of(
+      {state_->meta.size(), state_->state_size, sums_file(any_sum, any_sum).size()});
+}
+
+Result<std::string> Graft::feed(std::string_view bytes) {
+  if (const Finding finding = state_->reader.feed(bytes); !finding.ok()) {
+    return not_graftable(finding);
+  }
+  return state_->writer.take();
+}
+
+Result<std::string> Graft::finish() {
+  if (const Finding finding = state_->reader.finish(); !finding.ok()) {
+    return not_graftable(finding);
+  }
+  state_->add(state_->recovery);
+  state_->writer.end();
+  state_->writer.whole_file("SHA256SUMS",
+                            sums_file(sha256_hex(state_->meta), state_->hash.finish_hex()));
+  return state_->writer.finish();
+}
+
+}  // namespace baokeeper::snapshot
