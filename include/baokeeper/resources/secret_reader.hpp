@@ -8,11 +8,13 @@
 
 namespace baokeeper::resources {
 
-/// The copy's static key: that in `secret`, which is the live cluster's, under the name that its
-/// servers know. The copy deletes it, and where no copy came about, it goes with the restore.
-Desired copied_seal_key(const api::Restore& restore,
-                        const api::Cluster& live,
-                        const Object& secret);
+/// The Secret `name` for the copy's seal, with the data of the live cluster's `secret`. A static
+/// key keeps the ID that the live servers know it by. It goes with the restore, if not with the
+/// copy.
+Desired copied_secret(const api::Restore& restore,
+                      const api::Cluster& live,
+                      const std::string& name,
+                      const Object& secret);
 
 /// The reader's NetworkPolicy and then its pod. `live` are the inputs of the live cluster. The copy
 /// owns both. The pod has the labels of a restore Job of the live cluster, whose policy admits it.

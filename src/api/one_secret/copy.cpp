@@ -14,20 +14,18 @@ void take_field(Object& to, const Object& from, const schema::Field& field) {
   }
 }
 
-/// The operator copies the current key. The previous one is mounted from where it is.
-Object static_seal_of_copy(const Cluster& live) {
+Object static_seal_of_copy(const Cluster& live, std::string_view name) {
   Object spec;
   take_field(spec, live.spec, schema::kSpec.unseal.static_.currentKey);
   put_at(spec, schema::kSpec.unseal.type) = "static";
   if (const auto previous = previous_key(live)) {
-    put_at(spec, schema::kSpec.unseal.static_.previousKeySecretRef.name) = previous->secret;
+    put_at(spec, schema::kSpec.unseal.static_.previousKeySecretRef.name) = lent_secret_name(name);
     put_at(spec, schema::kSpec.unseal.static_.previousKeyID) = previous->key_id;
   }
   return object_at(spec, schema::kSpec.unseal);
 }
 
-/// Credentials that were written into spec are taken from the Secret that the operator keeps.
-Object outside_seal_of_copy(const Cluster& live) {
+Object outside_seal_of_copy(const Cluster& live, std::string_view name) {
   Object unseal = object_at(live.spec, schema::kSpec.unseal);
   const SealKind& kind = seal_kind(live);
   for (const SealSetting& setting : kind.settings) {
@@ -35,8 +33,8 @@ Object outside_seal_of_copy(const Cluster& live) {
       erase_at(make_at(unseal, kind.block), setting.field);
     }
   }
-  if (const auto secret = seal_secret_name(live); !secret.empty()) {
-    put_at(unseal, schema::kUnseal.credentialsSecretRef.name) = secret;
+  if (!lent_secret(live).empty()) {
+    put_at(unseal, schema::kUnseal.credentialsSecretRef.name) = lent_secret_name(name);
   }
   return unseal;
 }
@@ -89,7 +87,16 @@ bool borrows_account(const Cluster& cluster) {
   return cluster.annotation(kBorrowedAccountAnnotation) == "true";
 }
 
-Object copy_template(const Cluster& live) {
+std::string lent_secret(const Cluster& live) {
+  if (const auto previous = previous_key(live)) {
+    return previous->secret;
+  }
+  return written_credentials(live).empty() ? std::string() : seal_secret_name(live);
+}
+
+std::string lent_secret_name(std::string_view copy) { return std::string(copy) + "-lent"; }
+
+Object copy_template(const Cluster& live, std::string_view name) {
   const Release release = live.release().value_or(Release{});
   Object copy;
   put_at(copy, schema::kClusterTemplate.version) = release.version;
@@ -109,7 +116,7 @@ Object copy_template(const Cluster& live) {
   }
   const bool is_static = has_static_seal(live);
   put_at(copy, schema::kClusterTemplate.unseal) =
-      is_static ? static_seal_of_copy(live) : outside_seal_of_copy(live);
+      is_static ? static_seal_of_copy(live, name) : outside_seal_of_copy(live, name);
   if (!is_static) {
     add_what_seals_need(copy, live);
   }

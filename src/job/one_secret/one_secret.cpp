@@ -171,10 +171,12 @@ async::Task<bool> SecretWork::may_list(std::string folder) {
 
 /// That the snapshot lacks a path is told only to those who could have had it.
 async::Task<Error> SecretWork::nothing_to_show() {
-  bool may_know = co_await may_list(folder());
-  if (!may_know && may_be_a_secret()) {
+  bool may_know = false;
+  if (may_be_a_secret()) {
     const auto now = co_await live_.read(live_mount_, request_.path);
     may_know = now.ok() && now->kind != KvReading::Kind::Denied;
+  } else {
+    may_know = co_await may_list(folder());
   }
   co_return may_know ? make_error(ErrorKind::NotFound,
                                   fmt::format("The snapshot has no secret at or below {} that you "
@@ -190,6 +192,7 @@ async::Task<Result<api::SecretAnswer>> SecretWork::show() {
   for (const std::string& path : *paths) {
     auto compared = co_await compare(path);
     CO_RETURN_IF_ERROR(compared);
+    // That a forbidden secret exists is told only to those who may list its folder.
     bool named = compared->secret.state != SecretState::Forbidden;
     if (!named && path != request_.path) {
       named = co_await may_list(path.substr(0, path.rfind('/') + 1));

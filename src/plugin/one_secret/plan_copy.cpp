@@ -85,7 +85,7 @@ Result<kube::Object> plan_copy(const kube::Object& cluster,
   put_at(spec, schema::kRestoreSpec.cleanupAfterSeconds) =
       std::chrono::seconds(kCopyLifetime).count();
   put_at(spec, schema::kRestoreSpec.source) = snapshot.source;
-  put_at(spec, schema::kRestoreSpec.clusterTemplate) = api::copy_template(*live);
+  put_at(spec, schema::kRestoreSpec.clusterTemplate) = api::copy_template(*live, copy);
   if (auto isolation = isolation_of_copy(*live, request); !isolation.empty()) {
     put_at(spec, schema::kRestoreSpec.isolation) = std::move(isolation);
   }

@@ -125,11 +125,12 @@ Desired reader_pod(const Inputs& inputs, const api::Cluster& copy, const api::Re
 
 }  // namespace
 
-Desired copied_seal_key(const api::Restore& restore,
-                        const api::Cluster& live,
-                        const Object& secret) {
+Desired copied_secret(const api::Restore& restore,
+                      const api::Cluster& live,
+                      const std::string& name,
+                      const Object& secret) {
   const auto copy = api::restore_target(restore);
-  const ClusterKey key{copy.key.namespace_, api::unseal_key_name(copy)};
+  const ClusterKey key{copy.key.namespace_, name};
   Object metadata{{"namespace", key.namespace_}, {"name", key.name}};
   metadata["labels"] = api::base_labels(copy.key.name);
   metadata["ownerReferences"].emplace_array().emplace_back(
@@ -139,7 +140,7 @@ Desired copied_seal_key(const api::Restore& restore,
              {"uid", restore.uid}});
   keep_from_pruning(metadata);
   Object data = kube::object_at(secret, {"data"});
-  if (!data.contains("key-id")) {
+  if (name == api::unseal_key_name(copy) && !data.contains("key-id")) {
     const auto known = text_at(live.status, schema::kStatus.workload.sealKeyID);
     data["key-id"] = base64_encode(known.empty() ? kCommonSealKeyId : known);
   }

@@ -70,7 +70,7 @@ class OneSecret(StoreStory):
         name = f"person-{uuid.uuid4().hex[:6]}"
         policy = json.dumps({"path": {path: {"capabilities": may} for path, may in rights.items()}})
         self.ask("PUT", f"{inside}sys/policies/acl/{name}", {"policy": policy})
-        return self.ask("POST", f"{inside}auth/token/create", {"policies": [name]})["auth"]["client_token"]
+        return self.ask("POST", f"{inside}auth/token/create-orphan", {"policies": [name]})["auth"]["client_token"]
 
     def person(self, rights, inside=""):
         self.people.append(one_secret.Person(self.vault, self.token(rights, inside), BAO_NAMESPACE=inside))
@@ -165,8 +165,7 @@ class OneSecret(StoreStory):
             self.secrets.hear("an answer without a right", answer)
             return json.loads(answer)
 
-        self.assertEqual([one["state"] for one in asked("secret/shop/boss")["secrets"]], ["Forbidden"])
-        for path in ("secret/shop/hidden", "secret/shop/hidden/nothing", "secret/other", "nomount/x"):
+        for path in ("secret/shop/boss", "secret/shop/hidden/key", "secret/shop/hidden/", "secret/shop/hidden/nothing", "secret/other", "nomount/x"):
             self.assertIn("may not read", asked(path)["error"], path)
         self.assertIn("may not read", asked("secret/shop/", token="expired")["error"])
         self.assertIn("namespace not found", asked("secret/shop/same", namespace="none")["error"])

@@ -178,7 +178,7 @@ std::string RestoreCommands::ask_secrets(Arguments& arguments) {
   spec.emplace("force", true);
   spec.emplace("targetLifecycle", "Disposable");
   spec.emplace("cleanupAfterSeconds", 900);
-  spec.emplace("clusterTemplate", api::copy_template(*live));
+  spec.emplace("clusterTemplate", api::copy_template(*live, name));
   std::istringstream asked(fmt::format("{0} {0} {1} {2}", name, key, json::serialize(spec)));
   return ask(asked);
 }

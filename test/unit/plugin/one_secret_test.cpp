@@ -32,6 +32,9 @@ api::SecretOutcome outcome(std::string path, SecretState state, std::string obst
 struct PluginOneSecret : testing::Test {
   PluginOneSecret() {
     stage.environment["BAO_TOKEN"] = kToken;
+    put_at(cluster, schema::kOpenBaoCluster.spec.backup.target) =
+        parsed(R"({"endpoint": "https://store.example", "bucket": "backups"})");
+    put_at(cluster, schema::kOpenBaoCluster.status.backup.lastBackupName) = "a.snap";
     put_at(cluster, schema::kOpenBaoCluster.status.initialized) = true;
     put_at(cluster, schema::kOpenBaoCluster.status.release) =
         parsed(R"({"version": "2.6.2", "image": "quay.io/openbao/openbao:2.6.2"})");
@@ -153,7 +156,7 @@ TEST_F(PluginOneSecret, TheCopyOfATransitClusterNamesItsCredentialsAndHoldsNone)
   }
   const std::string text = kube::json::serialize(created());
   EXPECT_THAT(text, Not(HasSubstr("written")));
-  EXPECT_THAT(text, HasSubstr(R"("credentialsSecretRef":{"name":"vault-seal-credentials"})"));
+  EXPECT_THAT(text, HasSubstr(R"("credentialsSecretRef":{"name":"vault-old-0a1b2c3d-lent"})"));
   EXPECT_THAT(text, HasSubstr(R"("labels":{"shard":"a"})"));
   EXPECT_THAT(text, HasSubstr(R"("kmsCIDRs":["10.0.0.0/28","::1"])"));
   EXPECT_THAT(text, HasSubstr(R"("select":{"cluster":"vault","before":"2026-12-23T01:00:00Z"})"));

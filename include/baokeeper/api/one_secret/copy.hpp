@@ -28,9 +28,14 @@ std::string reader_name(std::string_view copy);
 void prepare_for_reader(Cluster& copy);
 bool borrows_account(const Cluster& cluster);
 
-/// spec.clusterTemplate for a copy that can open the snapshots of `live`. It names Secrets and
-/// holds no value of one. REQUIRES: live.release()
-Object copy_template(const Cluster& live);
+/// The Secret with the previous static key of `live`, or with credentials that were written into
+/// its spec; "" for none. No other cluster may name those of the operator, so the copy gets a copy.
+std::string lent_secret(const Cluster& live);
+std::string lent_secret_name(std::string_view copy);
+
+/// spec.clusterTemplate for the copy `name`, which can open the snapshots of `live`. It names
+/// Secrets and holds no value of one. REQUIRES: live.release()
+Object copy_template(const Cluster& live, std::string_view name);
 /// Adds to a copy's spec what a template cannot say: how pods of `live` reach DNS and the API
 /// server, and what admission asks of them.
 void add_surroundings(Object& spec, const Cluster& live);

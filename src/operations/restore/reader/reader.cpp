@@ -31,16 +31,18 @@ bool is_owned_by(const kube::Object& object, std::string_view uid) {
 }
 
 /// A Secret of that name that this restore did not make would be deleted with the copy.
-async::Task<Outcome> copy_static_key(const Services& services,
-                                     std::shared_ptr<const api::Restore> restore,
-                                     std::shared_ptr<const api::Cluster> live) {
-  const kube::Ref source{kube::kSecrets, {live->key.namespace_, api::unseal_key_name(*live)}};
+async::Task<Outcome> copy_secret(const Services& services,
+                                 std::shared_ptr<const api::Restore> restore,
+                                 std::shared_ptr<const api::Cluster> live,
+                                 std::string from,
+                                 std::string to) {
+  const kube::Ref source{kube::kSecrets, {live->key.namespace_, std::move(from)}};
   const auto key = co_await services.api.get(source);
   if (!key) {
     co_return key.is(ErrorKind::NotFound) ? refused(source.text() + " does not exist")
                                           : outcome_of(key.error());
   }
-  auto copy = resources::copied_seal_key(*restore, *live, *key);
+  auto copy = resources::copied_secret(*restore, *live, to, *key);
   const auto made = co_await services.api.create(copy.ref, copy.body, as_operations(false));
   if (!made.is(ErrorKind::AlreadyExists)) {
     co_return made ? Outcome{} : outcome_of(made.error());
@@ -80,10 +82,16 @@ async::Task<Outcome> prepare_copy(const Services& services,
     co_return failed("the live cluster is gone");
   }
   api::add_surroundings(spec, *live);
-  if (!api::has_static_seal(api::restore_target(*restore))) {
-    co_return Outcome{};
+  const auto copy = api::restore_target(*restore);
+  Outcome outcome;
+  if (api::has_static_seal(copy)) {
+    outcome = co_await copy_secret(
+        services, restore, live, api::unseal_key_name(*live), api::unseal_key_name(copy));
   }
-  auto outcome = co_await copy_static_key(services, std::move(restore), live);
+  if (const std::string lent = api::lent_secret(*live); outcome.done() && !lent.empty()) {
+    outcome =
+        co_await copy_secret(services, restore, live, lent, api::lent_secret_name(copy.key.name));
+  }
   co_return outcome;
 }
 

@@ -15,8 +15,8 @@ namespace baokeeper::operations::restore {
 
 ReaderView observe_reader(const kube::Store& store, const api::Restore& restore);
 
-/// Before the copy is made: its static key, and in `spec` what it takes from the live cluster.
-/// `spec` outlives the call.
+/// Before the copy is made: the Secrets of its seal, and in `spec` what it takes from the live
+/// cluster. `spec` outlives the call.
 async::Task<Outcome> prepare_copy(const Services& services,
                                   std::shared_ptr<const api::Restore> restore,
                                   kube::Object& spec);
