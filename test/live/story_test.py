@@ -12,4 +12,4 @@ from test.live.live_story import main
 if __name__ == "__main__":
     story, _, test = sys.argv[1].partition(".")
     module = importlib.import_module(f"test.e2e.{stories()[story].parent.name}.{story}_test")
-    main(*sys.argv[2:], module=module, only=test, store=True)
+    main(*sys.argv[2:], module=module, only=test, store=True, lacks=getattr(module, "lacks", lambda: ""))

@@ -6,6 +6,7 @@ ends with a search for the values and tokens in logs, Events, status, pods and k
 
 import json
 import os
+import shutil
 import time
 import uuid
 
@@ -19,9 +20,11 @@ from dev.stage.waiting import until
 EVERYTHING = ["create", "read", "update", "list"]
 
 
-def setUpModule():
-    if "BAOKEEPER_PROGRAMS" not in os.environ and "SANDBOX_API" not in os.environ:
+def lacks():
+    """Builds the plugin, unless the programs are prebuilt."""
+    if "BAOKEEPER_PROGRAMS" not in os.environ:
         plugin.build()
+    return "" if shutil.which("kubectl") else "this machine has no kubectl"
 
 
 class OneSecret(StoreStory):
@@ -202,11 +205,16 @@ class OneSecret(StoreStory):
         self.assertEqual(api.get("ServiceAccount", self.namespace, "vault-serviceaccount"), account)
         self.assertTrue(api.get("Secret", self.namespace, "transit-token"))
 
-    def test_a_snapshot_under_an_earlier_key(self):
+    def test_a_larger_snapshot_of_an_earlier_key_and_version(self):
         self.create(root_token=True)
         wanted = self.put("secret/db")
+        for number in range(60):
+            self.put(f"secret/ballast/{number}", bytes=os.urandom(250_000).hex())
         first = self.back_up()
         self.put("secret/db")
+        self.vault.change(version=NEWER_VERSION)
+        upgraded = lambda: self.vault.status().get("currentVersion") == NEWER_VERSION and "operationLock" not in self.vault.status()
+        until("the upgrade to end", upgraded, 300, last=self.vault.describe)
         self.vault.change(unseal={"static": {"currentKeyID": "second"}})
         wait_key(self.vault, "second")
         self.vault.wait_running()
@@ -225,4 +233,5 @@ class OneSecret(StoreStory):
 
 
 if __name__ == "__main__":
+    plugin.build()
     main()
