@@ -65,7 +65,10 @@ RestoreSpec:
     optionalOldSelf: true
     message: 'needs clusterTemplate and targetLifecycle: Disposable'
     fieldPath: .cleanupAfterSeconds
-  - rule: "!has(self.secretsFor) || (has(self.targetLifecycle) && self.targetLifecycle == 'Disposable')"
+  - rule: >-
+      !has(self.secretsFor) || (has(self.targetLifecycle) && self.targetLifecycle == 'Disposable')
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
     message: 'needs clusterTemplate and targetLifecycle: Disposable'
     fieldPath: .secretsFor
   properties:

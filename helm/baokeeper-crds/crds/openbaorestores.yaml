@@ -113,7 +113,9 @@ spec:
               message: 'needs clusterTemplate and targetLifecycle: Disposable'
               fieldPath: .cleanupAfterSeconds
             - rule: >-
-                !has(self.secretsFor) || (has(self.targetLifecycle) && self.targetLifecycle == 'Disposable')
+                !has(self.secretsFor) || (has(self.targetLifecycle) && self.targetLifecycle == 'Disposable') || (oldSelf.hasValue()
+                && self == oldSelf.value())
+              optionalOldSelf: true
               message: 'needs clusterTemplate and targetLifecycle: Disposable'
               fieldPath: .secretsFor
             properties:
