@@ -58,7 +58,8 @@ int run(World& world, const Result<Request>& request) {
   }
   const Command* command = find_command(request->command);
   const bool always_waits =
-      command != nullptr && std::ranges::count(command->flags, "wait", &Flag::name) == 0;
+      request->has("path") ||
+      (command != nullptr && std::ranges::count(command->flags, "wait", &Flag::name) == 0);
   if (const auto limit = request->flag("timeout");
       !limit.empty() && !request->has("wait") && !always_waits) {
     return fail(world, "--timeout limits --wait: add that, or leave both out", kMistyped);

@@ -21,6 +21,10 @@ foreach(story sick_pods backup backup_load backup_trouble restore drill quorum_l
     LABELS live TIMEOUT 900 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 endforeach()
 
+add_test(NAME live_one_secret COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/story_test.py one_secret 2.6.2 2.7.2)
+set_tests_properties(live_one_secret PROPERTIES
+  LABELS live TIMEOUT 1500 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+
 # An image without a shell, and the check that a restored copy is isolated.
 foreach(story distroless isolation)
   add_test(NAME live_${story} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
@@ -57,6 +61,7 @@ foreach(story can_lead stale_cache)
 endforeach()
 
 baokeeper_label(needs=kubernetes live_take_over)  # for Helm
+baokeeper_label(needs=kubernetes live_one_secret)  # for kubectl
 # Of the stories that both tiers have, a run with both plays these on the node, and the others here.
 foreach(story distroless sick_pods backup restore blue_green blue_green_rollback)
   baokeeper_label(covered_by=e2e_${story} live_${story})

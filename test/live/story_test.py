@@ -15,4 +15,4 @@ if __name__ == "__main__":
     module = importlib.import_module(f"test.e2e.{stories()[story].parent.name}.{story}_test")
     if hasattr(module, "plugin") and sys.argv[-1] != "--inside":
         plugin.build()
-    main(*sys.argv[2:], module=module, only=test, store=True)
+    main(*sys.argv[2:], module=module, only=test, store=True, lacks=getattr(module, "lacks", lambda: ""))

@@ -208,6 +208,8 @@ Spec:
       $inPodHash: false
     standby:
       $ref: Standby
+      $inPodHash: false
+      $brief: true
     restoreFrom:
       $ref: RestoreFrom
       $inPodHash: false

@@ -1076,6 +1076,16 @@ constexpr Standby::Standby(const Field* up, const char* own_name) : Block(up, ow
 {}
 constinit const Standby kStandby(nullptr, "");
 
+constexpr RestoreFrom::RestoreFrom(const Field* up, const char* own_name) : Block(up, own_name)
+  , cluster(this, "cluster")
+  , namespace_(this, "namespace")
+  , snapshot(this, "snapshot")
+  , target(this, "target")
+  , maxSnapshotSizeBytes(this, "maxSnapshotSizeBytes")
+  , scratchVolume(this, "scratchVolume")
+{}
+constinit const RestoreFrom kRestoreFrom(nullptr, "");
+
 constexpr SpecMaintenance::SpecMaintenance(const Field* up, const char* own_name) : Block(up, own_name)
   , enabled(this, "enabled")
   , restartAt(this, "restartAt")
@@ -1355,6 +1365,7 @@ constexpr Spec::Spec(const Field* up, const char* own_name) : Block(up, own_name
   , restore(this, "restore")
   , moveFrom(this, "moveFrom")
   , standby(this, "standby")
+  , restoreFrom(this, "restoreFrom")
   , maintenance(this, "maintenance")
   , runtime(this, "runtime")
   , probes(this, "probes")
@@ -1892,6 +1903,8 @@ constexpr WorkloadStatus::WorkloadStatus(const Field* up, const char* own_name) 
   , login(this, "login")
   , loginMount(this, "loginMount")
   , highestIndex(this, "highestIndex")
+  , recoveryLogin(this, "recoveryLogin")
+  , restoreFrom(this, "restoreFrom")
   , tokenReviewAccounts(this, "tokenReviewAccounts")
   , trustHash(this, "trustHash")
   , clientConfigCopied(this, "clientConfigCopied")
@@ -2001,6 +2014,7 @@ constexpr RestoreSpec::RestoreSpec(const Field* up, const char* own_name) : Bloc
   , image(this, "image")
   , clusterTemplate(this, "clusterTemplate")
   , targetLifecycle(this, "targetLifecycle")
+  , secretsFor(this, "secretsFor")
   , isolation(this, "isolation")
   , scratchVolume(this, "scratchVolume")
   , cleanupAfterSeconds(this, "cleanupAfterSeconds")

@@ -168,10 +168,12 @@ void check_standby(const Cluster& cluster, Problems& problems) {
   if (!awaits_peer(cluster)) {
     return;
   }
-  if (!object_at(cluster.spec, schema::kSpec.moveFrom).empty()) {
+  if (!object_at(cluster.spec, schema::kSpec.moveFrom).empty() ||
+      cluster.spec.contains("restoreFrom")) {
     invalid(problems,
             "spec.standby.startAs",
-            "must be Primary with spec.moveFrom, because the data can come from one place only");
+            "must be Primary with spec.moveFrom or spec.restoreFrom, because the data can come "
+            "from one place only");
   }
   if (spec->token_secret.empty()) {
     invalid(problems,

@@ -27,6 +27,8 @@ void add_snapshot(CLI::App& job, Chosen& chosen);
 void add_restore(CLI::App& job, Chosen& chosen);
 /// `baokeeper job list`
 void add_list(CLI::App& job, Chosen& chosen);
+/// `baokeeper job secrets|idle`
+void add_secrets(CLI::App& job, Chosen& chosen);
 /// `baokeeper job take-over|give-back`
 void add_take_over(CLI::App& job, Chosen& chosen);
 

@@ -95,7 +95,7 @@ bool holds(const api::Restore& restore, const Observation& seen) {
 
 namespace {
 
-Step decide_any(const api::Restore& restore, const Observation& seen) {
+Step decide_by_stage(const api::Restore& restore, const Observation& seen) {
   // Also one that is deleted at once must first learn that the copy is its own.
   if (seen.came_back && (!restore.deleting || left_its_copy(restore, seen))) {
     return decide_return(restore, seen);
@@ -151,15 +151,15 @@ Step decide_any(const api::Restore& restore, const Observation& seen) {
 }  // namespace
 
 Step decide(const api::Restore& restore, const Observation& seen) {
-  Step step = decide_any(restore, seen);
+  Step step = decide_by_stage(restore, seen);
   if (step.change == Change::Doubt && !restore.replaces().empty()) {
     // An empty cluster has nothing to lose, and its id tells the workload pass what came of it.
-    return change(Change::Fail,
+    step = change(Change::Fail,
                   "RestoreUnverified",
                   "The Job could not confirm the restore. The cluster goes on if its server has "
                   "the snapshot's data, and tries again otherwise.");
   }
-  return step;
+  return seen.reader.wanted ? decide_with_reader(restore, seen, std::move(step)) : step;
 }
 
 std::string_view to_string(Act act) { return enum_name(act); }

@@ -1208,6 +1208,17 @@ struct Standby : Block {
 };
 extern const Standby kStandby;
 
+struct RestoreFrom : Block {
+  constexpr RestoreFrom(const Field*, const char*);
+  Text cluster;
+  Text namespace_;
+  Text snapshot;
+  StoreTarget target;
+  Integer maxSnapshotSizeBytes;
+  ScratchVolume scratchVolume;
+};
+extern const RestoreFrom kRestoreFrom;
+
 struct SpecMaintenance : Block {
   constexpr SpecMaintenance(const Field*, const char*);
   Flag enabled;
@@ -1515,6 +1526,7 @@ struct Spec : Block {
   SpecRestore restore;
   MoveFrom moveFrom;
   Standby standby;
+  RestoreFrom restoreFrom;
   SpecMaintenance maintenance;
   SpecRuntime runtime;
   Probes probes;
@@ -2095,6 +2107,8 @@ struct WorkloadStatus : Block {
   WorkloadStatusLogin login;
   Text loginMount;
   Integer highestIndex;
+  Text recoveryLogin;
+  WorkloadStatusRestoreFrom restoreFrom;
   List tokenReviewAccounts;
   Text trustHash;
   Flag clientConfigCopied;
@@ -2212,6 +2226,7 @@ struct RestoreSpec : Block {
   Text image;
   ClusterTemplate clusterTemplate;
   Text targetLifecycle;
+  Text secretsFor;
   Isolation isolation;
   ScratchVolume scratchVolume;
   Integer cleanupAfterSeconds;
