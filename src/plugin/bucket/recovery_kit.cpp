@@ -112,6 +112,7 @@ Object spec_in_kit(const api::Cluster& live, const KitOrder& order) {
   // These were meant for a moment that will have passed.
   for (const auto* field : schema::Fields{&kSpec.moveFrom,
                                           &kSpec.restoreFrom,
+                                          &kSpec.standby,
                                           &kSpec.paused,
                                           &kSpec.breakGlassAck,
                                           &kSpec.upgrade.requests}) {
@@ -179,7 +180,7 @@ std::vector<KitSecret> kit_secrets(const api::Cluster& cluster) {
 std::vector<std::string> secrets_outside_kit(const api::Cluster& cluster) {
   Object spec = cluster.spec;
   for (const auto* field :
-       schema::Fields{&kSpec.moveFrom, &kSpec.restoreFrom, &kSpec.selfInit.requests}) {
+       schema::Fields{&kSpec.moveFrom, &kSpec.restoreFrom, &kSpec.standby, &kSpec.selfInit.requests}) {
     erase_at(spec, *field);  // the new cluster reads none of theirs
   }
   std::set<std::string> names;
