@@ -89,9 +89,9 @@ reasons:
     under: [status.backup.restoreTest, OpenBaoRestore]
     means: Somebody deleted the restore.
   NoSnapshot:
-    under: [Job]
-    means: The store has no snapshot with a manifest that fits `source.select`.
-    do: Check `pathPrefix`, the cluster's name and namespace, and the time.
+    under: [Job, status.backup.restoreTest]
+    means: The store has no snapshot with a manifest that fits `source.select`. A restore test has no good backup to test yet.
+    do: For a restore, check `pathPrefix`, the cluster's name and namespace, and the time.
   TargetNotEmpty:
     under: [Job]
     means: The restore was created for `spec.restoreFrom`, and the cluster has data by now. Nothing was sent.

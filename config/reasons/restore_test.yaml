@@ -6,9 +6,6 @@ reasons:
   NotTested:
     under: [status.backup.restoreTest]
     means: &NotTested No test has run yet, or there is no good backup to test.
-  NoSnapshot:
-    under: [status.backup.restoreTest]
-    means: *NotTested
   Withdrawn:
     under: [status.backup.restoreTest]
     means: You removed `restoreTest`, changed its namespace or deleted the cluster. This says nothing about the snapshot.

@@ -244,7 +244,7 @@
 /* NoProbe */ {.under = " Job "},
 /* NoReplicasReady */ {.under = " Available=False "},
 /* NoRoomForGreen */ {.under = " Upgrading=False Degraded=True ", .recovery = "docs/recovery/no-room-for-green.md"},
-/* NoSnapshot */ {.under = " status.backup.restoreTest "},
+/* NoSnapshot */ {.under = " Job status.backup.restoreTest "},
 /* NobodyCanSignIn */ {.under = " Degraded=True Event "},
 /* NobodyLeads */ {.under = " Job "},
 /* NotBlocked */ {.under = " OperationLockBlocked=False "},

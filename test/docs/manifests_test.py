@@ -26,7 +26,8 @@ BASE = {'version': '2.7.2', 'profile': 'Development', 'replicas': 3, 'storage': 
 WITH_LOGIN = {'backup', 'recoveryKeys'}
 # What the operator says of a good manifest while something beside it is still missing.
 TO_BE_MADE = {'TLSSecretMissing', 'SealCredentialsInvalid', 'GatewayAPIMissing', 'ImageVerificationFailed',
-              'OldServersAway', 'ServiceMonitorMissing', 'InitValueMissing', 'ReferenceNotUsable'}
+              'OldServersAway', 'ServiceMonitorMissing', 'InitValueMissing', 'ReferenceNotUsable',
+              'RestoreFromKeyMissing'}
 
 
 @functools.cache

@@ -66,6 +66,10 @@ Invariants::Invariants(World& world) : world_(world) {
         change.ref.resource == kube::kStatefulSets) {
       see_workload_go(change);
     }
+    if (change.type == sim::Change::Type::Deleted &&
+        change.ref.resource == kube::kPersistentVolumeClaims) {
+      see_volume_go(change);
+    }
     if (by_hand_ > 0 || change.type != sim::Change::Type::Modified) {
       // A pod without a grace period goes at once.
       const bool pod = change.ref.resource == kube::kPods;
@@ -230,6 +234,14 @@ void Invariants::see_release_left(const kube::Object& cluster) {
     report(fmt::format("{}: {} was accepted before the snapshot was in the store",
                        kube::key_of(cluster).name,
                        text_at(upgrade, {"targetVersion"})));
+  }
+}
+
+/// Velero may keep a copy of the empty server's volume, which no client has reached.
+void Invariants::see_volume_go(const sim::Change& change) {
+  const std::string name(kube::label_of(*change.object, api::kClusterLabel));
+  if (kube::text_at(cluster_of(name), {"status", "workload", "restoreFrom", "stage"}) == "Empty") {
+    world_.fleet.give_up_volumes(std::string(World::kNamespace) + "/" + name);
   }
 }
 

@@ -63,6 +63,7 @@ class Invariants {
   void see_ready(const sim::Change& change);
   void see_stalled(const sim::Change& change);
   void see_stateful_set(const sim::Change& change);
+  void see_volume_go(const sim::Change& change);
   void see_workload_go(const sim::Change& change);
   void see_pod(const sim::Change& change);
   void taken_down(const std::string& pod,

@@ -32,9 +32,6 @@ enum class Effect { NotKnown, MayHaveReplaced, ReplacedNothing };
 
 Effect effect_on(const api::Restore& restore, std::string_view cluster_uid) {
   const auto& status = restore.status;
-  if (!restore.replaces().empty()) {
-    return Effect::NotKnown;  // it replaces only an empty server's data
-  }
   if (restore.fresh()) {
     return Effect::NotKnown;  // it never runs on a cluster or a volume that exists
   }
@@ -131,7 +128,8 @@ History wanted_history(const std::vector<History>& on_volumes,
 
 bool repeats(const api::Restore& restore, const History& history) {
   const std::string request = request_of(restore);
-  return !restore.fresh() && std::ranges::any_of(history, [&request](const std::string& mark) {
+  const bool only_into_empty = restore.fresh() || !restore.replaces().empty();
+  return !only_into_empty && std::ranges::any_of(history, [&request](const std::string& mark) {
     return mark.starts_with(request);
   });
 }

@@ -15,6 +15,7 @@
 #include "complete_initialization.hpp"
 #include "decide_initialization.hpp"
 #include "old_servers.hpp"
+#include "self_init_change.hpp"
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
@@ -44,11 +45,7 @@ void tell_completion(Pass& pass) {
   pass.memory.bootstrap.completion_untold = false;
   audit(pass, "InitCompleted", {{"self_init_enabled", self ? "true" : "false"}});
   if (pass.workload.restore_from.stage == api::kStageRestored) {
-    pass.event(false,
-               "RestoredFromBucket",
-               "Initialize",
-               fmt::format("The cluster has the data of snapshot {}.",
-                           pass.workload.restore_from.snapshot_key));
+    tell_restored(pass);
     return;
   }
   pass.event(false,
@@ -371,24 +368,6 @@ async::Task<void> verify_token(Pass& pass, PodView pod, kube::Object secret) {
   // there; its key opened the volume, which is what counts.
   token_seen(pass, true);
   co_await complete(pass, false);
-}
-
-/// spec.selfInit is read once. What it says later is told and has no effect: acted on, it would
-/// restart every server, or take the operator's login, and run no request.
-void note_self_init_change(Pass& pass) {
-  if (pass.as_accepted) {
-    return;  // requests are not kept with the accepted spec: that is no change
-  }
-  const api::SelfInitRecord now = api::self_init_record(pass.cluster);
-  if (!pass.workload.self_init_applied) {
-    pass.workload.self_init_applied = now;  // made by others, or by a version that kept no record
-  }
-  if (pass.workload.self_init_applied->hash != now.hash) {
-    pass.problem("SelfInitChanged",
-                 "spec.selfInit was changed, which has no effect: the operator reads it only when "
-                 "it creates the cluster. Set it back, and make the change in OpenBao itself.",
-                 true);
-  }
 }
 
 }  // namespace

@@ -15,15 +15,17 @@ std::optional<api::Restore> own_restore(const Pass& pass) {
     return std::nullopt;
   }
   auto restore = api::parse_restore(kube::Store::parse(*cached));
-  return restore && !restore->replaces().empty() ? std::optional(std::move(restore).value())
-                                                 : std::nullopt;
+  return restore && restore->cluster() == pass.cluster.key
+             ? std::optional(std::move(restore).value())
+             : std::nullopt;
 }
 
 bool is_wanted(const Pass& pass, const api::Restore& restore) {
   const std::string& origin = pass.workload.restore_from.origin;
   const auto from = api::restore_from(pass.cluster);
-  if (!from || restore.replaces() != origin) {
-    return restore.replaces() == origin;
+  const bool for_this_server = !origin.empty() && restore.replaces() == origin;
+  if (!from || !for_this_server) {
+    return for_this_server;
   }
   const auto wish = restore.annotations.find(std::string(resources::kRestoreWishAnnotation));
   const resources::Desired wanted = resources::restore_of_former(pass.cluster, *from, origin);
@@ -42,6 +44,14 @@ async::Task<bool> remove_by_uid(Pass& pass, kube::Ref ref, std::string uid) {
   }
   co_await read_again(pass, std::move(ref));
   co_return true;
+}
+
+void tell_restored(Pass& pass) {
+  pass.event(false,
+             "RestoredFromBucket",
+             "Initialize",
+             fmt::format("The cluster has the data of snapshot {}.",
+                         pass.workload.restore_from.snapshot_key));
 }
 
 void note_field_removed(Pass& pass) {

@@ -14,7 +14,7 @@ namespace baokeeper::workload {
 /// In status.workload.restoreFrom.madeWith: no spec has this hash, so the cluster starts over.
 inline constexpr std::string_view kStartOver = "outdated";
 
-/// As the watch shows it. One of that name that a person made is not it.
+/// As the watch shows it. A copy that somebody applied again counts too, and is not wanted.
 std::optional<api::Restore> own_restore(const Pass& pass);
 
 /// Whether it was made for this empty server and for what spec.restoreFrom says now. Without the
@@ -25,6 +25,8 @@ bool is_wanted(const Pass& pass, const api::Restore& restore);
 async::Task<bool> remove_by_uid(Pass& pass, kube::Ref ref, std::string uid);
 
 void note_field_removed(Pass& pass);
+/// The Event for a cluster that is initialized now, with the snapshot's data.
+void tell_restored(Pass& pass);
 
 /// The empty server is initialized. Once it leads, its id is recorded.
 async::Task<void> note_empty_server(Pass& pass);

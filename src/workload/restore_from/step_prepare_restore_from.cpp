@@ -105,7 +105,7 @@ std::string made_with(const api::Cluster& cluster, const Sensitive<std::string>&
 async::Task<bool> note_snapshot(Pass& pass, api::Restore restore) {
   status::RestoreFromStatus& state = pass.workload.restore_from;
   const auto& claim = restore.status.submission_claim;
-  if (!claim || restore.replaces() != state.origin) {
+  if (!claim || state.origin.empty() || restore.replaces() != state.origin) {
     co_return true;
   }
   const status::RestoreFromStatus before = state;

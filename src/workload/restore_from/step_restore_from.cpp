@@ -75,6 +75,14 @@ async::Task<void> create_restore(Pass& pass, api::RestoreFrom from) {
   status::RestoreFromStatus& state = pass.workload.restore_from;
   state.former = from.former.namespace_ + "/" + from.former.name;
   resources::Desired desired = resources::restore_of_former(pass.cluster, from, state.origin);
+  if (pass.services.store.find(desired.ref.resource, desired.ref.key) != nullptr) {
+    pass.problem(kRestoreFromFailed,
+                 fmt::format("spec.restoreFrom needs the name of OpenBaoRestore {}, which is of "
+                             "another cluster. Delete it.",
+                             desired.ref.key.name),
+                 true);
+    co_return;
+  }
   const auto made = co_await pass.services.api.create(
       desired.ref,
       std::move(desired.body),
@@ -83,13 +91,6 @@ async::Task<void> create_restore(Pass& pass, api::RestoreFrom from) {
     pass.services.store.write_through(kube::kOpenBaoRestores, made.value(), 0);
   } else if (!made.is(ErrorKind::AlreadyExists)) {
     pass.failed(made.error(), "The OpenBaoRestore for spec.restoreFrom could not be created");
-  } else if (pass.services.store.find(desired.ref.resource, desired.ref.key) != nullptr &&
-             !own_restore(pass)) {
-    pass.problem(kRestoreFromFailed,
-                 fmt::format("spec.restoreFrom needs the name of OpenBaoRestore {}, which somebody "
-                             "else has created. Delete it.",
-                             desired.ref.key.name),
-                 true);
   }
 }
 

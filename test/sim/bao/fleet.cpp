@@ -406,6 +406,14 @@ void Fleet::kill(const std::string& key) {
   }
 }
 
+void Fleet::give_up_volumes(const std::string& cluster) {
+  std::erase_if(directories_, [&cluster](const auto& weak) {
+    const auto directory = weak.lock();
+    return cluster.empty() ||
+           (directory && directory->group && directory->group->cluster() == cluster);
+  });
+}
+
 void Fleet::forget(const std::string& key) {
   kill(key);
   if (auto* server = find(key)) {

@@ -33,8 +33,8 @@ class Fleet {
   void kill(const std::string& key);
   /// The pod is gone: nobody answers at its addresses any more. Kills what runs.
   void forget(const std::string& key);
-  /// The volumes that exist are of a Kubernetes that is lost, so their clusters may be made again.
-  void give_up_volumes() { directories_.clear(); }
+  /// The volumes that exist of this cluster ("": of all) count no more, so it may be made again.
+  void give_up_volumes(const std::string& cluster = {});
   /// Whether one of the keys in its configuration is the one of this DataDirectory::seal_key.
   static bool fits_seal(const Server& server);
   static bool has_seal_key(const Server& server, const std::string& seal_key);

@@ -314,7 +314,8 @@ TEST(BackupSpec, EveryFieldOfTheSchemaIsKnown) {
   for (std::string kind, path, type; lines >> kind >> path && std::getline(lines, type);) {
     const bool in_list = path.find("[]") != std::string::npos;  // see fields_test.cpp
     if (kind != "OpenBaoCluster" || in_list ||
-        (!path.starts_with("spec.backup.") && !path.starts_with("spec.restore"))) {
+        (!path.starts_with("spec.backup.") && path != "spec.restore" &&
+         !path.starts_with("spec.restore."))) {
       continue;
     }
     ++seen;

@@ -213,5 +213,16 @@ TEST(Retention, Properties) {
   }
 }
 
+TEST(Retention, ClustersThatShareAPrefixDeleteOnlyTheirOwn) {
+  std::vector objects{verified(hours(1)),
+                      verified(hours(2)),
+                      verified(hours(3)),
+                      verified(hours(4)),
+                      unverified(hours(5))};
+  objects[0].manifest->origin = objects[1].manifest->origin = "restored";
+  EXPECT_THAT(deleted(objects, {.max_count = 1, .origin = "restored"}), ElementsAre("2h TooMany"));
+  EXPECT_THAT(deleted(objects, {.max_count = 1}), ElementsAre("5h TooMany", "4h TooMany"));
+}
+
 }  // namespace decide_retention_test
 }  // namespace baokeeper::snapshot

@@ -1,0 +1,21 @@
+#include "self_init_change.hpp"
+
+namespace baokeeper::workload {
+
+void note_self_init_change(Pass& pass) {
+  if (pass.as_accepted) {
+    return;  // requests are not kept with the accepted spec: that is no change
+  }
+  const api::SelfInitRecord now = api::self_init_record(pass.cluster);
+  if (!pass.workload.self_init_applied) {
+    pass.workload.self_init_applied = now;  // made by others, or by a version that kept no record
+  }
+  if (pass.workload.self_init_applied->hash != now.hash) {
+    pass.problem("SelfInitChanged",
+                 "spec.selfInit was changed, which has no effect: the operator reads it only when "
+                 "it creates the cluster. Set it back, and make the change in OpenBao itself.",
+                 true);
+  }
+}
+
+}  // namespace baokeeper::workload

@@ -1,0 +1,151 @@
+// recovery-kit and backups against a kubectl that is played, and what doctor says of the kit.
+#include "bucket/recovery_kit.hpp"
+#include "doctor/findings.hpp"
+#include "played_kubectl.hpp"
+
+#include "baokeeper/api/supported.hpp"
+#include "baokeeper/base/base64.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <fstream>
+#include <unistd.h>
+
+namespace bucket_test {
+
+using namespace baokeeper;
+using namespace baokeeper::plugin;
+using testing::HasSubstr;
+using testing::Not;
+namespace fs = std::filesystem;
+
+constexpr auto& kCluster = schema::kOpenBaoCluster;
+constexpr std::string_view kKey = "0123456789abcdefghijklmnopqrstuv";
+
+struct PluginBucket : testing::Test {
+  PluginBucket() {
+    put_at(cluster, kCluster.spec.backup) = kube::parse_or_null(
+        R"({"schedule": "0 3 * * *", "target": {"endpoint": "https://s3.example.com",
+            "bucket": "backups", "credentialsSecretRef": {"name": "s3"}}})");
+    put_at(cluster, kCluster.status.initialized) = true;
+    put_at(cluster, kCluster.status.workload.selfInit.applied.oidc) = true;
+    put_at(cluster, kCluster.status.workload.sealKeyID) = "first";
+    stage.kubectl.answer("patch ", Answer{});
+    stage.kubectl.answer("annotate ", Answer{});
+  }
+  void TearDown() override { fs::remove(file); }
+
+  void secret(const std::string& name) {
+    kube::Object made{{"metadata", kube::Object{{"name", name}, {"uid", "of-the-secret"}}},
+                      {"data", kube::Object{{"key", base64_encode(kKey)}}}};
+    stage.kubectl.answer("get secret " + name + " ", made);
+    order.secrets[name] = std::move(made);
+  }
+
+  int run(const std::vector<std::string>& words) {
+    stage.kubectl.answer("get openbaoclusters", cluster);
+    stage.kubectl.answer("ignore-not-found", Answer{});  // whatever has no other answer
+    return stage.run(words);
+  }
+
+  std::string in_file() const {
+    std::stringstream text;
+    text << std::ifstream(file).rdbuf();
+    return text.str();
+  }
+
+  std::string doctor() const {
+    return findings_text(look_at_clusters({cluster}, nullptr, "", false), {});
+  }
+
+  Stage stage;
+  kube::Object cluster = ready_cluster();
+  KitOrder order{"openbao.org/v1alpha1", "vault", "mark", {}};
+  fs::path file = fs::temp_directory_path() / ("baokeeper-kit-" + std::to_string(::getpid()));
+};
+
+TEST_F(PluginBucket, TheKeyGoesIntoAPrivateFileAndNowhereElse) {
+  secret("vault-unseal-key");
+  secret("s3");
+  ASSERT_EQ(run({"recovery-kit", "vault", "-o", file}), kDone) << stage.err.str();
+  EXPECT_EQ(fs::status(file).permissions(), fs::perms::owner_read | fs::perms::owner_write);
+  EXPECT_THAT(in_file(), HasSubstr(base64_encode(kKey)));
+  EXPECT_THAT(in_file(), HasSubstr(base64_encode("first")));
+  EXPECT_THAT(in_file(), Not(HasSubstr("of-the-secret")));
+  std::string seen = stage.out.str() + stage.err.str() + stage.kubectl.inputs;
+  for (const auto& line : stage.kubectl.lines) {
+    seen += line;
+  }
+  EXPECT_THAT(seen, HasSubstr(std::string(kRecoveryKitAnnotation)));
+  EXPECT_THAT(seen, Not(HasSubstr(base64_encode(kKey))));
+}
+
+TEST_F(PluginBucket, AnEarlierKitIsNotOverwritten) {
+  secret("vault-unseal-key");
+  secret("s3");
+  std::ofstream(file) << "earlier";
+  EXPECT_EQ(run({"recovery-kit", "vault", "-o", file}), kNotDone);
+  EXPECT_EQ(in_file(), "earlier");
+  EXPECT_EQ(stage.kubectl.asked(std::string(kRecoveryKitAnnotation)), "");
+}
+
+TEST_F(PluginBucket, ThereIsNoKitWithoutTheSealKey) {
+  secret("s3");
+  EXPECT_EQ(run({"recovery-kit", "vault", "-o", file}), kNotDone);
+  EXPECT_THAT(stage.err.str(), HasSubstr("vault-unseal-key"));
+  EXPECT_FALSE(fs::exists(file));
+}
+
+TEST_F(PluginBucket, TheKitOfARotatedKeyIsAClusterThatTheOperatorAccepts) {
+  put_at(cluster, kCluster.status.workload.previousKeyID) = "earlier";
+  put_at(cluster, kCluster.status.workload.audit.files) = kube::json::array{"/openbao/audit/a.log"};
+  secret("vault-unseal-key-previous");
+  order.name = "again";
+  const auto objects = kit_objects(api::parse_cluster(cluster).value(), order);
+  const auto made = api::parse_cluster(objects.back()).value();
+  EXPECT_EQ(api::summary(api::validate(made)), "");
+  EXPECT_EQ(text_at(made.spec, schema::kSpec.restoreFrom.cluster), "vault");
+  EXPECT_EQ(text_at(made.spec, schema::kSpec.unseal.static_.previousKeySecretRef.name),
+            kube::key_of(objects.at(1)).name);
+  EXPECT_EQ(array_at(made.spec, schema::kSpec.formerAuditFiles).size(), 1U);
+}
+
+TEST_F(PluginBucket, DoctorAsksForAKitUntilOneFitsTheKey) {
+  EXPECT_THAT(doctor(), HasSubstr("recovery-kit vault"));
+  kube::make_at(cluster, {"metadata", "annotations"})[kRecoveryKitAnnotation] =
+      kit_mark(api::parse_cluster(cluster).value()) + " 2026-12-24T13:00:00Z";
+  EXPECT_THAT(doctor(), Not(HasSubstr("recovery-kit")));
+  put_at(cluster, kCluster.status.workload.sealKeyID) = "second";
+  EXPECT_THAT(doctor(), HasSubstr("since the key changed"));
+}
+
+TEST_F(PluginBucket, BackupsShowsTheListAmongTheLinesOfTheLog) {
+  stage.kubectl.answer("get job ", Answer{0, R"({"status": {"succeeded": 1}})", {}});
+  stage.kubectl.answer("logs job/",
+                       Answer{0,
+                              R"({"level":"warning","message":"unwise","key":"of the log"}
+{"key":"ns/vault/b.snap","size":2048,"takenAt":"2027-01-16T03:00:00Z","verified":false}
+{"snapshots":3,"prefix":"ns/vault/"}
+)",
+                              {}});
+  ASSERT_EQ(run({"backups", "vault"}), kDone) << stage.err.str();
+  EXPECT_THAT(stage.out.str(), HasSubstr("no manifest"));
+  EXPECT_THAT(stage.out.str(), HasSubstr("2 older snapshots"));
+  EXPECT_THAT(stage.out.str(), Not(HasSubstr("of the log")));
+}
+
+TEST_F(PluginBucket, BackupsSaysWhyTheStoreWasNotListed) {
+  stage.kubectl.answer("get job ", Answer{0, R"({"status": {"failed": 1}})", {}});
+  stage.kubectl.answer("logs job/", Answer{0, R"({"failure":"access is denied"})", {}});
+  EXPECT_EQ(run({"backups", "vault"}), kNotDone);
+  EXPECT_THAT(stage.err.str(), HasSubstr("access is denied"));
+}
+
+TEST_F(PluginBucket, BackupsDoesNotWaitForAnOperatorThatIsNotThere) {
+  EXPECT_EQ(run({"backups", "vault"}), kNotDone);
+  EXPECT_THAT(stage.err.str(), HasSubstr("BackupsNotListed"));
+}
+
+}  // namespace bucket_test
