@@ -14,7 +14,7 @@ set_tests_properties(live_create_kubebao PROPERTIES LABELS live TIMEOUT 900 SKIP
   WORKING_DIRECTORY ${CMAKE_SOURCE_DIR} ENVIRONMENT "OPENBAO_API_GROUP=kubebao.org")
 
 # Stories of the node tier that ask nothing of a node: the same files.
-foreach(story sick_pods backup backup_load backup_trouble restore drill quorum_lost from_bucket blue_green blue_green_trouble blue_green_rollback)
+foreach(story sick_pods backup backup_load backup_trouble restore drill quorum_lost blue_green blue_green_trouble blue_green_rollback)
   add_test(NAME live_${story}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/story_test.py ${story})
   set_tests_properties(live_${story} PROPERTIES
@@ -32,6 +32,11 @@ add_test(NAME live_read_replicas
          COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/story_test.py read_replicas 2.6.2 2.7.2)
 set_tests_properties(live_read_replicas PROPERTIES
   LABELS live TIMEOUT 900 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+
+add_test(NAME live_from_bucket
+         COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/story_test.py from_bucket 2.6.2 2.7.2)
+set_tests_properties(live_from_bucket PROPERTIES
+  LABELS live TIMEOUT 1200 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 
 # The shortest. It waits more than it works: begun first, it costs the gate no time.
 baokeeper_in_gate(baokeeper live_create)

@@ -111,6 +111,9 @@ async::Task<bool> note_snapshot(Pass& pass, api::Restore restore) {
   const status::RestoreFromStatus before = state;
   state.snapshot_key = claim->key.empty() ? restore.source().key : claim->key;
   state.recovery_login = claim->recovery_login;
+  if (const auto from = api::restore_from(pass.cluster)) {
+    state.former = from->former.namespace_ + "/" + from->former.name;
+  }
   if (!is_wanted(pass, restore)) {
     state.made_with = kStartOver;  // the server may get a snapshot that is not asked for any more
   }
@@ -212,6 +215,7 @@ async::Task<void> begin_with(Pass& pass, std::string hash) {
   workload.seal_key_id.clear();
   pass.memory.seal = {};
   pass.memory.health.servers.clear();
+  pass.services.oidc.look_again();  // the restore's Job logs in with today's signing key
   co_await persist(pass);
 }
 

@@ -72,9 +72,8 @@ void note_failure(Pass& pass, const api::Restore& restore) {
 }
 
 async::Task<void> create_restore(Pass& pass, api::RestoreFrom from) {
-  status::RestoreFromStatus& state = pass.workload.restore_from;
-  state.former = from.former.namespace_ + "/" + from.former.name;
-  resources::Desired desired = resources::restore_of_former(pass.cluster, from, state.origin);
+  resources::Desired desired =
+      resources::restore_of_former(pass.cluster, from, pass.workload.restore_from.origin);
   if (pass.services.store.find(desired.ref.resource, desired.ref.key) != nullptr) {
     pass.problem(kRestoreFromFailed,
                  fmt::format("spec.restoreFrom needs the name of OpenBaoRestore {}, which is of "
@@ -118,6 +117,11 @@ async::Task<void> ask_for_snapshot(Pass& pass, std::optional<api::Restore> resto
   const api::WallTime now = pass.services.clock.wall_now();
   if (!restore->deleting && restore->status.finished() &&
       now >= restore->status.completion_time.value_or(now) + kRestoreAgain) {
+    if (pass.cluster.self_init() &&
+        restore->status.message.find("no known key") != std::string::npos) {
+      // The empty server has the signing keys of its first start, and nobody passes it new ones.
+      pass.workload.restore_from.made_with = kStartOver;
+    }
     co_await remove_by_uid(pass, pass.ref(kube::kOpenBaoRestores, restore->key.name), restore->uid);
   }
 }

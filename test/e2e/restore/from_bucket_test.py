@@ -18,7 +18,7 @@ from dev.sandbox import world
 from dev.stage.cases.restore_story import OLD, RestoreStory
 from dev.stage.cases.story import main
 from dev.stage.clients import api, backing_up, plugin, self_init
-from dev.stage.clients.cluster import manifest, secret_value
+from dev.stage.clients.cluster import NEWER_VERSION, manifest, secret_value
 from dev.stage.clients.openbao import Endpoint
 from dev.stage.services import key_store
 from dev.stage.waiting import until
@@ -146,7 +146,8 @@ class FromBucket(RestoreStory):
         self.assertEqual(self.must(vault, "GET", role)["data"]["token_policies"], ["openbao-operator-backup"])
 
     def test_other_name_after_the_wrong_key(self):
-        old = self.cluster("old").create(1, backup={"schedule": backing_up.NIGHTLY, "target": self.store.target()})
+        backup = {"schedule": backing_up.NIGHTLY, "target": self.store.target()}
+        old = self.cluster("old").create(1, version=NEWER_VERSION, backup=backup)
         token = self.prepare(old)
         self.must(old, "POST", "auth/token/revoke-self")
         self.back_up(old)
