@@ -3,11 +3,15 @@
 namespace baokeeper::api {
 
 std::string to_text(const RecoveryLogin& login) {
-  return kube::canonical_text(Object{{"secretID", login.secret_id},
-                                     {"salt", login.salt},
-                                     {"issuer", login.issuer},
-                                     {"subject", login.subject},
-                                     {"audience", login.audience}});
+  Object text{{"secretID", login.secret_id},
+              {"salt", login.salt},
+              {"issuer", login.issuer},
+              {"subject", login.subject},
+              {"audience", login.audience}};
+  if (!login.mount.empty()) {
+    text["mount"] = login.mount;
+  }
+  return kube::canonical_text(text);
 }
 
 std::optional<RecoveryLogin> parse_recovery_login(std::string_view text) {
@@ -19,8 +23,12 @@ std::optional<RecoveryLogin> parse_recovery_login(std::string_view text) {
   const auto member = [&value](std::string_view name) {
     return std::string(kube::text_at(value.get_object(), {name}));
   };
-  RecoveryLogin login{
-      member("secretID"), member("salt"), member("issuer"), member("subject"), member("audience")};
+  RecoveryLogin login{member("secretID"),
+                      member("salt"),
+                      member("issuer"),
+                      member("subject"),
+                      member("audience"),
+                      member("mount")};
   return login.secret_id.empty() || login.salt.empty() ? std::nullopt : std::optional(login);
 }
 

@@ -13,5 +13,9 @@ enum class Completion {
 
 /// Records it in status and tells people.
 async::Task<void> complete_initialization(Pass& pass, Completion how);
+/// Says that the cluster exists, once: also when the answer to the write that recorded it was lost.
+void tell_completion(Pass& pass);
+/// Records the key's fingerprint, because from here on data may be sealed with it.
+void remember_seal_key(Pass& pass);
 
 }  // namespace baokeeper::workload

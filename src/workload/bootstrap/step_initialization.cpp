@@ -41,36 +41,6 @@ void audit(const Pass& pass, std::string_view event, std::vector<telemetry::Fiel
   telemetry::audit(event, pass.cluster.key.namespace_, pass.cluster.key.name, std::move(fields));
 }
 
-/// Says that the cluster exists, once: also when the answer to the write that recorded it was lost.
-void tell_completion(Pass& pass) {
-  const bool self = pass.workload.self_initialized;
-  pass.memory.bootstrap.completion_untold = false;
-  audit(pass, "InitCompleted", {{"self_init_enabled", self ? "true" : "false"}});
-  if (pass.workload.restore_from.stage == api::kStageRestored) {
-    tell_restored(pass);
-    return;
-  }
-  pass.event(false,
-             "Initialized",
-             "Initialize",
-             pass.memory.bootstrap.returned
-                 ? "The cluster runs again with the data of the earlier cluster of this name."
-             : api::follows_peer(pass.cluster) ? "The cluster has the data of its primary."
-             : api::is_moving_in(pass.cluster)
-                 ? "The cluster has the data of the servers that it moves from, and a login of the "
-                   "operator's own."
-             : self ? "The cluster initialized itself."
-                    : fmt::format("The cluster is initialized; the root token is in Secret {}.",
-                                  api::root_token_name(pass.cluster)));
-}
-
-/// From here on data may be sealed with it.
-void remember_seal_key(Pass& pass) {
-  if (pass.memory.seal.key_known && pass.workload.seal_key.empty()) {
-    pass.workload.seal_key = seal_key_fingerprint(pass.cluster, pass.memory.seal.key);
-  }
-}
-
 async::Task<void> complete(Pass& pass, bool self) {
   if (api::awaits_snapshot(pass.cluster)) {
     co_await note_empty_server(pass);
@@ -374,36 +344,6 @@ async::Task<void> verify_token(Pass& pass, PodView pod, kube::Object secret) {
 }
 
 }  // namespace
-
-async::Task<void> complete_initialization(Pass& pass, Completion how) {
-  const bool self = how != Completion::ByOperator;
-  // Its logins are in the data, and step_rebind_logins sees to them.
-  const bool restored = pass.workload.restore_from.stage == api::kStageRestored;
-  const bool gets_login = !self && !restored && !pass.workload.returning &&
-                          !pass.memory.bootstrap.returned && api::will_get_login(pass.cluster);
-  pass.workload.initialized = true;
-  remember_seal_key(pass);
-  pass.workload.self_initialized = self;
-  pass.workload.replicas = static_cast<int>(pass.cluster.replicas());
-  pass.workload.initialization_volume.clear();  // from here on nothing is started over
-  pass.workload.accepted_loss.clear();
-  pass.workload.self_init_failed_hash.clear();
-  pass.workload.self_init_message.clear();
-  // The logins in the data of an earlier cluster are those that it was made with.
-  if (!std::exchange(pass.workload.returning, std::nullopt) || !pass.workload.self_init_applied) {
-    pass.workload.self_init_applied = api::self_init_record(pass.cluster);
-  }
-  if (how == Completion::Brought || gets_login || (restored && api::will_get_login(pass.cluster))) {
-    pass.workload.self_init_applied->oidc = true;  // whatever spec says, the login is there
-  }
-  pass.workload.login.pending = gets_login;  // ... or will be in a moment
-  pass.memory.bootstrap.completion_untold = true;
-  const bool persisted = co_await persist(pass);
-  if (persisted) {
-    tell_completion(pass);
-    pass.outdated = true;  // the other servers may come now
-  }
-}
 
 async::Task<Next> step_initialization(Pass& pass) {
   const bool had_data = pass.workload.initialized || pass.workload.returning;

@@ -95,8 +95,9 @@ async::Task<Result<bao::Token>> log_in_as(Pass& pass,
                             {"exp", (now + kSignedTokenLife).time_since_epoch().count()}};
   auto jwt = pki::sign_jwt(key, kube::canonical_text(claims));
   CO_RETURN_IF_ERROR(jwt);
+  std::string mount = login.mount.empty() ? std::string(api::kLoginMount) : login.mount;
   auto answer = co_await pass.services.bao.login_jwt(
-      std::move(leader), std::string(api::kLoginMount), "openbao-operator", std::move(jwt).value());
+      std::move(leader), std::move(mount), "openbao-operator", std::move(jwt).value());
   CO_RETURN_IF_ERROR(answer);
   co_return std::move(answer->token);
 }
@@ -135,7 +136,8 @@ async::Task<Result<LoginTrust>> login_trust(Pass& pass, OidcIssuer kubernetes) {
       sha256_hex("salt of a recovery login\n" + pass.cluster.uid).substr(0, 2 * kRecoveryDigits),
       trust.issuer.issuer,
       operator_subject(pass),
-      own_audience(pass)};
+      own_audience(pass),
+      pass.workload.login_mount};
   const auto key = pki::derive_key(*secret, login.salt);
   CO_RETURN_IF_ERROR(key);
   auto pem = pki::public_key_pem(*key);

@@ -1,6 +1,7 @@
 #include "raft_facts.hpp"
 
 #include "../health/decide_trouble.hpp"
+#include "move_facts.hpp"
 
 #include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/api/raft/standby.hpp"
@@ -38,6 +39,13 @@ status::Standby describe_role(const api::StandbyStatus& status, const std::strin
 }
 
 }  // namespace
+
+void note_move(Pass& pass) {
+  pass.facts.moving = move_facts(pass.cluster);
+  if (auto trouble = move_trouble(pass.cluster)) {
+    pass.problem(std::move(trouble->reason), std::move(trouble->message), true);
+  }
+}
 
 void note_recovery(Pass& pass) {
   const auto status = api::recovery_status(pass.cluster);

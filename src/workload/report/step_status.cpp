@@ -6,7 +6,6 @@
 #include "../steps.hpp"
 #include "backup_facts.hpp"
 #include "measure.hpp"
-#include "move_facts.hpp"
 #include "raft_facts.hpp"
 #include "upgrade_facts.hpp"
 
@@ -421,11 +420,8 @@ async::Task<Next> step_status(Pass& pass) {
                                      pass.facts.refused,
                                      !pass.facts.restarting.empty());
   pass.facts.backup = backup_facts(pass.cluster);
-  pass.facts.moving = move_facts(pass.cluster);
   pass.facts.ingress = ingress_facts(pass);
-  if (auto trouble = move_trouble(pass.cluster)) {
-    pass.problem(std::move(trouble->reason), std::move(trouble->message), true);
-  }
+  note_move(pass);
   note_recovery(pass);
   note_standby(pass);
   remember_error(pass);

@@ -26,6 +26,7 @@ struct RecoveryLogin {
   std::string issuer;
   std::string subject;
   std::string audience;
+  std::string mount{};  // of a cluster that began as a standby; "" is jwt-operator
 };
 
 std::string to_text(const RecoveryLogin& login);
