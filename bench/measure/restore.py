@@ -31,7 +31,7 @@ def _one_secret(cluster: Cluster) -> float:
     return seconds
 
 
-def _backed_up(store):
+def backed_up(store):
     """A cluster, and the key of its snapshot. The login is older than that, so that it lives on."""
     installation.ensure_namespace(NAMESPACE)
     store.credentials(NAMESPACE)
@@ -64,7 +64,7 @@ class Run:
         self.sent, self.by_job = restoring.requests(since, cluster)
 
 
-def _remove(cluster):
+def remove(cluster):
     cluster.delete()
     cluster.wait_gone()
     until("its pods to be gone", lambda: not cluster.pods() and not cluster.claims())
@@ -78,13 +78,13 @@ def measure(table):
             print(f"  not measured: {store.lacks}")
             return
         plugin.build()
-        cluster, key = _backed_up(store)
+        cluster, key = backed_up(store)
         size = store.path(key).stat().st_size
         try:
             secrets = [_one_secret(cluster) for _ in range(RUNS)]
             runs = [Run(cluster, store, key, f"undo-{number}") for number in range(RUNS)]
         finally:
-            _remove(cluster)
+            remove(cluster)
     seconds = statistics.median(run.seconds for run in runs)
     words = f"median of {RUNS}, {size / 1000:.0f} kB"
     table.add("small restore, request to healthy voters", seconds, "s", 60, words)

@@ -13,6 +13,7 @@
 #include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/one_secret/copy.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/resources/accepted.hpp"
 #include "baokeeper/resources/self_init.hpp"
 
@@ -48,7 +49,9 @@ bool is_due(const Row& row, const Inputs& inputs) {
   if (of_account && api::borrows_account(inputs.cluster)) {
     return false;  // they are another cluster's, so they are not deleted either
   }
-  return row.wanted(inputs) && (!row.only_with_data || inputs.cluster.initialized());
+  const bool for_restore =
+      row.resource == kube::kNetworkPolicies && api::awaits_snapshot(inputs.cluster);
+  return row.wanted(inputs) && (!row.only_with_data || inputs.cluster.initialized() || for_restore);
 }
 
 bool always(const Inputs&) { return true; }

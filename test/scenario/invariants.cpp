@@ -66,6 +66,10 @@ Invariants::Invariants(World& world) : world_(world) {
         change.ref.resource == kube::kStatefulSets) {
       see_workload_go(change);
     }
+    if (change.type == sim::Change::Type::Deleted &&
+        change.ref.resource == kube::kPersistentVolumeClaims) {
+      see_volume_go(change);
+    }
     if (by_hand_ > 0 || change.type != sim::Change::Type::Modified) {
       // A pod without a grace period goes at once.
       const bool pod = change.ref.resource == kube::kPods;
@@ -233,12 +237,23 @@ void Invariants::see_release_left(const kube::Object& cluster) {
   }
 }
 
+/// Velero may keep a copy of the empty server's volume, which no client has reached.
+void Invariants::see_volume_go(const sim::Change& change) {
+  const std::string name(kube::label_of(*change.object, api::kClusterLabel));
+  if (kube::text_at(cluster_of(name), {"status", "workload", "restoreFrom", "stage"}) == "Empty") {
+    world_.fleet.give_up_volumes(std::string(World::kNamespace) + "/" + name);
+  }
+}
+
 void Invariants::see_workload_go(const sim::Change& change) {
   const std::string name(kube::label_of(*change.object, api::kClusterLabel));
   const auto cluster = cluster_of(name);
   const auto* active = world_.fleet.active(std::string(World::kNamespace) + "/" + name);
   if (cluster.empty() || kube::is_deleting(cluster) || active == nullptr) {
     return;
+  }
+  if (kube::text_at(cluster, {"status", "workload", "restoreFrom", "stage"}) == "Empty") {
+    return;  // no client has reached that server
   }
   for (const auto& member : active->data().group->configuration()) {
     // Where the operator has no login, it leaves the entries of read replicas to autopilot.

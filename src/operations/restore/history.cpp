@@ -128,7 +128,8 @@ History wanted_history(const std::vector<History>& on_volumes,
 
 bool repeats(const api::Restore& restore, const History& history) {
   const std::string request = request_of(restore);
-  return !restore.fresh() && std::ranges::any_of(history, [&request](const std::string& mark) {
+  const bool only_into_empty = restore.fresh() || !restore.replaces().empty();
+  return !only_into_empty && std::ranges::any_of(history, [&request](const std::string& mark) {
     return mark.starts_with(request);
   });
 }

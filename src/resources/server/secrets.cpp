@@ -4,6 +4,8 @@
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_from/recovery_login.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/resources/unowned.hpp"
 
@@ -160,12 +162,19 @@ bool has_keys_of(const Object& copy, const Object& other) {
   });
 }
 
+Desired recovery_login_secret(const api::Cluster& cluster, const Sensitive<std::string>& key) {
+  Object object = lasting_secret(cluster, api::recovery_login_name(cluster));
+  add_key(object, key, {});
+  return sealed(kube::kSecrets, std::move(object));
+}
+
 Desired root_token_secret(const api::Cluster& cluster,
                           const Sensitive<std::string>& token,
                           const Sensitive<std::string>& recovery_key,
                           const std::string& volume_uid) {
   Object object = lasting_secret(cluster, api::root_token_name(cluster));
-  object["immutable"] = true;
+  // A kubelet keeps an immutable Secret by its name, and each empty server has another token.
+  object["immutable"] = !api::awaits_snapshot(cluster);
   kube::make_at(object, {"metadata", "annotations"})[api::kVolumeUidAnnotation] = volume_uid;
   Object data{{"token", base64_encode(token.reveal())}};
   if (!recovery_key.empty()) {

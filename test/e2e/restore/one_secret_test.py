@@ -6,7 +6,6 @@ ends with a search for the values and tokens in logs, Events, status, pods and k
 
 import json
 import os
-import shutil
 import time
 import uuid
 
@@ -18,13 +17,6 @@ from dev.stage.services.key_store import KeyStore, wait_key
 from dev.stage.waiting import until
 
 EVERYTHING = ["create", "read", "update", "list"]
-
-
-def lacks():
-    """Builds the plugin, unless the programs are prebuilt."""
-    if "BAOKEEPER_PROGRAMS" not in os.environ:
-        plugin.build()
-    return "" if shutil.which("kubectl") else "this machine has no kubectl"
 
 
 class OneSecret(StoreStory):
