@@ -13,7 +13,7 @@ void Troubles::note(const std::string& command) {
       {"cannot-lead", "cannot-lead {} no"},
       {"claims-to-lead", "claims-to-lead {} no"},
       {"cut-off", "cut-off {} no"},
-      {"damage", "damage {} no"},
+      {"damage-files", "damage-files {} no"},
       {"executor-role", "executor-role {} back"},
       {"fill", "fill {} 60"},
       {"full-nodes", "full-nodes"},

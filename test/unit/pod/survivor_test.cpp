@@ -44,7 +44,7 @@ struct PodSave : DirectoryTest {
     std::filesystem::create_directories(directory / "new");
     write("old/raft/raft.db", raft_db(3, 90));
     write("old/vault.db", vault_db(3, 80));
-    options.source = {path("old"), true, std::chrono::milliseconds{0}, path("report")};
+    options.source = {path("old"), true, std::chrono::milliseconds{1}, path("report")};
     options.target = path("new");
     options.server = "c-r1-0";
     options.address = "c-r1-0.c.ns.svc:8201";
