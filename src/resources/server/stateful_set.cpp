@@ -7,6 +7,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/pod_extras.hpp"
 #include "baokeeper/api/read_replicas.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 
 #include <algorithm>
 
@@ -29,6 +30,9 @@ Object claim_template(const api::Cluster& cluster,
   Object made{{"metadata", api::claim_metadata(cluster)}, {"spec", std::move(claim)}};
   kube::make_at(made, {"metadata"})["name"] = name;
   kube::make_at(made, {"metadata", "annotations"})[api::kOwnerUidAnnotation] = cluster.uid;
+  if (api::awaits_snapshot(cluster)) {
+    kube::make_at(made, {"metadata", "annotations"})[api::kUnusedVolumeAnnotation] = "true";
+  }
   add_labels(made, api::base_labels(cluster.key.name));
   return made;
 }
@@ -63,8 +67,8 @@ array claim_templates(const api::Cluster& cluster, const Object& pods) {
   return templates;
 }
 
-/// An apply would remove what spec no longer has: keys of storage.metadata, and the class of the
-/// audit volumes.
+/// An apply would remove what spec no longer has: keys of storage.metadata, the class of the
+/// audit volumes, and the mark of a cluster that waited for a snapshot.
 bool has_nothing_removed(const array& present, const array& wanted) {
   const auto keys_of = [](const array& templates) {
     return kube::annotation_of(templates.front().as_object(), api::kClaimMetadataAnnotation);
@@ -72,7 +76,10 @@ bool has_nothing_removed(const array& present, const array& wanted) {
   const auto audit_class = [](const array& templates) {
     return kube::text_at(templates.back().as_object(), {"spec", "storageClassName"});
   };
-  return keys_of(present) == keys_of(wanted) &&
+  const auto mark_of = [](const array& templates) {
+    return kube::annotation_of(templates.front().as_object(), api::kUnusedVolumeAnnotation);
+  };
+  return keys_of(present) == keys_of(wanted) && mark_of(present) == mark_of(wanted) &&
          (wanted.size() == 1 || audit_class(present) == audit_class(wanted));
 }
 

@@ -11,9 +11,6 @@
 
 namespace baokeeper::workload {
 
-/// In status.workload.restoreFrom.madeWith: no spec has this hash, so the cluster starts over.
-inline constexpr std::string_view kStartOver = "outdated";
-
 /// As the watch shows it. A copy that somebody applied again counts too, and is not wanted.
 std::optional<api::Restore> own_restore(const Pass& pass);
 

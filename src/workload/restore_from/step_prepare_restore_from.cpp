@@ -115,7 +115,8 @@ async::Task<bool> note_snapshot(Pass& pass, api::Restore restore) {
     state.former = from->former.namespace_ + "/" + from->former.name;
   }
   if (!is_wanted(pass, restore)) {
-    state.made_with = kStartOver;  // the server may get a snapshot that is not asked for any more
+    state.made_with =
+        api::kStartOver;  // the server may get a snapshot that is not asked for any more
   }
   if (state == before) {
     co_return true;

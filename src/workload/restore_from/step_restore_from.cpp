@@ -120,7 +120,7 @@ async::Task<void> ask_for_snapshot(Pass& pass, std::optional<api::Restore> resto
     if (pass.cluster.self_init() &&
         restore->status.message.find("no known key") != std::string::npos) {
       // The empty server has the signing keys of its first start, and nobody passes it new ones.
-      pass.workload.restore_from.made_with = kStartOver;
+      pass.workload.restore_from.made_with = api::kStartOver;
     }
     co_await remove_by_uid(pass, pass.ref(kube::kOpenBaoRestores, restore->key.name), restore->uid);
   }
@@ -166,7 +166,7 @@ async::Task<Next> step_restore_from(Pass& pass) {
   auto restore = own_restore(pass);
   if (server != seen.servers.end() && server->second.answered && !server->second.initialized) {
     state.stage = api::kStageEmpty;  // its volume was lost
-    state.made_with = kStartOver;
+    state.made_with = api::kStartOver;
     co_await persist(pass);
     pass.requeue_after(kAwaitLeader);
   } else if (id == state.origin) {

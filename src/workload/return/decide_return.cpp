@@ -90,6 +90,9 @@ ReturnDecision decide_return(const api::Cluster& cluster,
     returning.version = kube::text_at(record.status, {"release", "version"});
     returning.earlier_version = kube::text_at(record.earlier_release, {"version"});
     returning.unseal = record.unseal.empty() ? std::nullopt : std::optional(record.unseal);
+  } else if (remains.unused) {
+    decision.workload.restore_from.stage = api::kStageEmpty;
+    decision.workload.restore_from.made_with = api::kStartOver;
   } else {
     returning.version = remains.version;
     returning.unseal = remains.unseal;

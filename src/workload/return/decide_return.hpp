@@ -25,6 +25,7 @@ struct Remains {
   bool fast_raft_timings = true;
   std::optional<kube::Object> unseal;  // in <c>-accepted
   bool found_servers = false;          // their StatefulSet is there, or is about to be restored
+  bool unused = false;  // the volumes were made for spec.restoreFrom, and got no further
 };
 
 struct ReturnDecision {

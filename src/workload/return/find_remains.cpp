@@ -8,6 +8,7 @@
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/base/image_reference.hpp"
 #include "baokeeper/base/version.hpp"
 #include "baokeeper/resources/accepted.hpp"
@@ -184,8 +185,11 @@ async::Task<std::optional<Remains>> find_remains(Pass& pass, std::vector<kube::O
   const LiveSet& live = live_set(pass, api::stateful_set_name(pass.cluster, remains.revision));
   const std::string_view controller = kube::controller_uid_of(live.object);
   const bool owned = live.view && controller == pass.cluster.uid;
+  remains.unused = !remains.record && std::ranges::none_of(claims, [](const kube::Object& claim) {
+    return kube::annotation_of(claim, api::kUnusedVolumeAnnotation).empty();
+  });
   // Another operator may have made all this for the same object, and not have initialized it yet.
-  if (!remains.record && (owned || !of_another) && !has_initialized_pod(pass)) {
+  if (!remains.record && !remains.unused && (owned || !of_another) && !has_initialized_pod(pass)) {
     co_return std::nullopt;
   }
   remains.found_servers = owned || (live.view && controller.empty()) || is_restored_object(pass);

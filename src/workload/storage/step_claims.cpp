@@ -64,6 +64,9 @@ class DueRecord {
     const auto green = api::green_colour(cluster_);
     if (revision == api::serving_revision(cluster_) || (green && revision == green->revision)) {
       kube::make_at(metadata, {"annotations"})[kDataRecordAnnotation] = text_;
+      if (!kube::annotation_of(claim, api::kUnusedVolumeAnnotation).empty()) {
+        kube::make_at(metadata, {"annotations"})[api::kUnusedVolumeAnnotation] = nullptr;
+      }
     }
   }
 

@@ -15,6 +15,13 @@ inline constexpr std::string_view kStageEmpty = "Empty";        // the data is s
 inline constexpr std::string_view kStageRestored = "Restored";  // the logins are the former's
 inline constexpr std::string_view kStageDone = "Done";
 
+/// In status.workload.restoreFrom.madeWith: no spec has this hash, so the cluster starts over.
+inline constexpr std::string_view kStartOver = "outdated";
+
+/// On a data volume of such a cluster, from its creation until its first record. It closes the time
+/// in which nothing else would tell the empty server's volume from one with data.
+inline constexpr std::string_view kUnusedVolumeAnnotation = "openbao.org/awaits-snapshot";
+
 /// On the cluster: a request for a Job that lists snapshots. Its value is a word of letters and
 /// digits, and begins with kListFormer for those of spec.restoreFrom. The operator removes it.
 inline constexpr std::string_view kListBackupsAnnotation = "openbao.org/list-backups";
