@@ -66,6 +66,9 @@ class DueRecord {
     if (revision == api::serving_revision(cluster_) || (green && revision == green->revision) ||
         (revision && is_from_before_recovery(claim))) {
       kube::make_at(metadata, {"annotations"})[kDataRecordAnnotation] = text_;
+      if (!kube::annotation_of(claim, api::kUnusedVolumeAnnotation).empty()) {
+        kube::make_at(metadata, {"annotations"})[api::kUnusedVolumeAnnotation] = nullptr;
+      }
     }
   }
 
