@@ -11,8 +11,10 @@ reasons:
     under: [Event]
     means: The nonce is not that of the last survey, or that server has no data.
   RecoveryBlocked:
-    under: [QuorumRecovery=True, Degraded=True]
-    means: A restore, a move or a pod that cannot run holds the recovery up.
+    under: [QuorumRecovery=True, Degraded=True, Event, OpenBaoRestore]
+    means: >-
+      A restore, a move or a pod that cannot run holds the recovery up. On an OpenBaoRestore: Resume waits for the Job's pods to
+      end, or for `spec.paused`.
     do: Remove the cause, and it continues.
   RecoveryPhase:
     under: [Event]

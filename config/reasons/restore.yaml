@@ -222,9 +222,6 @@ reasons:
       A restore's outcome is unknown. For a restore test that only means no proof. For a blocked backup: the operator may not list
       OpenBaoRestores.
     do: "[Decide](../recovery/restore-unknown.md); for a backup, fix the RBAC."
-  RecoveryBlocked:
-    under: [Event, OpenBaoRestore]
-    means: Resume waits for the Job's pods to end, or for `spec.paused`.
   RestoreHoldOrphaned:
     under: [Restoring=True, Degraded=True, Stalled=True, Event]
     means: The restore that holds the cluster was removed by force.

@@ -341,7 +341,7 @@
 /* Recovered */ {.under = " Event OpenBaoRestore "},
 /* Recovering */ {.under = " Event "},
 /* RecoveringQuorum */ {.under = " QuorumRecovery=True Reconciling=True Ready=False "},
-/* RecoveryBlocked */ {.under = " Event OpenBaoRestore "},
+/* RecoveryBlocked */ {.under = " QuorumRecovery=True Degraded=True Event OpenBaoRestore "},
 /* RecoveryCompleted */ {.under = " QuorumRecovery=False Event "},
 /* RecoveryEnded */ {.under = " QuorumRecovery=False Event "},
 /* RecoveryPhase */ {.under = " Event "},

@@ -1,6 +1,7 @@
 """A standby in a second Kubernetes, with its own API server and operator, over a link of 80 ms that is cut."""
 
 import contextlib
+import sys
 
 from dev.sandbox import link, second_site
 from dev.stage import installation
@@ -110,4 +111,6 @@ class TwoSites(LiveStory):
 
 
 if __name__ == "__main__":
-    main(VERSION, NEWER_VERSION, store=True, lacks=lambda: link.lacks() or plugin.build() or "")
+    if sys.argv[-1] != "--inside":
+        plugin.build()
+    main(VERSION, NEWER_VERSION, store=True, lacks=link.lacks)

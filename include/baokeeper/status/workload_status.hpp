@@ -86,9 +86,9 @@ struct WorkloadStatus {
   std::string autopilot_hash;   // of the settings that the servers accepted last
   std::string login_keys;       // of the API server's signing keys that the login was given last
   LoginStatus login;
-  std::string login_mount;                         // api::login_mount(); "" = the usual one
-  std::uint64_t highest_index = 0;                 // that was seen applied; only while nobody leads
-  std::string recovery_login;  // api/restore_from/recovery_login.hpp
+  std::string login_mount;          // api::login_mount(); "" = the usual one
+  std::uint64_t highest_index = 0;  // that was seen applied; only while nobody leads
+  std::string recovery_login;       // api/restore_from/recovery_login.hpp
   RestoreFromStatus restore_from;
   std::vector<std::string> token_review_accounts;  // that the operator has added to its binding
   std::string trust_hash;                          // of the certificates that spec.trust names

@@ -169,7 +169,7 @@ void check_standby(const Cluster& cluster, Problems& problems) {
     return;
   }
   if (!object_at(cluster.spec, schema::kSpec.moveFrom).empty() ||
-      cluster.spec.contains("restoreFrom")) {
+      !object_at(cluster.spec, schema::kSpec.restoreFrom).empty()) {
     invalid(problems,
             "spec.standby.startAs",
             "must be Primary with spec.moveFrom or spec.restoreFrom, because the data can come "

@@ -29,7 +29,8 @@ const std::vector<std::string_view>& overridable_upgrade_checks() {
                                                    "AuditDevicesMatch",
                                                    "PluginsMatch",
                                                    "TokenReviewAllowed",
-                                                   "MountsReachable"};
+                                                   "MountsReachable",
+                                                   "StandbyFirst"};
   return names;
 }
 

@@ -179,8 +179,8 @@ std::vector<KitSecret> kit_secrets(const api::Cluster& cluster) {
 
 std::vector<std::string> secrets_outside_kit(const api::Cluster& cluster) {
   Object spec = cluster.spec;
-  for (const auto* field :
-       schema::Fields{&kSpec.moveFrom, &kSpec.restoreFrom, &kSpec.standby, &kSpec.selfInit.requests}) {
+  for (const auto* field : schema::Fields{
+           &kSpec.moveFrom, &kSpec.restoreFrom, &kSpec.standby, &kSpec.selfInit.requests}) {
     erase_at(spec, *field);  // the new cluster reads none of theirs
   }
   std::set<std::string> names;

@@ -163,8 +163,9 @@ async::Task<void> ask_about_loss(Pass& pass, bool lost) {
                    "deletes their volumes: kubectl baokeeper recover goes on from one. "
                  : "",
           copies ? "voter" : "server",
-          api::restore_from(pass.cluster) ? "restore the snapshot of spec.restoreFrom here" : would_move_in(pass.cluster) ? "move in from the servers in spec.moveFrom"
-                                      : "start again with an empty cluster",
+          api::restore_from(pass.cluster) ? "restore the snapshot of spec.restoreFrom here"
+          : would_move_in(pass.cluster)   ? "move in from the servers in spec.moveFrom"
+                                          : "start again with an empty cluster",
           pass.cluster.key.namespace_,
           pass.cluster.key.name,
           api::kAcknowledgeLossAnnotation,
