@@ -157,7 +157,9 @@ bool Advice::follow_reason(const std::string& reason) {
     request("promote");
   } else if (reason == "MoveTakenBack" && kube::at(cluster, {"spec", "moveFrom"}).is_object()) {
     request("retry");
-  } else if (reason == "QuorumLost" && desk_.is_true(condition::kStalled) &&
+  } else if (reason == "QuorumLost" &&
+             (desk_.is_true(condition::kStalled) ||
+              message.find("(its volume is empty)") != std::string::npos) &&
              !desk_.is_true(condition::kQuorumRecovery)) {
     desk_.perform(fmt::format("recover {} {}", desk_.name(), desk_.new_token()));
   } else if (reason == "AwaitingApproval") {

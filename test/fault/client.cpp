@@ -30,8 +30,8 @@ bool may_diverge(World& world, const std::string& cluster, const std::string& pe
     return world.fleet.active(fmt::format("{}/{}", World::kNamespace, name)) != nullptr;
   };
   const auto promoted = [&world](const std::string& name) {
-    return kube::number_at(world.object(kube::kOpenBaoClusters, name),
-                           {"status", "recovery", "generation"}) > 0;
+    // Not by status, which a deletion loses.
+    return !world.object(kube::kPersistentVolumeClaims, "data-" + name + "-r1-0").empty();
   };
   return world.fleet.is_link_cut() || recovers(cluster) || recovers(peer) ||
          (promoted(cluster) && !promoted(peer) && leads(peer)) ||
@@ -121,7 +121,7 @@ void Client::write() {
   for (auto& [cluster, ledger] : ledgers_) {
     World& world = stage_.world();
     ledger.has_login =
-        ledger.has_login || ledger.moves_in ||
+        ledger.has_login || ledger.moves_in || acknowledged(ledger.peer) > 0 ||
         kube::flag_at(world.object(kube::kOpenBaoClusters, cluster), {"status", "initialized"}) ||
         !world.object(kube::kSecrets, cluster + "-root-token").empty();
     if (!ledger.has_login || (!ledger.peer.empty() && may_diverge(world, cluster, ledger.peer))) {

@@ -195,6 +195,10 @@ void name_authority(World& world, kube::Object& map) {
     const bool is_current = given == secret_value(world, cluster + "-tls-ca", "ca.crt");
     kube::make_at(map, {"data"})["ca.crt"] = is_current ? "the cluster's CA" : "another CA";
   }
+  const std::string join(kube::text_at(map, {"data", "join"}));
+  if (const auto pem = join.find("-----BEGIN"); pem != std::string::npos) {
+    kube::make_at(map, {"data"})["join"] = join.substr(0, pem);  // a standby has its peer's there
+  }
 }
 
 /// Jobs and their pods go some time after they have ended; how often something was tried is not

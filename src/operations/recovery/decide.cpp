@@ -92,6 +92,22 @@ Step decide_surveying(Record record, const Observation& seen) {
   if (found.size() < seen.volumes.size()) {
     return wait(std::move(record), {}, "A pod reads each volume.");
   }
+  const auto is_unread = [](const Volume& volume) {
+    return volume.reader && !volume.reader->ended;
+  };
+  if (const auto unread = std::ranges::find_if(seen.volumes, is_unread);
+      unread != seen.volumes.end() && newest_volume(found) == nullptr) {
+    // Nothing else has data, so giving up on this volume would gain nothing.
+    return wait(
+        std::move(record),
+        kBlocked,
+        fmt::format(
+            "No volume with data has been read, and pod {} does not start. Bring the volume of {} "
+            "back, or remove annotation {} to cancel.",
+            unread->reader->pod.ref.key.name,
+            unread->server,
+            api::kRecoverAnnotation));
+  }
   status.volumes = std::move(found);
   status.highest_index = seen.highest_index;
   const SurveyedVolume* newest = newest_volume(status.volumes);

@@ -60,7 +60,7 @@ std::string consequences(const RecoveryStatus& status, const api::SurveyedVolume
     words += " " + printable(status.proposed) + " has newer data.";
   }
   return words +
-         " Go on only if the other servers are gone for good: bringing them back loses nothing.";
+         " If the other servers can come back, bring them back instead: that loses nothing.";
 }
 
 Progress judge_survey(const RecoveryStatus& status, std::string_view asked) {
@@ -69,6 +69,11 @@ Progress judge_survey(const RecoveryStatus& status, std::string_view asked) {
   }
   if (status.phase == RecoveryPhase::Idle) {
     return {Progress::End::Badly, harmless(status.message), "see: kubectl baokeeper status"};
+  }
+  if (status.phase == RecoveryPhase::Survey && status.waiting_reason == "RecoveryBlocked") {
+    return {Progress::End::Badly,
+            harmless(status.waiting_for),
+            "remove the cause, and run the command again."};
   }
   if (status.phase != RecoveryPhase::Survey) {
     return {Progress::End::Well, ""};

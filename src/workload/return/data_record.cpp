@@ -3,6 +3,7 @@
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/raft/recovery.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/seal.hpp"
@@ -267,7 +268,8 @@ std::optional<DataRecord> wanted_record(const api::Cluster& cluster,
   const auto move = api::move_in_status(cluster);
   const bool moves = move && move->phase >= api::BlueGreenPhase::DeployingGreen;
   const bool awaits_snapshot = !workload.initialized && !workload.restore_from.stage.empty();
-  if (!release || (!workload.initialized && !moves && !awaits_snapshot)) {
+  const bool joins = api::follows_peer(cluster) && api::standby_status(cluster);
+  if (!release || (!workload.initialized && !moves && !awaits_snapshot && !joins)) {
     return std::nullopt;
   }
   DataRecord record;
