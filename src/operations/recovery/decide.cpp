@@ -75,6 +75,36 @@ Step create_pods(const Record& record, std::vector<resources::VolumeTask> tasks)
   return step;
 }
 
+/// Nothing where the survey goes on without the pods whose time is up.
+std::optional<Step> await_late_pod(Record record, const Observation& seen, bool has_data) {
+  constexpr std::chrono::seconds kLastWait{5};
+  const auto late = std::ranges::find_if(
+      seen.volumes, [](const Volume& volume) { return volume.reader && !volume.reader->ended; });
+  if (late == seen.volumes.end()) {
+    return std::nullopt;
+  }
+  if (!has_data) {  // giving up on this volume would gain nothing
+    return wait(
+        std::move(record),
+        kBlocked,
+        fmt::format(
+            "No volume with data has been read, and pod {} does not start. Bring the volume of {} "
+            "back, or remove annotation {} to cancel.",
+            late->reader->pod.ref.key.name,
+            late->server,
+            api::kRecoverAnnotation));
+  }
+  // A clock that jumps makes every pod late at once, and one of them may read the newest volume.
+  const std::string words = "Some pods are late. The survey goes on without them in a moment.";
+  RecoveryStatus& status = recovery_of(record);
+  if (status.waiting_for != words) {
+    enter(status, RecoveryPhase::Survey, seen.now);
+  } else if (seen.now - status.phase_started_at >= kLastWait) {
+    return std::nullopt;
+  }
+  return wait(std::move(record), {}, words);
+}
+
 Step decide_surveying(Record record, const Observation& seen) {
   RecoveryStatus& status = recovery_of(record);
   std::vector<resources::VolumeTask> tasks;
@@ -92,21 +122,8 @@ Step decide_surveying(Record record, const Observation& seen) {
   if (found.size() < seen.volumes.size()) {
     return wait(std::move(record), {}, "A pod reads each volume.");
   }
-  const auto is_unread = [](const Volume& volume) {
-    return volume.reader && !volume.reader->ended;
-  };
-  if (const auto unread = std::ranges::find_if(seen.volumes, is_unread);
-      unread != seen.volumes.end() && newest_volume(found) == nullptr) {
-    // Nothing else has data, so giving up on this volume would gain nothing.
-    return wait(
-        std::move(record),
-        kBlocked,
-        fmt::format(
-            "No volume with data has been read, and pod {} does not start. Bring the volume of {} "
-            "back, or remove annotation {} to cancel.",
-            unread->reader->pod.ref.key.name,
-            unread->server,
-            api::kRecoverAnnotation));
+  if (auto waiting = await_late_pod(record, seen, newest_volume(found) != nullptr)) {
+    return std::move(*waiting);
   }
   status.volumes = std::move(found);
   status.highest_index = seen.highest_index;

@@ -66,15 +66,18 @@ void note_recovery(Pass& pass) {
         fmt::format("The recovery is in phase {}; status.recovery says what it waits for.",
                     api::to_string(status->phase));
   }
-  if (status->phase >= api::RecoveryPhase::Fencing &&
-      status->phase <= api::RecoveryPhase::Recovering) {
-    pass.problems.mark_incomplete();  // without servers nothing is found, and nothing is over
-  }
   if (api::are_servers_fenced(pass.cluster)) {
     pass.memory.objects.made.clear();  // it was the operator that deleted the StatefulSets
   }
   if (facts.reason == "RecoveryBlocked") {
     pass.problem(facts.reason, facts.message, true);
+  }
+  // Without servers no check finds anything, and the outage is not over.
+  if (facts.active && pass.facts.active.empty() && pass.problems.current().empty()) {
+    for (const Reason& reason :
+         {Reason("QuorumLost"), Reason("DataLost"), Reason("RaftKnowsOldNames")}) {
+      pass.problems.unchanged(reason);
+    }
   }
 }
 
