@@ -104,7 +104,7 @@ def measure_lag(primary: Cluster, standby: Cluster, samples: int) -> tuple[float
     """The median time until an acknowledged write can be read at the standby, while others write 100 times
     a second; and the rate that those reached."""
     primary.enable_store()
-    leader, token, stop, writers = primary.leader_endpoint(), primary.token(), threading.Event(), 4
+    leader, token, stop, writers = primary.leader_endpoint(), primary.token(), threading.Event(), 10
     done: list[int] = []
     for _ in range(writers):
         threading.Thread(target=_write_steadily, args=(leader, token, writers / 100, stop, done)).start()
