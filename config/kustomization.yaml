@@ -14,6 +14,8 @@ resources:
 - crd/openbaoclusters.yaml
 - crd/openbaorestores.yaml
 - crd/openbaotenants.yaml
+- crd/openbaoaccesses.yaml
+- crd/openbaoconfigurations.yaml
 - rbac/service_account.yaml
 - rbac/cluster_role.yaml
 - rbac/role.yaml

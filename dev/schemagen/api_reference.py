@@ -18,7 +18,7 @@ from dev.schemagen.crd import without_marks
 ROOT = Path(__file__).resolve().parents[2]
 PAGE = ROOT / "docs/reference/api.md"
 LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)  # ten times as fast
-KINDS = ("openbaoclusters", "openbaorestores", "openbaotenants")
+KINDS = ("openbaoclusters", "openbaorestores", "openbaotenants", "openbaoaccesses", "openbaoconfigurations")
 
 # Kubernetes' own types, which its documentation describes.
 FOREIGN = {
@@ -94,6 +94,7 @@ def specs_of_stories():
             if found:
                 written, _ = decoder.raw_decode(line[found.start(1) :])
                 others = {"restore": "OpenBaoRestore", "tenant": "OpenBaoTenant", "quota": "ResourceQuota"}
+                others |= {"apply-access": "OpenBaoAccess", "apply-configuration": "OpenBaoConfiguration"}
                 kind = next((kind for word, kind in others.items() if line.startswith(word)), "OpenBaoCluster")
                 yield kind, written["spec"], file.stem
 

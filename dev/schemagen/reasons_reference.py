@@ -17,6 +17,8 @@ PLACES = {
     "Event": "An Event. Every reason of Degraded=True can be one, too",
     "OpenBaoRestore": "The status of a restore, or the start of its Event RestoreFailed",
     "OpenBaoTenant": "Condition Provisioned of a tenant",
+    "OpenBaoAccess": "Condition Ready of an access",
+    "OpenBaoConfiguration": "Condition Ready of a configuration, or `state` of one of its items",
     "status.backup": "`blocked.reason` or `lastFailureReason`",
     "status.backup.restoreTest": "Condition Passed, or `last.reason`",
     "status.upgrade": "What a rolling upgrade checks or waits for",

@@ -10,6 +10,7 @@ bool serve_api_group(std::string_view group) {
   for (const auto known : kApiGroups) {
     if (group == known) {
       served::clusters.group = served::restores.group = served::tenants.group = known;
+      served::accesses.group = served::configurations.group = known;
       return true;
     }
   }
@@ -30,6 +31,8 @@ const std::vector<Resource>& all_resources() {
       kOpenBaoClusters,
       kOpenBaoRestores,
       kOpenBaoTenants,
+      kOpenBaoAccesses,
+      kOpenBaoConfigurations,
       kStatefulSets,
       kPods,
       kPersistentVolumeClaims,

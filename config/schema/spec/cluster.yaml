@@ -272,6 +272,10 @@ Spec:
     clientConfig:
       $ref: ClientConfig
       $inPodHash: false
+    management:
+      $ref: Management
+      $inPodHash: false
+      $brief: true
     observability:
       $ref: Observability
       $inPodHash: true

@@ -6378,6 +6378,55 @@ spec:
                               items:
                                 description: One label value.
                                 type: string
+              management:
+                description: >-
+                  Lets OpenBaoConfigurations and OpenBaoAccesses configure this cluster, through a login that equals
+                  an administrator's; absent means the operator neither creates nor uses that login.
+                type: object
+                required: [enabled]
+                properties:
+                  enabled:
+                    type: boolean
+                  access:
+                    type: object
+                    properties:
+                      namespaces:
+                        type: array
+                        items:
+                          type: string
+                      namespaceSelector:
+                        type: object
+                        x-kubernetes-map-type: atomic
+                        properties:
+                          matchLabels:
+                            type: object
+                            additionalProperties:
+                              type: string
+                          matchExpressions:
+                            type: array
+                            items:
+                              type: object
+                              required: [key, operator]
+                              properties:
+                                key:
+                                  type: string
+                                operator:
+                                  type: string
+                                values:
+                                  type: array
+                                  items:
+                                    type: string
+                      prefix:
+                        type: string
+                        maxLength: 128
+                        pattern: ^([\w-][\w.-]*/)*([\w-][\w.-]*)?\{namespace\}[\w.-]*/([\w-][\w.-]*/)*$
+                      audience:
+                        type: string
+                        maxLength: 253
+                      externalSecretsNamespace:
+                        type: string
+                        maxLength: 63
+                        pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
               observability:
                 description: Metrics.
                 type: object

@@ -34,12 +34,17 @@ namespace served {
 inline constinit Resource clusters{kApiGroups[0], "v1alpha1", "openbaoclusters", "OpenBaoCluster"};
 inline constinit Resource restores{kApiGroups[0], "v1alpha1", "openbaorestores", "OpenBaoRestore"};
 inline constinit Resource tenants{kApiGroups[0], "v1alpha1", "openbaotenants", "OpenBaoTenant"};
+inline constinit Resource accesses{kApiGroups[0], "v1alpha1", "openbaoaccesses", "OpenBaoAccess"};
+inline constinit Resource configurations{
+    kApiGroups[0], "v1alpha1", "openbaoconfigurations", "OpenBaoConfiguration"};
 }  // namespace served
 
 /// The API's own kinds, in the group that this process serves: the first until serve_api_group().
 inline constexpr const Resource& kOpenBaoClusters = served::clusters;
 inline constexpr const Resource& kOpenBaoRestores = served::restores;
 inline constexpr const Resource& kOpenBaoTenants = served::tenants;
+inline constexpr const Resource& kOpenBaoAccesses = served::accesses;
+inline constexpr const Resource& kOpenBaoConfigurations = served::configurations;
 
 /// Chooses the group for the life of the process, so that no function has to hand it on. False,
 /// and nothing happens, where it is none of kApiGroups. REQUIRES: nothing has used a Resource yet.

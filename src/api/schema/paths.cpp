@@ -5,6 +5,43 @@
 
 namespace baokeeper::schema {
 
+constexpr AccessSpecCluster::AccessSpecCluster(const Field* up, const char* own_name) : Block(up, own_name)
+  , name(this, "name")
+  , namespace_(this, "namespace")
+{}
+constinit const AccessSpecCluster kAccessSpecCluster(nullptr, "");
+
+constexpr AccessSpec::AccessSpec(const Field* up, const char* own_name) : Block(up, own_name)
+  , cluster(this, "cluster")
+  , serviceAccount(this, "serviceAccount")
+  , read(this, "read")
+  , write(this, "write")
+  , secretStore(this, "secretStore")
+{}
+constinit const AccessSpec kAccessSpec(nullptr, "");
+
+constexpr Condition::Condition(const Field* up, const char* own_name) : Block(up, own_name)
+  , type(this, "type")
+  , status(this, "status")
+  , reason(this, "reason")
+  , message(this, "message")
+  , lastTransitionTime(this, "lastTransitionTime")
+  , observedGeneration(this, "observedGeneration")
+{}
+constinit const Condition kCondition(nullptr, "");
+
+constexpr AccessStatus::AccessStatus(const Field* up, const char* own_name) : Block(up, own_name)
+  , observedGeneration(this, "observedGeneration")
+  , conditions(this, "conditions")
+{}
+constinit const AccessStatus kAccessStatus(nullptr, "");
+
+constexpr OpenBaoAccess::OpenBaoAccess(const Field* up, const char* own_name) : Block(up, own_name)
+  , spec(this, "spec")
+  , status(this, "status")
+{}
+constinit const OpenBaoAccess kOpenBaoAccess(nullptr, "");
+
 constexpr PodMetadata::PodMetadata(const Field* up, const char* own_name) : Block(up, own_name)
   , labels(this, "labels")
   , annotations(this, "annotations")
@@ -1196,6 +1233,21 @@ constexpr ClientConfig::ClientConfig(const Field* up, const char* own_name) : Bl
 {}
 constinit const ClientConfig kClientConfig(nullptr, "");
 
+constexpr ManagementAccess::ManagementAccess(const Field* up, const char* own_name) : Block(up, own_name)
+  , namespaces(this, "namespaces")
+  , namespaceSelector(this, "namespaceSelector")
+  , prefix(this, "prefix")
+  , audience(this, "audience")
+  , externalSecretsNamespace(this, "externalSecretsNamespace")
+{}
+constinit const ManagementAccess kManagementAccess(nullptr, "");
+
+constexpr Management::Management(const Field* up, const char* own_name) : Block(up, own_name)
+  , enabled(this, "enabled")
+  , access(this, "access")
+{}
+constinit const Management kManagement(nullptr, "");
+
 constexpr MetricsListener::MetricsListener(const Field* up, const char* own_name) : Block(up, own_name)
   , enabled(this, "enabled")
   , port(this, "port")
@@ -1377,6 +1429,7 @@ constexpr Spec::Spec(const Field* up, const char* own_name) : Block(up, own_name
   , gateway(this, "gateway")
   , network(this, "network")
   , clientConfig(this, "clientConfig")
+  , management(this, "management")
   , observability(this, "observability")
   , telemetry(this, "telemetry")
   , audit(this, "audit")
@@ -1714,16 +1767,6 @@ constexpr RestoreTestStatusLast::RestoreTestStatusLast(const Field* up, const ch
 {}
 constinit const RestoreTestStatusLast kRestoreTestStatusLast(nullptr, "");
 
-constexpr Condition::Condition(const Field* up, const char* own_name) : Block(up, own_name)
-  , type(this, "type")
-  , status(this, "status")
-  , reason(this, "reason")
-  , message(this, "message")
-  , lastTransitionTime(this, "lastTransitionTime")
-  , observedGeneration(this, "observedGeneration")
-{}
-constinit const Condition kCondition(nullptr, "");
-
 constexpr RestoreTestStatus::RestoreTestStatus(const Field* up, const char* own_name) : Block(up, own_name)
   , active(this, "active")
   , last(this, "last")
@@ -1983,6 +2026,72 @@ constexpr OpenBaoCluster::OpenBaoCluster(const Field* up, const char* own_name) 
   , status(this, "status")
 {}
 constinit const OpenBaoCluster kOpenBaoCluster(nullptr, "");
+
+constexpr DeclaredPolicy::DeclaredPolicy(const Field* up, const char* own_name) : Block(up, own_name)
+  , name(this, "name")
+  , rules(this, "rules")
+  , deletionPolicy(this, "deletionPolicy")
+{}
+constinit const DeclaredPolicy kDeclaredPolicy(nullptr, "");
+
+constexpr DeclaredMount::DeclaredMount(const Field* up, const char* own_name) : Block(up, own_name)
+  , path(this, "path")
+  , type(this, "type")
+  , description(this, "description")
+  , options(this, "options")
+  , config(this, "config")
+  , sealWrap(this, "sealWrap")
+  , local(this, "local")
+  , deletionPolicy(this, "deletionPolicy")
+{}
+constinit const DeclaredMount kDeclaredMount(nullptr, "");
+
+constexpr DeclaredWrite::DeclaredWrite(const Field* up, const char* own_name) : Block(up, own_name)
+  , path(this, "path")
+  , data(this, "data")
+  , dataFrom(this, "dataFrom")
+  , once(this, "once")
+  , revision(this, "revision")
+  , deletionPolicy(this, "deletionPolicy")
+{}
+constinit const DeclaredWrite kDeclaredWrite(nullptr, "");
+
+constexpr DeclaredSpec::DeclaredSpec(const Field* up, const char* own_name) : Block(up, own_name)
+  , cluster(this, "cluster")
+  , namespace_(this, "namespace")
+  , drift(this, "drift")
+  , policies(this, "policies")
+  , mounts(this, "mounts")
+  , writes(this, "writes")
+{}
+constinit const DeclaredSpec kDeclaredSpec(nullptr, "");
+
+constexpr ItemStatus::ItemStatus(const Field* up, const char* own_name) : Block(up, own_name)
+  , kind(this, "kind")
+  , name(this, "name")
+  , namespace_(this, "namespace")
+  , state(this, "state")
+  , message(this, "message")
+  , applied(this, "applied")
+  , fields(this, "fields")
+  , uuid(this, "uuid")
+  , deletionPolicy(this, "deletionPolicy")
+  , snapshotRequestedAt(this, "snapshotRequestedAt")
+{}
+constinit const ItemStatus kItemStatus(nullptr, "");
+
+constexpr DeclaredStatus::DeclaredStatus(const Field* up, const char* own_name) : Block(up, own_name)
+  , observedGeneration(this, "observedGeneration")
+  , items(this, "items")
+  , conditions(this, "conditions")
+{}
+constinit const DeclaredStatus kDeclaredStatus(nullptr, "");
+
+constexpr OpenBaoConfiguration::OpenBaoConfiguration(const Field* up, const char* own_name) : Block(up, own_name)
+  , spec(this, "spec")
+  , status(this, "status")
+{}
+constinit const OpenBaoConfiguration kOpenBaoConfiguration(nullptr, "");
 
 constexpr RestoreSourceSelect::RestoreSourceSelect(const Field* up, const char* own_name) : Block(up, own_name)
   , cluster(this, "cluster")

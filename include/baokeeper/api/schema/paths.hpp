@@ -7,6 +7,48 @@
 
 namespace baokeeper::schema {
 
+struct AccessSpecCluster : Block {
+  constexpr AccessSpecCluster(const Field*, const char*);
+  Text name;
+  Text namespace_;
+};
+extern const AccessSpecCluster kAccessSpecCluster;
+
+struct AccessSpec : Block {
+  constexpr AccessSpec(const Field*, const char*);
+  AccessSpecCluster cluster;
+  Text serviceAccount;
+  List read;
+  List write;
+  Flag secretStore;
+};
+extern const AccessSpec kAccessSpec;
+
+struct Condition : Block {
+  constexpr Condition(const Field*, const char*);
+  Text type;
+  Text status;
+  Text reason;
+  Text message;
+  Text lastTransitionTime;
+  Integer observedGeneration;
+};
+extern const Condition kCondition;
+
+struct AccessStatus : Block {
+  constexpr AccessStatus(const Field*, const char*);
+  Integer observedGeneration;
+  ListOf<Condition> conditions;
+};
+extern const AccessStatus kAccessStatus;
+
+struct OpenBaoAccess : Block {
+  constexpr OpenBaoAccess(const Field*, const char*);
+  AccessSpec spec;
+  AccessStatus status;
+};
+extern const OpenBaoAccess kOpenBaoAccess;
+
 struct PodMetadata : Block {
   constexpr PodMetadata(const Field*, const char*);
   Block labels;
@@ -1342,6 +1384,23 @@ struct ClientConfig : Block {
 };
 extern const ClientConfig kClientConfig;
 
+struct ManagementAccess : Block {
+  constexpr ManagementAccess(const Field*, const char*);
+  List namespaces;
+  LabelSelector namespaceSelector;
+  Text prefix;
+  Text audience;
+  Text externalSecretsNamespace;
+};
+extern const ManagementAccess kManagementAccess;
+
+struct Management : Block {
+  constexpr Management(const Field*, const char*);
+  Flag enabled;
+  ManagementAccess access;
+};
+extern const Management kManagement;
+
 struct MetricsListener : Block {
   constexpr MetricsListener(const Field*, const char*);
   Flag enabled;
@@ -1538,6 +1597,7 @@ struct Spec : Block {
   Gateway gateway;
   Network network;
   ClientConfig clientConfig;
+  Management management;
   Observability observability;
   Telemetry telemetry;
   ListOf<AuditDevice> audit;
@@ -1898,17 +1958,6 @@ struct RestoreTestStatusLast : Block {
 };
 extern const RestoreTestStatusLast kRestoreTestStatusLast;
 
-struct Condition : Block {
-  constexpr Condition(const Field*, const char*);
-  Text type;
-  Text status;
-  Text reason;
-  Text message;
-  Text lastTransitionTime;
-  Integer observedGeneration;
-};
-extern const Condition kCondition;
-
 struct RestoreTestStatus : Block {
   constexpr RestoreTestStatus(const Field*, const char*);
   RestoreTestStatusActive active;
@@ -2192,6 +2241,79 @@ struct OpenBaoCluster : Block {
   Status status;
 };
 extern const OpenBaoCluster kOpenBaoCluster;
+
+struct DeclaredPolicy : Block {
+  constexpr DeclaredPolicy(const Field*, const char*);
+  Text name;
+  Text rules;
+  Text deletionPolicy;
+};
+extern const DeclaredPolicy kDeclaredPolicy;
+
+struct DeclaredMount : Block {
+  constexpr DeclaredMount(const Field*, const char*);
+  Text path;
+  Text type;
+  Text description;
+  Block options;
+  Block config;
+  Flag sealWrap;
+  Flag local;
+  Text deletionPolicy;
+};
+extern const DeclaredMount kDeclaredMount;
+
+struct DeclaredWrite : Block {
+  constexpr DeclaredWrite(const Field*, const char*);
+  Text path;
+  Block data;
+  Block dataFrom;
+  Flag once;
+  Text revision;
+  Text deletionPolicy;
+};
+extern const DeclaredWrite kDeclaredWrite;
+
+struct DeclaredSpec : Block {
+  constexpr DeclaredSpec(const Field*, const char*);
+  Text cluster;
+  Text namespace_;
+  Text drift;
+  ListOf<DeclaredPolicy> policies;
+  ListOf<DeclaredMount> mounts;
+  ListOf<DeclaredWrite> writes;
+};
+extern const DeclaredSpec kDeclaredSpec;
+
+struct ItemStatus : Block {
+  constexpr ItemStatus(const Field*, const char*);
+  Text kind;
+  Text name;
+  Text namespace_;
+  Text state;
+  Text message;
+  Text applied;
+  List fields;
+  Text uuid;
+  Text deletionPolicy;
+  Text snapshotRequestedAt;
+};
+extern const ItemStatus kItemStatus;
+
+struct DeclaredStatus : Block {
+  constexpr DeclaredStatus(const Field*, const char*);
+  Integer observedGeneration;
+  ListOf<ItemStatus> items;
+  ListOf<Condition> conditions;
+};
+extern const DeclaredStatus kDeclaredStatus;
+
+struct OpenBaoConfiguration : Block {
+  constexpr OpenBaoConfiguration(const Field*, const char*);
+  DeclaredSpec spec;
+  DeclaredStatus status;
+};
+extern const OpenBaoConfiguration kOpenBaoConfiguration;
 
 struct RestoreSourceSelect : Block {
   constexpr RestoreSourceSelect(const Field*, const char*);

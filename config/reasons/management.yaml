@@ -1,0 +1,110 @@
+title: Accesses and configurations
+reasons:
+  AccessGranted:
+    under: [OpenBaoAccess]
+    means: The ServiceAccount can log in.
+  InSync:
+    under: [OpenBaoConfiguration]
+    means: OpenBao has it as declared.
+  ClusterMissing:
+    under: [OpenBaoAccess, OpenBaoConfiguration, Event]
+    means: There is no such cluster, or this operator does not watch it.
+    do: Correct `spec.cluster`.
+  ManagementOff:
+    under: [OpenBaoAccess, OpenBaoConfiguration, Event]
+    means: The cluster does not ask for the login. OpenBao keeps what it has, also of an access that is deleted.
+    do: Set `spec.management.enabled`.
+  ClusterBusy:
+    under: [OpenBaoAccess, OpenBaoConfiguration]
+    means: >-
+      The cluster starts, has no leader, is paused or a standby, or a restore, recovery, move or seal change runs. Everything is
+      compared afterwards.
+  ManagementLoginRefused:
+    under: [OpenBaoAccess, OpenBaoConfiguration, Event]
+    means: OpenBao lacks the login of `spec.management` or refuses it, and no root token works. Nothing is granted or taken away.
+    do: Run `kubectl baokeeper create-login` with an administrator's token.
+  ManagementLoginCreated:
+    under: [Event]
+    means: The operator created that login with the root token.
+  ManagementLoginDeleted:
+    under: [Event]
+    means: The login is deleted, because `spec.management.enabled` is false.
+  ManagementFailed:
+    under: [Event]
+    means: An access could not be taken away, or the network policy could not be written. The operator tries again.
+  NamespaceNotAllowed:
+    under: [OpenBaoAccess, Event]
+    means: The cluster does not allow this namespace. What the access had is taken away.
+    do: Add the namespace to the cluster's `spec.management.access`.
+  AccessInvalid:
+    under: [OpenBaoAccess, Event]
+    means: A path, or the cluster's prefix or selector, cannot be used. The access keeps the rights that it had.
+    do: Correct the named field.
+  AccessObjectRefused:
+    under: [OpenBaoAccess, Event]
+    means: The ConfigMap, the SecretStore or the network policy could not be written. One that is somebody else's is left alone.
+    do: Install External Secrets, rename the access, or correct what the message names.
+  MountMissing:
+    under: [OpenBaoAccess, OpenBaoConfiguration, Event]
+    means: No mount serves the path, or no KV mount the prefix.
+    do: Declare the mount. The item follows by itself.
+  RefusedByOpenBao:
+    under: [OpenBaoAccess, OpenBaoConfiguration, Event]
+    means: OpenBao answered with an error. The operator tries again.
+  ItemInvalid:
+    under: [OpenBaoConfiguration, Event]
+    means: The item is the operator's own, belongs in another list, or has a path that cannot be used.
+    do: Correct or remove it.
+  ItemDeclaredTwice:
+    under: [OpenBaoConfiguration, Event]
+    means: An older OpenBaoConfiguration declares the same item, and that one counts.
+    do: Remove one of the two.
+  UnknownField:
+    under: [OpenBaoConfiguration, Event]
+    means: The server's schema has no such field or path. Nothing of the item was sent.
+    do: Correct the spelling.
+  ValueMissing:
+    under: [OpenBaoConfiguration, Event]
+    means: A Secret of `dataFrom`, or its key, is missing.
+    do: Create it. The item follows by itself.
+  PolicyMissing:
+    under: [OpenBaoConfiguration, Event]
+    means: The write names a policy that OpenBao does not have.
+    do: Declare the policy, or correct its name.
+  Drifted:
+    under: [OpenBaoConfiguration, Event]
+    means: OpenBao differs from the manifest, and `spec.drift` is Report.
+    do: Edit the manifest, or set `spec.drift` to Correct.
+  DriftCorrected:
+    under: [Event]
+    means: Somebody had changed the item in OpenBao, or a restore had. It is as declared again.
+  ValueNotTaken:
+    under: [OpenBaoConfiguration, Event]
+    means: OpenBao accepted the request and shows another value, such as the type of a transit key. It is not sent again.
+    do: Write the value that OpenBao shows, or use another name.
+  MountDiffers:
+    under: [OpenBaoConfiguration, Event]
+    means: The mount differs in what cannot be changed, or somebody has moved it. It is never replaced.
+    do: Declare it as it is, or use another path.
+  MountRecreated:
+    under: [Event]
+    means: A declared mount was gone and is there again, empty.
+    do: Restore its data from a snapshot.
+  PasswordRotated:
+    under: [OpenBaoConfiguration, Event]
+    means: The request would have to carry a password that OpenBao has replaced, or may have. It is not sent.
+    do: Set a new password at its source, and put that into the Secret.
+  SentWithoutAnswer:
+    under: [OpenBaoConfiguration, Event]
+    means: A request that is sent once may or may not have had its effect.
+    do: Look in OpenBao. Then remove the item, or give it a new `revision` to send it again.
+  DeletionWaits:
+    under: [OpenBaoConfiguration]
+    means: The item has left the manifest. It is deleted after a snapshot, and once the other items are in sync.
+  SnapshotImpossible:
+    under: [OpenBaoConfiguration, Event]
+    means: A mount with data is to be deleted, and the cluster has no `spec.backup`, or its backup failed.
+    do: Mend the backup, or declare the mount again with `deletionPolicy` Retain.
+  ItemDeleted:
+    under: [Event]
+    means: An item with `deletionPolicy` Delete is gone from OpenBao. For a mount the Event names the snapshot.

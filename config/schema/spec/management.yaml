@@ -1,0 +1,245 @@
+# OpenBaoCluster.spec.management, OpenBaoAccess.spec and OpenBaoConfiguration.spec.
+
+Management:
+  description: >-
+    Lets OpenBaoConfigurations and OpenBaoAccesses configure this cluster, through a login that equals an
+    administrator's; absent means the operator neither creates nor uses that login.
+  type: object
+  required: [enabled]
+  properties:
+    enabled:
+      description: true creates and uses the login. false deletes it; what it has configured stays.
+      type: boolean
+    access:
+      description: Which namespaces may have an OpenBaoAccess, and to which secrets; absent means none.
+      type: object
+      properties:
+        namespaces:
+          description: Names of the namespaces that may ask, for example [shop].
+          type: array
+          items:
+            description: Name of a namespace.
+            type: string
+        namespaceSelector:
+          $ref: LabelSelector
+          description: More namespaces that may ask, by their labels; an empty selector means all, absent none.
+        prefix:
+          description: >-
+            Folder of a KV mount that belongs to a namespace; absent means secret/{namespace}/. It contains
+            {namespace} once, and ends with a slash.
+          type: string
+          maxLength: 128
+          pattern: '^([\w-][\w.-]*/)*([\w-][\w.-]*)?\{namespace\}[\w.-]*/([\w-][\w.-]*/)*$'
+        audience:
+          description: Audience that the applications' ServiceAccount tokens must have; absent means openbao.
+          type: string
+          maxLength: 253
+        externalSecretsNamespace:
+          description: >-
+            Namespace of the External Secrets controller, which the network policy admits once an OpenBaoAccess
+            has a SecretStore; absent means external-secrets.
+          type: string
+          maxLength: 63
+          pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'
+
+AccessPaths:
+  type: array
+  maxItems: 64
+  items:
+    description: A path below the namespace's prefix. It may end with *, which stands for any rest.
+    type: string
+    maxLength: 256
+  x-kubernetes-validations:
+  - rule: >-
+      self.all(p, p.matches('^(\\.?[\\w@=-][\\w.@=-]*/)*(\\.?[\\w@=-][\\w.@=-]*\\*?|\\*)$'))
+      || (oldSelf.hasValue() && self == oldSelf.value())
+    optionalOldSelf: true
+    message: >-
+      takes paths below the prefix of this namespace, such as db or config/*: letters, digits and _ . @ = -
+      between single slashes, no .. and * only at the end
+
+AccessSpec:
+  description: What you want.
+  type: object
+  required: [cluster, serviceAccount]
+  properties:
+    cluster:
+      description: The OpenBaoCluster. Its spec.management.access must allow this namespace.
+      type: object
+      required: [name]
+      properties:
+        name:
+          description: Its name, for example vault.
+          type: string
+          minLength: 1
+          maxLength: 63
+          pattern: '^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$'
+        namespace:
+          description: Its namespace, for example vault; absent means this one.
+          type: string
+          maxLength: 63
+          pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'
+    serviceAccount:
+      description: ServiceAccount of this namespace that may log in, for example shop.
+      type: string
+      maxLength: 253
+      pattern: '^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$'
+    read:
+      $ref: AccessPaths
+      description: Secrets that it may read and list, below the prefix of this namespace, for example [db].
+    write:
+      $ref: AccessPaths
+      description: >-
+        Secrets that it may write and delete, below the same prefix, for example [uploads/*]. That does not
+        include reading them, or destroying versions.
+    secretStore:
+      description: true creates a SecretStore of this name for External Secrets, which logs in as the ServiceAccount.
+      type: boolean
+
+ItemDeletionPolicy:
+  description: >-
+    What happens in OpenBao when this item leaves the manifest, or the manifest is deleted; absent means Retain.
+  type: string
+  enum: [Retain, Delete]
+
+FreeValues:
+  type: object
+  additionalProperties:
+    description: A value of any type.
+    x-kubernetes-preserve-unknown-fields: true
+
+DeclaredPolicy:
+  description: One ACL policy.
+  type: object
+  required: [name, rules]
+  properties:
+    name:
+      description: Its name in lower case, for example admin.
+      type: string
+      maxLength: 256
+      pattern: '^[^A-Z\s]+$'
+    rules:
+      description: Its text, in HCL or JSON.
+      type: string
+      minLength: 1
+    deletionPolicy:
+      $ref: ItemDeletionPolicy
+
+DeclaredMount:
+  description: One secrets engine or auth method.
+  type: object
+  required: [path, type]
+  properties:
+    path:
+      description: Where it is mounted, for example secret. The path of an auth method begins with auth/.
+      type: string
+      minLength: 1
+      maxLength: 256
+    type:
+      description: Its type, for example kv-v2. The type of an existing mount is never changed.
+      type: string
+      minLength: 1
+    description:
+      description: Text for people; absent leaves it as it is.
+      type: string
+    options:
+      description: 'Options of the plugin, for example version: "2".'
+      type: object
+      additionalProperties:
+        description: Value of this option.
+        type: string
+    config:
+      $ref: FreeValues
+      description: >-
+        Fields of the mount's tune endpoint under OpenBao's names, for example max_lease_ttl: 24h.
+    sealWrap:
+      description: true asks for seal wrapping. It cannot be changed later.
+      type: boolean
+    local:
+      description: true marks the mount as local. It cannot be changed later.
+      type: boolean
+    deletionPolicy:
+      $ref: ItemDeletionPolicy
+      description: >-
+        Delete removes the mount with all its data when it leaves the manifest, after a snapshot through the
+        cluster's spec.backup; absent means Retain.
+
+DeclaredWrite:
+  description: One request, as with bao write; for a secret of a KV mount, as with bao kv put.
+  type: object
+  required: [path]
+  properties:
+    path:
+      description: Path of the API without /v1/, for example auth/userpass/users/alice.
+      type: string
+      minLength: 1
+      maxLength: 512
+    data:
+      $ref: FreeValues
+      description: 'Fields of the request under OpenBao''s names, for example token_ttl: 1h.'
+    dataFrom:
+      description: Fields whose values are in Secrets of this namespace, by the name of the field.
+      type: object
+      additionalProperties:
+        $ref: InitValue
+    once:
+      description: >-
+        true sends the request once, and not at all where the path has a value. Requests that generate or rotate
+        are always sent once.
+      type: boolean
+    revision:
+      description: Any text, for example "2". A new one sends the request again, also one that is sent once.
+      type: string
+      maxLength: 63
+    deletionPolicy:
+      $ref: ItemDeletionPolicy
+
+DeclaredSpec:
+  description: What you want.
+  type: object
+  required: [cluster]
+  properties:
+    cluster:
+      description: Name of the OpenBaoCluster in this namespace, for example vault. It cannot be changed later.
+      type: string
+      minLength: 1
+      maxLength: 63
+      pattern: '^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$'
+      x-kubernetes-validations:
+      - rule: self == oldSelf
+        message: >-
+          cannot be changed, because status tells what is in that cluster; create another OpenBaoConfiguration
+    namespace:
+      description: Namespace of OpenBao that all items are in, for example team-a; absent means the root namespace.
+      type: string
+      maxLength: 256
+    drift:
+      description: >-
+        Correct puts back what somebody changed in OpenBao; Report only says so in status. Edits of this manifest are
+        applied either way. Absent means Correct.
+      type: string
+      enum: [Correct, Report]
+    policies:
+      description: ACL policies. They are written first.
+      type: array
+      maxItems: 1024
+      x-kubernetes-list-type: map
+      x-kubernetes-list-map-keys: [name]
+      items:
+        $ref: DeclaredPolicy
+    mounts:
+      description: Secrets engines and auth methods. They are enabled before the writes.
+      type: array
+      maxItems: 256
+      x-kubernetes-list-type: map
+      x-kubernetes-list-map-keys: [path]
+      items:
+        $ref: DeclaredMount
+    writes:
+      description: Roles, users, settings and anything else. One that needs another is tried again after it.
+      type: array
+      maxItems: 1024
+      x-kubernetes-list-type: map
+      x-kubernetes-list-map-keys: [path]
+      items:
+        $ref: DeclaredWrite

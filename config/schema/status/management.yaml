@@ -1,0 +1,69 @@
+# OpenBaoAccess.status and OpenBaoConfiguration.status.
+
+AccessStatus:
+  description: What the operator observed.
+  type: object
+  properties:
+    observedGeneration:
+      description: The metadata.generation that this status is about.
+      type: integer
+      format: int64
+    conditions:
+      $ref: Conditions
+      description: The condition Ready says whether the application can log in, and why not.
+
+ItemStatus:
+  description: One policy, mount or write.
+  type: object
+  properties:
+    kind:
+      description: Policy, Mount or Write.
+      type: string
+    name:
+      description: Name of the policy, or path of the mount or write.
+      type: string
+    namespace:
+      description: Namespace of OpenBao that it is in; absent means the root namespace.
+      type: string
+    state:
+      description: InSync, or the reason why it is not.
+      type: string
+    message:
+      description: What is in the way, and the way out.
+      type: string
+    applied:
+      description: Hash of the item as OpenBao last had it. No value of a Secret goes into it.
+      type: string
+    fields:
+      description: Settings of the mount that the manifest has set. One that leaves the manifest is reset.
+      type: array
+      items:
+        description: Name of a setting.
+        type: string
+    uuid:
+      description: OpenBao's identifier of the mount. No other mount of that path is deleted.
+      type: string
+    deletionPolicy:
+      description: Delete when the item is to be deleted once it leaves the manifest.
+      type: string
+    snapshotRequestedAt:
+      description: When the operator asked for the snapshot that must exist before the mount is deleted.
+      type: string
+      format: date-time
+
+DeclaredStatus:
+  description: What the operator observed.
+  type: object
+  properties:
+    observedGeneration:
+      description: The metadata.generation that this status is about.
+      type: integer
+      format: int64
+    items:
+      description: One line for each item of spec, and for each that has left it and is not deleted yet.
+      type: array
+      items:
+        $ref: ItemStatus
+    conditions:
+      $ref: Conditions
+      description: The condition Ready says whether OpenBao has all items as declared, and names the first that differs.
