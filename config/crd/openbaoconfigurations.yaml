@@ -242,11 +242,11 @@ spec:
                       description: Hash of the item as OpenBao last had it. No value of a Secret goes into it.
                       type: string
                     fields:
-                      description: Settings of the mount that the manifest has set. One that leaves the manifest is
-                        reset.
+                      description: >-
+                        Fields of the mount or write that the manifest has set. One that leaves the manifest is reset.
                       type: array
                       items:
-                        description: Name of a setting.
+                        description: Name of a field.
                         type: string
                     uuid:
                       description: OpenBao's identifier of the mount. No other mount of that path is deleted.

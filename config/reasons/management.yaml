@@ -7,11 +7,11 @@ reasons:
     under: [OpenBaoConfiguration]
     means: OpenBao has it as declared.
   ClusterMissing:
-    under: [OpenBaoAccess, OpenBaoConfiguration, Event]
+    under: [OpenBaoAccess, OpenBaoConfiguration]
     means: There is no such cluster, or this operator does not watch it.
     do: Correct `spec.cluster`.
   ManagementOff:
-    under: [OpenBaoAccess, OpenBaoConfiguration, Event]
+    under: [OpenBaoAccess, OpenBaoConfiguration]
     means: The cluster does not ask for the login. OpenBao keeps what it has, also of an access that is deleted.
     do: Set `spec.management.enabled`.
   ClusterBusy:

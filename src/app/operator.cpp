@@ -9,6 +9,7 @@
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/async/backoff.hpp"
 #include "baokeeper/crds/schema_check.hpp"
+#include "baokeeper/management/reconciler.hpp"
 #include "baokeeper/telemetry/log.hpp"
 #include "baokeeper/tenants/tenants.hpp"
 
@@ -45,7 +46,9 @@ std::unique_ptr<kube::Api> labelling(kube::Api& api, const std::string& selector
 
 }  // namespace
 
-Operator::Operator(Dependencies dependencies, OperatorOptions options)
+Operator::Operator(Dependencies dependencies,
+                   OperatorOptions options,
+                   management::Declarations& declarations)
     : dependencies_(std::move(dependencies)),
       labelling_(labelling(dependencies_.api, options.watch_selector)),
       api_(labelling_ ? *labelling_ : dependencies_.api, [this] { return may_write(); }),
@@ -115,6 +118,23 @@ Operator::Operator(Dependencies dependencies, OperatorOptions options)
           options_.tenants, options_.watch_namespace, options_.watch_length, options_.settings},
       dependencies_.notify,
       [this] { return may_write(); });
+  management_ = std::make_unique<management::Reconciler>(
+      management::Services{{dependencies_.context,
+                            dependencies_.clock,
+                            api_,
+                            bao_,
+                            {options_.settings.operator_namespace,
+                             options_.settings.operator_service_account,
+                             options_.settings.jwt_audience}},
+                           store_,
+                           declarations,
+                           options_.watch_namespace,
+                           [this] { return signing_keys(); },
+                           [this](const ClusterKey& key) { return share_->rest(key); },
+                           dependencies_.notify},
+      dependencies_.metrics,
+      controller_options(options_, "openbaocluster-management"),
+      [this] { return ready(); });
   if (!options_.schema_repair.empty()) {
     schema_ =
         std::make_unique<crds::SchemaCheck>(api_, dependencies_.clock, options_.schema_repair);
@@ -157,6 +177,14 @@ void Operator::start(async::TaskGroup& group) {
   }
   group.spawn("controller", controller_.run());
   group.spawn("operations", operations_controller_.run());
+  group.spawn("management", management_->run());
+}
+
+async::Task<Result<resources::OidcFacts>> Operator::signing_keys() {
+  oidc_.look_again();
+  auto facts = co_await oidc_.facts();
+  CO_RETURN_IF_ERROR(facts);
+  co_return resources::OidcFacts{std::move(facts->issuer), std::move(facts->jwks_pems)};
 }
 
 /// OpenShift gives each namespace its own user ids, so pods there must not name theirs. It is told
@@ -191,6 +219,7 @@ async::Task<void> Operator::find_platform() {
 void Operator::wake() {
   controller_.wake();
   operations_controller_.wake();
+  management_->wake();
 }
 
 /// What every cluster's objects depend on has changed.
@@ -205,6 +234,7 @@ void Operator::stop() {
   stopped_ = true;
   controller_.stop();
   operations_controller_.stop();
+  management_->stop();
 }
 
 bool Operator::synced() const {
@@ -222,6 +252,7 @@ void Operator::changed(const ClusterKey& key, const kube::Resource& resource) {
   if (share_->concerns(key, resource)) {
     controller_.enqueue(key, cause);
     operations_controller_.enqueue(key, cause);
+    management_->changed(key, resource);
   } else {
     changes_.forget(key);  // what a deleted cluster owned goes after it
   }

@@ -324,6 +324,22 @@ async::Task<Result<Done>> ApiClient::write_at(Endpoint at,
   co_return decode_done(*answer);
 }
 
+async::Task<Result<Done>> ApiClient::delete_at(Endpoint at, Token token, std::string path) {
+  auto request = write(std::move(at), "DELETE", std::move(path), std::move(token), {});
+  const auto answer = co_await transport_.send(std::move(request));
+  CO_RETURN_IF_ERROR(answer);
+  co_return decode_done(*answer);
+}
+
+async::Task<Result<boost::json::object>> ApiClient::schema_at(Endpoint at,
+                                                              Token token,
+                                                              std::string path) {
+  auto request = read(std::move(at), std::move(path) + "?help=1", std::move(token));
+  const auto answer = co_await transport_.send(std::move(request));
+  CO_RETURN_IF_ERROR(answer);
+  co_return decode_schema(*answer);
+}
+
 async::Task<Result<std::unique_ptr<Stream>>> ApiClient::snapshot(Endpoint at, Token token) {
   auto request = read(std::move(at), "sys/storage/raft/snapshot", std::move(token));
   request.timeout = kSnapshotTimeout;

@@ -333,6 +333,11 @@ Result<json::object> decode_data(const Answer& answer) {
                                    [](const json::object& body) { return object(body, "data"); });
 }
 
+Result<json::object> decode_schema(const Answer& answer) {
+  return decode_body<json::object>(
+      answer, [](const json::object& body) { return object(body, "openapi"); });
+}
+
 Result<PluginCatalog> decode_plugin_catalog(const Answer& answer) {
   return decode_body<PluginCatalog>(answer, [](const json::object& body) -> Result<PluginCatalog> {
     const auto* detailed = object(body, "data").if_contains("detailed");

@@ -31,6 +31,7 @@ Result<std::vector<Mount>> decode_mounts(const Answer& answer);
 /// An empty list also for the 404 without a reason that older servers give when there are none.
 Result<std::vector<std::string>> decode_namespaces(const Answer& answer);
 Result<boost::json::object> decode_data(const Answer& answer);
+Result<boost::json::object> decode_schema(const Answer& answer);
 Result<PluginCatalog> decode_plugin_catalog(const Answer& answer);
 Result<PluginRegistration> decode_plugin_registration(const Answer& answer);
 /// Of one entry of the catalog, with its version as the query.

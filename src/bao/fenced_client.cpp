@@ -206,6 +206,19 @@ async::Task<Result<boost::json::object>> FencedClient::read_at(Endpoint at,
   return inner_.read_at(std::move(at), std::move(token), std::move(path), std::move(ns));
 }
 
+async::Task<Result<Done>> FencedClient::delete_at(Endpoint at, Token token, std::string path) {
+  if (!may_write_()) {
+    co_return not_leading();
+  }
+  co_return co_await inner_.delete_at(std::move(at), std::move(token), std::move(path));
+}
+
+async::Task<Result<boost::json::object>> FencedClient::schema_at(Endpoint at,
+                                                                 Token token,
+                                                                 std::string path) {
+  co_return co_await inner_.schema_at(std::move(at), std::move(token), std::move(path));
+}
+
 async::Task<Result<Done>> FencedClient::write_at(Endpoint at,
                                                  Token token,
                                                  std::string path,

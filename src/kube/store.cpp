@@ -96,7 +96,12 @@ std::optional<ClusterKey> cluster_of(const Resource& resource, const Object& obj
     return key;
   }
   std::string_view cluster = label_of(object, "openbao.org/cluster");
-  if (resource == kOpenBaoRestores) {
+  if (resource == kOpenBaoAccesses) {
+    const auto ns = text_at(object, {"spec", "cluster", "namespace"});
+    return ClusterKey{ns.empty() ? key.namespace_ : std::string(ns),
+                      std::string(text_at(object, {"spec", "cluster", "name"}))};
+  }
+  if (resource == kOpenBaoRestores || resource == kOpenBaoConfigurations) {
     cluster = text_at(object, {"spec", "cluster"});
   } else if (cluster.empty() &&
              label_of(object, "app.kubernetes.io/managed-by") == "openbao-operator") {

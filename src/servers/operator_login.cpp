@@ -24,6 +24,8 @@ bool is_ours(const kube::Object& secret, const api::Cluster& cluster) {
                             : cluster.has_uid(controller);
 }
 
+}  // namespace
+
 async::Task<Result<OperatorLogin>> root_login(kube::Api& api, api::Cluster cluster) {
   const auto secret = co_await api.get(
       kube::Ref{kube::kSecrets, {cluster.key.namespace_, api::root_token_name(cluster)}});
@@ -42,7 +44,6 @@ async::Task<Result<OperatorLogin>> root_login(kube::Api& api, api::Cluster clust
   co_return login;
 }
 
-/// A service account token of the operator, for the audience that the cluster's role expects.
 async::Task<Result<Sensitive<std::string>>> own_jwt(kube::Api& api,
                                                     std::string audience,
                                                     OperatorIdentity identity) {
@@ -59,8 +60,6 @@ async::Task<Result<Sensitive<std::string>>> own_jwt(kube::Api& api,
   CO_RETURN_IF_ERROR(answer);
   co_return Sensitive<std::string>(std::string(kube::text_at(*answer, {"status", "token"})));
 }
-
-}  // namespace
 
 async::Task<Result<OperatorLogin>> operator_login(kube::Api& api,
                                                   bao::Client& bao,

@@ -1,7 +1,7 @@
 # The world, shared with the fault tier, and the scenario tier.
 add_library(scenario STATIC script.cpp world.cpp reading.cpp stage.cpp stage_damage.cpp stage_look.cpp stage_kubernetes.cpp stage_groups.cpp invariants.cpp commands/upgrade_commands.cpp commands/backup_commands.cpp commands/restore_commands.cpp commands/drill_commands.cpp commands/colour_commands.cpp commands/watch_commands.cpp commands/move_commands.cpp commands/taken_over_commands.cpp hashed_names.cpp)
 target_sources(scenario PRIVATE commands/people_commands.cpp commands/velero.cpp)
-target_sources(scenario PRIVATE commands/setup_commands.cpp)
+target_sources(scenario PRIVATE commands/setup_commands.cpp commands/management_commands.cpp)
 target_sources(scenario PRIVATE commands/change_commands.cpp commands/access_commands.cpp commands/worst_day_commands.cpp)
 target_include_directories(scenario PUBLIC ${CMAKE_SOURCE_DIR}/test)
 target_link_libraries(scenario PUBLIC baokeeper_app sim_bao sim_kube sim_objectstore)

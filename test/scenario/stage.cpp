@@ -2,6 +2,7 @@
 
 #include "scenario/commands/access_commands.hpp"
 #include "scenario/commands/change_commands.hpp"
+#include "scenario/commands/management_commands.hpp"
 #include "scenario/commands/setup_commands.hpp"
 #include "scenario/commands/worst_day_commands.hpp"
 #include "scenario/hashed_names.hpp"
@@ -222,6 +223,7 @@ std::string Stage::perform(const std::string& line) {
     trace = trace ? trace : colours_.perform(name, arguments);
     trace = trace ? trace : perform_change(world_, name, arguments);
     trace = trace ? trace : perform_access(world_, name, arguments);
+    trace = trace ? trace : perform_management(world_, name, arguments);
     trace = trace ? trace : watches_.perform(name, arguments);
     trace = trace ? trace : perform_setup_command(*this, name, arguments);
     trace = trace ? trace : perform_worst_day(*this, name, arguments);

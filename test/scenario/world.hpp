@@ -45,6 +45,7 @@ struct OperatorLife {
   sim::BaoClient bao;
   telemetry::Metrics metrics;
   bool leader = true;
+  std::size_t changes_shown = 0;  // entries of bao's journal that a story has shown
   std::unique_ptr<app::Operators> program;
 
   /// Of the API server, and of the clock, when this life began.

@@ -10,7 +10,7 @@ that had no such value leaves it out.
 {{- end -}}
 
 {{- define "baokeeper.crdNames" -}}
-{{- range list "openbaoclusters" "openbaorestores" "openbaotenants" }}
+{{- range list "openbaoclusters" "openbaorestores" "openbaotenants" "openbaoaccesses" "openbaoconfigurations" }}
 - {{ . }}.{{ include "baokeeper.apiGroup" $ }}
 {{- end }}
 {{- end -}}

@@ -28,6 +28,10 @@
 namespace baokeeper::crds {
 class SchemaCheck;
 }
+namespace baokeeper::management {
+class Declarations;
+class Reconciler;
+}  // namespace baokeeper::management
 namespace baokeeper::tenants {
 class Tenants;
 }
@@ -71,7 +75,10 @@ struct Dependencies {
 
 class Operator {
  public:
-  Operator(Dependencies dependencies, OperatorOptions options);
+  /// `declarations` outlives it.
+  Operator(Dependencies dependencies,
+           OperatorOptions options,
+           management::Declarations& declarations);
   ~Operator();
 
   /// Spawns everything that runs. Watches start at once, so that a standby has warm stores; passes
@@ -91,6 +98,7 @@ class Operator {
  private:
   void changed(const ClusterKey& key, const kube::Resource& resource);
   async::Task<void> find_platform();
+  async::Task<Result<resources::OidcFacts>> signing_keys();
   async::Task<Result<runtime::Requeue>> reconcile(ClusterKey key);
   async::Task<Result<runtime::Requeue>> operate(ClusterKey key);
   std::vector<const kube::Cached*> restores_under_way(const ClusterKey& key) const;
@@ -120,6 +128,7 @@ class Operator {
   runtime::Controller operations_controller_;
   std::vector<std::unique_ptr<kube::Reflector>> reflectors_;
   std::unique_ptr<tenants::Tenants> tenants_;
+  std::unique_ptr<management::Reconciler> management_;
   std::unique_ptr<crds::SchemaCheck> schema_;  // null: not asked for
   std::map<ClusterKey, async::TimePoint> told_of_schema_;
   bool platform_known_ = true;

@@ -14,6 +14,7 @@ class Operators {
  public:
   /// As many as options.watch_namespaces names.
   Operators(const Dependencies& dependencies, const OperatorOptions& options);
+  ~Operators();
 
   void start(async::TaskGroup& group);
   void wake();
@@ -26,6 +27,8 @@ class Operators {
   const kube::Store& store() const { return operators_.front()->store(); }
 
  private:
+  /// Shared, because an OpenBaoAccess names a cluster of another namespace.
+  std::unique_ptr<management::Declarations> declarations_;
   std::vector<std::unique_ptr<Operator>> operators_;
 };
 

@@ -312,8 +312,14 @@ class Client {
                                              Token token,
                                              std::string path,
                                              boost::json::object body) = 0;
+  /// DELETE of any path below /v1/. What is not there counts as deleted.
+  virtual async::Task<Result<Done>> delete_at(Endpoint at, Token token, std::string path) = 0;
+  /// The server's OpenAPI document of that one path. NotFound where nothing serves it.
+  virtual async::Task<Result<boost::json::object>> schema_at(Endpoint at,
+                                                             Token token,
+                                                             std::string path) = 0;
   /// GET of any path below /v1/ in namespace `ns`; gives the answer's `data`. For the settings of
-  /// mounts, never for secrets.
+  /// mounts, and for what a manifest declares.
   virtual async::Task<Result<boost::json::object>> read_at(Endpoint at,
                                                            Token token,
                                                            std::string path,

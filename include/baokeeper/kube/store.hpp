@@ -21,7 +21,7 @@
 
 namespace baokeeper::kube {
 
-/// The cluster an object belongs to: an OpenBaoCluster to itself, an OpenBaoRestore to
+/// The cluster an object belongs to: an OpenBaoCluster to itself, the API's other kinds to
 /// spec.cluster; others by label openbao.org/cluster, else by app.kubernetes.io/instance where
 /// app.kubernetes.io/managed-by is openbao-operator. None: the store does not keep it.
 std::optional<ClusterKey> cluster_of(const Resource& resource, const Object& object);

@@ -19,7 +19,9 @@ kube::Object connection_copy(const api::Cluster& cluster,
                              const std::string& ns,
                              const kube::Object& data);
 
-/// spec.clientConfig.namespaceSelector as a list request takes it.
+/// A LabelSelector as a list request takes it.
+std::string selector_text(const kube::Object& selector);
+/// The same of spec.clientConfig.namespaceSelector.
 std::string connection_namespaces(const api::Cluster& cluster);
 
 }  // namespace baokeeper::resources

@@ -17,6 +17,9 @@ struct LoginRequest {
   bool may_fail = false;
 };
 
+/// The configuration of a JWT mount that takes this Kubernetes' ServiceAccount tokens.
+kube::Object jwt_configuration(const api::Cluster& cluster, const OidcFacts& oidc);
+
 /// The operator's login, its policies and the roles of its Jobs, in their order: for a cluster that
 /// initialises itself, and for one that brings its data along. REQUIRES: inputs.oidc holds keys and
 /// an issuer.

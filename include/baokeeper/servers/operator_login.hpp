@@ -29,6 +29,14 @@ struct OperatorLogin {
   bool root_token_kept = false;   // its Secret has a token, whether or not that works
 };
 
+/// The token in Secret <c>-root-token, whether or not it works. NotFound where there is none.
+async::Task<Result<OperatorLogin>> root_login(kube::Api& api, api::Cluster cluster);
+
+/// A service account token of the operator, for the audience that a role expects.
+async::Task<Result<Sensitive<std::string>>> own_jwt(kube::Api& api,
+                                                    std::string audience,
+                                                    OperatorIdentity identity);
+
 /// Logs in at `at`, which should be the active server: a JWT login is a commit. NotFound
 /// (RootTokenMissing, OperatorLoginMissing): there is no login, and waiting does not help. Others
 /// as the API server or OpenBao say.

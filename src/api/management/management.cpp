@@ -62,7 +62,8 @@ std::optional<std::string> AccessRules::prefix_of(std::string_view ns) const {
   }
   std::string folder = std::string(prefix).replace(place, kNamespacePlaceholder.size(), ns);
   const auto is_plain = [](unsigned char c) {
-    return std::isalnum(c) != 0 || std::string_view("_.-/").find(static_cast<char>(c)) != std::string_view::npos;
+    return std::isalnum(c) != 0 ||
+           std::string_view("_.-/").find(static_cast<char>(c)) != std::string_view::npos;
   };
   const std::string rooted = "/" + folder;
   if (!std::ranges::all_of(folder, is_plain) || rooted.find("//") != std::string::npos ||
@@ -95,9 +96,10 @@ std::optional<AccessRules> access_rules(const Cluster& cluster) {
 
 ManagementLogin management_login(const Cluster& cluster, std::string_view operator_mount) {
   const std::string mount = fmt::format("{}-configuration", operator_mount);
-  return {mount,
-          "openbao-operator-" + (operator_mount == kLoginMount ? "configuration" : mount),
-          fmt::format("urn:baokeeper:configuration:{}:{}", cluster.key.namespace_, cluster.key.name)};
+  return {
+      mount,
+      "openbao-operator-" + (operator_mount == kLoginMount ? "configuration" : mount),
+      fmt::format("urn:baokeeper:configuration:{}:{}", cluster.key.namespace_, cluster.key.name)};
 }
 
 std::string management_policy(const ManagementLogin& login) {
@@ -109,7 +111,8 @@ std::string management_policy(const ManagementLogin& login) {
   text += policy_rule(fmt::format("sys/mounts/{}", kRecordsMount), R"("create", "update")");
   // It passes new signing keys on, and it can give itself up.
   text += policy_rule(fmt::format("auth/{}/config", login.mount), R"("read", "update")");
-  for (const std::string_view mount : {std::string_view(login.mount), std::string_view(kDiscoveryMount)}) {
+  for (const std::string_view mount :
+       {std::string_view(login.mount), std::string_view(kDiscoveryMount)}) {
     text += policy_rule(fmt::format("auth/{}/role/{}", mount, kManagementRole), R"("delete")");
   }
   return text;
@@ -126,7 +129,8 @@ bool reserved_for_operator(std::string_view path) {
   for (const std::string_view below : {"auth/", "sys/auth/", "sys/mounts/auth/"}) {
     reserved.push_back(fmt::format("{}{}/", below, kAccessMount));
   }
-  return std::ranges::any_of(reserved, [&whole](const auto& one) { return whole.starts_with(one); });
+  return std::ranges::any_of(reserved,
+                             [&whole](const auto& one) { return whole.starts_with(one); });
 }
 
 std::string access_role(const ObjectKey& access) { return access.namespace_ + "." + access.name; }

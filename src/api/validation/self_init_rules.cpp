@@ -3,6 +3,7 @@
 
 #include "field_rules.hpp"
 
+#include "baokeeper/api/management/management.hpp"
 #include "baokeeper/base/version.hpp"
 
 #include <algorithm>
@@ -190,6 +191,9 @@ bool is_issuer(std::string_view issuer) {
 }  // namespace
 
 bool creates_login(const Cluster& cluster) {
+  if (cluster.oidc() && management(cluster) == Management::On) {
+    return true;  // an OpenBaoConfiguration can create one at any time
+  }
   const auto& requests = array_at(cluster.spec, schema::kSpec.selfInit.requests);
   return std::any_of(requests.begin(), requests.end(), [](const auto& element) {
     const auto* request = element.if_object();

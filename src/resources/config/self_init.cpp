@@ -9,6 +9,7 @@
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/base/version.hpp"
 #include "baokeeper/resources/hcl.hpp"
+#include "baokeeper/resources/management.hpp"
 
 #include <algorithm>
 
@@ -80,7 +81,9 @@ class Bootstrap {
     update("enable-jwt-auth",
            "sys/auth/" + mount_,
            {{"type", "jwt"}, {"description", "Auth method for OpenBao Operator"}});
-    update("config-jwt-auth", "auth/" + mount_ + "/config", login_configuration());
+    update("config-jwt-auth",
+           "auth/" + mount_ + "/config",
+           jwt_configuration(inputs_.cluster, inputs_.oidc));
     identity(kSubjects.operator_,
              "operator",
              "openbao-operator",
@@ -153,16 +156,6 @@ class Bootstrap {
                         operator_audience());
     both["policies"] = both["token_policies"] = kube::json::array{"openbao-operator", name};
     update("extend-operator-role", "auth/" + mount_ + "/role/openbao-operator", std::move(both));
-  }
-
-  Payload login_configuration() const {
-    const auto wanted = text_at(spec(), schema::kSpec.selfInit.oidc.issuer);
-    kube::json::array keys;
-    for (const auto& pem : inputs_.oidc.jwks_pems) {
-      keys.emplace_back(pem);
-    }
-    return {{"bound_issuer", wanted.empty() ? inputs_.oidc.issuer : std::string(wanted)},
-            {"jwt_validation_pubkeys", std::move(keys)}};
   }
 
   std::string audience() const {
@@ -320,6 +313,16 @@ void write_recovery_keys(HclWriter& hcl, const api::Cluster& cluster) {
 
 }  // namespace
 
+kube::Object jwt_configuration(const api::Cluster& cluster, const OidcFacts& oidc) {
+  const auto wanted = text_at(cluster.spec, schema::kSpec.selfInit.oidc.issuer);
+  kube::json::array keys;
+  for (const auto& pem : oidc.jwks_pems) {
+    keys.emplace_back(pem);
+  }
+  return {{"bound_issuer", wanted.empty() ? oidc.issuer : std::string(wanted)},
+          {"jwt_validation_pubkeys", std::move(keys)}};
+}
+
 std::vector<LoginRequest> login_requests(const Inputs& inputs) {
   return Bootstrap(inputs).requests();
 }
@@ -353,8 +356,10 @@ std::string self_init(const Inputs& inputs) {
   HclWriter hcl(Placeholders::Literal);
   if (cluster.oidc()) {
     hcl.begin("initialize", {"operator-bootstrap"});
-    for (const LoginRequest& request : login_requests(inputs)) {
-      write_request(hcl, request.name, "update", request.path, request.may_fail, request.data);
+    for (const auto& requests : {login_requests(inputs), management_login_requests(inputs)}) {
+      for (const LoginRequest& request : requests) {
+        write_request(hcl, request.name, "update", request.path, request.may_fail, request.data);
+      }
     }
     hcl.end();
   }

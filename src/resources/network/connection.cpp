@@ -72,7 +72,10 @@ Object connection_copy(const api::Cluster& cluster, const std::string& ns, const
 }
 
 std::string connection_namespaces(const api::Cluster& cluster) {
-  const Object& selector = object_at(cluster.spec, schema::kSpec.clientConfig.namespaceSelector);
+  return selector_text(object_at(cluster.spec, schema::kSpec.clientConfig.namespaceSelector));
+}
+
+std::string selector_text(const Object& selector) {
   std::vector<std::string> parts;
   for (const auto& label : object_at(selector, schema::kLabelSelector.matchLabels)) {
     const auto* text = label.value().if_string();

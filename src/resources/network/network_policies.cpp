@@ -15,6 +15,7 @@
 #include "baokeeper/api/store_target.hpp"
 #include "baokeeper/resources/identity_egress.hpp"
 #include "baokeeper/resources/isolation.hpp"
+#include "baokeeper/resources/management.hpp"
 #include "baokeeper/resources/old_servers.hpp"
 
 #include <set>
@@ -132,14 +133,26 @@ array store_ports(const api::Cluster& cluster) {
   return all;
 }
 
+array ports_for_clients(const api::Cluster& cluster) {
+  array ports{tcp(api::kApiPort)};
+  if (api::has_public_listener(cluster)) {
+    ports.push_back(tcp(api::kAcmePort));
+  }
+  return ports;
+}
+
+Object server_pods(const api::Cluster& cluster) {
+  return {{"matchLabels", api::base_labels(cluster.key.name)},
+          {"matchExpressions",
+           array{requirement(
+               api::kComponentLabel, "NotIn", {"backup", "restore", "upgrade-snapshot"})}}};
+}
+
 array server_ingress(const Inputs& inputs) {
   const auto& cluster = inputs.cluster;
   const auto& network = object_at(cluster.spec, schema::kSpec.network);
   const array peer_ports{tcp(api::kApiPort), tcp(api::kClusterPort)};
-  array client_ports{tcp(api::kApiPort)};
-  if (api::has_public_listener(cluster)) {
-    client_ports.push_back(tcp(api::kAcmePort));
-  }
+  const array client_ports = ports_for_clients(cluster);
   array rules{Object{{"from", array{cluster_pods(cluster)}}, {"ports", peer_ports}}};
   const auto& trusted = array_at(network, schema::kNetwork.trustedIngressPeers);
   if (!trusted.empty()) {
@@ -207,16 +220,28 @@ Object network_policy(const Inputs& inputs) {
   append(egress, proxy_egress(cluster));
   append(egress, old_servers_egress(cluster));
   append(egress, array_at(cluster.spec, schema::kSpec.network.egressRules));
-  object["spec"] = {
-      {"podSelector",
-       {{"matchLabels", api::base_labels(cluster.key.name)},
-        {"matchExpressions",
-         array{requirement(
-             api::kComponentLabel, "NotIn", {"backup", "restore", "upgrade-snapshot"})}}}},
-      {"policyTypes", array{"Ingress", "Egress"}},
-      {"ingress", server_ingress(inputs)},
-      {"egress", std::move(egress)}};
+  object["spec"] = {{"podSelector", server_pods(cluster)},
+                    {"policyTypes", array{"Ingress", "Egress"}},
+                    {"ingress", server_ingress(inputs)},
+                    {"egress", std::move(egress)}};
   return in_mode(std::move(object), cluster);
+}
+
+std::string access_policy_name(const ClusterKey& cluster) { return cluster.name + "-access"; }
+
+Desired access_network_policy(const api::Cluster& cluster,
+                              const std::set<std::string>& namespaces) {
+  Object object = new_object(kube::kNetworkPolicies, cluster, access_policy_name(cluster.key));
+  array names(namespaces.begin(), namespaces.end());
+  const Object selector{
+      {"matchExpressions",
+       array{requirement("kubernetes.io/metadata.name", "In", std::move(names))}}};
+  const Object rule{{"from", array{Object{{"namespaceSelector", selector}}}},
+                    {"ports", ports_for_clients(cluster)}};
+  object["spec"] = {{"podSelector", server_pods(cluster)},
+                    {"policyTypes", array{"Ingress"}},
+                    {"ingress", array{rule}}};
+  return sealed(kube::kNetworkPolicies, std::move(object));
 }
 
 Object jobs_network_policy(const Inputs& inputs) {

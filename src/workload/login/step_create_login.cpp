@@ -12,7 +12,7 @@
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/async/deadline.hpp"
-#include "baokeeper/resources/self_init.hpp"
+#include "baokeeper/resources/management.hpp"
 
 #include <fmt/format.h>
 
@@ -127,14 +127,17 @@ async::Task<Result<std::string>> create_login(Pass& pass, bao::Endpoint leader, 
   inputs.oidc.issuer = facts->issuer;
   inputs.oidc.jwks_pems = trust->issuer.jwks_pems;
   std::vector<resources::LoginRequest> requests = resources::login_requests(inputs);
+  inputs.oidc.jwks_pems = facts->jwks_pems;  // the recovery login's key makes nobody administrator
+  for (auto& request : resources::management_login_requests(inputs)) {
+    requests.push_back(std::move(request));
+  }
   async::Clock& clock = pass.services.clock;
   for (auto& request : requests) {
     auto writing = pass.services.bao.write_at(leader, token, request.path, std::move(request.data));
     const auto deadline =
         clock.now() + (request.may_fail ? kOptionalWriteTimeout : kLoginWriteTimeout);
     const auto written = co_await async::with_deadline<Done>(clock, deadline, std::move(writing));
-    const bool there = request.path.starts_with("sys/auth/") && written.is(ErrorKind::Invalid);
-    if (!written && !there && !request.may_fail) {
+    if (!written && !resources::is_harmless(request, written.error())) {
       co_return written.error();
     }
   }

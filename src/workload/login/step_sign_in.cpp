@@ -7,16 +7,13 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/raft/standby.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 namespace baokeeper::workload {
 namespace {
 
 bool is_first_login(const bao::Mount& mount) {
-  return mount.path == "token/" || mount.path == std::string(api::kLoginMount) + "/" ||
-         mount.path == std::string(api::kDiscoveryMount) + "/" ||
+  return mount.path == "token/" || mount.path.starts_with(api::kLoginMount) ||
          mount.path.starts_with(api::kSiteMountPrefix);
 }
 
@@ -38,18 +35,6 @@ async::Task<void> look_for_others(Pass& pass) {
       mounts && !std::all_of(mounts->begin(), mounts->end(), is_first_login);
 }
 
-std::string example(const api::Cluster& cluster, const std::string& audience) {
-  return fmt::format(
-      "requests: [{{name: admin-policy, operation: update, path: sys/policies/acl/admin, policy: "
-      "{{policy: 'path \"*\" {{ capabilities = [\"create\", \"read\", \"update\", \"patch\", "
-      "\"delete\", \"list\", \"sudo\"] }}'}}}}, {{name: admin, operation: update, path: "
-      "auth/{}/role/admin, data: {{role_type: jwt, user_claim: sub, bound_audiences: [{}], "
-      "bound_subject: 'system:serviceaccount:{}:openbao-admin', token_policies: [admin]}}}}]",
-      api::kLoginMount,
-      audience,
-      cluster.key.namespace_);
-}
-
 }  // namespace
 
 async::Task<Next> step_sign_in(Pass& pass) {
@@ -67,25 +52,24 @@ async::Task<Next> step_sign_in(Pass& pass) {
   if (pass.memory.login.others_sign_in) {
     co_return Next::Continue;
   }
-  const std::string audience =
-      api::executor_audience(pass.cluster, pass.services.settings.jwt_audience);
   const Observation& seen = pass.observe();
   if (!pass.workload.initialized && !seen.stateful_set && seen.claims.empty()) {
-    pass.problem(
-        "NobodyCanSignIn",
-        fmt::format("Nobody will be able to sign in: spec.selfInit.requests creates no login. "
-                    "Add one first, because the servers read it only once, at their first start: "
-                    "for example oidc.enabled: true and {}. If you will restore a snapshot into "
-                    "this cluster, you need none.",
-                    example(pass.cluster, audience)));
+    pass.problem("NobodyCanSignIn",
+                 "Nobody will be able to sign in: spec.selfInit.requests creates no login, and the "
+                 "servers read it only once, at their "
+                 "first start. Add one first, or set spec.selfInit.oidc.enabled and "
+                 "spec.management.enabled, and declare logins in "
+                 "an OpenBaoConfiguration. If you will restore a snapshot into this cluster, you "
+                 "need none.");
     co_return Next::Continue;
   }
   pass.problem("NobodyCanSignIn",
-               fmt::format("Nobody can sign in: spec.selfInit.requests creates no login, and it is "
-                           "read only once. Delete the cluster with its volumes and make it again, "
-                           "for example with oidc.enabled: true and {}. Only if you restore a "
-                           "snapshot into this cluster, the logins of the snapshot are there.",
-                           example(pass.cluster, audience)));
+               "Nobody can sign in: spec.selfInit.requests creates no login, and it is read only "
+               "once. Delete the cluster with its "
+               "volumes and make it again, for example with spec.selfInit.oidc.enabled and "
+               "spec.management.enabled, and declare "
+               "logins in an OpenBaoConfiguration. Only if you restore a snapshot into this "
+               "cluster, the logins of the snapshot are there.");
   co_return Next::Continue;
 }
 

@@ -43,8 +43,11 @@ async::Task<void> install_custom_resources(kube::Api& api, async::Clock& clock) 
       throw std::runtime_error(ref.text() + ": " + applied.error().message);
     }
   }
-  for (const auto& resource :
-       {kube::kOpenBaoClusters, kube::kOpenBaoRestores, kube::kOpenBaoTenants}) {
+  for (const auto& resource : {kube::kOpenBaoClusters,
+                               kube::kOpenBaoRestores,
+                               kube::kOpenBaoTenants,
+                               kube::kOpenBaoAccesses,
+                               kube::kOpenBaoConfigurations}) {
     bool served = false;
     for (int tries = 0; !served && tries < 100; ++tries) {
       const auto page = co_await api.list(resource, "", {});

@@ -1,5 +1,6 @@
 #include "sim/bao/logical.hpp"
 
+#include "sim/bao/engines.hpp"
 #include "sim/bao/hcl.hpp"
 #include "sim/bao/jwt.hpp"
 
@@ -178,11 +179,17 @@ LogicalWrite plan_write(const Storage& storage,
   if (path == kAutopilotConfiguration) {
     return plan_autopilot(storage, applied, data);
   }
+  if (auto planned = plan_engine_write(storage, applied, path, data)) {
+    return std::move(*planned);
+  }
   if (path.starts_with("auth/")) {
     return plan_auth(storage, applied, path, data);
   }
   if (path.starts_with("sys/auth/") && storage.get(path, applied)) {
     return refuse(400, fmt::format("path is already in use at {}/", path.substr(9)));
+  }
+  if (path.starts_with("sys/mounts/") && storage.get(path, applied)) {
+    return refuse(400, fmt::format("path is already in use at {}/", path.substr(11)));
   }
   if (path.starts_with("sys/policies/acl/") && !parse_hcl(text(data, "policy")).ok()) {
     return refuse(400, "failed to parse policy");
@@ -252,6 +259,7 @@ LogicalWrite plan_login(const Storage& storage,
   return {.status = 200,
           .error = {},
           .stored = json::object{{"policies", std::move(policies)},
+                                 {"batch", text(role, "token_type") == "batch"},
                                  {"lease", lease > 0 ? lease : kDefaultLeaseSeconds}}};
 }
 
@@ -263,12 +271,13 @@ bool allows(const Storage& storage,
             bool sudo) {
   bool may = false;
   bool may_sudo = false;
+  std::size_t best = 0;  // only the most specific patterns count
   for (const auto& name : policies) {
     if (name == json::value("root")) {
       return true;
     }
     if (name == json::value("default") && path == "auth/token/lookup-self") {
-      may = true;
+      return true;
     }
     const auto stored = storage.get(
         fmt::format("sys/policies/acl/{}", std::string_view(name.as_string())), applied);
@@ -281,6 +290,13 @@ bool allows(const Storage& storage,
       const std::string pattern = block.labels.empty() ? "" : block.labels.front();
       if (block.type != "path" || !path_fits(pattern, path)) {
         continue;
+      }
+      const std::size_t exactness = std::min(pattern.find_first_of("+*"), path.size() + 1);
+      if (exactness < best) {
+        continue;
+      }
+      if (std::exchange(best, exactness) < exactness) {
+        may = may_sudo = false;
       }
       for (const auto& granted : words(block.body.attributes, "capabilities")) {
         may = may || granted == json::value(capability);

@@ -23,6 +23,7 @@ struct LogicalWrite {
   int status = 204;
   std::string error;          // OpenBao's text where status is an error
   boost::json::value stored;  // what goes to the path when it is not
+  std::string path = {};      // where it goes instead
 };
 
 /// What writing `data` to `path` would do, with storage as of `applied`.

@@ -98,6 +98,9 @@ json::object mount_table(std::string_view version,
     if (const auto* own = written == nullptr ? nullptr : written->if_contains("plugin_version")) {
       shown["plugin_version"] = shown["running_plugin_version"] = *own;
     }
+    for (const auto& member : written == nullptr ? json::object() : *written) {
+      shown.emplace(member.key(), member.value());
+    }
     table[fmt::format("{}/", std::string_view(entry.key()))] = std::move(shown);
   }
   return table;

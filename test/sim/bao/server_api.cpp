@@ -1,5 +1,6 @@
 #include "sim/bao/server_api.hpp"
 
+#include "sim/bao/engines.hpp"
 #include "sim/bao/logical.hpp"
 #include "sim/bao/plugin_catalog.hpp"
 #include "sim/bao/plugins.hpp"
@@ -41,11 +42,17 @@ std::string member_text(const json::object& body, std::string_view name) {
 }
 
 std::string_view capability_of(std::string_view verb) {
+  if (verb == "DELETE") {
+    return "delete";
+  }
   return verb == "GET" ? "read" : verb == "LIST" ? "list" : verb == "SCAN" ? "scan" : "update";
 }
 
 bool is_read(std::string_view verb) { return verb == "GET" || verb == "LIST" || verb == "SCAN"; }
 
+constexpr std::string_view kHelp = "?help=1";
+/// A batch token carries its record, so that a login stores nothing.
+constexpr std::string_view kBatchToken = "b.";
 constexpr std::string_view kNamespaces = "core/namespaces/";
 
 std::string namespace_record(std::string_view path) {
@@ -154,6 +161,13 @@ async::Task<bao::Answer> ServerApi::answer(Call call) {
     auto path = "token/" + call.token;
     auto storing = commit(std::move(call), std::move(path), nullptr);
     co_return co_await std::move(storing);
+  }
+  if (call.path.ends_with(kHelp) && !token_of(*server, call.token).empty()) {
+    const auto schema = endpoint_schema(data.group->storage(),
+                                        data.applied_index,
+                                        call.path.substr(0, call.path.size() - kHelp.size()));
+    co_return schema ? reply(200, json::object{{"openapi", *schema}})
+                     : error(404, "unsupported path");
   }
   if (const auto refused = refuse(*server, call)) {
     co_return *refused;
@@ -410,14 +424,19 @@ async::Task<bao::Answer> ServerApi::login(Call call) {
   const auto& stored = outcome.stored.as_object();
   const auto lease = stored.at("lease").as_int64();
   const auto expires = fleet_.timeline().now() + std::chrono::seconds(lease);
-  const auto token = fleet_.next_token();
+  const bool batch = stored.at("batch").as_bool();
   json::object record{{"policies", stored.at("policies")},
                       {"expires", expires.time_since_epoch().count()}};
+  const auto token =
+      batch ? std::string(kBatchToken) + json::serialize(record) : fleet_.next_token();
   auto change = [&](Storage& storage, Index index) {
     storage.put("token/" + token, record, index);
   };
-  auto committing = group->commit(change);
-  const bool committed = co_await std::move(committing);
+  bool committed = batch;
+  if (!batch) {
+    auto committing = group->commit(change);
+    committed = co_await std::move(committing);
+  }
   if (!committed) {
     co_return error(500, "leadership lost while committing log");
   }
@@ -425,7 +444,7 @@ async::Task<bao::Answer> ServerApi::login(Call call) {
                     {"lease_duration", lease},
                     {"policies", stored.at("policies")},
                     {"token_policies", stored.at("policies")},
-                    {"token_type", "service"},
+                    {"token_type", batch ? "batch" : "service"},
                     {"num_uses", 0}};
   co_return reply(200, json::object{{"auth", std::move(auth)}});
 }
@@ -433,19 +452,31 @@ async::Task<bao::Answer> ServerApi::login(Call call) {
 async::Task<bao::Answer> ServerApi::write(Call call) {
   auto* server = fleet_.find(call.key);
   auto group = server->data().group;
+  const Index applied = server->data().applied_index;
+  const bool deletes = call.verb == "DELETE";
+  if (deletes && !can_be_deleted(group->storage(), applied, call.full_path())) {
+    co_return error(405, "unsupported operation");
+  }
   const auto outcome =
-      plan_write(group->storage(), server->data().applied_index, call.full_path(), call.body);
+      deletes ? LogicalWrite() : plan_write(group->storage(), applied, call.full_path(), call.body);
   if (outcome.status >= 400) {
     co_return error(outcome.status, outcome.error);
   }
-  auto path = call.full_path();
+  auto path = outcome.path.empty() ? call.full_path() : outcome.path;
   auto storing = commit(std::move(call), std::move(path), outcome.stored);
   co_return co_await std::move(storing);
 }
 
 async::Task<bao::Answer> ServerApi::commit(Call call, std::string path, json::value value) {
   auto group = fleet_.find(call.key)->data().group;
-  auto change = [&](Storage& storage, Index index) { storage.put(path, value, index); };
+  const bool unmounts =
+      value.is_null() && (path.starts_with("sys/mounts/") || path.starts_with("sys/auth/"));
+  auto change = [&](Storage& storage, Index index) {
+    if (unmounts) {
+      unmount(storage, index, path);
+    }
+    storage.put(path, value, index);
+  };
   auto committing = group->commit(change);
   const bool committed = co_await std::move(committing);
   co_return committed ? no_content() : error(500, "leadership lost while committing log");
@@ -462,7 +493,19 @@ async::Task<bao::Answer> ServerApi::write_mount(Call call) {
   const auto* type = call.path.starts_with("sys/auth/") ? "auth" : "secret";
   const auto mount = call.path.substr(call.path.find('/', 4) + 1);
   const bool tuning = mount.find('/') != std::string::npos;
-  if (!tuning && !has_plugin(server->spec.version, type, plugin)) {
+  if (mount.ends_with("/tune") && call.ns.empty()) {
+    const std::string tuned = mount.substr(0, mount.rfind('/'));
+    auto record =
+        (tuned.starts_with("auth/") ? "sys/" : call.path.substr(0, call.path.find('/', 4) + 1)) +
+        tuned;
+    if (const auto stored =
+            server->data().group->storage().get(record, server->data().applied_index)) {
+      auto entry = tuned_mount(stored->as_object(), call.body);
+      auto storing = commit(std::move(call), std::move(record), std::move(entry));
+      co_return co_await std::move(storing);
+    }
+  }
+  if (!tuning && plugin != "database" && !has_plugin(server->spec.version, type, plugin)) {
     co_return error(400, fmt::format("plugin not found in the catalog: {}", plugin));
   }
   auto writing = write(std::move(call));
@@ -555,7 +598,11 @@ bao::Answer ServerApi::read(const Server& server, const Call& call) const {
                   : reply(404, json::object{{"errors", json::array()}});
   }
   if (call.verb == "LIST") {
-    auto keys = storage.list(call.path + "/", data.applied_index);
+    // Version 2 of KV lists its secrets below another name.
+    const bool of_secrets = call.path.ends_with("/metadata/");
+    const std::string folder =
+        of_secrets ? call.path.substr(0, call.path.find('/')) + "/data" : call.path;
+    auto keys = storage.list(folder.ends_with('/') ? folder : folder + "/", data.applied_index);
     if (call.path == "sys/version-history") {
       std::ranges::sort(keys, {}, [&](const std::string& version) {
         const auto record = storage.get(call.path + "/" + version, data.applied_index);
@@ -568,7 +615,9 @@ bao::Answer ServerApi::read(const Server& server, const Call& call) const {
     return reply(200, json::object{{"data", json::object{{"keys", json::value_from(keys)}}}});
   }
   const auto found = storage.get(call.path, data.applied_index);
-  return found ? reply(200, json::object{{"data", *found}})
+  return found ? reply(200,
+                       json::object{
+                           {"data", shown_value(storage, data.applied_index, call.path, *found)}})
                : reply(404, json::object{{"errors", json::array()}});
 }
 
@@ -609,7 +658,7 @@ bao::Answer ServerApi::mounts(const Server& server, const Call& call) const {
   json::object mounted;
   for (const auto& path : storage.list(call.full_path() + "/", data.applied_index)) {
     if (path.find('/') == std::string::npos) {  // not what is below a mount
-      mounted[path] = *storage.get(call.full_path() + "/" + path, data.applied_index);
+      mounted[path] = listed_mount(storage, data.applied_index, call.full_path() + "/" + path);
     }
   }
   const auto* type = call.path == "sys/auth" ? "auth" : "secret";
@@ -696,7 +745,9 @@ bao::Answer ServerApi::autopilot_state(const RaftGroup& group) const {
 
 json::object ServerApi::token_of(const Server& server, const std::string& token) const {
   const auto& data = server.data();
-  const auto stored = data.group->storage().get("token/" + token, data.applied_index);
+  const auto stored = token.starts_with(kBatchToken)
+                          ? std::optional(json::parse(token.substr(kBatchToken.size())))
+                          : data.group->storage().get("token/" + token, data.applied_index);
   if (token.empty() || !stored || !stored->is_object()) {
     return {};
   }

@@ -1,0 +1,219 @@
+#include "decide_access.hpp"
+
+#include "baokeeper/base/hash.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <set>
+
+namespace baokeeper::management {
+namespace {
+
+using Capabilities = std::set<std::string_view>;
+
+constexpr const auto& kAccessFields = schema::kOpenBaoAccess.spec;
+constexpr int kTokenSeconds = 3600;
+constexpr int kLongestTokenSeconds = 24 * kTokenSeconds;
+
+/// What a right allows at one of a KV mount's endpoints.
+struct Right {
+  const schema::List* paths;
+  int kv_version;
+  std::string_view endpoint;
+  Capabilities capabilities;
+};
+
+std::vector<Right> kv_rights() {
+  // Nobody may destroy a version, or the metadata with all of them.
+  return {{&kAccessFields.read, 1, "", {"read", "list"}},
+          {&kAccessFields.write, 1, "", {"create", "update", "delete"}},
+          {&kAccessFields.read, 2, "data/", {"read"}},
+          {&kAccessFields.read, 2, "metadata/", {"read", "list"}},
+          {&kAccessFields.write, 2, "data/", {"create", "update", "patch", "delete"}},
+          {&kAccessFields.write, 2, "undelete/", {"update"}}};
+}
+
+bool consists_of(std::string_view text, std::string_view others) {
+  return std::ranges::all_of(text, [others](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+           others.find(c) != std::string_view::npos;
+  });
+}
+
+bool is_below_prefix(std::string_view path) {
+  // A letter in the place of the glob: what is left has to be a plain path.
+  const std::string plain = path.ends_with('*')
+                                ? fmt::format("/{}x/", path.substr(0, path.size() - 1))
+                                : fmt::format("/{}/", path);
+  return consists_of(plain, "_.@=-/") && plain.find("//") == std::string::npos &&
+         plain.find("/./") == std::string::npos && plain.find("/..") == std::string::npos;
+}
+
+bool covers(std::string_view pattern, std::string_view other) {
+  return pattern.ends_with('*') && other.starts_with(pattern.substr(0, pattern.size() - 1));
+}
+
+std::string access_policy_text(const kube::Object& access, const Grant& grant) {
+  const std::string folder = grant.prefix.substr(grant.kv_mount.size() + 1);
+  std::map<std::string, Capabilities> rules;
+  for (const Right& right : kv_rights()) {
+    for (const auto& path : array_at(access, *right.paths)) {
+      if (right.kv_version == grant.kv_version) {
+        rules[fmt::format("{}/{}{}{}",
+                          grant.kv_mount,
+                          right.endpoint,
+                          folder,
+                          std::string_view(path.get_string()))]
+            .insert(right.capabilities.begin(), right.capabilities.end());
+      }
+    }
+  }
+  std::string text = fmt::format("# Of OpenBaoAccess {}. The operator undoes changes.\n",
+                                 kube::key_of(access).text());
+  for (auto [path, capabilities] : rules) {
+    // OpenBao applies only the most specific rule, so that one has to repeat the wider ones.
+    for (const auto& [wider, more] : rules) {
+      if (covers(wider, path)) {
+        capabilities.insert(more.begin(), more.end());
+      }
+    }
+    text += fmt::format(
+        "path \"{}\" {{ capabilities = [\"{}\"] }}\n", path, fmt::join(capabilities, "\", \""));
+  }
+  return text;
+}
+
+/// A policy for such a folder would open every namespace's, should the mount become version 2.
+bool is_endpoint_of_version_2(std::string_view folder) {
+  const std::set<std::string_view> endpoints{"config",
+                                             "data",
+                                             "delete",
+                                             "destroy",
+                                             "detailed-metadata",
+                                             "metadata",
+                                             "subkeys",
+                                             "undelete"};
+  return endpoints.contains(folder.substr(0, folder.find('/')));
+}
+
+}  // namespace
+
+std::string access_policy(const kube::Object& access) {
+  constexpr std::size_t kDigits = 12;
+  return fmt::format("{}{}.{}",
+                     api::kAccessPolicyPrefix,
+                     api::access_role(kube::key_of(access)),
+                     sha256_hex(text_at(access, kAccessFields.serviceAccount)).substr(0, kDigits));
+}
+
+std::optional<ObjectKey> access_of_role(std::string_view role) {
+  const auto dot = role.find('.');
+  if (dot == std::string_view::npos) {
+    return std::nullopt;
+  }
+  return ObjectKey{std::string(role.substr(0, dot)), std::string(role.substr(dot + 1))};
+}
+
+std::optional<ObjectKey> access_of_policy(std::string_view policy) {
+  if (!policy.starts_with(api::kAccessPolicyPrefix)) {
+    return std::nullopt;
+  }
+  policy.remove_prefix(api::kAccessPolicyPrefix.size());
+  return access_of_role(policy.substr(0, policy.rfind('.')));
+}
+
+std::optional<Outcome> why_invalid(const kube::Object& access, const api::AccessRules& rules) {
+  const auto invalid = [](std::string_view what) {
+    return Outcome{"AccessInvalid",
+                   fmt::format("{} Until then the access keeps the rights that it had.", what)};
+  };
+  const auto prefix = rules.prefix_of(kube::key_of(access).namespace_);
+  if (!prefix) {
+    return invalid(
+        "The cluster's spec.management.access.prefix cannot be used. Write it like "
+        "secret/{namespace}/.");
+  }
+  const std::string_view account = text_at(access, kAccessFields.serviceAccount);
+  if (account.empty() || !consists_of(account, ".-")) {
+    return invalid("spec.serviceAccount: write the name of a ServiceAccount of this namespace.");
+  }
+  const std::string first_folder = prefix->substr(0, prefix->find('/') + 1);
+  for (const schema::List* list : {&kAccessFields.read, &kAccessFields.write}) {
+    std::size_t index = 0;
+    for (const auto& element : array_at(access, *list)) {
+      const std::string field = fmt::format("{}[{}]", path_of(*list), index++);
+      const std::string_view path =
+          element.is_string() ? std::string_view(element.get_string()) : "";
+      if (!is_below_prefix(path)) {
+        return invalid(
+            fmt::format("{}: write a path below {}, such as db or config/*.", field, *prefix));
+      }
+      if (path.starts_with(first_folder)) {
+        return invalid(fmt::format(
+            "{}: this would mean {}{}, because paths are below {}. Leave the prefix out.",
+            field,
+            *prefix,
+            path,
+            *prefix));
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+Outcome namespace_not_allowed(const api::Cluster& cluster, std::string_view ns) {
+  return {"NamespaceNotAllowed",
+          fmt::format("Cluster {} does not allow namespace {}. Its administrator can add it to "
+                      "spec.management.access.namespaces.",
+                      cluster.key.text(),
+                      ns)};
+}
+
+std::variant<Grant, Outcome> decide_grant(const kube::Object& access,
+                                          const api::AccessRules& rules,
+                                          const Mounts& mounts) {
+  if (auto invalid = why_invalid(access, rules)) {
+    return std::move(*invalid);
+  }
+  const ObjectKey key = kube::key_of(access);
+  Grant grant;
+  grant.prefix = rules.prefix_of(key.namespace_).value_or("");
+  const Mount* mount = mounts.serving(grant.prefix);
+  if (mount == nullptr || mount->kv_version() == 0 || api::reserved_for_operator(grant.prefix)) {
+    return Outcome{"MountMissing",
+                   fmt::format("No KV mount serves {}. The cluster's administrator can declare one "
+                               "in an OpenBaoConfiguration.",
+                               grant.prefix)};
+  }
+  grant.kv_mount = mount->path;
+  grant.kv_version = mount->kv_version();
+  if (grant.kv_version == 1 &&
+      is_endpoint_of_version_2(grant.prefix.substr(mount->path.size() + 1))) {
+    return Outcome{"AccessInvalid",
+                   fmt::format("{} is an endpoint of KV version 2, so it cannot be given out on a "
+                               "mount of version 1. Use another namespace.",
+                               grant.prefix)};
+  }
+  grant.role_name = api::access_role(key);
+  grant.policy_name = access_policy(access);
+  grant.service_account = text_at(access, kAccessFields.serviceAccount);
+  grant.audience = rules.audience;
+  grant.policy = access_policy_text(access, grant);
+  // A write keeps the fields that it leaves out, so it also names those that must stay empty.
+  grant.role = {{"role_type", "jwt"},
+                {"user_claim", "sub"},
+                {"bound_audiences", kube::json::array{kube::json::value(grant.audience)}},
+                {"bound_subject",
+                 fmt::format("system:serviceaccount:{}:{}", key.namespace_, grant.service_account)},
+                {"bound_claims", kube::Object()},
+                {"groups_claim", ""},
+                {"token_policies", kube::json::array{kube::json::value(grant.policy_name)}},
+                {"token_ttl", kTokenSeconds},
+                {"token_max_ttl", kLongestTokenSeconds},
+                {"token_period", 0}};
+  return grant;
+}
+
+}  // namespace baokeeper::management

@@ -1,0 +1,56 @@
+// What is kept between passes of a cluster's accesses: little for each, because there may be
+// thousands. Lifetime: a member of Memory.
+#pragma once
+
+#include "baokeeper/async/clock.hpp"
+#include "baokeeper/base/cluster_key.hpp"
+#include "baokeeper/kube/object.hpp"
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+
+namespace baokeeper::management {
+
+struct AccessEntry {
+  /// In the order in which they are worked on: a resync lets no new application wait.
+  enum class Need : std::uint8_t { Changed, Retry, Compare, Nothing };
+
+  std::uint64_t digest = 0;  // of the object as it was last read
+  std::string policy;        // its name in OpenBao
+  Need need = Need::Changed;
+  bool allowed = false;
+  bool secret_store = false;
+  bool invalid = false;  // it keeps the policy that it had, whatever its name
+  bool granted = false;
+};
+
+struct AccessMemory {
+  std::map<ObjectKey, AccessEntry> entries;
+  bool has_news = false;
+  bool sweep_due = true;
+  bool sweep_failed = false;
+  bool allowed_known = true;  // false while the selector cannot be used
+  bool mount_checked = false;
+  /// When those that are not granted are tried again.
+  async::TimePoint next_retry{};
+  std::chrono::seconds retry_pause{};
+
+  std::set<std::string> selected;  // the namespaces of the selector
+  async::TimePoint next_namespaces_list{};
+
+  std::uint64_t connection_digest = 0;
+  kube::Object connection;  // data of ConfigMap <c>-connection
+
+  void compare_again() {
+    sweep_due = true;
+    mount_checked = false;
+    next_namespaces_list = {};
+    for (auto& [key, entry] : entries) {
+      entry.need = std::min(entry.need, AccessEntry::Need::Compare);
+    }
+  }
+};
+
+}  // namespace baokeeper::management

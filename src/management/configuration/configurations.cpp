@@ -1,0 +1,323 @@
+#include "configurations.hpp"
+
+#include "../access/accesses.hpp"
+
+#include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/text.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <numeric>
+
+namespace baokeeper::management {
+namespace {
+
+constexpr std::string_view kFinalizer = "openbao.org/configuration-finalizer";
+constexpr std::chrono::seconds kCompareEvery{60};
+/// `kubectl delete -f` and the deletion of a namespace take the cluster a moment later. Its data
+/// must then stay as it was.
+constexpr std::chrono::seconds kDeletionGrace{10};
+
+/// Who declares each item of a cluster: the oldest configuration that names it.
+using Owners = std::map<Place, std::string>;
+
+/// OpenBao turns the names of most roles and users into lower case.
+Place folded(Place place) {
+  place.name = lower(place.name);
+  return place;
+}
+
+Owners owners_of(const Pass& pass) {
+  std::multimap<std::string, kube::Object> by_age;
+  for (const auto* cached :
+       pass.services.declarations.of_cluster(pass.cluster->key, kube::kOpenBaoConfigurations)) {
+    if (const kube::Object one = kube::Store::parse(*cached); !cached->deleting()) {
+      by_age.emplace(kube::text_at(one, {"metadata", "creationTimestamp"}), one);
+    }
+  }
+  Owners owners;
+  for (const auto& [created, configuration] : by_age) {
+    for (const Item& item : read_items(configuration)) {
+      owners.try_emplace(item, kube::key_of(configuration).name);
+    }
+  }
+  return owners;
+}
+
+async::Task<Result<Done>> set_finalizer(const Services& services, Declared& declared, bool wanted) {
+  const kube::json::array& before = kube::array_at(declared.object, {"metadata", "finalizers"});
+  kube::json::array finalizers;
+  std::ranges::copy_if(before, std::back_inserter(finalizers), [](const auto& one) {
+    return one != kube::json::value(kFinalizer);
+  });
+  if (wanted == (finalizers.size() != before.size()) ||
+      (wanted && kube::is_deleting(declared.object))) {
+    co_return Done{};
+  }
+  if (wanted) {
+    finalizers.emplace_back(kFinalizer);
+  }
+  kube::Object patch;
+  kube::make_at(patch, {"metadata"})["finalizers"] = std::move(finalizers);
+  co_return co_await patch_declared(services, declared, std::move(patch), {});
+}
+
+/// The stored lines. One whose item no longer asks for deletion says so at once.
+std::vector<Line> stored_lines(const kube::Object& configuration) {
+  std::vector<Line> lines = read_lines(configuration);
+  for (const Item& item : read_items(configuration)) {
+    for (Line& line : lines) {
+      line.deletes = line.deletes && (item.deletes || static_cast<const Place&>(line) != item);
+    }
+  }
+  return lines;
+}
+
+bool any_deletes(const auto& all) {
+  return std::ranges::any_of(all, [](const auto& one) { return one.deletes; });
+}
+
+async::Task<Outcome> sync_item(Comparison& run, const Owners& owners, Item item, Line& line) {
+  if (auto refused = why_refused(item, item.deletes)) {
+    co_return std::move(*refused);
+  }
+  const auto owner = owners.find(item);
+  if (owner != owners.end() && owner->second != run.declared.ref().key.name) {
+    line.applied.clear();
+    co_return Outcome{
+        "ItemDeclaredTwice",
+        fmt::format(
+            "OpenBaoConfiguration {} declares this too, and is older. Remove one of the two.",
+            owner->second)};
+  }
+  if (&*std::ranges::find_if(run.lines, [&item](const Place& one) { return one == item; }) !=
+      &line) {
+    co_return Outcome{"ItemDeclaredTwice",
+                      "The manifest declares this twice. Remove one of the two."};
+  }
+  if (item.kind == Kind::Policy) {
+    co_return co_await sync_policy(run, std::move(item), line);
+  }
+  if (item.kind == Kind::Mount) {
+    co_return co_await sync_mount(run, std::move(item), line);
+  }
+  co_return co_await sync_write(run, std::move(item), line);
+}
+
+/// An item that OpenBao refuses may need one that comes later, so it gets another try.
+async::Task<void> sync_items(Comparison& run, const Owners& owners, std::vector<Item> items) {
+  std::vector<std::size_t> open(items.size());
+  std::iota(open.begin(), open.end(), 0);
+  while (!open.empty()) {
+    std::vector<std::size_t> refused;
+    bool wrote_later = false;
+    for (const std::size_t index : open) {
+      Line& line = run.lines[index];
+      const std::size_t writes = run.pass.writes;
+      Outcome outcome = co_await sync_item(run, owners, items[index], line);
+      if (run.pass.stopped) {
+        co_return;
+      }
+      wrote_later =
+          wrote_later || (!refused.empty() && outcome.good() && run.pass.writes != writes);
+      if (outcome.reason == "RefusedByOpenBao") {
+        refused.push_back(index);
+      }
+      // A moment without the API server is no news about the item.
+      line.outcome = outcome.waits() && line.applied == items[index].digest ? line.outcome
+                                                                            : std::move(outcome);
+      line.deletes = items[index].deletes && !line.applied.empty() && !why_refused(line, true);
+      if (run.pass.memory.access.has_news) {
+        co_await reconcile_accesses(run.pass);
+      }
+    }
+    open = wrote_later ? std::move(refused) : std::vector<std::size_t>();
+  }
+}
+
+std::optional<Outcome> why_removal_waits(const Comparison& run,
+                                         const Owners& owners,
+                                         const Line& line,
+                                         std::size_t declared) {
+  // A mistake in the same edit may be why the item is no longer there.
+  for (std::size_t index = 0; index < declared; ++index) {
+    if (!run.lines[index].outcome.good()) {
+      return Outcome{"DeletionWaits",
+                     fmt::format("It has left the manifest, and is deleted once {} is in sync.",
+                                 run.lines[index].text())};
+    }
+  }
+  for (const auto& [place, owner] : owners) {
+    if (line.kind == Kind::Mount && place.kind == Kind::Write &&
+        place.endpoint().starts_with(line.root() + line.name + "/")) {
+      return Outcome{"DeletionWaits",
+                     fmt::format("It has left the manifest, and OpenBaoConfiguration {} still "
+                                 "declares {}. Remove that, or declare the mount again.",
+                                 owner,
+                                 place.text())};
+    }
+  }
+  return std::nullopt;
+}
+
+async::Task<void> remove_left(Comparison& run, const Owners& owners, std::vector<Line> before) {
+  const std::size_t declared = run.lines.size();
+  std::erase_if(before, [&](const Line& line) {
+    const auto is_same = [&line](const auto& owner) { return folded(owner.first) == folded(line); };
+    return !line.deletes || why_refused(line, true) || std::ranges::any_of(owners, is_same);
+  });
+  std::ranges::reverse(before);  // what needs another item goes before it
+  for (Line& line : before) {
+    std::optional<Outcome> outcome = why_removal_waits(run, owners, line, declared);
+    if (!outcome) {
+      outcome = co_await remove_item(run, line);
+    }
+    if (outcome) {
+      line.outcome = run.pass.stopped ? line.outcome : std::move(*outcome);
+      run.lines.push_back(std::move(line));
+    }
+  }
+  std::reverse(run.lines.begin() + static_cast<std::ptrdiff_t>(declared), run.lines.end());
+}
+
+/// Read past the watches: the namespace is not watched, and the cluster's deletion may be new.
+async::Task<Result<bool>> is_cluster_going(Pass& pass) {
+  const auto cluster = co_await pass.services.api.get({kube::kOpenBaoClusters, pass.cluster->key});
+  if (cluster.is(ErrorKind::NotFound) || (cluster && kube::is_deleting(*cluster))) {
+    co_return true;
+  }
+  CO_RETURN_IF_ERROR(cluster);
+  const auto ns =
+      co_await pass.services.api.get({kube::kNamespaces, {{}, pass.cluster->key.namespace_}});
+  if (!ns && is_transient(ns.error().kind)) {
+    co_return ns.error();
+  }
+  co_return ns&& kube::is_deleting(*ns);
+}
+
+/// Whether the items of a configuration that is being deleted are to be deleted now.
+async::Task<bool> may_delete_items(Pass& pass, Declared& declared, ConfigurationMemory& memory) {
+  const auto going = co_await is_cluster_going(pass);
+  if (going && (*going || !any_deletes(stored_lines(declared.object)))) {
+    const auto released = co_await set_finalizer(pass.services, declared, false);
+    memory.retry.at = pass.now() + (released ? kCompareEvery : std::chrono::seconds{1});
+    co_return false;
+  }
+  const auto since =
+      parse_rfc3339(kube::text_at(declared.object, {"metadata", "deletionTimestamp"}));
+  const bool due = going && since && pass.services.clock.wall_now() >= *since + kDeletionGrace;
+  memory.retry.at = pass.now() + std::chrono::seconds{1};
+  co_return due;
+}
+
+async::Task<void> compare_configuration(Pass& pass,
+                                        Declared& declared,
+                                        ConfigurationMemory& memory) {
+  const Services& services = pass.services;
+  const bool deleting = kube::is_deleting(declared.object);
+  if (deleting) {
+    const bool due = co_await may_delete_items(pass, declared, memory);
+    if (!due) {
+      co_return;
+    }
+  }
+  const std::vector<Item> items = deleting ? std::vector<Item>() : read_items(declared.object);
+  const std::vector<Line> before = stored_lines(declared.object);
+  Result<Done> written =
+      co_await set_finalizer(services, declared, any_deletes(items) || any_deletes(before));
+  if (!written) {
+    memory.retry.later(pass.now());
+    co_return;
+  }
+  Comparison run{pass,
+                 declared,
+                 text_at(declared.object, schema::kOpenBaoConfiguration.spec.drift) != "Report"};
+  for (const Item& item : items) {
+    const auto known =
+        std::ranges::find_if(before, [&item](const Place& line) { return line == item; });
+    run.lines.push_back(known == before.end() ? Line{item} : *known);
+    run.lines.back().snapshot_requested.reset();
+  }
+  const Owners owners = owners_of(pass);
+  co_await sync_items(run, owners, items);
+  co_await remove_left(run, owners, before);
+  if (pass.stopped) {
+    co_return;
+  }
+  const Outcome outcome = summary(run.lines);
+  const bool is_news = outcome != declared.outcome();
+  if (!deleting || !run.lines.empty()) {
+    written = co_await report(services, declared, outcome, to_json(run.lines));
+  }
+  if (written && is_news && !outcome.good() && !outcome.waits()) {
+    emit_event(services, declared, true, outcome);
+  }
+  if (written) {
+    written =
+        co_await set_finalizer(services, declared, any_deletes(items) || any_deletes(run.lines));
+  }
+  memory.awaited_cluster = run.awaits_snapshot ? pass.cluster_digest() : 0;
+  if (written && outcome.good()) {
+    memory.retry = {.at = pass.now() + kCompareEvery};
+  } else {
+    memory.retry.later(pass.now());
+  }
+}
+
+}  // namespace
+
+async::Task<void> reconcile_configurations(Pass& pass) {
+  const Declarations& declarations = pass.services.declarations;
+  auto& memories = pass.memory.configurations;
+  std::vector<ObjectKey> keys;
+  for (const auto* cached :
+       declarations.of_cluster(pass.cluster->key, kube::kOpenBaoConfigurations)) {
+    keys.push_back(cached->key());
+  }
+  std::erase_if(memories, [&keys](const auto& one) {
+    return std::ranges::find(keys, one.first, &ObjectKey::name) == keys.end();
+  });
+  for (const ObjectKey& key : keys) {
+    const kube::Cached* cached = declarations.find(kube::kOpenBaoConfigurations, key);
+    if (cached == nullptr || (pass.stopped && !cached->deleting())) {
+      continue;
+    }
+    ConfigurationMemory& memory = memories[key.name];
+    if (memory.digest != cached->digest() ||
+        (memory.awaited_cluster != 0 && memory.awaited_cluster != pass.cluster_digest())) {
+      memory = {};
+    }
+    if (pass.now() >= memory.retry.at) {
+      Declared declared(*cached);
+      co_await compare_configuration(pass, declared, memory);
+      memory.digest = pass.stopped ? 0 : declared.digest;
+    }
+    if (!pass.stopped) {
+      pass.requeue_at(memory.retry.at);
+    }
+  }
+  if (pass.memory.access.next_retry == async::TimePoint() && !pass.stopped) {
+    co_await reconcile_accesses(pass);
+  }
+}
+
+async::Task<Result<Done>> report_idle(const Services& services,
+                                      Declared& declared,
+                                      Outcome outcome) {
+  std::vector<Line> lines = stored_lines(declared.object);
+  const bool passes = outcome.waits() || outcome.reason == "ManagementLoginRefused";
+  if (kube::is_deleting(declared.object)) {
+    if (!passes || !any_deletes(lines)) {
+      co_return co_await set_finalizer(services, declared, false);
+    }
+    outcome.message += " To end the deletion now and keep its items, remove finalizer " +
+                       std::string(kFinalizer) + ".";
+  }
+  for (Line& line : lines) {
+    line.snapshot_requested.reset();  // the data may be other data afterwards
+  }
+  co_return co_await report(services, declared, std::move(outcome), to_json(lines));
+}
+
+}  // namespace baokeeper::management

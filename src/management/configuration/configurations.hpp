@@ -1,0 +1,40 @@
+// All OpenBaoConfigurations of one cluster: each is compared when it changes, and every minute.
+// One has a finalizer only while an item asks for deletion. Reactor thread only.
+#pragma once
+
+#include "../pass.hpp"
+#include "../report.hpp"
+#include "decide_items.hpp"
+
+namespace baokeeper::management {
+
+async::Task<void> reconcile_configurations(Pass& pass);
+
+/// Says why its cluster is not configured. Unless that passes by itself, one that is being deleted
+/// loses its finalizer, and OpenBao keeps all that it has.
+async::Task<Result<Done>> report_idle(const Services& services,
+                                      Declared& declared,
+                                      Outcome outcome);
+
+/// The comparison of one configuration.
+struct Comparison {
+  Pass& pass;
+  Declared& declared;
+  bool corrects = true;
+  std::vector<Line> lines;               // of the items, in their order
+  std::map<std::string, Mounts> mounts;  // by namespace; emptied when one changes
+  bool awaits_snapshot = false;
+
+  async::Task<Result<const Mounts*>> mounts_of(Place place);
+  void event(bool warning, Reason reason, const Place& place, std::string_view what) const;
+};
+
+// Each brings one item into OpenBao, and notes in `line` what status has to remember.
+async::Task<Outcome> sync_policy(Comparison& run, Item item, Line& line);
+async::Task<Outcome> sync_mount(Comparison& run, Item item, Line& line);
+async::Task<Outcome> sync_write(Comparison& run, Item item, Line& line);
+
+/// Deletes what has left the manifest. Nothing when it is gone.
+async::Task<std::optional<Outcome>> remove_item(Comparison& run, Line& line);
+
+}  // namespace baokeeper::management

@@ -1,0 +1,160 @@
+#include "decide_endpoint.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <numeric>
+#include <vector>
+
+namespace baokeeper::management {
+namespace {
+
+constexpr std::size_t kTypingErrors = 2;
+
+std::size_t edit_distance(std::string_view from, std::string_view to) {
+  std::vector<std::size_t> row(to.size() + 1);
+  std::iota(row.begin(), row.end(), 0);
+  for (const char letter : from) {
+    std::size_t diagonal = row[0]++;
+    for (std::size_t at = 1; at < row.size(); ++at) {
+      const std::size_t replaced = diagonal + (letter == to[at - 1] ? 0 : 1);
+      diagonal = std::exchange(row[at], std::min({replaced, row[at] + 1, row[at - 1] + 1}));
+    }
+  }
+  return row.back();
+}
+
+std::string_view nearest_field(const kube::Object& fields, std::string_view name) {
+  std::string_view nearest;
+  std::size_t least = kTypingErrors + 1;
+  for (const auto& field : fields) {
+    if (const std::size_t distance = edit_distance(field.key(), name); distance < least) {
+      least = distance;
+      nearest = field.key();
+    }
+  }
+  return nearest;
+}
+
+bool is_one_of(std::string_view text, std::initializer_list<std::string_view> choices) {
+  return std::ranges::find(choices, text) != choices.end();
+}
+
+}  // namespace
+
+Endpoint::Endpoint(const kube::Object& document) {
+  // A pattern with an optional part is listed once for each of its forms.
+  for (const auto& path : kube::object_at(document, {"paths"})) {
+    const kube::Object& methods =
+        path.value().is_object() ? path.value().get_object() : kube::Object();
+    readable = readable || methods.contains("get");
+    writable = writable || methods.contains("post");
+    const auto reference = kube::text_at(
+        methods, {"post", "requestBody", "content", "application/json", "schema", "$ref"});
+    for (const auto& field : kube::object_at(
+             document,
+             {"components", "schemas", reference.substr(reference.rfind('/') + 1), "properties"})) {
+      fields[field.key()] = field.value();
+    }
+  }
+  open = fields.empty();
+}
+
+std::optional<Outcome> Endpoint::why_unknown(const kube::Object& given,
+                                             std::string_view where) const {
+  for (const auto& field : given) {
+    const std::string_view name = field.key();
+    if (fields.contains(name)) {
+      continue;
+    }
+    const std::string_view meant = nearest_field(fields, name);
+    if (!meant.empty()) {
+      return Outcome{
+          "UnknownField",
+          fmt::format("{}: OpenBao has no field {} here. Write {}.", where, name, meant)};
+    }
+    if (!open) {
+      return Outcome{
+          "UnknownField",
+          fmt::format("{}: OpenBao has no field {} here. bao path-help lists those that it has.",
+                      where,
+                      name)};
+    }
+  }
+  return std::nullopt;
+}
+
+kube::json::value Endpoint::default_of(std::string_view field) const {
+  constexpr std::int64_t kLongestSeconds = 1'000'000'000;  // some defaults are given in nanoseconds
+  const kube::Object& schema = kube::object_at(fields, {field});
+  const auto& given = kube::at(schema, {"default"});
+  if (!given.is_null() && kube::number_at(schema, {"default"}) < kLongestSeconds) {
+    return given;
+  }
+  const std::string_view type = kube::text_at(schema, {"type"});
+  if (type == "array") {
+    return kube::json::array();
+  }
+  if (type == "object") {
+    return kube::Object();
+  }
+  if (type == "boolean") {
+    return false;
+  }
+  if (type == "string") {
+    return "";
+  }
+  return type.empty() ? kube::json::value() : kube::json::value(0);
+}
+
+PathTraits traits_of(const Mount& mount, std::string_view path) {
+  const std::string_view type = mount.type();
+  const std::string_view rest = path.substr(mount.path.size() + 1);
+  PathTraits traits;
+  if (mount.kv_version() != 0) {
+    traits.kv_version =
+        mount.kv_version() == 1 || rest.starts_with("data/") ? mount.kv_version() : 0;
+    return traits;
+  }
+  const std::string whole = fmt::format("/{}/", rest);
+  const bool names_one =
+      rest.starts_with("role/") || rest.starts_with("roles/") || rest.starts_with("users/");
+  traits.once = rotated_by(path) || (!names_one && (whole.find("/generate/") != std::string::npos ||
+                                                    whole.ends_with("/rotate/")));
+  traits.takes_plugin_fields = type == "database" && rest.starts_with("config/");
+  if (traits.takes_plugin_fields || (is_one_of(type, {"ldap", "openldap"}) && rest == "config")) {
+    traits.passwords = Passwords::Rotated;
+  } else if (is_one_of(type, {"aws", "azure", "gcp"}) &&
+             is_one_of(rest, {"config", "config/root", "config/client"})) {
+    traits.passwords = Passwords::RotatedAndReplaced;
+  } else if (type == "userpass") {
+    traits.passwords = Passwords::Kept;
+  }
+  return traits;
+}
+
+bool is_password(std::string_view field) {
+  return is_one_of(field,
+                   {"password",
+                    "password_hash",
+                    "bindpass",
+                    "private_key",
+                    "secret_key",
+                    "client_secret",
+                    "credentials"});
+}
+
+std::optional<std::string> rotated_by(std::string_view path) {
+  constexpr std::string_view kRotate = "/rotate-root";
+  const auto at = (std::string(path) + "/").find(std::string(kRotate) + "/");
+  if (at == std::string::npos) {
+    return std::nullopt;
+  }
+  const std::string_view before = path.substr(0, at);
+  return fmt::format("{}{}{}",
+                     before,
+                     before.ends_with("/config") ? "" : "/config",
+                     path.substr(at + kRotate.size()));
+}
+
+}  // namespace baokeeper::management

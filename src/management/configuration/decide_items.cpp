@@ -1,0 +1,256 @@
+#include "decide_items.hpp"
+
+#include "../decide_mounts.hpp"
+#include "decide_endpoint.hpp"
+
+#include "baokeeper/api/management/management.hpp"
+#include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/hash.hpp"
+#include "baokeeper/base/text.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+
+namespace baokeeper::management {
+namespace {
+
+constexpr std::array<std::string_view, 3> kKindNames{"Policy", "Mount", "Write"};
+constexpr std::string_view kDelete = "Delete";
+
+std::string_view name_of(Kind kind) { return kKindNames.at(static_cast<std::size_t>(kind)); }
+
+std::string without_slashes(std::string_view path) {
+  const auto first = path.find_first_not_of('/');
+  return first == std::string_view::npos
+             ? std::string()
+             : std::string(path.substr(first, path.find_last_not_of('/') + 1 - first));
+}
+
+/// Nothing in it means anything to a URL, or is cleaned away by the server.
+bool is_plain_path(std::string_view path) {
+  const auto is_plain = [](char c) {
+    return (lower(c) >= 'a' && lower(c) <= 'z') || (c >= '0' && c <= '9') ||
+           std::string_view("_.@=+:-/").find(c) != std::string_view::npos;
+  };
+  const std::string whole = fmt::format("/{}/", path);
+  return std::ranges::all_of(whole, is_plain) && whole.find("//") == std::string::npos &&
+         whole.find("/./") == std::string::npos && whole.find("/../") == std::string::npos;
+}
+
+int rank_of(const Item& item) {
+  if (item.kind != Kind::Write) {
+    return static_cast<int>(item.kind);
+  }
+  if (rotated_by(item.name)) {
+    return 5;
+  }
+  if (item.name.starts_with("sys/")) {
+    return 2;
+  }
+  const auto config = ("/" + item.name + "/").find("/config/");
+  const bool of_key = item.name.find("/keys/") < config;  // transit/keys/NAME/config needs its key
+  return config != std::string::npos && !of_key ? 3 : 4;
+}
+
+Item make_item(Kind kind,
+               const kube::Object& configuration,
+               std::string_view name,
+               const kube::Object& element,
+               const schema::Text& policy) {
+  constexpr std::size_t kDigestDigits = 16;
+  Item item{{kind,
+             without_slashes(text_at(configuration, schema::kOpenBaoConfiguration.spec.namespace_)),
+             without_slashes(name)},
+            element};
+  item.deletes = text_at(element, policy) == kDelete;
+  erase_at(item.written, policy);
+  item.digest = sha256_hex(kube::canonical_text(item.written)).substr(0, kDigestDigits);
+  return item;
+}
+
+void put_text(kube::Object& object, const schema::Text& field, std::string_view text) {
+  if (!text.empty()) {
+    put_at(object, field) = text;
+  }
+}
+
+}  // namespace
+
+std::string Place::text() const {
+  return fmt::format("{} {}{}", lower(name_of(kind)), root(), name);
+}
+
+std::string Place::endpoint() const {
+  return root() + (kind == Kind::Policy  ? "sys/policies/acl/" + name
+                   : kind == Kind::Mount ? mount_endpoint(name)
+                                         : name);
+}
+
+std::vector<Item> read_items(const kube::Object& configuration) {
+  const auto& spec = schema::kOpenBaoConfiguration.spec;
+  struct List {
+    Kind kind;
+    const schema::List& elements;
+    const schema::Text& name;
+    const schema::Text& policy;
+  };
+  const std::array<List, 3> lists{{{Kind::Policy,
+                                    spec.policies,
+                                    schema::kDeclaredPolicy.name,
+                                    schema::kDeclaredPolicy.deletionPolicy},
+                                   {Kind::Mount,
+                                    spec.mounts,
+                                    schema::kDeclaredMount.path,
+                                    schema::kDeclaredMount.deletionPolicy},
+                                   {Kind::Write,
+                                    spec.writes,
+                                    schema::kDeclaredWrite.path,
+                                    schema::kDeclaredWrite.deletionPolicy}}};
+  std::multimap<int, Item> ranked;  // equal ranks keep their order
+  for (const List& list : lists) {
+    for (const auto& element : array_at(configuration, list.elements)) {
+      if (const auto* object = element.if_object()) {
+        items.push_back(
+            make_item(list.kind, configuration, text_at(*object, list.name), *object, list.policy));
+      }
+    }
+  }
+  std::vector<Item> items;
+  items.reserve(ranked.size());
+  for (auto& [rank, item] : ranked) {
+    items.push_back(std::move(item));
+  }
+  return items;
+}
+
+std::vector<Line> read_lines(const kube::Object& configuration) {
+  const auto& key = schema::kItemStatus;
+  std::vector<Line> lines;
+  for (const auto& element : array_at(configuration, schema::kOpenBaoConfiguration.status.items)) {
+    const kube::Object& object = element.is_object() ? element.get_object() : kube::Object();
+    const auto* kind = std::ranges::find(kKindNames, text_at(object, key.kind));
+    if (kind == kKindNames.end()) {
+      continue;
+    }
+    Line line{{static_cast<Kind>(kind - kKindNames.begin()),
+               std::string(text_at(object, key.namespace_)),
+               std::string(text_at(object, key.name))}};
+    line.outcome = {Reason::from_text(text_at(object, key.state)),
+                    std::string(text_at(object, key.message))};
+    line.applied = text_at(object, key.applied);
+    line.uuid = text_at(object, key.uuid);
+    line.deletes = text_at(object, key.deletionPolicy) == kDelete;
+    for (const auto& field : array_at(object, key.fields)) {
+      if (field.is_string()) {
+        line.fields.emplace(field.get_string());
+      }
+    }
+    if (const auto time = parse_rfc3339(text_at(object, key.snapshotRequestedAt))) {
+      line.snapshot_requested = *time;
+    }
+    lines.push_back(std::move(line));
+  }
+  return lines;
+}
+
+kube::json::array to_json(const std::vector<Line>& lines) {
+  const auto& key = schema::kItemStatus;
+  kube::json::array all;
+  for (const Line& line : lines) {
+    kube::Object object;
+    put_text(object, key.kind, name_of(line.kind));
+    put_text(object, key.namespace_, line.ns);
+    put_text(object, key.name, line.name);
+    put_text(object, key.state, line.outcome.reason.text());
+    put_text(object, key.message, line.outcome.message);
+    put_text(object, key.applied, line.applied);
+    put_text(object, key.uuid, line.uuid);
+    put_text(object, key.deletionPolicy, line.deletes ? kDelete : "");
+    put_text(object,
+             key.snapshotRequestedAt,
+             line.snapshot_requested ? format_rfc3339(*line.snapshot_requested) : "");
+    if (!line.fields.empty()) {
+      put_at(object, key.fields) = kube::json::array(line.fields.begin(), line.fields.end());
+    }
+    all.emplace_back(std::move(object));
+  }
+  return all;
+}
+
+std::optional<Outcome> why_refused(const Place& place, bool deletes) {
+  const auto refused = [](std::string message) {
+    return Outcome{"ItemInvalid", std::move(message)};
+  };
+  if (!place.ns.empty() && !is_plain_path(place.ns)) {
+    return refused("spec.namespace: write a path such as team-a or team-a/dev.");
+  }
+  if (!is_plain_path(place.name) || (place.kind == Kind::Mount && place.name.ends_with("/tune"))) {
+    return refused(
+        "This is no path. Write letters, digits and _ . @ = + : - between single slashes.");
+  }
+  const std::string endpoint = place.endpoint();
+  if (api::reserved_for_operator(endpoint) ||
+      api::reserved_for_operator(endpoint.substr(place.root().size()))) {
+    return refused("This belongs to the operator, and no manifest may touch it. Use another name.");
+  }
+  if (place.kind != Kind::Write) {
+    return std::nullopt;
+  }
+  const std::string path = lower(place.name) + "/";
+  if (path.starts_with("sys/policies/acl/") || path.starts_with("sys/policy/")) {
+    return refused("This is a policy. Declare it in spec.policies.");
+  }
+  if (path.starts_with("sys/mounts/") || path.starts_with("sys/auth/")) {
+    return refused("This is a mount. Declare it in spec.mounts.");
+  }
+  if (path.starts_with("sys/audit/")) {
+    return refused("This is an audit device. Declare it in the cluster's spec.audit.");
+  }
+  if (deletes && path.starts_with("sys/namespaces/")) {
+    return refused(
+        "The operator deletes no namespace, because its mounts and secrets would go too. Remove "
+        "deletionPolicy.");
+  }
+  return std::nullopt;
+}
+
+bool may_overwrite(const Item& item, const Line& line, bool corrects, bool exists) {
+  return corrects || (line.applied.empty() ? !exists : line.applied != item.digest);
+}
+
+Outcome drifted(std::string_view what) {
+  return {"Drifted",
+          fmt::format("OpenBao {}. Edit the manifest, or set spec.drift to Correct.", what)};
+}
+
+Outcome value_not_taken(const std::vector<std::string>& fields) {
+  return {"ValueNotTaken",
+          fmt::format("OpenBao accepted the request, and still shows another value of {}. It "
+                      "cannot change that, or spells it "
+                      "otherwise: write what bao read shows.",
+                      fmt::join(fields, ", "))};
+}
+
+Outcome summary(const std::vector<Line>& lines) {
+  const auto open =
+      std::ranges::count_if(lines, [](const Line& line) { return !line.outcome.good(); });
+  if (open == 0) {
+    return {
+        "InSync",
+        fmt::format("OpenBao has {} as declared.",
+                    lines.size() == 1 ? "the item" : fmt::format("all {} items", lines.size()))};
+  }
+  const auto first = std::ranges::min_element(lines, {}, [](const Line& line) {
+    return line.outcome.good() ? 2 : static_cast<int>(line.outcome.waits());
+  });
+  return {first->outcome.reason,
+          fmt::format("{}: {}{}",
+                      first->text(),
+                      first->outcome.message,
+                      open > 1 ? fmt::format(" status.items has {} more.", open - 1) : "")};
+}
+
+}  // namespace baokeeper::management

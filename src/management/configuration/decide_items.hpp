@@ -1,0 +1,70 @@
+// The items of an OpenBaoConfiguration in the order in which they are applied, their lines in
+// status, and what no manifest may declare. Pure.
+#pragma once
+
+#include "../outcome.hpp"
+
+#include "baokeeper/api/operation.hpp"
+#include "baokeeper/kube/object.hpp"
+
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace baokeeper::management {
+
+enum class Kind { Policy, Mount, Write };
+
+/// Where an item is in OpenBao.
+struct Place {
+  Kind kind = Kind::Policy;
+  std::string ns;  // "" is the root namespace
+  std::string name;
+
+  /// "policy admin", for messages.
+  std::string text() const;
+  /// What comes before every path of its namespace.
+  std::string root() const { return ns.empty() ? ns : ns + "/"; }
+  /// The path at which it is written and deleted, with its namespace.
+  std::string endpoint() const;
+  bool operator==(const Place&) const = default;
+  auto operator<=>(const Place&) const = default;
+};
+
+struct Item : Place {
+  kube::Object written;  // the element of spec, without its deletionPolicy
+  std::string digest;    // of that
+  bool deletes = false;
+};
+
+/// One element of status.items. It is all that the operator remembers in Kubernetes, and without
+/// it nothing is deleted.
+struct Line : Place {
+  Outcome outcome;
+  std::string applied;  // Item::digest when OpenBao last had the item
+  std::set<std::string> fields;
+  std::string uuid;
+  bool deletes = false;
+  std::optional<api::WallTime> snapshot_requested;
+};
+
+/// Policies, mounts, and then the writes: namespaces, settings of mounts, the rest, and rotations.
+std::vector<Item> read_items(const kube::Object& configuration);
+std::vector<Line> read_lines(const kube::Object& configuration);
+kube::json::array to_json(const std::vector<Line>& lines);
+
+/// ItemInvalid for what is the operator's own, belongs in another list, or is no plain path.
+std::optional<Outcome> why_refused(const Place& place, bool deletes);
+
+/// Whether a difference from the manifest is written now. `exists`: OpenBao has something there.
+bool may_overwrite(const Item& item, const Line& line, bool corrects, bool exists);
+/// `what`: how OpenBao differs, as the rest of a sentence.
+Outcome drifted(std::string_view what);
+Outcome value_not_taken(const std::vector<std::string>& fields);
+inline Outcome in_sync() { return {"InSync", {}}; }
+
+/// Condition Ready: it names the first item that is not in sync, one that needs a person first.
+Outcome summary(const std::vector<Line>& lines);
+
+}  // namespace baokeeper::management

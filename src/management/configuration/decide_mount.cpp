@@ -1,0 +1,157 @@
+#include "decide_mount.hpp"
+
+#include "../decide_values.hpp"
+
+#include "baokeeper/api/schema/paths.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+namespace baokeeper::management {
+namespace {
+
+constexpr const auto& kMountFields = schema::kDeclaredMount;
+
+MountStep only_report(Outcome outcome) { return {.outcome = std::move(outcome)}; }
+
+/// OpenBao takes kv-v2 and answers kv.
+std::string_view type_of(const Item& item) {
+  const std::string_view type = text_at(item.written, kMountFields.type);
+  return type == "kv-v1" || type == "kv-v2" ? "kv" : type;
+}
+
+kube::Object options_of(const Item& item) {
+  kube::Object options = object_at(item.written, kMountFields.options);
+  if (const std::string_view type = text_at(item.written, kMountFields.type);
+      type != type_of(item)) {
+    options["version"] = type.substr(type.size() - 1);
+  }
+  return options;
+}
+
+/// What a tune would accept without changing it, or change for good.
+std::string fixed_difference(const Item& item, const Mount& mount) {
+  if (type_of(item) != mount.type()) {
+    return fmt::format("is of type {}", mount.type());
+  }
+  const std::string version(kube::text_at(options_of(item), {"version"}));
+  if (mount.kv_version() != 0 && !version.empty() &&
+      version != std::to_string(mount.kv_version())) {
+    return fmt::format("is of KV version {}", mount.kv_version());
+  }
+  for (const auto& [field, name] :
+       {std::pair(&kMountFields.sealWrap, "seal_wrap"), std::pair(&kMountFields.local, "local")}) {
+    const bool shown = kube::flag_at(mount.entry, {name});
+    if (flag_at(item.written, *field, shown) != shown) {
+      return fmt::format("has {}: {}", name_of(*field), shown);
+    }
+  }
+  return {};
+}
+
+bool shows_setting(const Mount& mount, std::string_view name, const kube::json::value& wanted) {
+  if (name == "options") {
+    return wanted.is_object() &&
+           shows_all(wanted.get_object(), kube::object_at(mount.entry, {name}));
+  }
+  if (name == "user_lockout_config") {
+    return true;  // the list shows it under other names
+  }
+  const auto& shown = mount.entry.contains(name) ? kube::at(mount.entry, {name})
+                                                 : kube::at(mount.entry, {"config", name});
+  // The list has what is stored, and so 0 for the system's TTL.
+  return means_same(name.ends_with("_ttl") && wanted == "system" ? 0 : wanted, shown);
+}
+
+kube::json::value reset_of(std::string_view name) {
+  if (name.ends_with("_ttl")) {
+    return "system";
+  }
+  if (name.ends_with("_keys") || name.ends_with("_headers")) {
+    return kube::json::array();
+  }
+  if (name == "token_type") {
+    return "default-service";
+  }
+  return name == "description" || name == "listing_visibility" ? kube::json::value("")
+                                                               : kube::json::value();
+}
+
+kube::Object enable_request(const Item& item) {
+  kube::Object config = mount_settings(item);
+  kube::Object body{{"type", type_of(item)},
+                    {"seal_wrap", flag_at(item.written, kMountFields.sealWrap)},
+                    {"local", flag_at(item.written, kMountFields.local)}};
+  for (const std::string_view name : {"description", "options"}) {
+    if (const auto* value = config.if_contains(name)) {
+      body[name] = *value;
+      config.erase(name);
+    }
+  }
+  body["config"] = std::move(config);
+  return body;
+}
+
+}  // namespace
+
+kube::Object mount_settings(const Item& item) {
+  kube::Object settings = object_at(item.written, kMountFields.config);
+  for (auto& setting : settings) {
+    if (setting.key().ends_with("_ttl") && setting.value().is_number()) {
+      setting.value() = kube::canonical_text(setting.value());  // enabling takes no number
+    }
+  }
+  if (const auto& description = at(item.written, kMountFields.description);
+      description.is_string()) {
+    settings["description"] = description;
+  }
+  if (kube::Object options = options_of(item); !options.empty()) {
+    settings["options"] = std::move(options);
+  }
+  return settings;
+}
+
+MountStep decide_mount(const Item& item, const Line& line, const Mounts& mounts, bool corrects) {
+  const Mount* mount = mounts.at(item.name);
+  if (const Mount* moved = mounts.with_uuid(line.uuid); mount == nullptr && moved != nullptr) {
+    return only_report(
+        {"MountDiffers",
+         fmt::format("Somebody has moved this mount to {}. Write that path, or move it back.",
+                     moved->path)});
+  }
+  const bool writes = may_overwrite(item, line, corrects, mount != nullptr);
+  if (mount == nullptr) {
+    return writes ? MountStep{MountStep::Action::Enable, enable_request(item)}
+                  : only_report(drifted("no longer has this mount"));
+  }
+  if (const std::string fixed = fixed_difference(item, *mount); !fixed.empty()) {
+    return only_report(
+        {"MountDiffers",
+         fmt::format("The mount {}, and the operator never replaces one, because its data would be "
+                     "lost. Declare it as it is, or use another path.",
+                     fixed)});
+  }
+  MountStep step{MountStep::Action::Tune, mount_settings(item)};
+  for (const std::string& name : line.fields) {
+    if (auto reset = reset_of(name); !reset.is_null()) {
+      step.body.emplace(name, std::move(reset));
+    }
+  }
+  for (const auto& setting : step.body) {
+    if (!shows_setting(*mount, setting.key(), setting.value())) {
+      step.differing.emplace_back(setting.key());
+    }
+  }
+  const bool edited = line.applied != item.digest;
+  if (step.differing.empty() && !(edited && writes && step.body.contains("user_lockout_config"))) {
+    return only_report(in_sync());
+  }
+  if (!edited && line.outcome == value_not_taken(step.differing)) {
+    return only_report(line.outcome);
+  }
+  return writes
+             ? step
+             : only_report(drifted(fmt::format("has another {}", fmt::join(step.differing, ", "))));
+}
+
+}  // namespace baokeeper::management

@@ -1,0 +1,59 @@
+#include "decide_removal.hpp"
+
+#include "baokeeper/api/backup.hpp"
+#include "baokeeper/base/sentences.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::management {
+namespace {
+
+/// What is written to the mount after its snapshot is lost.
+constexpr std::chrono::minutes kSnapshotAge{5};
+/// Git tools may take the annotation away before it was seen.
+constexpr std::chrono::minutes kRequestLost{1};
+
+SnapshotStep impossible(std::string_view why) {
+  return {.outcome = {"SnapshotImpossible",
+                      fmt::format("The mount has left the manifest, and is deleted only after a "
+                                  "snapshot. {} To keep the mount, declare it "
+                                  "again without deletionPolicy.",
+                                  as_sentence(why))}};
+}
+
+}  // namespace
+
+SnapshotStep decide_snapshot(const api::Cluster& cluster,
+                             std::optional<api::WallTime> requested,
+                             api::WallTime now) {
+  if (!api::backup_spec(cluster)) {
+    return impossible("Set the cluster's spec.backup, or delete the mount yourself");
+  }
+  const Outcome waits{"DeletionWaits",
+                      "The mount has left the manifest. It is deleted once a snapshot is stored."};
+  const SnapshotStep request{SnapshotStep::Action::Request, waits};
+  const api::BackupStatus backup = api::backup_status(cluster);
+  if (!requested) {
+    return request;
+  }
+  if (backup.active || !api::manual_trigger(cluster).empty()) {
+    return {.outcome = backup.blocked
+                           ? Outcome{waits.reason, waits.message + " " + backup.blocked->message}
+                           : waits};
+  }
+  if (!backup.last_attempt || *backup.last_attempt < *requested) {
+    return now - *requested > kRequestLost ? request : SnapshotStep{.outcome = waits};
+  }
+  if (backup.consecutive_failures > 0 || !backup.last_backup ||
+      *backup.last_backup < *backup.last_attempt) {
+    return now - *backup.last_attempt > api::kShortestBackupInterval
+               ? request
+               : impossible("The backup failed: " + backup.last_failure_message);
+  }
+  if (now - *backup.last_backup > kSnapshotAge) {
+    return request;
+  }
+  return {.action = SnapshotStep::Action::Delete, .key = backup.last_backup_name};
+}
+
+}  // namespace baokeeper::management

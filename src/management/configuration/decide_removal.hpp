@@ -1,0 +1,22 @@
+// When a mount that has left its manifest may be deleted: after a snapshot that began later than
+// that, and is still new. Pure.
+#pragma once
+
+#include "decide_items.hpp"
+
+#include "baokeeper/api/cluster.hpp"
+
+namespace baokeeper::management {
+
+struct SnapshotStep {
+  enum class Action { Request, Report, Delete };
+  Action action = Action::Report;
+  Outcome outcome;  // unless it is deleted
+  std::string key;  // of the snapshot
+};
+
+SnapshotStep decide_snapshot(const api::Cluster& cluster,
+                             std::optional<api::WallTime> requested,
+                             api::WallTime now);
+
+}  // namespace baokeeper::management

@@ -1,0 +1,329 @@
+#include "decide_write.hpp"
+
+#include "../decide_values.hpp"
+
+#include "baokeeper/api/schema/paths.hpp"
+#include "baokeeper/base/hash.hpp"
+#include "baokeeper/base/text.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+namespace baokeeper::management {
+namespace {
+
+using kube::json::value;
+
+/// How the manifest, the record and OpenBao differ. Each has names of fields.
+struct Differences {
+  std::vector<std::string> edited;   // not sent yet, and not seen to agree
+  std::vector<std::string> removed;  // they have left the manifest
+  std::vector<std::string> drifted;
+  std::vector<std::string> not_taken;
+  bool secret_edited = false;
+};
+
+std::string hash_of(const WriteView& view, std::string_view field, const value& one) {
+  constexpr std::size_t kHashDigits = 32;
+  return sha256_hex(
+             fmt::format("{}\n{}\n{}", view.item.endpoint(), field, kube::canonical_text(one)))
+      .substr(0, kHashDigits);
+}
+
+bool has_hash(const std::map<std::string, std::string>& hashes,
+              const std::string& field,
+              const std::string& hash) {
+  const auto found = hashes.find(field);
+  return found != hashes.end() && found->second == hash;
+}
+
+std::string_view revision_of(const WriteView& view) {
+  return text_at(view.item.written, schema::kDeclaredWrite.revision);
+}
+
+bool is_revised(const WriteView& view) { return view.record.revision != revision_of(view); }
+
+bool may_be_rotated(const WriteView& view, std::string_view field) {
+  return is_password(field) && (view.traits.passwords == Passwords::Rotated ||
+                                view.traits.passwords == Passwords::RotatedAndReplaced);
+}
+
+const kube::Object& secret_in(const WriteView& view, const kube::Object& live) {
+  return view.traits.kv_version == 2 ? kube::object_at(live, {"data"}) : live;
+}
+
+/// Null where OpenBao does not show that field.
+const value* shown_value(const WriteView& view, std::string_view field) {
+  if (!view.live) {
+    return nullptr;
+  }
+  if (view.traits.kv_version != 0) {
+    return &kube::at(secret_in(view, *view.live), {field});
+  }
+  const value* shown = view.live->if_contains(field);
+  return shown != nullptr || is_password(field)
+             ? shown
+             : kube::object_at(*view.live, {"connection_details"}).if_contains(field);
+}
+
+bool agrees(const WriteView& view,
+            std::string_view field,
+            const value& wanted,
+            const value& shown) {
+  if (view.traits.kv_version != 0) {
+    return kube::same(wanted, shown);
+  }
+  const bool names_policies = field.ends_with("policies") && !wanted.is_object();
+  return means_same(wanted, shown) ||
+         (names_policies &&
+          means_same(value(lower(fmt::to_string(fmt::join(words_of(wanted), ",")))), shown));
+}
+
+Differences compare_write(const WriteView& view) {
+  const Record& record = view.record;
+  Differences found;
+  for (const auto& [key, wanted] : view.fields) {
+    const std::string field(key);
+    const value* shown = shown_value(view, field);
+    const bool known = has_hash(record.sent, field, hash_of(view, field, wanted));
+    if (shown != nullptr && agrees(view, field, wanted, *shown)) {
+      continue;
+    }
+    if (!known && !record.exists && view.live && may_be_rotated(view, field)) {
+      continue;  // it was set before there was a record, and may have been rotated since
+    }
+    if (!known) {
+      found.edited.push_back(field);
+      found.secret_edited =
+          found.secret_edited || (record.exists && view.from_secrets.contains(field));
+    } else if (shown != nullptr && !has_hash(record.shown, field, hash_of(view, field, *shown))) {
+      found.drifted.push_back(field);
+    } else if (shown != nullptr && !view.from_secrets.contains(field)) {
+      found.not_taken.push_back(field);  // a secret may be shown masked
+    }
+  }
+  std::set<std::string> before = view.line.fields;
+  for (const auto& [field, hash] : record.sent) {
+    before.insert(field);
+  }
+  std::ranges::copy_if(before, std::back_inserter(found.removed), [&view](const auto& field) {
+    return !view.fields.contains(field);
+  });
+  return found;
+}
+
+Record record_of_manifest(const WriteView& view) {
+  Record record = view.record;
+  record.exists = true;
+  record.uuid = view.uuid;
+  record.revision = revision_of(view);
+  record.pending = false;
+  record.sent.clear();
+  for (const auto& [field, wanted] : view.fields) {
+    const std::string& hash = record.sent[std::string(field)] = hash_of(view, field, wanted);
+    if (may_be_rotated(view, field)) {
+      record.used.insert(hash);
+    }
+  }
+  return record;
+}
+
+kube::Object request_body(const WriteView& view, const std::vector<std::string>& removed) {
+  // Keys that others have put into a secret stay.
+  kube::Object body =
+      view.traits.kv_version != 0 && view.live ? secret_in(view, *view.live) : kube::Object();
+  for (const std::string& field : removed) {
+    body.erase(field);
+    if (value reset = view.endpoint.default_of(field);
+        view.traits.kv_version == 0 && !reset.is_null() && !is_password(field)) {
+      body[field] = std::move(reset);
+    }
+  }
+  for (const auto& [field, wanted] : view.fields) {
+    body[field] = wanted;
+  }
+  if (view.traits.kv_version != 2) {
+    return body;
+  }
+  kube::Object wrapped;
+  wrapped["data"] = std::move(body);
+  if (view.live) {
+    kube::make_at(wrapped, {"options"})["cas"] =
+        kube::number_at(*view.live, {"metadata", "version"});
+  }
+  return wrapped;
+}
+
+WriteStep send_nothing(const WriteView& view, Outcome outcome) {
+  return {.outcome = std::move(outcome), .record = view.record};
+}
+
+/// Takes the passwords that OpenBao has already out of `body`, or says why it cannot be sent.
+std::optional<Outcome> withhold_passwords(const WriteView& view, kube::Object& body) {
+  const Record& record = view.record;
+  for (const auto& [key, wanted] : view.fields) {
+    const std::string field(key);
+    if (!is_password(field) || view.traits.passwords == Passwords::Replaced) {
+      continue;
+    }
+    const std::string hash = hash_of(view, field, wanted);
+    const bool rotated = record.rotated.contains(hash);
+    const bool has_it = view.live && (record.exists ? has_hash(record.sent, field, hash)
+                                                    : may_be_rotated(view, field));
+    if (is_revised(view) && !rotated && (record.exists || !view.live)) {
+      continue;  // a person has asked for it
+    }
+    if (has_it && view.traits.passwords != Passwords::RotatedAndReplaced) {
+      body.erase(field);
+    } else if (has_it || record.used.contains(hash)) {
+      return Outcome{
+          "PasswordRotated",
+          fmt::format("The request would have to carry {}, which OpenBao {} rotated. Set a new one "
+                      "at its source and put "
+                      "that into the Secret{}.",
+                      field,
+                      rotated ? "has" : "may have",
+                      rotated ? "" : ", or give the item a new revision if it still holds")};
+    }
+  }
+  return std::nullopt;
+}
+
+/// An auth method's config is replaced as a whole. Some say that they have a secret.
+std::optional<Outcome> why_it_would_erase(const WriteView& view, const kube::Object& body) {
+  constexpr std::string_view kIsSet = "_set";
+  for (const auto& [key, shown] :
+       view.traits.kv_version == 0 ? view.live.value_or(kube::Object()) : kube::Object()) {
+    const std::string_view field =
+        std::string_view(key).substr(0, key.size() - std::min(key.size(), kIsSet.size()));
+    if (key.ends_with(kIsSet) && shown == true && view.endpoint.fields.contains(field) &&
+        !body.contains(field)) {
+      return Outcome{"ValueMissing",
+                     fmt::format("OpenBao has a {0}, which this write would erase. Add it to "
+                                 "dataFrom, or write {0}: \"\" in data.",
+                                 field)};
+    }
+  }
+  return std::nullopt;
+}
+
+WriteStep decide_once(const WriteView& view) {
+  const Record& record = view.record;
+  WriteStep step{.once = true, .outcome = in_sync(), .record = record};
+  if (record.exists && !is_revised(view)) {
+    if (record.pending && !view.live) {
+      step.outcome = {"SentWithoutAnswer",
+                      "The request was sent, and it is unknown whether it had its effect. Look in "
+                      "OpenBao; then remove the item, or give "
+                      "it a new revision to send it again."};
+    }
+    return step;
+  }
+  step.record = record_of_manifest(view);
+  step.sends = record.exists || !view.live;
+  step.body = request_body(view, {});
+  if (auto refused = step.sends ? withhold_passwords(view, step.body) : std::nullopt) {
+    return send_nothing(view, std::move(*refused));
+  }
+  return step;
+}
+
+}  // namespace
+
+kube::Object written_fields(const Item& item, const PathTraits& traits) {
+  const kube::Object& given = object_at(item.written, schema::kDeclaredWrite.data);
+  const kube::json::value& inner = given.empty() ? value() : given.begin()->value();
+  const bool wrapped = traits.kv_version == 2 && given.size() == 1 &&
+                       given.begin()->key() == "data" && inner.is_object();
+  return wrapped ? inner.get_object() : given;
+}
+
+WriteStep decide_write(const WriteView& view) {
+  if (view.traits.once || flag_at(view.item.written, schema::kDeclaredWrite.once)) {
+    return decide_once(view);
+  }
+  const Record& record = view.record;
+  const Differences found = compare_write(view);
+  const bool can_be_read = view.endpoint.readable && !record.never_shown;
+  const bool missing = can_be_read ? !view.live : !record.exists;
+  const bool revised =
+      record.exists ? is_revised(view) : !view.line.applied.empty() && !revision_of(view).empty();
+  if (!missing && !revised && found.edited.empty() && found.removed.empty() &&
+      found.drifted.empty()) {
+    WriteStep step =
+        send_nothing(view, found.not_taken.empty() ? in_sync() : value_not_taken(found.not_taken));
+    // What only agrees needs no record, so that taking a cluster's settings over writes nothing.
+    const auto is_hidden = [&view](const auto& field) {
+      return shown_value(view, field.key()) == nullptr;
+    };
+    if (record.exists || std::ranges::any_of(view.fields, is_hidden) ||
+        !revision_of(view).empty()) {
+      step.record = record_of_manifest(view);
+    }
+    return step;
+  }
+  if (!found.secret_edited && !may_overwrite(view.item, view.line, view.corrects, !missing)) {
+    std::vector<std::string> fields = found.drifted;
+    fields.insert(fields.end(), found.edited.begin(), found.edited.end());
+    fields.insert(fields.end(), found.removed.begin(), found.removed.end());
+    return send_nothing(view,
+                        drifted(missing || fields.empty()
+                                    ? "no longer has this"
+                                    : fmt::format("may have another {}", fmt::join(fields, ", "))));
+  }
+  WriteStep step{.sends = true,
+                 .is_drift = view.line.applied == view.item.digest && !found.secret_edited,
+                 .body = request_body(view, found.removed),
+                 .record = record_of_manifest(view)};
+  auto refused = withhold_passwords(view, step.body);
+  refused = refused ? refused : why_it_would_erase(view, step.body);
+  return refused ? send_nothing(view, std::move(*refused)) : step;
+}
+
+Record record_after(const WriteView& view, Record record) {
+  record.never_shown = !view.live;
+  record.shown.clear();
+  for (const auto& [field, wanted] : view.fields) {
+    if (const value* shown = shown_value(view, field);
+        shown != nullptr && !agrees(view, field, wanted, *shown)) {
+      record.shown[std::string(field)] = hash_of(view, field, *shown);
+    }
+  }
+  return record;
+}
+
+std::vector<std::string> named_policies(const WriteView& view) {
+  std::vector<std::string> names;
+  for (const std::string_view field : {"token_policies", "policies"}) {
+    const bool grants =
+        view.item.name.starts_with("auth/") || view.item.name.starts_with("identity/");
+    for (const std::string& name : words_of(kube::at(view.fields, {field}))) {
+      if (grants && name.find("{{") == std::string::npos &&
+          !view.from_secrets.contains(std::string(field))) {
+        names.push_back(lower(name));
+      }
+    }
+  }
+  return names;
+}
+
+std::string without_secrets(std::string message, const WriteView& view) {
+  // An error may be cut short, or quote a value in its own way. So none of it is shown where any
+  // few characters of a secret occur in it.
+  constexpr std::size_t kPiece = 6;
+  for (const std::string& field : view.from_secrets) {
+    const std::string_view secret = trimmed_view(kube::text_at(view.fields, {field}));
+    const std::size_t piece = std::min(kPiece, secret.size());
+    for (std::size_t at = 0; piece > 0 && at + piece <= message.size(); ++at) {
+      if (secret.find(std::string_view(message).substr(at, piece)) != std::string_view::npos) {
+        return fmt::format("its answer may repeat the value of {}, so only its own log has it",
+                           field);
+      }
+    }
+  }
+  return message;
+}
+
+}  // namespace baokeeper::management

@@ -1,0 +1,99 @@
+#include "decide_values.hpp"
+
+#include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/text.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+namespace baokeeper::management {
+namespace {
+
+using kube::json::value;
+
+std::string scalar_text(const value& one) {
+  if (const auto* text = one.if_string()) {
+    return trimmed(*text);
+  }
+  if (const auto* number = one.if_double()) {
+    return fmt::format("{}", *number);
+  }
+  return one.is_null() ? std::string() : kube::canonical_text(one);
+}
+
+/// Durations in seconds, and a range of one address as that address.
+std::string normal_form(std::string text) {
+  constexpr int kHoursOfADay = 24;
+  const bool in_days = text.ends_with('d');
+  const auto duration = parse_duration(in_days ? text.substr(0, text.size() - 1) + "h" : text);
+  if (duration) {
+    const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(*duration).count();
+    return std::to_string(in_days ? seconds * kHoursOfADay : seconds);
+  }
+  const std::string_view whole = text.find(':') == std::string::npos ? "/32" : "/128";
+  if (text.ends_with(whole)) {
+    text.resize(text.size() - whole.size());
+  }
+  return text;
+}
+
+std::set<std::string> word_set(const value& list) {
+  std::set<std::string> words;
+  for (std::string& word : words_of(list)) {
+    words.insert(normal_form(std::move(word)));
+  }
+  return words;
+}
+
+bool is_nothing(const value& one) {
+  return one.is_object() ? one.get_object().empty() : words_of(one).empty();
+}
+
+}  // namespace
+
+std::vector<std::string> words_of(const value& value) {
+  std::vector<std::string> words;
+  if (const auto* list = value.if_array()) {
+    for (const auto& element : *list) {
+      words.push_back(scalar_text(element));
+    }
+  } else {
+    const std::string text = scalar_text(value);
+    for (std::size_t begin = 0; begin < text.size();) {
+      const std::size_t end = std::min(text.find(',', begin), text.size());
+      words.push_back(trimmed(std::string_view(text).substr(begin, end - begin)));
+      begin = end + 1;
+    }
+  }
+  std::erase(words, std::string());
+  return words;
+}
+
+bool shows_all(const kube::Object& wanted, const kube::Object& shown) {
+  return std::ranges::all_of(wanted, [&shown](const auto& field) {
+    return means_same(field.value(), kube::at(shown, {field.key()}));
+  });
+}
+
+bool means_same(const value& wanted, const value& shown) {
+  if (is_nothing(wanted) && is_nothing(shown)) {
+    return true;
+  }
+  if (wanted.is_object() || shown.is_object()) {
+    return wanted.is_object() && shown.is_object() &&
+           shows_all(wanted.get_object(), shown.get_object()) &&
+           shows_all(shown.get_object(), wanted.get_object());
+  }
+  if (wanted.is_array() || shown.is_array()) {
+    // A text can also stand for a list of one, such as an SQL statement with commas.
+    const auto whole = [](const value& one) {
+      return one.is_array() ? one : value(kube::json::array{one});
+    };
+    return word_set(wanted) == word_set(shown) || word_set(whole(wanted)) == word_set(whole(shown));
+  }
+  return normal_form(scalar_text(wanted)) == normal_form(scalar_text(shown));
+}
+
+}  // namespace baokeeper::management

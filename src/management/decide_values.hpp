@@ -1,0 +1,21 @@
+// Compares what a manifest says with what OpenBao shows. OpenBao answers 3600 to "1h" and a list to
+// "a,b": whoever compares such values as text writes without end. Pure.
+#pragma once
+
+#include "baokeeper/kube/object.hpp"
+
+#include <string>
+#include <vector>
+
+namespace baokeeper::management {
+
+/// Whether OpenBao means the same by both. Lists are sets; null, "", [] and {} are one value.
+bool means_same(const kube::json::value& wanted, const kube::json::value& shown);
+
+/// Whether `shown` has every field of `wanted` with the same meaning.
+bool shows_all(const kube::Object& wanted, const kube::Object& shown);
+
+/// The elements of a list or of a text with commas, as texts.
+std::vector<std::string> words_of(const kube::json::value& value);
+
+}  // namespace baokeeper::management

@@ -1,0 +1,93 @@
+#include "decide_wait.hpp"
+
+#include "baokeeper/api/conditions.hpp"
+#include "baokeeper/api/management/management.hpp"
+#include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/raft/recovery.hpp"
+#include "baokeeper/api/raft/standby.hpp"
+#include "baokeeper/api/restore.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
+#include "baokeeper/api/seal_change.hpp"
+#include "baokeeper/base/hash.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::management {
+namespace {
+
+bool is_restoring(const api::Cluster& cluster) {
+  const auto lock = api::operation_lock(cluster);
+  const auto held = api::read_condition(cluster.status, api::condition::kRestoring);
+  return (lock && lock->operation == api::kRestoreOperation) ||
+         (held && held->status == api::ConditionStatus::True) || api::awaits_snapshot(cluster);
+}
+
+std::string_view busy_with(const api::Cluster& cluster) {
+  if (cluster.paused()) {
+    return "is paused";
+  }
+  if (is_restoring(cluster)) {
+    return "is being restored";
+  }
+  if (api::are_servers_fenced(cluster)) {
+    return "is being recovered";
+  }
+  if (api::seal_change(cluster.status)) {
+    return "is changing its seal";
+  }
+  if (api::follows_peer(cluster)) {
+    return "is a standby, which gets its data from its primary";
+  }
+  if (api::is_moving_in(cluster) || api::awaits_move(cluster)) {
+    return "is moving in";
+  }
+  if (!cluster.initialized() || flag_at(cluster.status, schema::kStatus.workload.login.pending)) {
+    return "is starting";
+  }
+  return {};
+}
+
+}  // namespace
+
+std::optional<Outcome> why_busy(const api::Cluster& cluster) {
+  const std::string_view what = busy_with(cluster);
+  if (what.empty()) {
+    return std::nullopt;
+  }
+  return Outcome{
+      "ClusterBusy",
+      fmt::format("Cluster {} {}. The operator goes on afterwards.", cluster.key.text(), what)};
+}
+
+std::optional<Outcome> why_unmanaged(const api::Cluster& cluster) {
+  if (cluster.deleting) {
+    return missing_cluster(cluster.key);
+  }
+  if (api::management(cluster) == api::Management::On) {
+    return std::nullopt;
+  }
+  return Outcome{"ManagementOff",
+                 fmt::format("Cluster {} does not take manifests, so nothing is written or taken "
+                             "away. Set its spec.management.enabled to true.",
+                             cluster.key.text())};
+}
+
+Outcome missing_cluster(const ClusterKey& key) {
+  return {"ClusterMissing",
+          fmt::format("spec.cluster: the operator finds no OpenBaoCluster {} in namespace {}. "
+                      "Create it, or correct the field.",
+                      key.name,
+                      key.namespace_)};
+}
+
+std::uint64_t settings_hash(const api::Cluster& cluster) {
+  std::uint64_t hash = fnv1a(cluster.uid);
+  hash = fnv1a(kube::canonical_text(at(cluster.spec, schema::kSpec.management)), hash);
+  hash = fnv1a(kube::canonical_text(at(cluster.status, schema::kStatus.workload.login)), hash);
+  for (const auto& [name, value] : cluster.annotations) {
+    hash = fnv1a(value, fnv1a(name, hash));
+  }
+  return hash;
+}
+
+}  // namespace baokeeper::management

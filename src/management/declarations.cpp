@@ -1,0 +1,91 @@
+#include "baokeeper/management/declarations.hpp"
+
+namespace baokeeper::management {
+
+Declarations::Declarations(boost::asio::io_context& context,
+                           kube::Api& api,
+                           async::Clock& clock,
+                           const std::vector<std::string>& namespaces,
+                           kube::ReflectorOptions options)
+    : changes_(context) {
+  const auto changed = [this](const ClusterKey& key, const kube::Resource&) {
+    changes_.forget(key);  // nobody waits there, and anybody may name any cluster
+    for (const auto& listener : listeners_) {
+      listener(key);
+    }
+  };
+  for (const std::string& ns : namespaces) {
+    const auto [entry, fresh] =
+        stores_.try_emplace(ns, std::make_unique<kube::Store>(changes_, changed));
+    if (!fresh) {
+      continue;
+    }
+    options.ns = ns;
+    for (const kube::Resource& resource : {kube::kOpenBaoAccesses, kube::kOpenBaoConfigurations}) {
+      ++options.seed;
+      reflectors_.push_back(
+          std::make_unique<kube::Reflector>(api, resource, options, *entry->second, clock));
+    }
+  }
+}
+
+void Declarations::start(async::TaskGroup& group) {
+  for (const auto& reflector : reflectors_) {
+    group.spawn("watch declarations", reflector->run());
+  }
+}
+
+void Declarations::subscribe(std::function<void(const ClusterKey&)> listener) {
+  listeners_.push_back(std::move(listener));
+}
+
+kube::Store* Declarations::store_of(const std::string& ns) const {
+  const auto found = stores_.find(stores_.contains({}) ? std::string() : ns);
+  return found == stores_.end() ? nullptr : found->second.get();
+}
+
+bool Declarations::sees(const kube::Resource& resource, const std::string& ns) const {
+  const kube::Store* store = store_of(ns);
+  return store != nullptr && store->synced(resource);
+}
+
+std::vector<std::string> Declarations::unseen(const kube::Resource& resource) const {
+  std::vector<std::string> names;
+  for (const auto& [ns, store] : stores_) {
+    if (!store->synced(resource)) {
+      names.push_back(ns);
+    }
+  }
+  return names;
+}
+
+std::vector<const kube::Cached*> Declarations::of_cluster(const ClusterKey& cluster,
+                                                          const kube::Resource& resource) const {
+  std::vector<const kube::Cached*> all;
+  for (const auto& [ns, store] : stores_) {
+    if (store->synced(resource)) {
+      const auto some = store->of_cluster(cluster, resource);
+      all.insert(all.end(), some.begin(), some.end());
+    }
+  }
+  return all;
+}
+
+const kube::Cached* Declarations::find(const kube::Resource& resource, const ObjectKey& key) const {
+  const kube::Store* store = store_of(key.namespace_);
+  return store == nullptr ? nullptr : store->find(resource, key);
+}
+
+std::uint64_t Declarations::write_through(const kube::Resource& resource,
+                                          const kube::Object& live) {
+  const ObjectKey key = kube::key_of(live);
+  if (kube::Store* store = store_of(key.namespace_)) {
+    store->write_through(resource, live, 0);
+  }
+  const kube::Cached* cached = find(resource, key);
+  const bool same =
+      cached != nullptr && cached->resource_version() == kube::resource_version_of(live);
+  return same ? cached->digest() : 0;
+}
+
+}  // namespace baokeeper::management

@@ -1,0 +1,246 @@
+// The order of one pass: why nothing can be done, what must be compared again, and then accesses
+// and configurations. A pass in which nothing is due makes no request.
+#include "baokeeper/management/reconciler.hpp"
+
+#include "access/accesses.hpp"
+#include "configuration/configurations.hpp"
+#include "decide_wait.hpp"
+#include "report.hpp"
+#include "session.hpp"
+
+#include "baokeeper/api/management/management.hpp"
+#include "baokeeper/base/hash.hpp"
+#include "baokeeper/resources/management.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::management {
+namespace {
+
+constexpr std::chrono::minutes kResync{5};
+
+bool has_declarations(const Services& services, const ClusterKey& key) {
+  return !services.declarations.of_cluster(key, kube::kOpenBaoAccesses).empty() ||
+         !services.declarations.of_cluster(key, kube::kOpenBaoConfigurations).empty();
+}
+
+/// Which objects hear why their cluster is not configured.
+enum class Audience { All, Unobserved };
+
+/// A busy cluster still lets its applications in, so accesses that are Ready stay so.
+async::Task<Result<Done>> report_to_all(const Services& services,
+                                        ClusterKey key,
+                                        Outcome outcome,
+                                        Audience audience) {
+  std::vector<kube::Ref> refs;
+  for (const kube::Resource& resource : {kube::kOpenBaoConfigurations, kube::kOpenBaoAccesses}) {
+    for (const kube::Cached* cached : services.declarations.of_cluster(key, resource)) {
+      refs.push_back({resource, cached->key()});
+    }
+  }
+  Result<Done> result = Done{};
+  for (const kube::Ref& ref : refs) {
+    const kube::Cached* cached = services.declarations.find(ref.resource, ref.key);
+    if (cached == nullptr || cached->cluster() != key) {
+      continue;
+    }
+    Declared declared(*cached);
+    const bool is_access = ref.resource == kube::kOpenBaoAccesses;
+    const bool stays = is_access && outcome.waits() && declared.outcome().good();
+    if (declared.observed() && (stays || audience == Audience::Unobserved)) {
+      continue;
+    }
+    Result<Done> written = Done{};
+    if (is_access) {
+      written = co_await report(services, declared, outcome);
+    } else {
+      written = co_await report_idle(services, declared, outcome);
+    }
+    if (!written && !written.is(ErrorKind::NotFound) && !written.is(ErrorKind::Conflict)) {
+      result = written;
+    }
+  }
+  co_return result;
+}
+
+/// Of a cluster that this operator does not have. It may be another installation's, whose status
+/// must stay.
+async::Task<Result<runtime::Requeue>> reconcile_absent(const Services& services, ClusterKey key) {
+  if (!has_declarations(services, key)) {
+    co_return runtime::Requeue::done();
+  }
+  const auto live = co_await services.api.get({kube::kOpenBaoClusters, key});
+  if (live.is(ErrorKind::NotFound) || live.is(ErrorKind::Forbidden)) {
+    const Audience audience = live.is(ErrorKind::NotFound) ? Audience::All : Audience::Unobserved;
+    const auto reported = co_await report_to_all(services, key, missing_cluster(key), audience);
+    CO_RETURN_IF_ERROR(reported);
+  } else if (!live) {
+    co_return live.error();
+  }
+  co_return runtime::Requeue::after(kResync);
+}
+
+/// A restore that came and went between two passes has still changed its object.
+std::uint64_t epoch_of(const Pass& pass) {
+  std::uint64_t hash = settings_hash(*pass.cluster);
+  for (const auto* restore :
+       pass.services.store.of_cluster(pass.cluster->key, kube::kOpenBaoRestores)) {
+    hash = fnv1a(std::to_string(restore->digest()), hash);
+  }
+  return hash;
+}
+
+void begin_resync_if_due(Pass& pass) {
+  Memory& memory = pass.memory;
+  const std::uint64_t epoch = epoch_of(pass);
+  const bool changed = std::exchange(memory.epoch, epoch) != epoch;
+  if (changed) {
+    memory.configurations.clear();
+    memory.session_retry = {};
+    memory.login_given_up = false;
+  }
+  if (changed || pass.now() >= memory.next_resync) {
+    memory.next_resync = pass.now() + kResync;
+    memory.keys_due = true;
+    memory.access.compare_again();
+  }
+  pass.requeue_at(memory.next_resync);
+}
+
+async::Task<void> follow_own_keys(Pass& pass) {
+  if (!pass.memory.keys_due) {
+    co_return;
+  }
+  const bool connected = co_await pass.connect();
+  if (!connected) {
+    co_return;
+  }
+  const auto login = api::management_login(*pass.cluster, api::login_mount(*pass.cluster));
+  const auto followed = co_await follow_keys(pass, login.mount);
+  pass.memory.keys_due = pass.stopped.has_value();
+  if (!followed && !pass.stopped) {
+    pass.event(
+        true,
+        "ManagementFailed",
+        refused_by_openbao(fmt::format("give auth/{} the API server's signing keys", login.mount),
+                           followed.error())
+            .message);
+  }
+}
+
+async::Task<Result<Done>> run_pass(Pass& pass) {
+  const api::Cluster& cluster = *pass.cluster;
+  const auto closed = co_await drop_lone_network_policy(pass);
+  CO_RETURN_IF_ERROR(closed);
+  const auto busy = why_busy(cluster);
+  if (const auto unmanaged = why_unmanaged(cluster)) {
+    begin_resync_if_due(pass);
+    if (api::management(cluster) == api::Management::Off && !cluster.deleting && !busy) {
+      co_await give_up_login(pass);
+    }
+    co_return co_await report_to_all(pass.services, cluster.key, *unmanaged, Audience::All);
+  }
+  if (busy) {
+    pass.memory.epoch = 0;
+    pass.memory.login.token.reset();
+    pass.requeue_at(pass.now() + kResync);
+    co_return co_await report_to_all(pass.services, cluster.key, *busy, Audience::All);
+  }
+  begin_resync_if_due(pass);
+  co_await reconcile_accesses(pass);
+  co_await reconcile_configurations(pass);
+  co_await follow_own_keys(pass);
+  if (!pass.stopped) {
+    co_return Done{};
+  }
+  // An election is no news for what is in sync.
+  co_return co_await report_to_all(pass.services,
+                                   cluster.key,
+                                   *pass.stopped,
+                                   pass.stopped->waits() ? Audience::Unobserved : Audience::All);
+}
+
+}  // namespace
+
+Reconciler::Reconciler(Services services,
+                       telemetry::Metrics& metrics,
+                       runtime::ControllerOptions options,
+                       std::function<bool()> ready)
+    : services_(std::move(services)),
+      controller_(
+          services_.context,
+          services_.clock,
+          metrics,
+          std::move(options),
+          [this](ClusterKey key) { return reconcile(std::move(key)); },
+          [this, ready = std::move(ready)] { return ready() && has_listed(); }) {
+  services_.declarations.subscribe([this](const ClusterKey& key) { declared(key); });
+}
+
+Reconciler::~Reconciler() = default;
+
+bool Reconciler::has_listed() const {
+  const Declarations& declarations = services_.declarations;
+  return declarations.sees(kube::kOpenBaoAccesses, services_.watch_namespace) &&
+         declarations.sees(kube::kOpenBaoConfigurations, services_.watch_namespace);
+}
+
+void Reconciler::declared(const ClusterKey& key) {
+  // A cluster outside of every watched namespace concerns them all, and they write the same.
+  if (services_.watch_namespace == key.namespace_ || services_.watch_namespace.empty() ||
+      !services_.declarations.watches(key.namespace_)) {
+    controller_.enqueue(key);
+  }
+  if (const auto known = memories_.find(key); known != memories_.end()) {
+    known->second->access.has_news = true;
+  }
+}
+
+/// Most clusters have no spec.management, and cost this controller nothing.
+bool Reconciler::concerns(const ClusterKey& key, const kube::Resource& resource) const {
+  if (memories_.contains(key)) {
+    return true;
+  }
+  if (resource != kube::kOpenBaoClusters) {
+    return resource == kube::kNetworkPolicies &&
+           services_.store.find(resource, {key.namespace_, resources::access_policy_name(key)}) !=
+               nullptr;
+  }
+  const kube::Cached* cached = services_.store.find(resource, key);
+  return has_declarations(services_, key) ||
+         (cached != nullptr &&
+          at(kube::Store::parse(*cached), schema::kOpenBaoCluster.spec.management).is_object());
+}
+
+void Reconciler::changed(const ClusterKey& key, const kube::Resource& resource) {
+  if (concerns(key, resource)) {
+    controller_.enqueue(key);
+  }
+}
+
+async::Task<Result<runtime::Requeue>> Reconciler::reconcile(ClusterKey key) {
+  if (const auto rest = services_.handover(key); rest > async::Duration::zero()) {
+    co_return runtime::Requeue::after(rest);
+  }
+  const kube::Cached* cached = services_.store.find(kube::kOpenBaoClusters, key);
+  if (cached == nullptr) {
+    memories_.erase(key);
+    const auto next = co_await reconcile_absent(services_, key);
+    // Only then the metrics of that name are dropped, and a cluster of that name may have come.
+    const bool gone = next && next->kind() == runtime::Requeue::Kind::Done &&
+                      services_.store.find(kube::kOpenBaoClusters, key) == nullptr;
+    co_return gone ? Result<runtime::Requeue>(runtime::Requeue::gone()) : next;
+  }
+  auto cluster = api::parse_cluster(kube::Store::parse(*cached));
+  CO_RETURN_IF_ERROR(cluster);
+  auto& memory = memories_[key];
+  if (memory == nullptr) {
+    memory = std::make_unique<Memory>();
+  }
+  Pass pass(services_, *memory, std::move(cluster).value());
+  const auto done = co_await run_pass(pass);
+  CO_RETURN_IF_ERROR(done);
+  co_return runtime::Requeue::after(std::max<async::Duration>(pass.next - pass.now(), {}));
+}
+
+}  // namespace baokeeper::management

@@ -1,0 +1,80 @@
+#include "report.hpp"
+
+#include "baokeeper/api/conditions.hpp"
+#include "baokeeper/base/duration.hpp"
+
+namespace baokeeper::management {
+namespace {
+
+std::int64_t generation_of(const kube::Object& object) {
+  return kube::number_at(object, {"metadata", "generation"});
+}
+
+}  // namespace
+
+Declared::Declared(const kube::Cached& cached)
+    : resource(cached.resource()), object(kube::Store::parse(cached)), digest(cached.digest()) {}
+
+bool Declared::observed() const {
+  return kube::number_at(object, {"status", "observedGeneration"}, -1) == generation_of(object);
+}
+
+Outcome Declared::outcome() const {
+  auto ready = api::read_condition(kube::object_at(object, {"status"}), api::condition::kReady);
+  return ready ? Outcome{std::move(ready->reason), std::move(ready->message)} : Outcome();
+}
+
+async::Task<Result<Done>> patch_declared(const Services& services,
+                                         Declared& declared,
+                                         kube::Object patch,
+                                         std::string subresource) {
+  kube::make_at(patch, {"metadata"})["resourceVersion"] =
+      kube::resource_version_of(declared.object);
+  kube::WriteOptions options{.field_manager = "baokeeper-management",
+                             .subresource = std::move(subresource)};
+  auto written =
+      co_await services.api.merge_patch(declared.ref(), std::move(patch), std::move(options));
+  CO_RETURN_IF_ERROR(written);
+  declared.digest = services.declarations.write_through(declared.resource, *written);
+  declared.object = std::move(written).value();
+  co_return Done{};
+}
+
+async::Task<Result<Done>> report(const Services& services,
+                                 Declared& declared,
+                                 Outcome outcome,
+                                 std::optional<kube::json::array> items) {
+  const bool same_items = !items || *items == kube::array_at(declared.object, {"status", "items"});
+  if (same_items && declared.observed() && declared.outcome() == outcome) {
+    co_return Done{};
+  }
+  const std::int64_t generation = generation_of(declared.object);
+  auto conditions = api::parse_conditions(kube::at(declared.object, {"status", "conditions"}));
+  api::set_condition(
+      conditions,
+      {.type = std::string(api::condition::kReady),
+       .status = outcome.good() ? api::ConditionStatus::True : api::ConditionStatus::False,
+       .reason = std::move(outcome.reason),
+       .message = std::move(outcome.message)},
+      generation,
+      format_rfc3339(services.clock.wall_now()));
+  kube::Object patch;
+  kube::Object& status = kube::make_at(patch, {"status"});
+  status["observedGeneration"] = generation;
+  status["conditions"] = api::to_json(conditions);
+  if (items) {
+    status["items"] = std::move(*items);
+  }
+  co_return co_await patch_declared(services, declared, std::move(patch), "status");
+}
+
+void emit_event(const Services& services, const Declared& declared, bool warning, Outcome what) {
+  services.notify({declared.ref(),
+                   std::string(kube::uid_of(declared.object)),
+                   warning,
+                   std::move(what.reason),
+                   "Configure",
+                   std::move(what.message)});
+}
+
+}  // namespace baokeeper::management

@@ -1,0 +1,211 @@
+#include "session.hpp"
+
+#include "decide_values.hpp"
+
+#include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/management/management.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/base/text.hpp"
+#include "baokeeper/resources/management.hpp"
+#include "baokeeper/servers/read.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::management {
+namespace {
+
+bool is_refusal(const Error& error) {
+  return error.kind == ErrorKind::Invalid || error.kind == ErrorKind::Forbidden ||
+         error.kind == ErrorKind::NotFound;
+}
+
+api::ManagementLogin login_of(const api::Cluster& cluster) {
+  return api::management_login(cluster, api::login_mount(cluster));
+}
+
+async::Task<std::optional<bao::Endpoint>> find_leader(Pass& pass) {
+  const Services& services = pass.services;
+  Memory& memory = pass.memory;
+  const api::Cluster& cluster = *pass.cluster;
+  co_await servers::read_authority(services, pass.cluster, memory.login);
+  if (cluster.tls_enabled() && !memory.login.ca_pem) {
+    co_return std::nullopt;
+  }
+  std::vector<std::string> revisions{api::serving_revision(cluster)};
+  if (const auto green = api::green_colour(cluster)) {
+    revisions.push_back(green->revision);
+  }
+  std::vector<bao::Endpoint> candidates;
+  for (const std::string& revision : revisions) {
+    for (const auto& [ordinal, pod] : servers::read_set(services.store, cluster, revision).pods) {
+      if (servers::may_answer(pod)) {
+        // The label is only a hint, which spares the other servers a question.
+        candidates.insert(pod.labelled_active ? candidates.begin() : candidates.end(),
+                          servers::endpoint_of(cluster, pod, memory.login.ca_pem));
+      }
+    }
+  }
+  for (const bao::Endpoint& at : candidates) {
+    const auto view = co_await servers::ask_server(services.clock, services.bao, at);
+    if (view.active) {
+      co_return at;
+    }
+  }
+  co_return std::nullopt;
+}
+
+async::Task<Result<bao::Token>> log_in(Pass& pass, bao::Endpoint leader) {
+  servers::Access& kept = pass.memory.login;
+  if (kept.token && pass.now() < kept.token_until) {
+    co_return *kept.token;
+  }
+  const api::ManagementLogin login = login_of(*pass.cluster);
+  const auto jwt =
+      co_await servers::own_jwt(pass.services.api, login.audience, pass.services.identity);
+  CO_RETURN_IF_ERROR(jwt);
+  const std::string role(api::kManagementRole);
+  auto answer = co_await pass.services.bao.login_jwt(leader, login.mount, role, *jwt);
+  if (!answer && is_refusal(answer.error())) {
+    auto second =
+        co_await pass.services.bao.login_jwt(leader, std::string(api::kDiscoveryMount), role, *jwt);
+    if (second || !is_refusal(second.error())) {
+      answer = std::move(second);
+    }
+  }
+  CO_RETURN_IF_ERROR(answer);
+  kept.token = answer->token;
+  kept.token_until = pass.now() + answer->lease * 3 / 4;
+  co_return answer->token;
+}
+
+async::Task<Result<Done>> create_with_root_token(Pass& pass, bao::Endpoint leader) {
+  const Services& services = pass.services;
+  const auto root = co_await servers::root_login(services.api, *pass.cluster);
+  CO_RETURN_IF_ERROR(root);
+  auto keys = co_await services.signing_keys();
+  CO_RETURN_IF_ERROR(keys);
+  auto requests = resources::management_login_requests(
+      {.cluster = *pass.cluster,
+       .oidc = std::move(keys).value(),
+       .operator_namespace = services.identity.ns,
+       .operator_service_account = services.identity.service_account,
+       .login_mount = api::login_mount(*pass.cluster)});
+  for (const resources::LoginRequest& request : requests) {
+    const auto written =
+        co_await services.bao.write_at(leader, root->token, request.path, request.data);
+    if (!written && !resources::is_harmless(request, written.error())) {
+      co_return written;
+    }
+  }
+  pass.event(false,
+             "ManagementLoginCreated",
+             "The operator created the login of spec.management with the root token. It equals an "
+             "administrator's.");
+  co_return Done{};
+}
+
+Outcome refused_login(const api::Cluster& cluster) {
+  return {
+      "ManagementLoginRefused",
+      fmt::format(
+          "Cluster {0} lacks the login of spec.management or refuses it, so nothing is written or "
+          "taken away. Run "
+          "kubectl baokeeper create-login {1} -n {2} with an administrator's token in BAO_TOKEN.",
+          cluster.key.text(),
+          cluster.key.name,
+          cluster.key.namespace_)};
+}
+
+}  // namespace
+
+Outcome no_leader(const api::Cluster& cluster) {
+  return {"ClusterBusy",
+          fmt::format("No leader of cluster {} answers. The operator goes on once one does.",
+                      cluster.key.text())};
+}
+
+async::Task<std::optional<Session>> open_session(Pass& pass) {
+  Memory& memory = pass.memory;
+  if (memory.was_refused && pass.now() < memory.session_retry.at) {
+    pass.stopped = refused_login(*pass.cluster);
+    pass.requeue_at(memory.session_retry.at);
+    co_return std::nullopt;
+  }
+  auto leader = co_await find_leader(pass);
+  Result<bao::Token> token = make_error(ErrorKind::NoLeader, "nobody leads");
+  if (leader) {
+    token = co_await log_in(pass, *leader);
+  }
+  if (leader && !token && is_refusal(token.error())) {
+    const auto created = co_await create_with_root_token(pass, *leader);
+    if (created) {
+      token = co_await log_in(pass, *leader);
+    } else if (!is_refusal(created.error())) {
+      token = created.error();
+    }
+  }
+  if (leader && token) {
+    memory.session_retry = {};
+    memory.was_refused = false;
+    co_return Session{std::move(*leader), std::move(token).value()};
+  }
+  const bool refused = is_refusal(token.error());
+  pass.stopped = refused ? refused_login(*pass.cluster) : no_leader(*pass.cluster);
+  if (refused && !std::exchange(memory.was_refused, true)) {
+    pass.event(true,
+               pass.stopped->reason,
+               fmt::format("{} {}", pass.stopped->message, trimmed_view(token.error().message)));
+  }
+  memory.session_retry.later(pass.now());
+  pass.requeue_at(memory.session_retry.at);
+  co_return std::nullopt;
+}
+
+async::Task<Result<Done>> follow_keys(Pass& pass, std::string mount) {
+  const auto keys = co_await pass.services.signing_keys();
+  CO_RETURN_IF_ERROR(keys);
+  kube::Object wanted = resources::jwt_configuration(*pass.cluster, *keys);
+  const std::string path = fmt::format("auth/{}/config", mount);
+  const auto shown = co_await pass.read(path);
+  if (!shown && !shown.is(ErrorKind::NotFound)) {
+    co_return shown.error();
+  }
+  if (shown && shows_all(wanted, *shown)) {
+    co_return Done{};
+  }
+  co_return co_await pass.write(path, std::move(wanted));
+}
+
+async::Task<void> give_up_login(Pass& pass) {
+  if (pass.memory.login_given_up) {
+    co_return;
+  }
+  const auto leader = co_await find_leader(pass);
+  Result<bao::Token> token = make_error(ErrorKind::NoLeader, "nobody leads");
+  if (leader) {
+    token = co_await log_in(pass, *leader);
+  }
+  Result<Done> deleted = token ? Result<Done>(Done{}) : token.error();
+  // Either role lets the operator in again, should it end between the two.
+  const std::vector<std::string> mounts{std::string(api::kDiscoveryMount),
+                                        login_of(*pass.cluster).mount};
+  for (const std::string& mount : mounts) {
+    if (leader && token && (deleted || is_refusal(deleted.error()))) {
+      deleted = co_await pass.services.bao.delete_at(
+          *leader, *token, fmt::format("auth/{}/role/{}", mount, api::kManagementRole));
+    }
+  }
+  pass.memory.login.token.reset();
+  pass.memory.login_given_up = deleted || (!token && is_refusal(token.error()));
+  if (deleted) {
+    pass.event(
+        false,
+        "ManagementLoginDeleted",
+        "The login of spec.management is deleted. Policies, mounts and accesses stay as they are.");
+  } else if (!pass.memory.login_given_up) {
+    pass.memory.session_retry.later(pass.now());
+    pass.requeue_at(pass.memory.session_retry.at);
+  }
+}
+
+}  // namespace baokeeper::management
