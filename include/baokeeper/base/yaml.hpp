@@ -10,6 +10,7 @@ namespace baokeeper {
 enum class YamlStyle {
   Plain,   // quotes only text that a reader of YAML could take for something else
   Quoted,  // quotes every text but no key, and indents lists; for documents whose keys are ours
+  Blocks,  // like Plain, with text of several lines as a block wherever that keeps every byte
 };
 
 /// Two blanks a level.
