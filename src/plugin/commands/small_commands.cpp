@@ -1,9 +1,9 @@
 // pause, resume, restart, exec: one edit or one call each.
+#include "../openbao/session.hpp"
 #include "../run.hpp"
 #include "change.hpp"
 #include "follow.hpp"
 
-#include "baokeeper/api/names.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/duration.hpp"
 
@@ -36,51 +36,6 @@ int set_paused(World& world, const Request& request, bool paused) {
                                   "restarted or backed up until: " +
                                   command_for("resume", name, flags)
                             : "The operator looks after " + name + " again.");
-}
-
-std::string leader_of(World& world, const Request& request, const Object& cluster) {
-  // Status may be older than the last election; the servers label their own pods.
-  const auto answer = world.kubectl.run(
-      {"get",
-       "pods",
-       "--selector=openbao-active=true,openbao.org/cluster=" + request.names.front(),
-       "--output=name"});
-  constexpr std::string_view kKind = "pod/";
-  const std::string first = answer.out.substr(0, answer.out.find('\n'));
-  return answer.ok() && first.starts_with(kKind)
-             ? first.substr(kKind.size())
-             : std::string(text_at(cluster, schema::kOpenBaoCluster.status.activeLeader));
-}
-
-/// A pod keeps the program of the release that started it, and earlier ones have no `pod env`.
-bool has_our_tools(World& world, const std::string& pod) {
-  const std::string program(api::kPodProgram);
-  return world.kubectl
-      .run({"exec", "--container=openbao", pod, "--", program, "pod", "cat", "/dev/null"})
-      .ok();
-}
-
-/// What stands before a command so that it finds the server. The token comes through stdin: the
-/// words of a command are in the API server's audit log, and what is typed to it is not.
-std::vector<std::string> environment_words(bool our_tools, bool tls, bool with_token) {
-  std::vector<std::string> words{"env"};
-  if (our_tools) {
-    words = {std::string(api::kPodProgram), "pod", "env"};
-  }
-  words.push_back(std::string("BAO_ADDR=") + (tls ? "https" : "http") + "://127.0.0.1:8200");
-  if (tls) {
-    words.emplace_back("BAO_CACERT=/etc/bao/tls/ca.crt");
-  }
-  if (our_tools) {
-    if (with_token) {
-      words.emplace_back("--from-stdin=BAO_TOKEN");
-    }
-    words.emplace_back("--");
-  } else if (with_token) {
-    words.insert(words.end(),
-                 {"sh", "-c", "IFS= read -r BAO_TOKEN; export BAO_TOKEN; exec \"$@\"", "sh"});
-  }
-  return words;
 }
 
 }  // namespace
@@ -125,7 +80,7 @@ int run_exec(World& world, const Request& request) {
   if (!cluster) {
     return kNotDone;
   }
-  const std::string leader = leader_of(world, request, *cluster);
+  const std::string leader = leader_of(world, *cluster);
   if (leader.empty()) {
     return fail(world,
                 "No server leads. Why: " +
@@ -138,7 +93,8 @@ int run_exec(World& world, const Request& request) {
     words.emplace_back("--tty");
   }
   words.emplace_back("--");
-  for (auto& word : environment_words(has_our_tools(world, leader), tls, !token.empty())) {
+  for (auto& word :
+       environment_words(has_our_tools(world, {leader}), loopback_variables(tls), !token.empty())) {
     words.push_back(std::move(word));
   }
   words.insert(words.end(), request.rest.begin(), request.rest.end());

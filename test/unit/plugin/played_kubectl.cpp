@@ -10,6 +10,22 @@ int Stage::run(const std::vector<std::string>& words) {
   return plugin::run(world, parse_command_line(words));
 }
 
+Answer bao_refusal(int status, const std::string& error) {
+  return {
+      2,
+      {},
+      "Error reading: x: Error making API request.\n\nURL: GET http://127.0.0.1:8200/v1/x\nCode: " +
+          std::to_string(status) + ". Errors:\n\n" + (error.empty() ? "" : "* " + error) +
+          "\ncommand terminated with exit code 2\n"};
+}
+
+Answer forbidden(const std::string& verb, const std::string& resource) {
+  return {1,
+          {},
+          "Error from server (Forbidden): it is forbidden: User \"joe\" cannot " + verb +
+              " resource \"" + resource + "\" in API group \"\" in the namespace \"x\""};
+}
+
 kube::Object ready_cluster() {
   std::ifstream file("test/unit/plugin/pages/ready.json");
   std::stringstream text;

@@ -21,6 +21,8 @@ class PlayedKubectl : public Kubectl {
   void answer(const std::string& words, const kube::Object& object) {
     answer(words, Answer{0, kube::json::serialize(object), {}});
   }
+  /// To calls that end with `words`. It goes before the other answers.
+  void answer_ending(const std::string& words, Answer given) { endings_[words] = std::move(given); }
 
   using Kubectl::run;
   std::vector<Answer> run(const std::vector<Call>& calls) override {
@@ -63,6 +65,11 @@ class PlayedKubectl : public Kubectl {
 
   Answer one(const std::string& line) {
     lines.push_back(line);
+    for (const auto& [words, given] : endings_) {
+      if (line.ends_with(words)) {
+        return given;
+      }
+    }
     for (auto& [words, given] : answers_) {
       if (line.find(words) != std::string::npos) {
         const Answer first = given.front();
@@ -76,6 +83,7 @@ class PlayedKubectl : public Kubectl {
   }
 
   std::map<std::string, std::deque<Answer>> answers_;
+  std::map<std::string, Answer> endings_;
 };
 
 /// A person at a terminal, or a script, whose time passes only while a command waits.
@@ -99,6 +107,12 @@ struct Stage {
 
   int run(const std::vector<std::string>& words);
 };
+
+/// As `bao` reports an answer of OpenBao that is no success, through `kubectl exec`.
+Answer bao_refusal(int status, const std::string& error = {});
+
+/// As kubectl reports a missing right.
+Answer forbidden(const std::string& verb, const std::string& resource);
 
 /// A cluster that is Ready, as the API server shows one.
 kube::Object ready_cluster();
