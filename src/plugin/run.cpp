@@ -19,7 +19,7 @@ int ask_kubernetes(World& world, const Request& request, Runner runner) {
   GroupFinder kubectl(world.kubectl, !repeated.group.empty());
   // What other programs read stays as it is.
   const bool data = request.command == "convert" || request.command == "import" ||
-                    request.flag("output") == "json";
+                    request.command == "export" || request.flag("output") == "json";
   PastedText out(world.out, data ? Repeated() : repeated);
   PastedText err(world.err, repeated);
   std::ostream said(&out);
@@ -80,6 +80,8 @@ int run(World& world, const Result<Request>& request) {
                                                               {"restart", run_restart},
                                                               {"exec", run_exec},
                                                               {"create-login", run_create_login},
+                                                              {"access", run_access},
+                                                              {"export", run_export},
                                                               {"takeover", run_takeover},
                                                               {"import", run_import},
                                                               {"convert", run_convert},

@@ -166,6 +166,34 @@ const std::vector<Command>& commands() {
        "create-login vault",
        {kTimeout},
        1},
+      {"access",
+       "test NAME [PATH]",
+       "log in as the application of an OpenBaoAccess, and try its paths",
+       "It gets a token of the ServiceAccount with your rights, logs in, reads, and revokes its "
+       "OpenBao token. It shows no secret and writes none. PATH is below the namespace's prefix; "
+       "without it, all paths of spec.read and spec.write are tried. The requests come from a "
+       "short-lived pod beside the application, so you need rights only in that namespace. Where "
+       "that pod cannot run, they come from the leader's pod.",
+       "access test shop db -n shop",
+       {{"image",
+         "IMAGE",
+         "of that pod, with bao and sh (default: the servers', or OpenBao's own)"},
+        {"at-server", "", "start no pod, and ask in the leader's pod; the network is not tested"},
+        {"timeout", "DURATION", "give up waiting for the pod after this time (default 2m)"}},
+       2,
+       3},
+      {"export",
+       "NAME",
+       "print policies, mounts and roles as an OpenBaoConfiguration",
+       "It reads them with BAO_TOKEN of your environment, which should be an administrator's. "
+       "Applying the manifest changes nothing in this cluster. It has no secrets and no keys: "
+       "comments name what is left out, and how to add it. The exit code is 1 when something could "
+       "not be read, or the manifest is too large.",
+       "export vault",
+       {{"bao-namespace",
+         "PATH",
+         "the namespace of OpenBao (default: BAO_NAMESPACE, or the root)"}},
+       1},
       {"takeover",
        "[-o json]",
        "see what becomes of clusters that the Go operator looks after",

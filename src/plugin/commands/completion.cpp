@@ -38,9 +38,10 @@ complete -c kubectl-baokeeper -f -a '(kubectl-baokeeper __complete (commandline 
 )sh";
 // clang-format on
 
-std::string names_of_clusters(Kubectl& kubectl, const std::vector<std::string>& words) {
-  std::vector<std::string> call{
-      "get", full_name(kube::kOpenBaoClusters), "--output=name", "--request-timeout=3s"};
+std::string names_of_kind(Kubectl& kubectl,
+                          const kube::Resource& kind,
+                          const std::vector<std::string>& words) {
+  std::vector<std::string> call{"get", full_name(kind), "--output=name", "--request-timeout=3s"};
   // Names of the namespace that was typed before.
   for (std::size_t i = 0; i < words.size(); ++i) {
     const bool follows =
@@ -54,7 +55,7 @@ std::string names_of_clusters(Kubectl& kubectl, const std::vector<std::string>& 
   }
   auto answer = kubectl.run(call);
   if (!answer.ok()) {
-    call[1] = full_name(kube::in_other_group(kube::kOpenBaoClusters));
+    call[1] = full_name(kube::in_other_group(kind));
     answer = kubectl.run(std::move(call));
   }
   std::string names;
@@ -84,9 +85,12 @@ std::string choices(Kubectl& kubectl, const std::vector<std::string>& words) {
     }
   } else if (command->name == "completion") {
     text = "bash\nzsh\nfish\n";
+  } else if (command->name == "access") {
+    const bool has_verb = std::find(words.begin(), words.end() - 1, "test") != words.end() - 1;
+    text = has_verb ? names_of_kind(kubectl, kube::kOpenBaoAccesses, words) : "test\n";
   } else {
     text = command->name == "upgrade" && words.size() == 2 ? "retry\npromote\nrollback\nack\n" : "";
-    text += names_of_clusters(kubectl, words);
+    text += names_of_kind(kubectl, kube::kOpenBaoClusters, words);
   }
   return text;
 }

@@ -27,7 +27,8 @@ bool only_reads(const Call& call) {
 /// The same question about the group that is served now; false where it is about none.
 bool ask_of_served_group(Call& call) {
   bool changed = false;
-  for (const auto& resource : {kube::kOpenBaoClusters, kube::kOpenBaoRestores}) {
+  for (const auto& resource :
+       {kube::kOpenBaoClusters, kube::kOpenBaoRestores, kube::kOpenBaoAccesses}) {
     const std::string old = full_name(kube::in_other_group(resource));
     for (auto& word : call.words) {
       if (word == old) {
