@@ -44,6 +44,10 @@ KINDS = {
     "Ingress": ("networking.k8s.io/v1", "ingresses", True),
     "OpenBaoCluster": (f"{GROUP}/v1alpha1", "openbaoclusters", True),
     "OpenBaoRestore": (f"{GROUP}/v1alpha1", "openbaorestores", True),
+    "OpenBaoAccess": (f"{GROUP}/v1alpha1", "openbaoaccesses", True),
+    "OpenBaoConfiguration": (f"{GROUP}/v1alpha1", "openbaoconfigurations", True),
+    "SecretStore": ("external-secrets.io/v1", "secretstores", True),
+    "ExternalSecret": ("external-secrets.io/v1", "externalsecrets", True),
 }
 
 
