@@ -1,4 +1,4 @@
-# A cluster for production, whole. docs/production.md goes through it: what to prepare, and the nine
+# A cluster for production, whole. docs/production.md goes through it: what to prepare, and the ten
 # places marked CHANGE. It needs two Secrets with your own certificates, a key in a KMS and a bucket.
 apiVersion: v1
 kind: ServiceAccount
@@ -57,13 +57,26 @@ spec:
       policy:
         policy: |
           path "*" { capabilities = ["create", "read", "update", "patch", "delete", "list", "scan", "sudo"] }
+    # The administrator has a mount of its own, because the operator may write the keys of jwt-operator.
+    - name: enable-jwt
+      operation: update
+      path: sys/auth/jwt
+      authMethod: {type: jwt}
+    - name: configure-jwt
+      operation: update
+      path: auth/jwt/config
+      # The issuer of this EKS cluster: kubectl get --raw /.well-known/openid-configuration
+      # If the server cannot reach it, no cluster is made (SelfInitFailed). Do not add allowFailure.
+      # Outside of EKS, write in its place:  provider_config: {provider: kubernetes}
+      data:
+        oidc_discovery_url: https://oidc.eks.eu-central-1.amazonaws.com/id/00000000000000000000000000000000  # CHANGE
     - name: create-admin-role
       operation: update
-      path: auth/jwt-operator/role/admin
+      path: auth/jwt/role/admin
       data:
         role_type: jwt
         user_claim: sub
-        bound_audiences: [openbao-internal]
+        bound_audiences: [openbao]
         bound_subject: system:serviceaccount:vault:openbao-admin
         token_policies: [admin]
         token_ttl: 1h
@@ -78,7 +91,7 @@ spec:
     # Nobody else reaches the servers but their operator and Jobs.
     trustedIngressPeers:
     - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}}             # CHANGE
-    # The way to the object store. The way to the KMS is open already.
+    # The way to the object store and to the issuer. The way to the KMS is open already.
     egressRules:
     - to: [{ipBlock: {cidr: 0.0.0.0/0}}, {ipBlock: {cidr: "::/0"}}]
       ports: [{protocol: TCP, port: 443}]

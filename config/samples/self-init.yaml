@@ -7,8 +7,8 @@
 # Sign in as that ServiceAccount, against vault-active (the active server; a client that must read
 # its own writes needs it, because standbys answer reads from their own data, up to about 0.1 s old;
 # `vault` is headless, for one server):
-#   kubectl create token openbao-admin --audience openbao-internal > /tmp/jwt
-#   bao write auth/jwt-operator/login role=admin jwt=@/tmp/jwt
+#   kubectl create token openbao-admin --audience openbao > /tmp/jwt
+#   bao write auth/jwt/login role=admin jwt=@/tmp/jwt
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -44,13 +44,24 @@ spec:
       policy:
         policy: |
           path "*" { capabilities = ["create", "read", "update", "patch", "delete", "list", "scan", "sudo"] }
+    # The administrator has a mount of its own, because the operator may write the keys of jwt-operator.
+    - name: enable-jwt
+      operation: update
+      path: sys/auth/jwt
+      authMethod: {type: jwt}
+    - name: configure-jwt
+      operation: update
+      path: auth/jwt/config
+      # NOT ON EKS: there the servers accept this and cannot fetch the keys, so nobody can ever sign in.
+      # Write oidc_discovery_url as production.yaml does, with its egressRules.
+      data: {provider_config: {provider: kubernetes}}
     - name: create-admin-role
       operation: update
-      path: auth/jwt-operator/role/admin
+      path: auth/jwt/role/admin
       data:
         role_type: jwt
         user_claim: sub
-        bound_audiences: [openbao-internal]
+        bound_audiences: [openbao]
         bound_subject: system:serviceaccount:default:openbao-admin
         token_policies: [admin]
         token_ttl: 1h

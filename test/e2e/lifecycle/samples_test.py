@@ -6,7 +6,7 @@ import tempfile
 
 from dev import ROOT
 from dev.stage.cases.story import Story, main
-from dev.stage.clients import api, backing_up, drilling, restoring, samples, self_init
+from dev.stage.clients import api, backing_up, drilling, restoring, samples
 from dev.stage.services import certificates, versitygw
 from dev.stage.services.key_store import KeyStore
 from dev.stage.waiting import until
@@ -22,9 +22,9 @@ class Samples(Story):
 
     def sign_in(self, vault):
         """As self-init.yaml says."""
-        jwt = api.service_account_token(self.namespace, "openbao-admin", self_init.AUDIENCE)
+        jwt = api.service_account_token(self.namespace, "openbao-admin", "openbao")
         login = {"role": "admin", "jwt": jwt}
-        status, answer = vault.service("-active").call("POST", "auth/jwt-operator/login", login)
+        status, answer = vault.service("-active").call("POST", "auth/jwt/login", login)
         self.assertEqual(status, 200, answer)
         vault.sign_in(answer["auth"]["client_token"])
 
@@ -49,8 +49,12 @@ class Samples(Story):
         self.assertIsNone(vault.secret("-root-token"))
 
     def test_production(self):
-        """With another KMS, a Transit engine, and without the bucket of a cloud."""
+        """With another KMS, a Transit engine, without the bucket of a cloud, and with the login that it names outside of EKS."""
         vault = self.cluster()
+        requests = samples.documents("production", self.namespace)[-1]["spec"]["selfInit"]["requests"]
+        config = next(one for one in requests if one["path"] == "auth/jwt/config")
+        self.assertNotIn("allowFailure", config)  # which would make a cluster that nobody can enter
+        config["data"] = {"provider_config": {"provider": "kubernetes"}}
         with KeyStore(self.namespace) as keys:
             keys.keep(keys.token)
             certificates.bring(self.namespace, vault.name)
@@ -60,6 +64,7 @@ class Samples(Story):
                 storage={"storageClassName": None},
                 resources={"requests": {"cpu": "50m"}},  # other stories share the node
                 unseal={"awskms": None, **keys.unseal()},
+                selfInit={"requests": requests},
                 plugins=None,
                 serviceAccount=None,
                 backup=None,
@@ -148,6 +153,7 @@ class Samples(Story):
 
     def test_none_is_forgotten(self):
         played = {"minimal", "self-init", "production", STORE, "backup", "restore", "restore_new_cluster", "drill"}
+        played.add("first-steps")  # by the story applications
         self.assertEqual({path.stem for path in samples.SAMPLES.glob("*.yaml")}, played)
 
 
