@@ -18,10 +18,10 @@ set(side_by_side access upgrade upgrade_disturbed restore refusal drill isolatio
     blue_green blue_green_rollback blue_green_switch blue_green_trouble blue_green_by_hand own_certificates samples waiting_tools
     read_replicas network quota mirror move_in sick_pods own_login external_secrets
     one_secret standby)
-# These hurt the operator or the node of all, or measure them.
+# These hurt the operator or the node of all, measure them, or install what another story installs too.
 set(alone create cured drain login_keys operator_loss operator_upgrade operator_rollback upgrade_operator_killed backup_operator_killed
     restore_operator_killed drill_operator_killed blue_green_operator_killed one_namespace uninstall
-    flux argocd release_files take_over tenants openshift registry chaos installations imported from_bucket)
+    flux argocd release_files take_over tenants openshift registry chaos installations imported from_bucket applications)
 foreach(story ${side_by_side} ${alone})
   file(GLOB file ${CMAKE_CURRENT_SOURCE_DIR}/*/${story}_test.py)
   if(NOT file)
@@ -31,12 +31,13 @@ foreach(story ${side_by_side} ${alone})
   set_tests_properties(e2e_${story} PROPERTIES FIXTURES_REQUIRED stage)
 endforeach()
 # The first time they build Flux, Argo CD or a release.
-set_tests_properties(e2e_flux e2e_argocd e2e_waiting_tools e2e_release_files e2e_external_secrets e2e_imported PROPERTIES TIMEOUT 3600)
+set_tests_properties(e2e_flux e2e_argocd e2e_waiting_tools e2e_release_files e2e_external_secrets e2e_applications e2e_imported
+  PROPERTIES TIMEOUT 3600)
 set_tests_properties(e2e_chaos e2e_from_bucket PROPERTIES TIMEOUT 1800)
 baokeeper_label(quiet e2e_chaos)
 baokeeper_label(needs=flux e2e_flux)
 baokeeper_label(needs=argocd e2e_argocd)
-baokeeper_label(needs=external_secrets e2e_external_secrets)
+baokeeper_label(needs=external_secrets e2e_external_secrets e2e_applications)
 baokeeper_label(needs=helm4 e2e_waiting_tools e2e_take_over e2e_imported)
 baokeeper_label(needs=next_version e2e_operator_rollback)
 baokeeper_label(needs=shipped_files e2e_release_files)

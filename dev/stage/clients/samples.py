@@ -2,6 +2,7 @@
 to change were changed."""
 
 import json
+import re
 import subprocess
 
 import yaml
@@ -41,7 +42,20 @@ def apply(name, namespace, **changes):
     for one in written:
         if one["kind"].startswith("OpenBao"):
             one["spec"] = merged(one["spec"], changes)
-    command = [KUBE_DIRECTORY / "kubectl", "-n", namespace, "apply", "-f", "-"]
+    return _apply(name, written, "-n", namespace)
+
+
+def apply_across(name: str, namespaces: dict[str, str]) -> None:
+    """The manifests for Baokeeper of a file with several namespaces, each replaced by its stand-in. The story makes
+    the namespaces, ServiceAccounts and Secrets."""
+    text = (SAMPLES / f"{name}.yaml").read_text()
+    for old, new in namespaces.items():
+        text = re.sub(rf"(namespace: |secret/data/){old}(?![\w-])", rf"\g<1>{new}", text)
+    _apply(name, [one for one in yaml.safe_load_all(text) if one and one["kind"].startswith("OpenBao")])
+
+
+def _apply(name, written, *flags):
+    command = [KUBE_DIRECTORY / "kubectl", *flags, "apply", "-f", "-"]
     done = subprocess.run(
         command, input=yaml.safe_dump_all(written), capture_output=True, text=True, check=False
     )
