@@ -47,6 +47,11 @@ baokeeper_in_gate(baokeeper live_create)
 set_tests_properties(live_create PROPERTIES COST 200)
 add_dependencies(gate baokeeper-sandbox)
 
+# The scene fails where a step does not end as it says.
+add_test(NAME live_demo_access COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_SOURCE_DIR}/dev/stage/demo --scenario access)
+set_tests_properties(live_demo_access PROPERTIES
+  LABELS live TIMEOUT 900 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+
 # Every field of the servers' configuration, a group of the table in edits/ at a time.
 foreach(group audit settings newer plugins seals)
   add_test(NAME live_edits_${group}

@@ -109,7 +109,7 @@ def main():
     if wanted.inside == "sandbox":
         return live.show(wanted, NAMESPACE, NAME)
     subprocess.run(["dev/setup", *["--all"] * wanted.node], check=True)
-    if wanted.scenario in scenes.NEED_JOBS and wanted.simulated:
+    if wanted.scenario in scenes.NEED_REAL_SERVERS and wanted.simulated:
         print(f"dev/demo: scenario {wanted.scenario} needs real servers", file=sys.stderr)
         return 2
     if wanted.scenario in scenes.NEED_TWO_SITES and (wanted.node or link.lacks()):

@@ -7,6 +7,7 @@ from dev.stage.clients import self_init as login
 from dev.stage.clients.cluster import NEWER_VERSION, VERSION, Cluster
 from dev.stage.clients.writer import Writer
 from dev.stage.demo import worst_day_scenes
+from dev.stage.demo.access_scene import access
 from dev.stage.demo.move_scene import move_in
 from dev.stage.demo.scene_parts import POINT_SECONDS, nothing_lost, timed
 from dev.stage.services.key_store import KeyStore, wait_sealed_with
@@ -305,6 +306,7 @@ SCENARIOS = {
     ),
     "move-in": ("a plain OpenBao of three servers becomes a cluster while a client writes", move_in),
     "selfinit": ("three servers that initialise themselves, without a root token", self_init),
+    "access": ("two manifests let a person and an application in; a change by hand is put right", access),
     "grow": ("one server becomes three while a client writes", grow),
     "seal": ("three servers get another seal while a client writes", seal),
     "backup": ("three servers are backed up, lose their data, get it back, and test that", backup),
@@ -317,8 +319,8 @@ SCENARIOS = {
 NEED_NEWER = {"rolling", "blue-green"}
 NEED_A_STORE = {"backup"}
 NEED_TWO_SITES = {"standby"}
-# Jobs are programs: not where servers are simulated.
-NEED_JOBS = {"blue-green", "backup", "move-in", "quorum", "standby"}
+# Where servers are simulated no Job runs, no Service leads to them, and no person has a password.
+NEED_REAL_SERVERS = {"blue-green", "backup", "move-in", "quorum", "standby", "access"}
 
 
 def play(scenario, screen, cluster: Cluster):
