@@ -28,6 +28,7 @@ ORDER = [
     "memory",
     "handover",
     "worst-day",
+    "access",
     "image",
     "build",
     "reconcile",

@@ -67,6 +67,11 @@ def open_data():
 _operator = {}  # of running(): the stack that ends it, and how it is started
 
 
+def operator_process() -> int:
+    """Its process id. REQUIRES: within running()."""
+    return int(_operator["process"].pid)
+
+
 def kill_operator():
     """SIGKILL; the next one starts at once and remembers nothing. REQUIRES: within running()."""
     _operator["process"].kill()
