@@ -264,6 +264,9 @@ class Rights(unittest.TestCase):
             "endpointslices": {"list", "watch"},
             "jobs": {"get", "list", "watch", "create", "delete"},
             "openbaotenants": {"list", "watch"},
+            "openbaoaccesses": {"list", "watch"},
+            "openbaoconfigurations": {"list", "watch", "patch"},
+            "secretstores": {"get", "create", "patch", "delete"},
             "customresourcedefinitions": {"get"},
             "leases": {"get", "watch", "create", "patch"},
             "secrets": {"get", "create", "patch", "delete"},
@@ -698,7 +701,7 @@ class Values(unittest.TestCase):
 
 class Samples(unittest.TestCase):
     def schema(self, kind):
-        definition = documents((CONFIG / f"crd/{kind.lower()}s.yaml").read_text())[0]
+        definition = documents(next((CONFIG / "crd").glob(f"{kind.lower()}*s.yaml")).read_text())[0]
         version = definition["spec"]["versions"][0]
         return version["schema"]["openAPIV3Schema"]["properties"]["spec"]
 
@@ -719,14 +722,14 @@ class Samples(unittest.TestCase):
 
     def test_samples_fit_the_definition(self):
         samples = sorted((CONFIG / "samples").glob("*.yaml"))
-        self.assertEqual([path.stem for path in samples], ["backup", "drill", "minimal", "production", "restore", "restore_new_cluster", "self-init", "trial-store"])
+        self.assertEqual([path.stem for path in samples], ["backup", "drill", "first-steps", "minimal", "production", "restore", "restore_new_cluster", "self-init", "trial-store"])
         for path in samples:
             if path.stem == "trial-store":  # of Kubernetes' own kinds alone
                 continue
-            kind = "OpenBaoRestore" if path.stem.startswith("restore") else "OpenBaoCluster"
-            objects = of_kind(documents(path.read_text()), kind)
-            self.assertEqual(len(objects), 1, path)
-            self.check(objects[0]["spec"], self.schema(kind), path.stem)
+            objects = [one for one in documents(path.read_text()) if one["kind"].startswith("OpenBao")]
+            self.assertTrue(objects, path)
+            for one in objects:
+                self.check(one["spec"], self.schema(one["kind"]), path.stem)
 
     def test_notes_show_the_minimal_sample(self):
         notes = (CHART / "templates/NOTES.txt").read_text()

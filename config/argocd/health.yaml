@@ -1,7 +1,7 @@
-# How Argo CD tells whether an OpenBaoCluster or an OpenBaoRestore is well, in either group of the API:
+# How Argo CD tells whether a cluster, restore, access or configuration is well, in either group of the API:
 # add these entries to the ConfigMap argocd-cm of your Argo CD.
 #   kubectl -n argocd patch configmap argocd-cm --patch-file config/argocd/health.yaml
-# Both read the conditions Ready, Reconciling and Stalled.
+# All read the conditions Ready, Reconciling and Stalled.
 data:
   resource.customizations.health.openbao.org_OpenBaoCluster: &health |
     local found = {}
@@ -32,3 +32,7 @@ data:
   resource.customizations.health.openbao.org_OpenBaoRestore: *health
   resource.customizations.health.kubebao.org_OpenBaoCluster: *health
   resource.customizations.health.kubebao.org_OpenBaoRestore: *health
+  resource.customizations.health.openbao.org_OpenBaoAccess: *health
+  resource.customizations.health.kubebao.org_OpenBaoAccess: *health
+  resource.customizations.health.openbao.org_OpenBaoConfiguration: *health
+  resource.customizations.health.kubebao.org_OpenBaoConfiguration: *health

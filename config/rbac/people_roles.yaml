@@ -13,7 +13,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
 - apiGroups: [openbao.org]
-  resources: [openbaoclusters, openbaorestores, openbaotenants]
+  resources: [openbaoclusters, openbaorestores, openbaotenants, openbaoaccesses, openbaoconfigurations]
   verbs: [get, list, watch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -28,7 +28,7 @@ metadata:
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
 rules:
 - apiGroups: [openbao.org]
-  resources: [openbaoclusters, openbaorestores]
+  resources: [openbaoclusters, openbaorestores, openbaoaccesses, openbaoconfigurations]
   verbs: [create, update, patch, delete, deletecollection]
 # `kubectl scale` reads this and changes it.
 - apiGroups: [openbao.org]

@@ -19,7 +19,7 @@ spec:
   storage: {size: 1Gi}
   tls: {enabled: true}
   # Read once, when the cluster is made: logins for the operator and its Jobs (oidc), and one for an
-  # administrator. docs/first-steps.md signs in with it.
+  # administrator. docs/operations/login.md signs in with it.
   selfInit:
     enabled: true
     oidc: {enabled: true}

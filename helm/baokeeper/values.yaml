@@ -27,7 +27,7 @@ imagePullSecrets: []
 replicas: 1
 replicaCount: null
 
-# The group of OpenBaoClusters, OpenBaoRestores and OpenBaoTenants: openbao.org, or kubebao.org, to which
+# The group of OpenBaoClusters and the API's other kinds: openbao.org, or kubebao.org, to which
 # another operator of this API has moved. Labels and annotations begin with openbao.org/ in both. Where
 # clusters run, docs/install.md says how they go from one to the other.
 apiGroup: openbao.org
@@ -93,8 +93,8 @@ rbac:
   # else brings the definitions, and /metrics answers nobody, because the operator may not ask who
   # asks.
   clusterWide: true
-  # Who has Kubernetes' role view, edit or admin in a namespace may read OpenBaoClusters and
-  # OpenBaoRestores there, change them, or also OpenBaoTenants. None of it shows a Secret.
+  # Who has Kubernetes' role view, edit or admin in a namespace may read the API's objects
+  # there, change all but OpenBaoTenants, or those too. None of it shows a Secret.
   aggregateClusterRoles: true
 
 # For spec.serviceAccount.tokenReview, which OpenBao's Kubernetes auth method needs: one ClusterRole that

@@ -29,8 +29,8 @@ std::string normal_form(std::string text) {
   const bool in_days = text.ends_with('d');
   const auto duration = parse_duration(in_days ? text.substr(0, text.size() - 1) + "h" : text);
   if (duration) {
-    const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(*duration).count();
-    return std::to_string(in_days ? seconds * kHoursOfADay : seconds);
+    const double seconds = std::chrono::duration<double>(*duration).count();
+    return fmt::format("{}", in_days ? seconds * kHoursOfADay : seconds);
   }
   const std::string_view whole = text.find(':') == std::string::npos ? "/32" : "/128";
   if (text.ends_with(whole)) {

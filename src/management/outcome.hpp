@@ -14,6 +14,12 @@ struct Outcome {
   bool good() const { return reason == "InSync" || reason == "AccessGranted"; }
   /// It passes without a person, so it gets no Warning.
   bool waits() const { return reason == "ClusterBusy" || reason == "DeletionWaits"; }
+  /// It does not come from the order in which manifests arrive, so Flux and Argo CD need not wait.
+  bool stalls() const {
+    return !good() && !waits() && reason != "ClusterMissing" && reason != "ManagementOff" &&
+           reason != "MountMissing" && reason != "PolicyMissing" && reason != "ValueMissing" &&
+           reason != "RefusedByOpenBao" && reason != "AccessObjectRefused";
+  }
   bool operator==(const Outcome&) const = default;
 };
 

@@ -50,14 +50,21 @@ async::Task<Result<Done>> report(const Services& services,
   }
   const std::int64_t generation = generation_of(declared.object);
   auto conditions = api::parse_conditions(kube::at(declared.object, {"status", "conditions"}));
-  api::set_condition(
-      conditions,
-      {.type = std::string(api::condition::kReady),
-       .status = outcome.good() ? api::ConditionStatus::True : api::ConditionStatus::False,
-       .reason = std::move(outcome.reason),
-       .message = std::move(outcome.message)},
-      generation,
-      format_rfc3339(services.clock.wall_now()));
+  const auto set = [&](std::string_view type, bool holds) {
+    api::set_condition(conditions,
+                       {std::string(type),
+                        holds ? api::ConditionStatus::True : api::ConditionStatus::False,
+                        outcome.reason,
+                        outcome.message},
+                       generation,
+                       format_rfc3339(services.clock.wall_now()));
+  };
+  set(api::condition::kReady, outcome.good());
+  if (outcome.stalls()) {
+    set(api::condition::kStalled, true);
+  } else {
+    api::remove_condition(conditions, api::condition::kStalled);
+  }
   kube::Object patch;
   kube::Object& status = kube::make_at(patch, {"status"});
   status["observedGeneration"] = generation;

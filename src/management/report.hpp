@@ -31,7 +31,7 @@ async::Task<Result<Done>> patch_declared(const Services& services,
                                          kube::Object patch,
                                          std::string subresource);
 
-/// Sets Ready, and status.items where `items` is given.
+/// Sets Ready and Stalled, and status.items where `items` is given.
 async::Task<Result<Done>> report(const Services& services,
                                  Declared& declared,
                                  Outcome outcome,

@@ -25,6 +25,8 @@ BY_NAME = {
     "cluster": "OpenBaoCluster",
     "restore": "OpenBaoRestore",
     "tenant": "OpenBaoTenant",
+    "access": "OpenBaoAccess",
+    "configuration": "OpenBaoConfiguration",
 }
 
 

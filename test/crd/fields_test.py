@@ -18,7 +18,7 @@ from test.crd import explained
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 CRD_DIRECTORY = os.path.join(HERE, '..', '..', 'config', 'crd')
-FILES = ('openbaoclusters.yaml', 'openbaorestores.yaml', 'openbaotenants.yaml')
+FILES = ('openbaoclusters.yaml', 'openbaorestores.yaml', 'openbaotenants.yaml', 'openbaoaccesses.yaml', 'openbaoconfigurations.yaml')
 # kubectl apply keeps a copy of the object in an annotation, and annotations may hold 262144 bytes.
 LARGEST_CRD = 250_000
 # Longest message a person is asked to read.
@@ -108,12 +108,13 @@ def complaint(value, schema):
 
 class Definition(unittest.TestCase):
     def test_names(self):
-        short_names = {'OpenBaoCluster': ['bao', 'baoc'], 'OpenBaoRestore': ['obrestore'], 'OpenBaoTenant': ['obt']}
+        short_names = {'OpenBaoCluster': ['bao', 'baoc'], 'OpenBaoRestore': ['obrestore'], 'OpenBaoTenant': ['obt'],
+                       'OpenBaoAccess': ['obaccess'], 'OpenBaoConfiguration': ['obconfig']}
         for kind, crd in CRDS.items():
             names = crd['spec']['names']
             self.assertEqual(crd['spec']['group'], 'openbao.org')
             self.assertEqual(crd['spec']['scope'], 'Namespaced')
-            self.assertEqual(names['plural'], kind.lower() + 's')
+            self.assertEqual(names['plural'], kind.lower() + ('es' if kind.endswith('s') else 's'))
             self.assertEqual(names['listKind'], kind + 'List')
             self.assertEqual(names['shortNames'], short_names[kind])
             self.assertEqual(crd['metadata']['name'], names['plural'] + '.openbao.org')

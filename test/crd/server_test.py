@@ -155,7 +155,7 @@ def install():
         must('apply', '--server-side', '--force-conflicts', '-f', path)
     deadline = time.monotonic() + ESTABLISH_SECONDS
     # A definition is Established a moment before its URLs answer.
-    while kubectl('get', 'openbaoclusters,openbaorestores,openbaotenants', '-A')[0] != 0:
+    while kubectl('get', 'openbaoclusters,openbaorestores,openbaotenants,openbaoaccesses,openbaoconfigurations', '-A')[0] != 0:
         if time.monotonic() > deadline:
             raise AssertionError('the definitions were not established in time')
         time.sleep(0.2)
@@ -168,6 +168,6 @@ if __name__ == '__main__':
         sys.exit(SKIPPED)
     install()
     result = unittest.main(exit=False).result
-    kubectl('delete', 'openbaoclusters,openbaorestores,openbaotenants', '--all', '-n', NAMESPACE)
+    kubectl('delete', 'openbaoclusters,openbaorestores,openbaotenants,openbaoaccesses,openbaoconfigurations', '--all', '-n', NAMESPACE)
     kubectl('delete', 'namespace', NAMESPACE, '--wait=false')
     sys.exit(0 if result.wasSuccessful() else 1)

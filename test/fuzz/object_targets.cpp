@@ -2,6 +2,9 @@
 // and it does not look into free-form fields.
 #include "fuzz/target.hpp"
 #include "job/snapshot/upload_time.hpp"
+#include "management/access/decide_access.hpp"
+#include "management/configuration/decide_mount.hpp"
+#include "management/configuration/decide_write.hpp"
 #include "plugin/report/gzip.hpp"
 #include "plugin/report/redact.hpp"
 #include "plugin/takeover/takeover.hpp"
@@ -26,6 +29,7 @@
 #include <boost/json/serialize.hpp>
 
 #include <filesystem>
+#include <sstream>
 
 namespace baokeeper::fuzz {
 namespace {
@@ -117,6 +121,47 @@ Seeds restores() {
   return objects_where([](std::string_view kind) { return kind == "OpenBaoRestore"; });
 }
 
+/// Whatever a tenant writes, every rule of its policy is in its own folder.
+void declared_access(std::string_view bytes) {
+  kube::Object access = object_in(bytes);
+  kube::make_at(access, {"metadata"}) = {{"namespace", "shop"}, {"name", "shop"}};
+  const management::Mounts mounts(object_in(R"({"secret/": {"type": "kv"}})"), {});
+  const auto decided = management::decide_grant(access, {.prefix = "secret/{namespace}/"}, mounts);
+  const auto* grant = std::get_if<management::Grant>(&decided);
+  std::istringstream rules(grant == nullptr ? ""
+                                            : grant->policy.substr(grant->policy.find('\n') + 1));
+  for (std::string rule; std::getline(rules, rule);) {
+    require(rule.starts_with("path \"secret/shop/") && rule.find("/..") == std::string::npos &&
+                rule.find('{') == rule.rfind('{'),
+            "a rule leaves the prefix");
+  }
+}
+
+/// Each item also stands in for what OpenBao answers about it.
+void declared_configuration(std::string_view bytes) {
+  const kube::Object configuration = object_in(bytes);
+  (void)management::summary(management::read_lines(configuration));
+  for (const management::Item& item : management::read_items(configuration)) {
+    (void)management::why_refused(item, item.deletes);
+    const management::Line line{item};
+    kube::Object listed;
+    listed[item.name + "/"] = item.written;
+    (void)management::decide_mount(item, line, management::Mounts(listed, {}), true);
+    management::WriteView view{
+        .item = item, .line = line, .fields = management::written_fields(item, {})};
+    view.endpoint = management::Endpoint(item.written);
+    view.record = management::Record::from_json(item.written);
+    view.live = item.written;
+    (void)management::record_after(view, management::decide_write(view).record);
+  }
+}
+
+Seeds declarations() {
+  return objects_where([](std::string_view kind) {
+    return kind == "OpenBaoAccess" || kind == "OpenBaoConfiguration";
+  });
+}
+
 /// Whoever may create a pod or a ConfigMap with the operator's label has it read by the operator.
 void watched_object(std::string_view bytes) {
   const kube::Object object = object_in(bytes);
@@ -166,6 +211,8 @@ Targets object_targets() {
       {"cluster_spec", "", cluster_spec, clusters},
       {"cluster_status", "", cluster_status, statuses},
       {"restore", "parse_restore", restore, restores},
+      {"declared_access", "", declared_access, declarations},
+      {"declared_configuration", "", declared_configuration, declarations},
       {"watched_object", "", watched_object, watched_objects},
       {"helm_record", "record_keeping", helm_record, helm_records},
   };

@@ -37,6 +37,11 @@ add_test(NAME live_read_replicas
 set_tests_properties(live_read_replicas PROPERTIES
   LABELS live TIMEOUT 900 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 
+add_test(NAME live_configuration
+         COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/story_test.py configuration 2.6.2 2.7.2)
+set_tests_properties(live_configuration PROPERTIES
+  LABELS live TIMEOUT 1200 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+
 add_test(NAME live_from_bucket
          COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/story_test.py from_bucket 2.6.2 2.7.2)
 set_tests_properties(live_from_bucket PROPERTIES

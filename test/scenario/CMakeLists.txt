@@ -44,6 +44,8 @@ baokeeper_stories(stories_of_recoveries recover recover_by_term recover_cancelle
 baokeeper_stories(stories_of_backups backup_scheduled backup_killed backup_field_refused drill_once drill_damaged drill_not_enforced)
 baokeeper_stories(stories_of_restores restore_killed_before restore_killed_after restore_operator_restarts restore_answer_lost
                   restore_comes_back restore_from_git_again restore_fresh_other_policy restore_fresh_cloud_seal)
+baokeeper_stories(stories_of_manifests two_manifests access_stays_in_prefix access_deleted login_of_its_own rotated_password
+                  mount_deleted_after_snapshot compared_after_restore)
 baokeeper_stories(stories_of_one_secret one_secret one_secret_unknown)
 # The same stories, where every pod gets a sidecar that never ends.
 baokeeper_stories(stories_with_sidecars restore_well upgrade_distroless)

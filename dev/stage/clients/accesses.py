@@ -99,12 +99,12 @@ class _Manifest:
 
 
 class Configuration(_Manifest):
-    """The OpenBaoConfiguration that has the name of its cluster."""
+    """An OpenBaoConfiguration, with the name of its cluster unless it gets another."""
 
     kind, good_reason = "OpenBaoConfiguration", "InSync"
 
-    def __init__(self, cluster: Cluster) -> None:
-        super().__init__(cluster, cluster.namespace, cluster.name)
+    def __init__(self, cluster: Cluster, name: str = "") -> None:
+        super().__init__(cluster, cluster.namespace, name or cluster.name)
 
     def apply(self, **spec: Any) -> None:
         self._apply({"cluster": self.cluster.name, **spec})

@@ -1,4 +1,4 @@
-"""`kubectl baokeeper restore --path` as a person runs it, on the node or in the sandbox."""
+"""`kubectl baokeeper restore --path` and `export` as a person runs them, on the node or in the sandbox."""
 
 import contextlib
 import os
@@ -41,8 +41,14 @@ class Person:
         return [str(plugin.PROGRAM), "restore", *where, *risk, *words]
 
     def restore(self, *words: str) -> subprocess.CompletedProcess[str]:
+        return self._run(self._command(words))
+
+    def export(self, *words: str) -> subprocess.CompletedProcess[str]:
+        return self._run([str(plugin.PROGRAM), "export", self._cluster.name, f"--namespace={self._cluster.namespace}", *words])
+
+    def _run(self, command: list[str]) -> subprocess.CompletedProcess[str]:
         with self._started() as environment:
-            return subprocess.run(self._command(words), env=environment, stdin=subprocess.DEVNULL,
+            return subprocess.run(command, env=environment, stdin=subprocess.DEVNULL,
                                   capture_output=True, text=True, check=False)
 
     @contextlib.contextmanager

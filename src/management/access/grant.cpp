@@ -144,7 +144,9 @@ async::Task<void> grant_some(Pass& pass, Batch& batch) {
     if (!outcome.waits() || !declared.observed()) {
       reported = co_await report(pass.services, declared, outcome);
     }
-    if (reported && !outcome.good() && !outcome.waits() && outcome != before) {
+    // A mount that was applied in the same moment comes next.
+    if (reported && !outcome.good() && !outcome.waits() && outcome.reason != "MountMissing" &&
+        outcome != before) {
       emit_event(pass.services, declared, true, outcome);
     }
     entry.digest = declared.digest;

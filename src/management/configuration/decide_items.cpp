@@ -113,8 +113,9 @@ std::vector<Item> read_items(const kube::Object& configuration) {
   for (const List& list : lists) {
     for (const auto& element : array_at(configuration, list.elements)) {
       if (const auto* object = element.if_object()) {
-        items.push_back(
-            make_item(list.kind, configuration, text_at(*object, list.name), *object, list.policy));
+        const Item item =
+            make_item(list.kind, configuration, text_at(*object, list.name), *object, list.policy);
+        ranked.emplace(rank_of(item), item);
       }
     }
   }
@@ -238,10 +239,7 @@ Outcome summary(const std::vector<Line>& lines) {
   const auto open =
       std::ranges::count_if(lines, [](const Line& line) { return !line.outcome.good(); });
   if (open == 0) {
-    return {
-        "InSync",
-        fmt::format("OpenBao has {} as declared.",
-                    lines.size() == 1 ? "the item" : fmt::format("all {} items", lines.size()))};
+    return {"InSync", "OpenBao has every item as declared."};
   }
   const auto first = std::ranges::min_element(lines, {}, [](const Line& line) {
     return line.outcome.good() ? 2 : static_cast<int>(line.outcome.waits());

@@ -172,7 +172,8 @@ std::optional<Outcome> withhold_passwords(const WriteView& view, kube::Object& b
     const bool rotated = record.rotated.contains(hash);
     const bool has_it = view.live && (record.exists ? has_hash(record.sent, field, hash)
                                                     : may_be_rotated(view, field));
-    if (is_revised(view) && !rotated && (record.exists || !view.live)) {
+    const bool may_be_left_out = has_it && view.traits.passwords == Passwords::Rotated;
+    if (is_revised(view) && !rotated && !may_be_left_out && (record.exists || !view.live)) {
       continue;  // a person has asked for it
     }
     if (has_it && view.traits.passwords != Passwords::RotatedAndReplaced) {
@@ -309,21 +310,28 @@ std::vector<std::string> named_policies(const WriteView& view) {
   return names;
 }
 
-std::string without_secrets(std::string message, const WriteView& view) {
-  // An error may be cut short, or quote a value in its own way. So none of it is shown where any
-  // few characters of a secret occur in it.
-  constexpr std::size_t kPiece = 6;
+std::string without_secrets(std::string_view message, const WriteView& view) {
+  // An error may be cut short, or quote a part of a value. So every few characters are looked for.
+  constexpr std::size_t kPiece = 5;
+  std::vector<bool> hidden(message.size());
   for (const std::string& field : view.from_secrets) {
     const std::string_view secret = trimmed_view(kube::text_at(view.fields, {field}));
     const std::size_t piece = std::min(kPiece, secret.size());
     for (std::size_t at = 0; piece > 0 && at + piece <= message.size(); ++at) {
-      if (secret.find(std::string_view(message).substr(at, piece)) != std::string_view::npos) {
-        return fmt::format("its answer may repeat the value of {}, so only its own log has it",
-                           field);
+      if (secret.find(message.substr(at, piece)) != std::string_view::npos) {
+        std::fill_n(hidden.begin() + static_cast<std::ptrdiff_t>(at), piece, true);
       }
     }
   }
-  return message;
+  std::string masked;
+  for (std::size_t at = 0; at < message.size(); ++at) {
+    if (!hidden[at]) {
+      masked += message[at];
+    } else if (at == 0 || !hidden[at - 1]) {
+      masked += "***";
+    }
+  }
+  return masked;
 }
 
 }  // namespace baokeeper::management

@@ -66,6 +66,6 @@ Record record_after(const WriteView& view, Record record);
 std::vector<std::string> named_policies(const WriteView& view);
 
 /// `message` without the values that came from Secrets: OpenBao's errors may repeat them.
-std::string without_secrets(std::string message, const WriteView& view);
+std::string without_secrets(std::string_view message, const WriteView& view);
 
 }  // namespace baokeeper::management

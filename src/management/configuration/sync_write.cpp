@@ -225,7 +225,7 @@ async::Task<Outcome> sync_write(Comparison& run, Item item, Line& line) {
   }
   if (!done) {
     Error error = done.error();
-    error.message = without_secrets(std::move(error.message), view);
+    error.message = without_secrets(error.message, view);
     co_return refused_by_openbao("write it", error);
   }
   if (step.sends || step.outcome.good()) {

@@ -3,6 +3,7 @@
 #include "scenario/reading.hpp"
 #include "scenario/stage.hpp"
 
+#include "baokeeper/api/conditions.hpp"
 #include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/base/base64.hpp"

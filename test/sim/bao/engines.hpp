@@ -1,6 +1,6 @@
 // A few endpoints of OpenBao's engines, with the habits that mislead a tool that configures them:
 // they drop unknown fields, spell values their own way, hide passwords, and merge or replace.
-// test/live/management_test.py meets the same habits at real servers. Pure.
+// test/e2e/security/configuration_test.py meets the same habits at real servers. Pure.
 #pragma once
 
 #include "sim/bao/logical.hpp"

@@ -1,0 +1,129 @@
+// The decisions about items that no story reaches: odd spellings, and moments between two requests.
+#include "../../../src/management/configuration/decide_removal.hpp"
+#include "../../../src/management/configuration/decide_write.hpp"
+#include "../../../src/management/decide_values.hpp"
+
+#include "baokeeper/base/duration.hpp"
+
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+namespace baokeeper::management {
+namespace configuration_test {
+
+kube::Object parsed(std::string_view text) { return kube::parse_or_null(text).as_object(); }
+
+bool same(std::string_view wanted, std::string_view shown) {
+  return means_same(kube::parse_or_null(wanted), kube::parse_or_null(shown));
+}
+
+TEST(Values, AreComparedByMeaning) {
+  const std::pair<const char*, const char*> alike[] = {{R"("1h")", "3600"},
+                                                       {R"("2d")", R"("48h0m0s")"},
+                                                       {R"("a, b")", R"(["b", "a"])"},
+                                                       {R"(["10.0.0.1/32"])", R"(["10.0.0.1"])"},
+                                                       {R"("true")", "true"},
+                                                       {"[]", "null"},
+                                                       {"{}", "null"},
+                                                       {R"("GRANT a, b;")", R"(["GRANT a, b;"])"},
+                                                       {R"({"n": 1})", R"({"n": "1"})"}};
+  for (const auto& [wanted, shown] : alike) {
+    EXPECT_TRUE(same(wanted, shown)) << wanted;
+  }
+  const std::pair<const char*, const char*> different[] = {{R"("1h")", "60"},
+                                                           {R"(["a"])", R"(["a", "admin"])"},
+                                                           {"{}", R"({"sub": "x"})"},
+                                                           {"0", R"("x")"},
+                                                           {R"("A")", R"("a")"},
+                                                           {R"("10.0.0.0/8")", R"("10.0.0.0")"},
+                                                           {R"("500ms")", R"("900ms")"}};
+  for (const auto& [wanted, shown] : different) {
+    EXPECT_FALSE(same(wanted, shown)) << wanted;
+  }
+}
+
+TEST(Items, NoSpellingReachesWhatIsTheOperators) {
+  const Place refused[] = {{Kind::Policy, "", "OpenBao-Operator"},
+                           {Kind::Policy, "", "../../auth/jwt-operator"},
+                           {Kind::Mount, "", "auth/jwt-site-west"},
+                           {Kind::Mount, "", "auth/jwt-apps"},
+                           {Kind::Mount, "", "secret/tune"},
+                           {Kind::Write, "auth", "jwt-operator/config"},
+                           {Kind::Write, "", "sys/policy/openbao-operator"},
+                           {Kind::Write, "", "sys/seal"},
+                           {Kind::Write, "", "openbao-operator-records/x"},
+                           {Kind::Write, "", "secret/data/a?x=y"},
+                           {Kind::Write, "team", "sys/mounts/secret"},
+                           {Kind::Write, "", "sys/namespaces/team"}};
+  for (const Place& place : refused) {
+    EXPECT_TRUE(why_refused(place, true)) << place.text();
+  }
+  EXPECT_FALSE(why_refused({Kind::Mount, "", "auth/jwt"}, true));
+  EXPECT_FALSE(why_refused({Kind::Write, "", "auth/userpass/users/a@b.example"}, true));
+}
+
+WriteView view_of(std::string_view type, std::string_view path, std::string_view fields) {
+  WriteView view;
+  view.item.kind = Kind::Write;
+  view.item.name = path;
+  view.fields = parsed(fields);
+  view.traits = traits_of({std::string(path.substr(0, path.find('/'))), {{"type", type}}}, path);
+  return view;
+}
+
+TEST(Write, NoPieceOfASecretStaysInAnError) {
+  WriteView view = view_of("database",
+                           "db/config/pg",
+                           R"({"connection_url": "root:hunter2hunter2@db", "password": "ab"})");
+  view.from_secrets = {"connection_url", "password"};
+  EXPECT_EQ(without_secrets("'ab' failed for hunter2hun...", view), "'***' failed for ***...");
+}
+
+TEST(Write, WhatMayHaveBeenGeneratedIsNotSentAgain) {
+  WriteView view = view_of("pki", "pki/root/generate/internal", R"({"common_name": "a"})");
+  const WriteStep first = decide_write(view);
+  ASSERT_TRUE(first.sends);
+  view.record = first.record;
+  view.record.pending = true;
+  EXPECT_EQ(decide_write(view).outcome.reason, "SentWithoutAnswer");
+  view.item.written["revision"] = "2";
+  EXPECT_TRUE(decide_write(view).sends);
+}
+
+TEST(Write, AConfigThatIsReplacedAsAWholeKeepsItsRotatedKey) {
+  WriteView view =
+      view_of("aws", "aws/config/root", R"({"access_key": "first", "secret_key": "s"})");
+  view.endpoint.readable = true;
+  view.record = decide_write(view).record;
+  view.live = parsed(R"({"access_key": "rotated"})");
+  const WriteStep step = decide_write(view);
+  EXPECT_FALSE(step.sends);
+  EXPECT_EQ(step.outcome.reason, "PasswordRotated");
+}
+
+TEST(Write, AReviewersTokenIsNotErased) {
+  WriteView view = view_of("kubernetes", "k/config", R"({"kubernetes_host": "new"})");
+  view.endpoint.readable = true;
+  view.endpoint.fields = parsed(R"({"token_reviewer_jwt": {"type": "string"}})");
+  view.live = parsed(R"({"kubernetes_host": "old", "token_reviewer_jwt_set": true})");
+  EXPECT_EQ(decide_write(view).outcome.reason, "ValueMissing");
+}
+
+TEST(Removal, OnlyANewSnapshotFromAfterTheRequestCounts) {
+  const auto at = [](int minute) {
+    return parse_rfc3339(fmt::format("2027-01-15T08:{:02}:00Z", minute)).value();
+  };
+  api::Cluster cluster;
+  cluster.spec = parsed(R"({"backup": {"schedule": "0 3 * * *", "target": {"bucket": "b"}}})");
+  cluster.status = parsed(
+      R"({"backup": {"lastAttemptTime": "2027-01-15T08:10:00Z", "lastBackupTime": "2027-01-15T08:12:00Z"}})");
+  using Action = SnapshotStep::Action;
+  EXPECT_EQ(decide_snapshot(cluster, at(10), at(13)).action, Action::Delete);
+  EXPECT_EQ(decide_snapshot(cluster, std::nullopt, at(13)).action, Action::Request);
+  EXPECT_EQ(decide_snapshot(cluster, at(11), at(12)).action, Action::Report)
+      << "it began too early";
+  EXPECT_EQ(decide_snapshot(cluster, at(10), at(30)).action, Action::Request) << "it is too old";
+}
+
+}  // namespace configuration_test
+}  // namespace baokeeper::management
