@@ -18,7 +18,7 @@ from test.crd import explained
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 CRD_DIRECTORY = os.path.join(HERE, '..', '..', 'config', 'crd')
-FILES = ('openbaoclusters.yaml', 'openbaorestores.yaml', 'openbaotenants.yaml', 'openbaoaccesses.yaml', 'openbaoconfigurations.yaml')
+FILES = ('openbaoaccesses.yaml', 'openbaoclusters.yaml', 'openbaoconfigurations.yaml', 'openbaorestores.yaml', 'openbaotenants.yaml')
 # kubectl apply keeps a copy of the object in an annotation, and annotations may hold 262144 bytes.
 LARGEST_CRD = 250_000
 # Longest message a person is asked to read.

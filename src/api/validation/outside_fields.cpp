@@ -57,7 +57,6 @@ void add_network_rules(FieldTable& table) {
       {kSpec.service.loadBalancerIP, check_one_address},
       {kSpec.service.loadBalancerSourceRanges, check_source_ranges},
       {.field = kSpec.clientConfig.namespaceSelector, .opaque = true},
-      {.field = kSpec.management.access.namespaceSelector, .opaque = true},
       {kSpec.ingress.className, check_dns_subdomain},
       {kSpec.ingress.host, check_host},
       {kSpec.ingress.path, check_path},

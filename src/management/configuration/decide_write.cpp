@@ -81,6 +81,22 @@ bool agrees(const WriteView& view,
           means_same(value(lower(fmt::to_string(fmt::join(words_of(wanted), ",")))), shown));
 }
 
+/// Of a field that the manifest had. What OpenBao hides is left as it is.
+bool needs_reset(const WriteView& view, const std::string& field) {
+  constexpr std::string_view kToken = "token_";
+  const std::string alias =
+      field.starts_with(kToken) ? field.substr(kToken.size()) : std::string(kToken) + field;
+  const value* shown = shown_value(view, field);
+  if (view.fields.contains(field) || view.traits.kv_version != 0) {
+    return !view.fields.contains(field) && shown != nullptr && !shown->is_null();
+  }
+  const value reset = view.endpoint.default_of(field);
+  if (view.fields.contains(alias) || reset.is_null() || is_password(field)) {
+    return false;
+  }
+  return shown != nullptr ? !means_same(reset, *shown) : !view.endpoint.readable;
+}
+
 Differences compare_write(const WriteView& view) {
   const Record& record = view.record;
   Differences found;
@@ -109,7 +125,7 @@ Differences compare_write(const WriteView& view) {
     before.insert(field);
   }
   std::ranges::copy_if(before, std::back_inserter(found.removed), [&view](const auto& field) {
-    return !view.fields.contains(field);
+    return needs_reset(view, field);
   });
   return found;
 }
@@ -120,7 +136,9 @@ Record record_of_manifest(const WriteView& view) {
   record.uuid = view.uuid;
   record.revision = revision_of(view);
   record.pending = false;
-  record.sent.clear();
+  std::erase_if(record.sent, [&view](const auto& one) {
+    return !is_password(one.first) || view.traits.passwords == Passwords::Replaced;
+  });
   for (const auto& [field, wanted] : view.fields) {
     const std::string& hash = record.sent[std::string(field)] = hash_of(view, field, wanted);
     if (may_be_rotated(view, field)) {
@@ -135,10 +153,10 @@ kube::Object request_body(const WriteView& view, const std::vector<std::string>&
   kube::Object body =
       view.traits.kv_version != 0 && view.live ? secret_in(view, *view.live) : kube::Object();
   for (const std::string& field : removed) {
-    body.erase(field);
-    if (value reset = view.endpoint.default_of(field);
-        view.traits.kv_version == 0 && !reset.is_null() && !is_password(field)) {
-      body[field] = std::move(reset);
+    if (view.traits.kv_version != 0) {
+      body.erase(field);
+    } else {
+      body[field] = view.endpoint.default_of(field);
     }
   }
   for (const auto& [field, wanted] : view.fields) {
@@ -256,11 +274,12 @@ WriteStep decide_write(const WriteView& view) {
     WriteStep step =
         send_nothing(view, found.not_taken.empty() ? in_sync() : value_not_taken(found.not_taken));
     // What only agrees needs no record, so that taking a cluster's settings over writes nothing.
-    const auto is_hidden = [&view](const auto& field) {
-      return shown_value(view, field.key()) == nullptr;
+    const auto is_unrecorded = [&view](const auto& field) {
+      const std::string name(field.key());
+      return (shown_value(view, name) == nullptr || view.from_secrets.contains(name)) &&
+             !has_hash(view.record.sent, name, hash_of(view, name, field.value()));
     };
-    if (record.exists || std::ranges::any_of(view.fields, is_hidden) ||
-        !revision_of(view).empty()) {
+    if (std::ranges::any_of(view.fields, is_unrecorded) || is_revised(view)) {
       step.record = record_of_manifest(view);
     }
     return step;

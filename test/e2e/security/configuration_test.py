@@ -134,7 +134,7 @@ class Configurations(StoreStory):
         manifest, before = yaml.safe_load(exported.stdout), self.index()
         self.assertLessEqual({"auth/jwt/role/ci", "database/config/pg", "pki/roles/web"}, {one["path"] for one in manifest["spec"]["writes"]})
         api.create(manifest)
-        accesses.Configuration(self.vault, manifest["metadata"]["name"]).wait_ready()
+        accesses.Configuration(self.vault, manifest["metadata"]["name"]).wait_ready(20)
         self.assertEqual(self.index(), before, "applying the export has written something")
 
     def test_every_kind_of_write(self):

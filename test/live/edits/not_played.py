@@ -10,7 +10,7 @@ NOT_IN_CONFIGURATION = """
     operatorImageVerification paused podMetadata probes profile readReplicas reconcilePolicies
     recoveryKeys replicas resources restore runtime securityContext service serviceAccount storage
     upgrade version workloadHardening clientConfig env scheduling trust volumes
-    restoreFrom
+    restoreFrom management
     configuration.extraListeners[].from
     configuration.raft.autopilot observability.metrics.scrapeProfile
     observability.metrics.serviceMonitor tls.extraSANs tls.rotationPeriod

@@ -78,7 +78,7 @@ TEST(OperatorFlags, TheApiGroupCountsAtOnceAndForTheDefinitionsToo) {
     EXPECT_EQ(kube::key_of(usual[i]).name, plural + ".openbao.org");
   }
   // Annotations keep their names.
-  EXPECT_NE(kube::canonical_text(moved[0]).find("openbao.org/check-upgrade"), std::string::npos);
+  EXPECT_NE(kube::canonical_text(moved[1]).find("openbao.org/check-upgrade"), std::string::npos);
 }
 
 TEST(OperatorFlags, TheLeaseIsTheOneOfTheOperatorBeforeThisOne) {

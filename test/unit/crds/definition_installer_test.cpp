@@ -16,7 +16,7 @@ using Lines = std::vector<std::string>;
 const std::string kGet = "get CustomResourceDefinition openbaoclusters.openbao.org";
 const std::string kApply = "apply CustomResourceDefinition openbaoclusters.openbao.org";
 
-Object clusters() { return definitions().front(); }
+Object clusters() { return definitions().at(1); }
 
 /// As the API server has it.
 Object served(std::string version, std::string established = "True") {

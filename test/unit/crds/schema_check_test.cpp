@@ -13,8 +13,8 @@ namespace schema_check_test {
 
 using kube::Object;
 
-Object clusters() { return definitions().front(); }
-Object restores() { return definitions().at(1); }
+Object clusters() { return definitions().at(1); }
+Object restores() { return definitions().at(3); }
 
 /// Without these fields of status.
 Object older(Object definition, std::initializer_list<const char*> fields) {

@@ -109,6 +109,16 @@ TEST(Write, AReviewersTokenIsNotErased) {
   EXPECT_EQ(decide_write(view).outcome.reason, "ValueMissing");
 }
 
+TEST(Write, AFieldIsNotResetWhereItsOtherNameTakesItsPlace) {
+  WriteView view = view_of("jwt", "j/role/a", R"({"policies": ["a", "b"]})");
+  view.line.fields = {"token_policies", "token_ttl"};
+  view.endpoint.readable = true;
+  view.endpoint.fields =
+      parsed(R"({"token_policies": {"type": "array"}, "token_ttl": {"type": "integer"}})");
+  view.live = parsed(R"({"token_policies": ["a"], "token_ttl": 60})");
+  EXPECT_EQ(decide_write(view).body, parsed(R"({"policies": ["a", "b"], "token_ttl": 0})"));
+}
+
 TEST(Removal, OnlyANewSnapshotFromAfterTheRequestCounts) {
   const auto at = [](int minute) {
     return parse_rfc3339(fmt::format("2027-01-15T08:{:02}:00Z", minute)).value();
