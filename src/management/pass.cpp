@@ -1,6 +1,7 @@
 #include "pass.hpp"
 
 #include "decide_wait.hpp"
+#include "report.hpp"
 #include "session.hpp"
 
 #include "baokeeper/base/sentences.hpp"
@@ -49,6 +50,13 @@ async::Task<bool> Pass::connect() {
 /// A restore can begin in the middle of a long pass.
 async::Task<bool> Pass::may_change() {
   const bool connected = co_await connect();
+  if (Declared* declared = connected ? std::exchange(unconfirmed, nullptr) : nullptr) {
+    const auto current = co_await patch_declared(services, *declared, {}, "status");
+    if (!current) {
+      stopped = Outcome{"ClusterBusy", "The operator reads the manifest again."};
+      requeue_at(now() + std::chrono::seconds{1});
+    }
+  }
   if (connected && std::exchange(checked_digest_, cluster_digest()) != cluster_digest()) {
     const kube::Cached* cached = services.store.find(kube::kOpenBaoClusters, cluster->key);
     const auto live =

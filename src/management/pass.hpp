@@ -44,6 +44,8 @@ struct Memory {
   std::map<std::string, ConfigurationMemory> configurations;
 };
 
+struct Declared;
+
 class Pass {
  public:
   Pass(const Services& services, Memory& memory, api::Cluster cluster);
@@ -55,6 +57,9 @@ class Pass {
   std::optional<Outcome> stopped;
   /// When the next pass is due.
   async::TimePoint next = async::TimePoint::max();
+  /// The next change first asks whether this is still the newest version: a watch may lag, and an
+  /// edit may have been taken back.
+  Declared* unconfirmed = nullptr;
   std::size_t writes = 0;  // that were sent to OpenBao
 
   async::TimePoint now() const { return services.clock.now(); }

@@ -73,6 +73,9 @@ async::Task<Result<bao::Token>> log_in(Pass& pass, bao::Endpoint leader) {
     }
   }
   CO_RETURN_IF_ERROR(answer);
+  // A role outlives its policy.
+  const auto allowed = co_await pass.services.bao.read_at(leader, answer->token, "sys/auth", {});
+  CO_RETURN_IF_ERROR(allowed);
   kept.token = answer->token;
   kept.token_until = pass.now() + answer->lease * 3 / 4;
   co_return answer->token;

@@ -270,6 +270,26 @@ std::string text_of(const sim::RaftGroup& group) {
       kube::json::serialize(autopilot_configuration(group.storage(), group.committed())));
 }
 
+/// What manifests have put into a cluster that takes them. Signing keys and records are left out.
+std::string configured_in(const sim::RaftGroup& group) {
+  const sim::Storage& storage = group.storage();
+  std::string text;
+  if (!storage.get("sys/auth/jwt-operator-configuration", group.committed())) {
+    return text;
+  }
+  static const std::regex declared(
+      "(sys/(policies|mounts|auth)|auth/[^/]*/(role|users)|secret|database|pki|transit)/.*");
+  for (const std::string& path : storage.list("", group.committed())) {
+    if (std::regex_match(path, declared)) {
+      text +=
+          fmt::format("data {} {}\n",
+                      path,
+                      kube::canonical_text(storage.get(path, group.committed()).value_or(nullptr)));
+    }
+  }
+  return text;
+}
+
 std::string name_of(const std::string& cluster) { return cluster.substr(cluster.find('/') + 1); }
 
 bool fits(const std::string& key, const sim::Server& server) {
@@ -301,6 +321,7 @@ std::string servers_of(World& world, const std::string& cluster) {
   for (const auto& group : groups) {
     const bool fits = group->storage().get("token/" + token, group->committed()).has_value();
     text += fmt::format("group {} {} root token fits {}\n", cluster, text_of(*group), fits);
+    text += configured_in(*group);
   }
   return text;
 }
@@ -323,6 +344,7 @@ std::string end_state(World& world) {
   const Owners owners = living_owners(world);
   std::string text;
   for (const auto& resource : {kube::kOpenBaoClusters,
+                               kube::kOpenBaoConfigurations,
                                kube::kStatefulSets,
                                kube::kPods,
                                kube::kPersistentVolumeClaims,

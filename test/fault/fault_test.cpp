@@ -69,6 +69,13 @@ bool lost_a_key(const Outcome& expected, const Outcome& outcome) {
   return outcome.key_at_risk && outcome.keys_told_lost > expected.keys_told_lost;
 }
 
+/// A request that is sent once may be lost between its record and its answer. Then a person is
+/// told.
+bool lost_a_request(const Outcome& outcome) {
+  return outcome.state.find("SentWithoutAnswer") != std::string::npos &&
+         outcome.state.find(R"("made":2)") == std::string::npos;
+}
+
 /// What a spoiled run did that `expected`, the unspoiled one, did not; "" for nothing.
 std::string complaints(const Outcome& expected, const Outcome& outcome, const Spoil& spoil) {
   std::string found;
@@ -95,7 +102,7 @@ std::string complaints(const Outcome& expected, const Outcome& outcome, const Sp
     complain(fmt::format("{} calls at rest, not {}", outcome.rest.bao_calls, rest.bao_calls));
   }
   if (outcome.state != expected.state && !may_stop && !lost_a_token(expected, outcome) &&
-      !lost_a_key(expected, outcome)) {
+      !lost_a_key(expected, outcome) && !lost_a_request(outcome)) {
     complain("another end state\n" + differences(expected.state, outcome.state));
   }
   return found.empty()

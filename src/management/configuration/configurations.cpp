@@ -1,8 +1,8 @@
 #include "configurations.hpp"
 
 #include "../access/accesses.hpp"
+#include "finalizer.hpp"
 
-#include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/text.hpp"
 
 #include <fmt/format.h>
@@ -13,11 +13,7 @@
 namespace baokeeper::management {
 namespace {
 
-constexpr std::string_view kFinalizer = "openbao.org/configuration-finalizer";
 constexpr std::chrono::seconds kCompareEvery{60};
-/// `kubectl delete -f` and the deletion of a namespace take the cluster a moment later. Its data
-/// must then stay as it was.
-constexpr std::chrono::seconds kDeletionGrace{10};
 
 /// Who declares each item of a cluster: the oldest configuration that names it.
 using Owners = std::map<Place, std::string>;
@@ -43,39 +39,6 @@ Owners owners_of(const Pass& pass) {
     }
   }
   return owners;
-}
-
-async::Task<Result<Done>> set_finalizer(const Services& services, Declared& declared, bool wanted) {
-  const kube::json::array& before = kube::array_at(declared.object, {"metadata", "finalizers"});
-  kube::json::array finalizers;
-  std::ranges::copy_if(before, std::back_inserter(finalizers), [](const auto& one) {
-    return one != kube::json::value(kFinalizer);
-  });
-  if (wanted == (finalizers.size() != before.size()) ||
-      (wanted && kube::is_deleting(declared.object))) {
-    co_return Done{};
-  }
-  if (wanted) {
-    finalizers.emplace_back(kFinalizer);
-  }
-  kube::Object patch;
-  kube::make_at(patch, {"metadata"})["finalizers"] = std::move(finalizers);
-  co_return co_await patch_declared(services, declared, std::move(patch), {});
-}
-
-/// The stored lines. One whose item no longer asks for deletion says so at once.
-std::vector<Line> stored_lines(const kube::Object& configuration) {
-  std::vector<Line> lines = read_lines(configuration);
-  for (const Item& item : read_items(configuration)) {
-    for (Line& line : lines) {
-      line.deletes = line.deletes && (item.deletes || static_cast<const Place&>(line) != item);
-    }
-  }
-  return lines;
-}
-
-bool any_deletes(const auto& all) {
-  return std::ranges::any_of(all, [](const auto& one) { return one.deletes; });
 }
 
 async::Task<Outcome> sync_item(Comparison& run, const Owners& owners, Item item, Line& line) {
@@ -129,7 +92,9 @@ async::Task<void> sync_items(Comparison& run, const Owners& owners, std::vector<
                                                                             : std::move(outcome);
       line.deletes = items[index].deletes && !line.applied.empty() && !why_refused(line, true);
       if (run.pass.memory.access.has_news) {
+        Declared* const unconfirmed = std::exchange(run.pass.unconfirmed, nullptr);
         co_await reconcile_accesses(run.pass);
+        run.pass.unconfirmed = unconfirmed;
       }
     }
     open = wrote_later ? std::move(refused) : std::vector<std::size_t>();
@@ -163,14 +128,29 @@ std::optional<Outcome> why_removal_waits(const Comparison& run,
 
 async::Task<void> remove_left(Comparison& run, const Owners& owners, std::vector<Line> before) {
   const std::size_t declared = run.lines.size();
+  const bool adds_mount = std::ranges::any_of(run.lines, [&before](const Place& line) {
+    return line.kind == Kind::Mount &&
+           std::ranges::none_of(before, [&line](const Place& one) { return one == line; });
+  });
   std::erase_if(before, [&](const Line& line) {
     const auto is_same = [&line](const auto& owner) { return folded(owner.first) == folded(line); };
     return !line.deletes || why_refused(line, true) || std::ranges::any_of(owners, is_same);
   });
   std::ranges::reverse(before);  // what needs another item goes before it
   for (Line& line : before) {
+    const bool has_just_left = !line.outcome.waits() && line.outcome.reason != "SnapshotImpossible";
+    if (line.kind == Kind::Mount && adds_mount && has_just_left && !run.pass.stopped) {
+      run.event(true,
+                "MountDiffers",
+                line,
+                "It stays, because the same edit adds another mount and may be a changed path. To "
+                "delete it, declare it again "
+                "and remove it in an edit of its own.");
+      continue;
+    }
     std::optional<Outcome> outcome = why_removal_waits(run, owners, line, declared);
     if (!outcome) {
+      run.pass.unconfirmed = &run.declared;
       outcome = co_await remove_item(run, line);
     }
     if (outcome) {
@@ -179,36 +159,6 @@ async::Task<void> remove_left(Comparison& run, const Owners& owners, std::vector
     }
   }
   std::reverse(run.lines.begin() + static_cast<std::ptrdiff_t>(declared), run.lines.end());
-}
-
-/// Read past the watches: the namespace is not watched, and the cluster's deletion may be new.
-async::Task<Result<bool>> is_cluster_going(Pass& pass) {
-  const auto cluster = co_await pass.services.api.get({kube::kOpenBaoClusters, pass.cluster->key});
-  if (cluster.is(ErrorKind::NotFound) || (cluster && kube::is_deleting(*cluster))) {
-    co_return true;
-  }
-  CO_RETURN_IF_ERROR(cluster);
-  const auto ns =
-      co_await pass.services.api.get({kube::kNamespaces, {{}, pass.cluster->key.namespace_}});
-  if (!ns && is_transient(ns.error().kind)) {
-    co_return ns.error();
-  }
-  co_return ns&& kube::is_deleting(*ns);
-}
-
-/// Whether the items of a configuration that is being deleted are to be deleted now.
-async::Task<bool> may_delete_items(Pass& pass, Declared& declared, ConfigurationMemory& memory) {
-  const auto going = co_await is_cluster_going(pass);
-  if (going && (*going || !any_deletes(stored_lines(declared.object)))) {
-    const auto released = co_await set_finalizer(pass.services, declared, false);
-    memory.retry.at = pass.now() + (released ? kCompareEvery : std::chrono::seconds{1});
-    co_return false;
-  }
-  const auto since =
-      parse_rfc3339(kube::text_at(declared.object, {"metadata", "deletionTimestamp"}));
-  const bool due = going && since && pass.services.clock.wall_now() >= *since + kDeletionGrace;
-  memory.retry.at = pass.now() + std::chrono::seconds{1};
-  co_return due;
 }
 
 async::Task<void> compare_configuration(Pass& pass,
@@ -240,8 +190,10 @@ async::Task<void> compare_configuration(Pass& pass,
     run.lines.back().snapshot_requested.reset();
   }
   const Owners owners = owners_of(pass);
+  pass.unconfirmed = &declared;
   co_await sync_items(run, owners, items);
   co_await remove_left(run, owners, before);
+  pass.unconfirmed = nullptr;
   if (pass.stopped) {
     co_return;
   }
@@ -300,24 +252,6 @@ async::Task<void> reconcile_configurations(Pass& pass) {
   if (pass.memory.access.next_retry == async::TimePoint() && !pass.stopped) {
     co_await reconcile_accesses(pass);
   }
-}
-
-async::Task<Result<Done>> report_idle(const Services& services,
-                                      Declared& declared,
-                                      Outcome outcome) {
-  std::vector<Line> lines = stored_lines(declared.object);
-  const bool passes = outcome.waits() || outcome.reason == "ManagementLoginRefused";
-  if (kube::is_deleting(declared.object)) {
-    if (!passes || !any_deletes(lines)) {
-      co_return co_await set_finalizer(services, declared, false);
-    }
-    outcome.message += " To end the deletion now and keep its items, remove finalizer " +
-                       std::string(kFinalizer) + ".";
-  }
-  for (Line& line : lines) {
-    line.snapshot_requested.reset();  // the data may be other data afterwards
-  }
-  co_return co_await report(services, declared, std::move(outcome), to_json(lines));
 }
 
 }  // namespace baokeeper::management

@@ -1,6 +1,7 @@
 #include "decide_removal.hpp"
 
 #include "baokeeper/api/backup.hpp"
+#include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/sentences.hpp"
 
 #include <fmt/format.h>
@@ -10,8 +11,6 @@ namespace {
 
 /// What is written to the mount after its snapshot is lost.
 constexpr std::chrono::minutes kSnapshotAge{5};
-/// Git tools may take the annotation away before it was seen.
-constexpr std::chrono::minutes kRequestLost{1};
 
 SnapshotStep impossible(std::string_view why) {
   return {.outcome = {"SnapshotImpossible",
@@ -42,7 +41,8 @@ SnapshotStep decide_snapshot(const api::Cluster& cluster,
                            : waits};
   }
   if (!backup.last_attempt || *backup.last_attempt < *requested) {
-    return now - *requested > kRequestLost ? request : SnapshotStep{.outcome = waits};
+    const bool used_up = backup.last_handled_manual_trigger == format_rfc3339(*requested);
+    return used_up ? request : SnapshotStep{SnapshotStep::Action::Trigger, waits};
   }
   if (backup.consecutive_failures > 0 || !backup.last_backup ||
       *backup.last_backup < *backup.last_attempt) {

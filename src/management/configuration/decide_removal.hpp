@@ -9,7 +9,12 @@
 namespace baokeeper::management {
 
 struct SnapshotStep {
-  enum class Action { Request, Report, Delete };
+  enum class Action {
+    Request,  // status gets the time first, so that a crash asks for no second backup
+    Trigger,  // the cluster gets that time as the annotation that asks for a backup
+    Report,
+    Delete,
+  };
   Action action = Action::Report;
   Outcome outcome;  // unless it is deleted
   std::string key;  // of the snapshot

@@ -41,17 +41,14 @@ async::Task<bool> is_empty_mount(Pass& pass, Place place, int kv_version) {
   co_return keys && keys->empty();
 }
 
-async::Task<Result<Done>> request_snapshot(Pass& pass, api::WallTime now) {
+async::Task<Result<kube::Object>> trigger_backup(Pass& pass, api::WallTime requested) {
   kube::Object patch;
   kube::make_at(patch, {"metadata"})["uid"] = pass.cluster->uid;
   kube::make_at(patch, {"metadata", "annotations"})[api::kTriggerBackupAnnotation] =
-      "before-deleting-a-mount-" + format_rfc3339(now);
-  const auto written =
-      co_await pass.services.api.merge_patch({kube::kOpenBaoClusters, pass.cluster->key},
-                                             std::move(patch),
-                                             {.field_manager = "baokeeper-management"});
-  CO_RETURN_IF_ERROR(written);
-  co_return Done{};
+      format_rfc3339(requested);
+  co_return co_await pass.services.api.merge_patch({kube::kOpenBaoClusters, pass.cluster->key},
+                                                   std::move(patch),
+                                                   {.field_manager = "baokeeper-management"});
 }
 
 async::Task<std::optional<Outcome>> remove_mount(Comparison& run, Line& line) {
@@ -70,9 +67,15 @@ async::Task<std::optional<Outcome>> remove_mount(Comparison& run, Line& line) {
     const api::WallTime now =
         std::chrono::floor<std::chrono::seconds>(pass.services.clock.wall_now());
     const SnapshotStep step = decide_snapshot(*pass.cluster, line.snapshot_requested, now);
-    if (step.action == SnapshotStep::Action::Request && !pass.stopped) {
-      const auto requested = co_await request_snapshot(pass, now);
-      line.snapshot_requested = requested ? std::optional(now) : std::nullopt;
+    if (step.action == SnapshotStep::Action::Request) {
+      line.snapshot_requested = now;
+    } else if (step.action == SnapshotStep::Action::Trigger && !pass.stopped) {
+      const auto triggered = co_await trigger_backup(pass, line.snapshot_requested.value_or(now));
+      if (!triggered && !is_transient(triggered.error().kind)) {
+        co_return Outcome{
+            "SnapshotImpossible",
+            "The operator could not ask the cluster for a backup: " + triggered.error().message};
+      }
     }
     if (step.action != SnapshotStep::Action::Delete) {
       run.awaits_snapshot = true;

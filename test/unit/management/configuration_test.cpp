@@ -130,7 +130,7 @@ TEST(Removal, OnlyANewSnapshotFromAfterTheRequestCounts) {
   using Action = SnapshotStep::Action;
   EXPECT_EQ(decide_snapshot(cluster, at(10), at(13)).action, Action::Delete);
   EXPECT_EQ(decide_snapshot(cluster, std::nullopt, at(13)).action, Action::Request);
-  EXPECT_EQ(decide_snapshot(cluster, at(11), at(12)).action, Action::Report)
+  EXPECT_EQ(decide_snapshot(cluster, at(11), at(12)).action, Action::Trigger)
       << "it began too early";
   EXPECT_EQ(decide_snapshot(cluster, at(10), at(30)).action, Action::Request) << "it is too old";
 }
