@@ -227,6 +227,9 @@ std::string objects_of(World& world, const kube::Resource& resource, const Owner
       forget_values(object.get_object());
     } else if (resource == kube::kConfigMaps) {
       name_authority(world, object.get_object());
+    } else if (kube::at(item.get_object(), {"spec", "management"}).is_object()) {
+      // After a jump of the clock, the snapshot before a mount's deletion is taken again.
+      kube::make_at(object.get_object(), {"status", "backup"}).erase("successfulBackups");
     }
     name_owners(object, owners);
     forget_noise(object);
