@@ -84,10 +84,14 @@ def _writes_of_a_comparison(cluster: Cluster, seconds: float) -> int:
     return index() - before
 
 
-def _settled_memory() -> tuple[int, int]:
+def _settled_memory() -> tuple[float, float]:
+    """The mean of a minute: each comparison brings pages of the program in, which go again."""
     time.sleep(SETTLE_SECONDS)
-    resident, anonymous = node.resident_kib(world.operator_process())
-    return resident, anonymous
+    samples = []
+    for _ in range(60):
+        samples.append(node.resident_kib(world.operator_process()))
+        time.sleep(1)
+    return statistics.mean(one[0] for one in samples), statistics.mean(one[1] for one in samples)
 
 
 def _play(cluster: Cluster) -> dict[str, Any]:

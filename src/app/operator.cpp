@@ -237,6 +237,8 @@ void Operator::stop() {
   management_->stop();
 }
 
+std::uint64_t Operator::passes() const { return controller_.started() + management_->passes(); }
+
 bool Operator::synced() const {
   for (const auto& row : watches()) {
     if (!store_.synced(row.resource)) {

@@ -92,7 +92,7 @@ class Operator {
   /// Every watched kind has been listed once.
   bool synced() const;
   /// How many passes were ever started.
-  std::uint64_t passes() const { return controller_.started(); }
+  std::uint64_t passes() const;
   const kube::Store& store() const { return store_; }
 
  private:

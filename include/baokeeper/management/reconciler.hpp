@@ -41,6 +41,7 @@ class Reconciler {
   async::Task<void> run() { return controller_.run(); }
   void wake() { controller_.wake(); }
   void stop() { controller_.stop(); }
+  std::uint64_t passes() const { return controller_.started(); }
   /// The cluster or one of its objects has changed in `store`.
   void changed(const ClusterKey& key, const kube::Resource& resource);
 
