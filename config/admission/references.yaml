@@ -52,6 +52,8 @@ spec:
           it.spec.?backup.?restoreTest.?credentialsSecretRef.?namespace.orValue(''),
         'spec.backup.restoreTest.clusterTemplate.unseal.credentialsSecretRef':
           it.spec.?backup.?restoreTest.?clusterTemplate.?unseal.?credentialsSecretRef.?namespace.orValue(''),
+        'spec.restoreFrom.target.credentialsSecretRef':
+          it.spec.?restoreFrom.?target.?credentialsSecretRef.?namespace.orValue(''),
         'spec.tokenSecretRef':
           it.spec.?tokenSecretRef.?namespace.orValue(''),
         'spec.source.target.credentialsSecretRef':

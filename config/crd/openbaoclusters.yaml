@@ -300,7 +300,7 @@ spec:
                       maxLength: 253
                   publicSecretName:
                     description: >-
-                      Secret with tls.crt and tls.key of a public CA, for example from cert-manager. Service <cluster>-public
+                      Secret with tls.crt and tls.key of a public CA, as cert-manager makes it. Service <cluster>-public
                       shows that certificate; among themselves the servers keep the one that mode names. Not with
                       mode ACME.
                     type: string
@@ -5855,8 +5855,8 @@ spec:
                     enum: [Secret, ControllerDefault, None]
                   tlsSecretName:
                     description: >-
-                      Secret with the certificate that the Ingress serves; absent means tls.publicSecretName, or else
-                      <cluster>-tls-server.
+                      Secret with the certificate that the Ingress serves; absent means that of tls.publicSecretName,
+                      or else <cluster>-tls-server.
                     type: string
                     maxLength: 253
                   annotations:

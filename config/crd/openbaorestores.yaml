@@ -594,7 +594,7 @@ spec:
                           maxLength: 253
                       publicSecretName:
                         description: >-
-                          Secret with tls.crt and tls.key of a public CA, for example from cert-manager. Service <cluster>-public
+                          Secret with tls.crt and tls.key of a public CA, as cert-manager makes it. Service <cluster>-public
                           shows that certificate; among themselves the servers keep the one that mode names. Not with
                           mode ACME.
                         type: string

@@ -118,7 +118,7 @@ Ingress:
       enum: [Secret, ControllerDefault, None]
     tlsSecretName:
       description: >-
-        Secret with the certificate that the Ingress serves; absent means tls.publicSecretName, or else
+        Secret with the certificate that the Ingress serves; absent means that of tls.publicSecretName, or else
         <cluster>-tls-server.
       type: string
       maxLength: 253

@@ -10,7 +10,7 @@ that had no such value leaves it out.
 {{- end -}}
 
 {{- define "baokeeper.crdNames" -}}
-{{- range list "openbaoclusters" "openbaorestores" "openbaotenants" "openbaoaccesses" "openbaoconfigurations" }}
+{{- range list "openbaoaccesses" "openbaoclusters" "openbaoconfigurations" "openbaorestores" "openbaotenants" }}
 - {{ . }}.{{ include "baokeeper.apiGroup" $ }}
 {{- end }}
 {{- end -}}
