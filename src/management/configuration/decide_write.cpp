@@ -107,8 +107,8 @@ Differences compare_write(const WriteView& view) {
     if (shown != nullptr && agrees(view, field, wanted, *shown)) {
       continue;
     }
-    if (!known && !record.exists && view.live && may_be_rotated(view, field)) {
-      continue;  // it was set before there was a record, and may have been rotated since
+    if (!record.sent.contains(field) && view.live && may_be_rotated(view, field)) {
+      continue;  // it was set before the manifest named it, and may have been rotated since
     }
     if (!known) {
       found.edited.push_back(field);
@@ -188,8 +188,9 @@ std::optional<Outcome> withhold_passwords(const WriteView& view, kube::Object& b
     }
     const std::string hash = hash_of(view, field, wanted);
     const bool rotated = record.rotated.contains(hash);
-    const bool has_it = view.live && (record.exists ? has_hash(record.sent, field, hash)
-                                                    : may_be_rotated(view, field));
+    const bool has_it =
+        view.live && (record.sent.contains(field) ? has_hash(record.sent, field, hash)
+                                                  : may_be_rotated(view, field));
     const bool may_be_left_out = has_it && view.traits.passwords == Passwords::Rotated;
     if (is_revised(view) && !rotated && !may_be_left_out && (record.exists || !view.live)) {
       continue;  // a person has asked for it

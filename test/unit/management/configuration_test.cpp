@@ -101,6 +101,21 @@ TEST(Write, AConfigThatIsReplacedAsAWholeKeepsItsRotatedKey) {
   EXPECT_EQ(step.outcome.reason, "PasswordRotated");
 }
 
+TEST(Write, APasswordThatJoinsAnEditedExportIsNotSent) {
+  WriteView view = view_of("database", "db/config/pg", R"({"allowed_roles": "b"})");
+  view.endpoint.readable = true;
+  view.live = parsed(R"({"allowed_roles": ["a"]})");
+  view.record = decide_write(view).record;
+  view.fields["password"] = "the first, which was rotated long ago";
+  EXPECT_EQ(decide_write(view).body, parsed(R"({"allowed_roles": "b"})"));
+  view.live = parsed(R"({"allowed_roles": ["b"]})");
+  const WriteStep adopted = decide_write(view);
+  EXPECT_FALSE(adopted.sends);
+  view.record = adopted.record;
+  view.fields["password"] = "a new one";
+  EXPECT_TRUE(decide_write(view).body.contains("password"));
+}
+
 TEST(Write, AReviewersTokenIsNotErased) {
   WriteView view = view_of("kubernetes", "k/config", R"({"kubernetes_host": "new"})");
   view.endpoint.readable = true;
