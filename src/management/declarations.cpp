@@ -49,16 +49,6 @@ bool Declarations::sees(const kube::Resource& resource, const std::string& ns) c
   return store != nullptr && store->synced(resource);
 }
 
-std::vector<std::string> Declarations::unseen(const kube::Resource& resource) const {
-  std::vector<std::string> names;
-  for (const auto& [ns, store] : stores_) {
-    if (!store->synced(resource)) {
-      names.push_back(ns);
-    }
-  }
-  return names;
-}
-
 std::vector<const kube::Cached*> Declarations::of_cluster(const ClusterKey& cluster,
                                                           const kube::Resource& resource) const {
   std::vector<const kube::Cached*> all;

@@ -14,6 +14,8 @@ struct Outcome {
   bool good() const { return reason == "InSync" || reason == "AccessGranted"; }
   /// It passes without a person, so it gets no Warning.
   bool waits() const { return reason == "ClusterBusy" || reason == "DeletionWaits"; }
+  /// The cluster takes no manifests from there.
+  bool turns_away() const { return reason == "NamespaceNotAllowed" || reason == "ManagementOff"; }
   /// It does not come from the order in which manifests arrive, so Flux and Argo CD need not wait.
   bool stalls() const {
     return !good() && !waits() && reason != "ClusterMissing" && reason != "ManagementOff" &&

@@ -7,6 +7,7 @@
 #include "access/state.hpp"
 #include "decide_mounts.hpp"
 #include "outcome.hpp"
+#include "retry.hpp"
 
 #include "baokeeper/management/reconciler.hpp"
 
@@ -14,16 +15,7 @@
 
 namespace baokeeper::management {
 
-/// When something that is not finished is tried again: ever later, up to a minute.
-struct Retry {
-  async::TimePoint at{};
-  std::chrono::seconds pause{};
-
-  void later(async::TimePoint now) {
-    pause = std::clamp(2 * pause, std::chrono::seconds{1}, std::chrono::seconds{60});
-    at = now + pause;
-  }
-};
+inline constexpr const char* kFieldManager = "baokeeper-management";
 
 struct ConfigurationMemory {
   std::uint64_t digest = 0;           // of the object as it was last compared
@@ -36,6 +28,7 @@ struct Memory {
   Retry session_retry;
   bool was_refused = false;
   bool login_given_up = false;
+  async::TimePoint next_count{};
 
   std::uint64_t epoch = 0;  // all below holds only as long as this stays
   async::TimePoint next_resync{};

@@ -9,6 +9,7 @@
 #include "session.hpp"
 
 #include "baokeeper/api/management/management.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/resources/management.hpp"
 
@@ -18,6 +19,8 @@ namespace baokeeper::management {
 namespace {
 
 constexpr std::chrono::minutes kResync{5};
+/// A count reads every object, and a thousand new accesses make a thousand passes.
+constexpr std::chrono::seconds kCountEvery{10};
 
 bool has_declarations(const Services& services, const ClusterKey& key) {
   return !services.declarations.of_cluster(key, kube::kOpenBaoAccesses).empty() ||
@@ -25,9 +28,8 @@ bool has_declarations(const Services& services, const ClusterKey& key) {
 }
 
 /// Which objects hear why their cluster is not configured.
-enum class Audience { All, Unobserved };
+enum class Audience { All, AllButGranted, Unobserved };
 
-/// A busy cluster still lets its applications in, so accesses that are Ready stay so.
 async::Task<Result<Done>> report_to_all(const Services& services,
                                         ClusterKey key,
                                         Outcome outcome,
@@ -46,7 +48,8 @@ async::Task<Result<Done>> report_to_all(const Services& services,
     }
     Declared declared(*cached);
     const bool is_access = ref.resource == kube::kOpenBaoAccesses;
-    const bool stays = is_access && outcome.waits() && declared.outcome().good();
+    const bool stays =
+        is_access && audience == Audience::AllButGranted && declared.outcome().good();
     if (declared.observed() && (stays || audience == Audience::Unobserved)) {
       continue;
     }
@@ -144,7 +147,9 @@ async::Task<Result<Done>> run_pass(Pass& pass) {
     pass.memory.epoch = 0;
     pass.memory.login.token.reset();
     pass.requeue_at(pass.now() + kResync);
-    co_return co_await report_to_all(pass.services, cluster.key, *busy, Audience::All);
+    // A busy cluster still lets its applications in. A standby has only the roles of its primary.
+    const Audience audience = api::follows_peer(cluster) ? Audience::All : Audience::AllButGranted;
+    co_return co_await report_to_all(pass.services, cluster.key, *busy, audience);
   }
   begin_resync_if_due(pass);
   co_await reconcile_accesses(pass);
@@ -160,6 +165,28 @@ async::Task<Result<Done>> run_pass(Pass& pass) {
                                    pass.stopped->waits() ? Audience::Unobserved : Audience::All);
 }
 
+/// Counts what status says, so that the metric is also right where nothing could be compared.
+void count_not_ready(Pass& pass, telemetry::Metrics& metrics) {
+  if (pass.now() < pass.memory.next_count) {
+    pass.requeue_at(pass.memory.next_count);
+    return;
+  }
+  pass.memory.next_count = pass.now() + kCountEvery;
+  const ClusterKey& key = pass.cluster->key;
+  for (const kube::Resource& resource : {kube::kOpenBaoConfigurations, kube::kOpenBaoAccesses}) {
+    const auto count = std::ranges::count_if(
+        pass.services.declarations.of_cluster(key, resource), [&](const kube::Cached* cached) {
+          const Outcome outcome = Declared(*cached).outcome();
+          // Anybody can name a cluster in an access, and must not be able to raise its alert.
+          const bool is_stranger = resource == kube::kOpenBaoAccesses && outcome.turns_away();
+          return !outcome.message.empty() && !outcome.good() && !outcome.waits() && !is_stranger;
+        });
+    metrics.set("baokeeper_cluster_manifests_not_ready",
+                {key.namespace_, key.name, std::string(resource.kind)},
+                static_cast<double>(count));
+  }
+}
+
 }  // namespace
 
 Reconciler::Reconciler(Services services,
@@ -167,6 +194,7 @@ Reconciler::Reconciler(Services services,
                        runtime::ControllerOptions options,
                        std::function<bool()> ready)
     : services_(std::move(services)),
+      metrics_(metrics),
       controller_(
           services_.context,
           services_.clock,
@@ -239,6 +267,10 @@ async::Task<Result<runtime::Requeue>> Reconciler::reconcile(ClusterKey key) {
   }
   Pass pass(services_, *memory, std::move(cluster).value());
   const auto done = co_await run_pass(pass);
+  // The workload controller drops the metrics of a cluster that is deleted.
+  if (!pass.cluster->deleting && pass.cluster_digest() != 0) {
+    count_not_ready(pass, metrics_);
+  }
   CO_RETURN_IF_ERROR(done);
   co_return runtime::Requeue::after(std::max<async::Duration>(pass.next - pass.now(), {}));
 }

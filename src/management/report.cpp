@@ -1,5 +1,7 @@
 #include "report.hpp"
 
+#include "pass.hpp"
+
 #include "baokeeper/api/conditions.hpp"
 #include "baokeeper/base/duration.hpp"
 
@@ -30,8 +32,7 @@ async::Task<Result<Done>> patch_declared(const Services& services,
                                          std::string subresource) {
   kube::make_at(patch, {"metadata"})["resourceVersion"] =
       kube::resource_version_of(declared.object);
-  kube::WriteOptions options{.field_manager = "baokeeper-management",
-                             .subresource = std::move(subresource)};
+  kube::WriteOptions options{.field_manager = kFieldManager, .subresource = std::move(subresource)};
   auto written =
       co_await services.api.merge_patch(declared.ref(), std::move(patch), std::move(options));
   CO_RETURN_IF_ERROR(written);

@@ -281,6 +281,13 @@ const std::vector<MetricRow>& metric_catalog() {
        "How far the slowest server of a standby is behind, at most. It grows while the primary is "
        "unreachable.",
        {}},
+      {"baokeeper_cluster_manifests_not_ready",
+       Gauge,
+       {"namespace", "cluster", "kind"},
+       "OpenBaoConfigurations and OpenBaoAccesses that are not Ready. It leaves out those that "
+       "wait "
+       "for a busy cluster, and accesses that the cluster does not allow.",
+       {}},
       {"openbao_move_in_total",
        Counter,
        {"namespace", "name"},

@@ -28,6 +28,14 @@
   alert: OpenBaoStandbyBehind
   says: The standby team/vault is 6m 0s behind its primary.
 
+- story: Somebody misspells a field of a role, and does not look at the status.
+  series: {'baokeeper_cluster_manifests_not_ready{namespace="team", cluster="vault", kind="OpenBaoConfiguration"}': 0x5 1x50}
+  silent: 35m
+  fires: 36m
+  alert: OpenBaoManifestNotReady
+  labels: {kind: OpenBaoConfiguration}
+  says: An OpenBaoConfiguration of OpenBao team/vault is not Ready.
+
 - story: An audit log fills a volume.
   series: {baokeeper_cluster_volumes_nearly_full: 0x5 1x34}
   silent: 15m

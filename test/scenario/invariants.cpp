@@ -67,6 +67,11 @@ bool is_server_of(std::string_view pod, std::string_view set) {
          pod.find('-', set.size() + 1) == std::string_view::npos;
 }
 
+bool goes_with_namespace(World& world, const sim::Change& change) {
+  return kube::is_deleting(
+      world.server.object({kube::kNamespaces, {"", change.ref.key.namespace_}}));
+}
+
 }  // namespace
 
 Invariants::Invariants(World& world) : world_(world) {
@@ -123,6 +128,9 @@ void Invariants::look() {
 }
 
 void Invariants::see_cluster_go(const sim::Change& change) {
+  if (goes_with_namespace(world_, change)) {
+    return;
+  }
   const auto made_for = kube::annotation_of(*change.object, api::kRestoreTargetAnnotation);
   for (const auto& object :
        world_.server.store().list(kube::kOpenBaoRestores, change.ref.key.namespace_)) {
@@ -260,7 +268,8 @@ void Invariants::see_workload_go(const sim::Change& change) {
   const std::string name(kube::label_of(*change.object, api::kClusterLabel));
   const auto cluster = cluster_of(name);
   const auto* active = world_.fleet.active(std::string(World::kNamespace) + "/" + name);
-  if (cluster.empty() || kube::is_deleting(cluster) || active == nullptr) {
+  if (cluster.empty() || kube::is_deleting(cluster) || active == nullptr ||
+      goes_with_namespace(world_, change)) {
     return;
   }
   const auto& recovery = kube::object_at(cluster, {"status", "recovery"});

@@ -79,6 +79,16 @@ groups:
         A promotion would lose the writes of that time. Check the link between the sites, then the primary:
         kubectl -n {{ $labels.namespace }} describe openbaocluster {{ $labels.cluster }}
       runbook: docs/operations/standby.md#watch-it
+  - alert: OpenBaoManifestNotReady
+    expr: baokeeper_cluster_manifests_not_ready > 0
+    for: 30m
+    labels: {severity: warning}
+    annotations:
+      summary: An {{ $labels.kind }} of OpenBao {{ $labels.namespace }}/{{ $labels.cluster }} is not Ready.
+      description: >-
+        OpenBao does not have what the manifest declares. Condition Ready says what to do:
+        kubectl get {{ $labels.kind }} --all-namespaces
+      runbook: docs/reference/reasons.md#accesses-and-configurations
   - alert: OpenBaoPausedForLong
     expr: baokeeper_cluster_paused == 1
     for: 1d

@@ -33,8 +33,6 @@ class Declarations {
   bool watches(const std::string& ns) const { return store_of(ns) != nullptr; }
   /// Whether that namespace's objects have been listed. Others must not be taken for absent.
   bool sees(const kube::Resource& resource, const std::string& ns) const;
-  /// The watched namespaces that have not been listed yet.
-  std::vector<std::string> unseen(const kube::Resource& resource) const;
   /// Of the namespaces that it sees.
   std::vector<const kube::Cached*> of_cluster(const ClusterKey& cluster,
                                               const kube::Resource& resource) const;

@@ -52,6 +52,7 @@ class Reconciler {
   async::Task<Result<runtime::Requeue>> reconcile(ClusterKey key);
 
   Services services_;
+  telemetry::Metrics& metrics_;
   std::map<ClusterKey, std::unique_ptr<Memory>> memories_;  // only of clusters that concern it
   runtime::Controller controller_;
 };

@@ -76,10 +76,10 @@ std::set<std::string> judge_namespaces(Pass& pass, const std::optional<api::Acce
       admitted.insert(entry.secret_store ? rules->external_secrets_namespace : key.namespace_);
     }
   }
-  // A namespace that has not been listed yet may have accesses.
-  for (const std::string& ns : pass.services.declarations.unseen(kube::kOpenBaoAccesses)) {
-    if (allowed.contains(ns)) {
-      admitted.insert(ns);
+  // A namespace that is not watched, or not listed yet, may have accesses that work.
+  for (const std::string& ns : allowed) {
+    if (rules && !pass.services.declarations.sees(kube::kOpenBaoAccesses, ns)) {
+      admitted.insert({ns, rules->external_secrets_namespace});
     }
   }
   return admitted;
@@ -98,9 +98,9 @@ void notice_connection(Pass& pass) {
 
 std::vector<ObjectKey> next_batch(Pass& pass) {
   AccessMemory& memory = pass.memory.access;
-  const bool retries = pass.now() >= memory.next_retry;
+  const bool retries = pass.now() >= memory.retry.at;
   if (retries) {
-    memory.next_retry = async::TimePoint::max();
+    memory.retry.at = async::TimePoint::max();
   }
   std::vector<ObjectKey> batch;
   for (const Need need : {Need::Changed, Need::Retry, Need::Compare}) {
@@ -120,13 +120,10 @@ std::vector<ObjectKey> next_batch(Pass& pass) {
 
 void retry_later(Pass& pass) {
   AccessMemory& memory = pass.memory.access;
-  if (memory.next_retry == async::TimePoint::max()) {
-    Retry retry{.pause = memory.retry_pause};
-    retry.later(pass.now());
-    memory.next_retry = retry.at;
-    memory.retry_pause = retry.pause;
+  if (memory.retry.at == async::TimePoint::max()) {
+    memory.retry.later(pass.now());
   }
-  pass.requeue_at(memory.next_retry);
+  pass.requeue_at(memory.retry.at);
 }
 
 }  // namespace
@@ -163,7 +160,7 @@ async::Task<void> reconcile_accesses(Pass& pass) {
     }
   }
   memory.sweep_due |= std::exchange(memory.allowed_known, listed.ok()) != listed.ok();
-  if (memory.sweep_due && (pass.now() >= memory.next_retry || !memory.sweep_failed || news)) {
+  if (memory.sweep_due && (pass.now() >= memory.retry.at || !memory.sweep_failed || news)) {
     const auto swept = co_await sweep_accesses(pass);
     memory.sweep_due = !swept;
     memory.sweep_failed = !swept && !pass.stopped;
@@ -181,7 +178,7 @@ async::Task<void> reconcile_accesses(Pass& pass) {
       !std::ranges::all_of(memory.entries, [](const auto& one) { return one.second.granted; })) {
     retry_later(pass);
   } else {
-    memory.retry_pause = {};
+    memory.retry.pause = {};
   }
 }
 

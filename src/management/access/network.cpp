@@ -94,7 +94,7 @@ async::Task<Result<Done>> write_network_policy(Pass& pass, std::set<std::string>
     }
   }
   const auto applied = co_await pass.services.api.apply(
-      wanted.ref, std::move(wanted.body), {.field_manager = "baokeeper-management", .force = true});
+      wanted.ref, std::move(wanted.body), {.field_manager = kFieldManager, .force = true});
   CO_RETURN_IF_ERROR(applied);
   pass.services.store.write_through(kube::kNetworkPolicies, *applied, wanted.hash);
   co_return Done{};

@@ -75,7 +75,7 @@ async::Task<Result<kube::Object>> put_beside(kube::Api& api,
                                              kube::Resource resource,
                                              kube::Object wanted) {
   const kube::Ref ref{resource, kube::key_of(wanted)};
-  const kube::WriteOptions options{.field_manager = "baokeeper-management"};
+  const kube::WriteOptions options{.field_manager = kFieldManager};
   const auto live = co_await api.get(ref);
   if (live.is(ErrorKind::NotFound)) {
     co_return co_await api.create(ref, std::move(wanted), options);

@@ -2,6 +2,8 @@
 // thousands. Lifetime: a member of Memory.
 #pragma once
 
+#include "../retry.hpp"
+
 #include "baokeeper/async/clock.hpp"
 #include "baokeeper/base/cluster_key.hpp"
 #include "baokeeper/kube/object.hpp"
@@ -34,8 +36,7 @@ struct AccessMemory {
   bool allowed_known = true;  // false while the selector cannot be used
   bool mount_checked = false;
   /// When those that are not granted are tried again.
-  async::TimePoint next_retry{};
-  std::chrono::seconds retry_pause{};
+  Retry retry;
 
   std::set<std::string> selected;  // the namespaces of the selector
   async::TimePoint next_namespaces_list{};

@@ -249,7 +249,7 @@ async::Task<void> reconcile_configurations(Pass& pass) {
       pass.requeue_at(memory.retry.at);
     }
   }
-  if (pass.memory.access.next_retry == async::TimePoint() && !pass.stopped) {
+  if (pass.memory.access.retry.at == async::TimePoint() && !pass.stopped) {
     co_await reconcile_accesses(pass);
   }
 }

@@ -48,7 +48,7 @@ async::Task<Result<kube::Object>> trigger_backup(Pass& pass, api::WallTime reque
       format_rfc3339(requested);
   co_return co_await pass.services.api.merge_patch({kube::kOpenBaoClusters, pass.cluster->key},
                                                    std::move(patch),
-                                                   {.field_manager = "baokeeper-management"});
+                                                   {.field_manager = kFieldManager});
 }
 
 async::Task<std::optional<Outcome>> remove_mount(Comparison& run, Line& line) {
@@ -193,7 +193,7 @@ async::Task<Outcome> sync_mount(Comparison& run, Item item, Line& line) {
       co_return refused_by_openbao(enables ? "enable the mount" : "tune the mount",
                                    written.error());
     }
-    run.pass.memory.access.next_retry = {};  // an access may wait for this mount
+    run.pass.memory.access.retry.at = {};  // an access may wait for this mount
     if (enables && had_mount) {
       run.event(true,
                 "MountRecreated",

@@ -188,6 +188,25 @@ std::string forget_changes(World& world, std::istringstream& arguments) {
   return {};
 }
 
+/// sessions: how often this operator has logged in for the manifests, and which servers it has
+/// asked for a policy of theirs, in that order.
+std::string sessions(World& world, std::istringstream&) {
+  if (!world.operator_runs()) {
+    return {};
+  }
+  int logins = 0;
+  std::vector<std::string> servers;
+  for (const sim::BaoCall& call : world.life().bao.journal()) {
+    logins += call.path == "auth/jwt-operator-configuration/login" && call.status == 200 ? 1 : 0;
+    const bool is_declared =
+        call.path.starts_with("sys/policies/acl/") && !api::reserved_for_operator(call.path);
+    if (is_declared && call.status != 0 && (servers.empty() || servers.back() != call.server)) {
+      servers.push_back(call.server);
+    }
+  }
+  return fmt::format("logins {}\nasked {}\n", logins, fmt::join(servers, ", "));
+}
+
 /// bao-read CLUSTER PATH: what is stored there, passwords included.
 std::string bao_read(World&, const Data& data, std::istringstream& arguments) {
   const std::string path = next_word(arguments);
@@ -273,6 +292,7 @@ std::optional<std::string> perform_management(World& world,
       {"beside", commands::beside},
       {"define-secret-stores", commands::define_stores},
       {"changes-sent", commands::changes_sent},
+      {"sessions", commands::sessions},
       {"forget-changes", commands::forget_changes},
   };
   static const std::map<std::string,
