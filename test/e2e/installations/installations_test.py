@@ -91,7 +91,7 @@ class Installations(Story):
 
     def elect(self, vault):
         """Another server takes the lead, and takes a write."""
-        vault.wait_voters(3)
+        vault.wait_voters(vault.object()["spec"]["replicas"])
         vault.wait_following()
         first = vault.leader()
 

@@ -21,8 +21,9 @@ class DrillOperatorKilled(DrillStory):
         second = drilling.wait_active(self.vault)
         api.merge("OpenBaoCluster", self.namespace, self.vault.name,
                   {"spec": {"backup": {"restoreTest": None}}})
+        # A restore that has not seen its cluster yet waits two minutes for a request that may still create it.
         until("the test to be cleared away",
-              lambda: "active" not in drilling.status(self.vault), 120,
+              lambda: "active" not in drilling.status(self.vault), 300,
               last=lambda: drilling.status(self.vault))
         for kind in ("OpenBaoRestore", "OpenBaoCluster"):
             self.assertIsNone(api.get(kind, self.namespace, second["name"]))
