@@ -44,7 +44,8 @@ BAD = {
         "backup.target.endpoint",
         {"backup": backup(endpoint="http://169.254.169.254")},
     ),
-    "backup without a login": ("spec.backup", {"backup": {**backup(), "jwtAuthRole": ""}}),
+    # A cluster that the operator initializes gets a login by itself.
+    "backup without a login": ("spec.backup", {"selfInit": {"enabled": True}, "backup": {**backup(), "jwtAuthRole": ""}}),
     "ACME without a directory": ("tls.acme", {"tls": {"enabled": True, "mode": "ACME"}}),
     "ACME without TLS to the directory": (
         "tls.acme.directoryURL",
