@@ -103,8 +103,8 @@ reasons:
     means: The item has left the manifest. It is deleted after a snapshot, and once the other items are in sync.
   SnapshotImpossible:
     under: [OpenBaoConfiguration, Event]
-    means: A mount with data is to be deleted, and the cluster has no `spec.backup`, or its backup failed.
-    do: Mend the backup, or declare the mount again with `deletionPolicy` Retain.
+    means: A mount, a key or a secret is to be deleted, and the cluster has no `spec.backup`, or its backup failed.
+    do: Mend the backup, or declare the item again with `deletionPolicy` Retain.
   ItemDeleted:
     under: [Event]
     means: An item with `deletionPolicy` Delete is gone from OpenBao. For a mount the Event names the snapshot.

@@ -1,6 +1,7 @@
 // How an access, a configuration or one of its items stands: what its status says.
 #pragma once
 
+#include "baokeeper/api/management/management.hpp"
 #include "baokeeper/base/reason.hpp"
 
 #include <string>
@@ -13,9 +14,8 @@ struct Outcome {
 
   bool good() const { return reason == "InSync" || reason == "AccessGranted"; }
   /// It passes without a person, so it gets no Warning.
-  bool waits() const { return reason == "ClusterBusy" || reason == "DeletionWaits"; }
-  /// The cluster takes no manifests from there.
-  bool turns_away() const { return reason == "NamespaceNotAllowed" || reason == "ManagementOff"; }
+  bool waits() const { return api::manifest_waits(reason); }
+  bool turns_away() const { return api::manifest_is_turned_away(reason); }
   /// It does not come from the order in which manifests arrive, so Flux and Argo CD need not wait.
   bool stalls() const {
     return !good() && !waits() && reason != "ClusterMissing" && reason != "ManagementOff" &&

@@ -285,8 +285,7 @@ const std::vector<MetricRow>& metric_catalog() {
        Gauge,
        {"namespace", "cluster", "kind"},
        "OpenBaoConfigurations and OpenBaoAccesses that are not Ready. It leaves out those that "
-       "wait "
-       "for a busy cluster, and accesses that the cluster does not allow.",
+       "wait for a busy cluster, and accesses that the cluster does not allow.",
        {}},
       {"openbao_move_in_total",
        Counter,

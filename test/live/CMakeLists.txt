@@ -1,5 +1,5 @@
 # Stories with real OpenBao servers in the sandbox: as an ordinary user, without Kubernetes.
-foreach(story create readiness acme audit copied end lease volume volume_full upgrade keys renamed return transit transit_changes changes recovery_keys plugins awskms pkcs11 cloud_seals take_over taken_over group move_in other_network standby)
+foreach(story create readiness acme audit copied end lease volume volume_full upgrade keys renamed return transit transit_changes changes recovery_keys plugins awskms pkcs11 cloud_seals take_over taken_over group move_in other_network standby engines)
   add_test(NAME live_${story}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
   set_tests_properties(live_${story} PROPERTIES
@@ -76,7 +76,7 @@ foreach(story can_lead stale_cache)
 endforeach()
 
 baokeeper_label(needs=kubernetes live_take_over)  # for Helm
-baokeeper_label(needs=kubernetes live_one_secret)  # for kubectl
+baokeeper_label(needs=kubernetes live_one_secret live_configuration live_engines)  # for kubectl
 # Of the stories that both tiers have, a run with both plays these on the node, and the others here.
 foreach(story distroless sick_pods backup restore blue_green blue_green_rollback)
   baokeeper_label(covered_by=e2e_${story} live_${story})

@@ -61,13 +61,8 @@ std::optional<std::string> AccessRules::prefix_of(std::string_view ns) const {
     return std::nullopt;
   }
   std::string folder = std::string(prefix).replace(place, kNamespacePlaceholder.size(), ns);
-  const auto is_plain = [](unsigned char c) {
-    return std::isalnum(c) != 0 ||
-           std::string_view("_.-/").find(static_cast<char>(c)) != std::string_view::npos;
-  };
-  const std::string rooted = "/" + folder;
-  if (!std::ranges::all_of(folder, is_plain) || rooted.find("//") != std::string::npos ||
-      rooted.find("/.") != std::string::npos) {
+  if (!is_plain_path(folder.substr(0, folder.size() - 1), "_.-") ||
+      ("/" + folder).find("/.") != std::string::npos) {
     return std::nullopt;
   }
   return folder;
@@ -131,6 +126,29 @@ bool reserved_for_operator(std::string_view path) {
   }
   return std::ranges::any_of(reserved,
                              [&whole](const auto& one) { return whole.starts_with(one); });
+}
+
+bool is_plain_path(std::string_view path, std::string_view signs) {
+  const auto is_plain = [signs](char c) {
+    return (lower(c) >= 'a' && lower(c) <= 'z') || (c >= '0' && c <= '9') || c == '/' ||
+           signs.find(c) != std::string_view::npos;
+  };
+  const std::string whole = fmt::format("/{}/", path);
+  return std::ranges::all_of(whole, is_plain) && whole.find("//") == std::string::npos &&
+         whole.find("/./") == std::string::npos && whole.find("/../") == std::string::npos;
+}
+
+bool includes_path(std::string_view granted, std::string_view path) {
+  return granted.ends_with('*') ? path.starts_with(granted.substr(0, granted.size() - 1))
+                                : path == granted;
+}
+
+bool manifest_waits(const Reason& reason) {
+  return reason == "ClusterBusy" || reason == "DeletionWaits";
+}
+
+bool manifest_is_turned_away(const Reason& reason) {
+  return reason == "NamespaceNotAllowed" || reason == "ManagementOff";
 }
 
 std::string access_role(const ObjectKey& access) { return access.namespace_ + "." + access.name; }

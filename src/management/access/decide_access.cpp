@@ -35,24 +35,11 @@ std::vector<Right> kv_rights() {
           {&kAccessFields.write, 2, "undelete/", {"update"}}};
 }
 
-bool consists_of(std::string_view text, std::string_view others) {
-  return std::ranges::all_of(text, [others](char c) {
-    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-           others.find(c) != std::string_view::npos;
-  });
-}
-
-bool is_below_prefix(std::string_view path) {
-  // A letter in the place of the glob: what is left has to be a plain path.
-  const std::string plain = path.ends_with('*')
-                                ? fmt::format("/{}x/", path.substr(0, path.size() - 1))
-                                : fmt::format("/{}/", path);
-  return consists_of(plain, "_.@=-/") && plain.find("//") == std::string::npos &&
-         plain.find("/./") == std::string::npos && plain.find("/..") == std::string::npos;
-}
-
-bool covers(std::string_view pattern, std::string_view other) {
-  return pattern.ends_with('*') && other.starts_with(pattern.substr(0, pattern.size() - 1));
+bool is_below_prefix(std::string path) {
+  if (path.ends_with('*')) {
+    path.back() = 'x';  // with a letter in the place of the glob, it has to be a plain path
+  }
+  return api::is_plain_path(path, "_.@=-") && ("/" + path).find("/..") == std::string::npos;
 }
 
 std::string access_policy_text(const kube::Object& access, const Grant& grant) {
@@ -75,7 +62,7 @@ std::string access_policy_text(const kube::Object& access, const Grant& grant) {
   for (auto [path, capabilities] : rules) {
     // OpenBao applies only the most specific rule, so that one has to repeat the wider ones.
     for (const auto& [wider, more] : rules) {
-      if (covers(wider, path)) {
+      if (api::includes_path(wider, path)) {
         capabilities.insert(more.begin(), more.end());
       }
     }
@@ -136,7 +123,7 @@ std::optional<Outcome> why_invalid(const kube::Object& access, const api::Access
         "secret/{namespace}/.");
   }
   const std::string_view account = text_at(access, kAccessFields.serviceAccount);
-  if (account.empty() || !consists_of(account, ".-")) {
+  if (!api::is_plain_path(account, ".-") || account.find('/') != std::string_view::npos) {
     return invalid("spec.serviceAccount: write the name of a ServiceAccount of this namespace.");
   }
   const std::string first_folder = prefix->substr(0, prefix->find('/') + 1);
@@ -146,7 +133,7 @@ std::optional<Outcome> why_invalid(const kube::Object& access, const api::Access
       const std::string field = fmt::format("{}[{}]", path_of(*list), index++);
       const std::string_view path =
           element.is_string() ? std::string_view(element.get_string()) : "";
-      if (!is_below_prefix(path)) {
+      if (!is_below_prefix(std::string(path))) {
         return invalid(
             fmt::format("{}: write a path below {}, such as db or config/*.", field, *prefix));
       }

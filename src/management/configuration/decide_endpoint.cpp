@@ -36,13 +36,10 @@ std::string_view nearest_field(const kube::Object& fields, std::string_view name
   return nearest;
 }
 
-bool is_one_of(std::string_view text, std::initializer_list<std::string_view> choices) {
-  return std::ranges::find(choices, text) != choices.end();
-}
-
 }  // namespace
 
-Endpoint::Endpoint(const kube::Object& document) {
+Endpoint::Endpoint(const kube::Object& document, const PathTraits& traits)
+    : readable(!traits.shown_at.empty()) {
   // A pattern with an optional part is listed once for each of its forms.
   for (const auto& path : kube::object_at(document, {"paths"})) {
     const kube::Object& methods =
@@ -57,7 +54,12 @@ Endpoint::Endpoint(const kube::Object& document) {
       fields[field.key()] = field.value();
     }
   }
-  open = fields.empty();
+  open = fields.empty() || traits.takes_plugin_fields;
+  for (const auto& field : traits.corrected_fields) {
+    if (traits.takes_plugin_fields || fields.contains(field.key())) {
+      fields[field.key()] = field.value();
+    }
+  }
 }
 
 std::optional<Outcome> Endpoint::why_unknown(const kube::Object& given,
@@ -105,56 +107,6 @@ kube::json::value Endpoint::default_of(std::string_view field) const {
     return "";
   }
   return type.empty() ? kube::json::value() : kube::json::value(0);
-}
-
-PathTraits traits_of(const Mount& mount, std::string_view path) {
-  const std::string_view type = mount.type();
-  const std::string_view rest = path.substr(mount.path.size() + 1);
-  PathTraits traits;
-  if (mount.kv_version() != 0) {
-    traits.kv_version =
-        mount.kv_version() == 1 || rest.starts_with("data/") ? mount.kv_version() : 0;
-    return traits;
-  }
-  const std::string whole = fmt::format("/{}/", rest);
-  const bool names_one =
-      rest.starts_with("role/") || rest.starts_with("roles/") || rest.starts_with("users/");
-  traits.once = rotated_by(path) || (!names_one && (whole.find("/generate/") != std::string::npos ||
-                                                    whole.ends_with("/rotate/")));
-  traits.takes_plugin_fields = type == "database" && rest.starts_with("config/");
-  if (traits.takes_plugin_fields || (is_one_of(type, {"ldap", "openldap"}) && rest == "config")) {
-    traits.passwords = Passwords::Rotated;
-  } else if (is_one_of(type, {"aws", "azure", "gcp"}) &&
-             is_one_of(rest, {"config", "config/root", "config/client"})) {
-    traits.passwords = Passwords::RotatedAndReplaced;
-  } else if (type == "userpass") {
-    traits.passwords = Passwords::Kept;
-  }
-  return traits;
-}
-
-bool is_password(std::string_view field) {
-  return is_one_of(field,
-                   {"password",
-                    "password_hash",
-                    "bindpass",
-                    "private_key",
-                    "secret_key",
-                    "client_secret",
-                    "credentials"});
-}
-
-std::optional<std::string> rotated_by(std::string_view path) {
-  constexpr std::string_view kRotate = "/rotate-root";
-  const auto at = (std::string(path) + "/").find(std::string(kRotate) + "/");
-  if (at == std::string::npos) {
-    return std::nullopt;
-  }
-  const std::string_view before = path.substr(0, at);
-  return fmt::format("{}{}{}",
-                     before,
-                     before.ends_with("/config") ? "" : "/config",
-                     path.substr(at + kRotate.size()));
 }
 
 }  // namespace baokeeper::management

@@ -1,7 +1,7 @@
 #include "decide_items.hpp"
 
 #include "../decide_mounts.hpp"
-#include "decide_endpoint.hpp"
+#include "decide_traits.hpp"
 
 #include "baokeeper/api/management/management.hpp"
 #include "baokeeper/base/duration.hpp"
@@ -29,22 +29,11 @@ std::string without_slashes(std::string_view path) {
              : std::string(path.substr(first, path.find_last_not_of('/') + 1 - first));
 }
 
-/// Nothing in it means anything to a URL, or is cleaned away by the server.
-bool is_plain_path(std::string_view path) {
-  const auto is_plain = [](char c) {
-    return (lower(c) >= 'a' && lower(c) <= 'z') || (c >= '0' && c <= '9') ||
-           std::string_view("_.@=+:-/").find(c) != std::string_view::npos;
-  };
-  const std::string whole = fmt::format("/{}/", path);
-  return std::ranges::all_of(whole, is_plain) && whole.find("//") == std::string::npos &&
-         whole.find("/./") == std::string::npos && whole.find("/../") == std::string::npos;
-}
-
 int rank_of(const Item& item) {
   if (item.kind != Kind::Write) {
     return static_cast<int>(item.kind);
   }
-  if (rotated_by(item.name)) {
+  if (rotates_password(item.name)) {
     return 5;
   }
   if (item.name.starts_with("sys/")) {
@@ -185,10 +174,11 @@ std::optional<Outcome> why_refused(const Place& place, bool deletes) {
   const auto refused = [](std::string message) {
     return Outcome{"ItemInvalid", std::move(message)};
   };
-  if (!place.ns.empty() && !is_plain_path(place.ns)) {
+  if (!place.ns.empty() && !api::is_plain_path(place.ns)) {
     return refused("spec.namespace: write a path such as team-a or team-a/dev.");
   }
-  if (!is_plain_path(place.name) || (place.kind == Kind::Mount && place.name.ends_with("/tune"))) {
+  if (!api::is_plain_path(place.name) ||
+      (place.kind == Kind::Mount && place.name.ends_with("/tune"))) {
     return refused(
         "This is no path. Write letters, digits and _ . @ = + : - between single slashes.");
   }

@@ -12,24 +12,27 @@ namespace {
 /// What is written to the mount after its snapshot is lost.
 constexpr std::chrono::minutes kSnapshotAge{5};
 
-SnapshotStep impossible(std::string_view why) {
-  return {.outcome = {"SnapshotImpossible",
-                      fmt::format("The mount has left the manifest, and is deleted only after a "
-                                  "snapshot. {} To keep the mount, declare it "
-                                  "again without deletionPolicy.",
-                                  as_sentence(why))}};
+SnapshotStep impossible(std::string_view what, std::string_view why) {
+  return {.outcome = {
+              "SnapshotImpossible",
+              fmt::format("The {0} has left the manifest, and is deleted only after a snapshot. "
+                          "{1} To keep the {0}, declare it again without deletionPolicy.",
+                          what,
+                          as_sentence(why))}};
 }
 
 }  // namespace
 
-SnapshotStep decide_snapshot(const api::Cluster& cluster,
-                             std::optional<api::WallTime> requested,
-                             api::WallTime now) {
+SnapshotStep decide_snapshot(const api::Cluster& cluster, const Line& line, api::WallTime now) {
+  const std::string_view what = line.kind == Kind::Mount ? "mount" : "item";
+  const auto& requested = line.snapshot_requested;
   if (!api::backup_spec(cluster)) {
-    return impossible("Set the cluster's spec.backup, or delete the mount yourself");
+    return impossible(
+        what, fmt::format("Set the cluster's spec.backup, or delete the {} yourself", what));
   }
-  const Outcome waits{"DeletionWaits",
-                      "The mount has left the manifest. It is deleted once a snapshot is stored."};
+  const Outcome waits{
+      "DeletionWaits",
+      fmt::format("The {} has left the manifest. It is deleted once a snapshot is stored.", what)};
   const SnapshotStep request{SnapshotStep::Action::Request, waits};
   const api::BackupStatus backup = api::backup_status(cluster);
   if (!requested) {
@@ -48,7 +51,7 @@ SnapshotStep decide_snapshot(const api::Cluster& cluster,
       *backup.last_backup < *backup.last_attempt) {
     return now - *backup.last_attempt > api::kShortestBackupInterval
                ? request
-               : impossible("The backup failed: " + backup.last_failure_message);
+               : impossible(what, "The backup failed: " + backup.last_failure_message);
   }
   if (now - *backup.last_backup > kSnapshotAge) {
     return request;

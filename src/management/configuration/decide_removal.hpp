@@ -1,5 +1,5 @@
-// When a mount that has left its manifest may be deleted: after a snapshot that began later than
-// that, and is still new. Pure.
+// When an item with data that has left its manifest may be deleted: after a snapshot that began
+// later than that, and is still new. Pure.
 #pragma once
 
 #include "decide_items.hpp"
@@ -20,8 +20,6 @@ struct SnapshotStep {
   std::string key;  // of the snapshot
 };
 
-SnapshotStep decide_snapshot(const api::Cluster& cluster,
-                             std::optional<api::WallTime> requested,
-                             api::WallTime now);
+SnapshotStep decide_snapshot(const api::Cluster& cluster, const Line& line, api::WallTime now);
 
 }  // namespace baokeeper::management

@@ -62,7 +62,7 @@ const value* shown_value(const WriteView& view, std::string_view field) {
   if (view.traits.kv_version != 0) {
     return &kube::at(secret_in(view, *view.live), {field});
   }
-  const value* shown = view.live->if_contains(field);
+  const value* shown = view.live->if_contains(shown_name(field));
   return shown != nullptr || is_password(field)
              ? shown
              : kube::object_at(*view.live, {"connection_details"}).if_contains(field);
@@ -74,6 +74,9 @@ bool agrees(const WriteView& view,
             const value& shown) {
   if (view.traits.kv_version != 0) {
     return kube::same(wanted, shown);
+  }
+  if (is_ordered(field) && wanted.is_array()) {
+    return words_of(wanted) == words_of(shown);
   }
   const bool names_policies = field.ends_with("policies") && !wanted.is_object();
   return means_same(wanted, shown) ||
@@ -160,17 +163,16 @@ kube::Object request_body(const WriteView& view, const std::vector<std::string>&
     }
   }
   for (const auto& [field, wanted] : view.fields) {
-    body[field] = wanted;
+    if (!is_only_for_creation(field) || !view.live || view.traits.kv_version != 0) {
+      body[field] = wanted;
+    }
   }
   if (view.traits.kv_version != 2) {
     return body;
   }
   kube::Object wrapped;
   wrapped["data"] = std::move(body);
-  if (view.live) {
-    kube::make_at(wrapped, {"options"})["cas"] =
-        kube::number_at(*view.live, {"metadata", "version"});
-  }
+  kube::make_at(wrapped, {"options"})["cas"] = view.secret_version;
   return wrapped;
 }
 
@@ -233,7 +235,8 @@ WriteStep decide_once(const WriteView& view) {
   const Record& record = view.record;
   WriteStep step{.once = true, .outcome = in_sync(), .record = record};
   if (record.exists && !is_revised(view)) {
-    if (record.pending && !view.live) {
+    // After a new revision, the key that is there may be the former one.
+    if (record.pending && (!view.live || (view.traits.once && !record.revision.empty()))) {
       step.outcome = {"SentWithoutAnswer",
                       "The request was sent, and it is unknown whether it had its effect. Look in "
                       "OpenBao; then remove the item, or give "
@@ -253,7 +256,8 @@ WriteStep decide_once(const WriteView& view) {
 }  // namespace
 
 WriteStep decide_write(const WriteView& view) {
-  if (view.traits.once || flag_at(view.item.written, schema::kDeclaredWrite.once)) {
+  if (generates(view.traits, view.fields) ||
+      flag_at(view.item.written, schema::kDeclaredWrite.once)) {
     return decide_once(view);
   }
   const Record& record = view.record;

@@ -42,6 +42,7 @@ struct WriteView {
   PathTraits traits;
   Endpoint endpoint;
   std::optional<kube::Object> live;  // the answer's data; nothing where there is none
+  std::int64_t secret_version = 0;   // the newest in KV version 2, even if that is deleted
   Record record;
 };
 

@@ -58,8 +58,7 @@ async::Task<std::optional<Outcome>> read_endpoint(Pass& pass, WriteView& view) {
   if (!document && !document.is(ErrorKind::NotFound)) {
     co_return refused_by_openbao("read the schema", document.error());
   }
-  view.endpoint = document ? Endpoint(*document) : Endpoint();
-  view.endpoint.open = view.endpoint.open || view.traits.takes_plugin_fields;
+  view.endpoint = document ? Endpoint(*document, view.traits) : Endpoint();
   if (!view.endpoint.writable) {
     co_return Outcome{"UnknownField",
                       "path: its mount takes no write there. bao path-help lists the paths that it "
@@ -74,16 +73,30 @@ async::Task<Result<Done>> read_live(Pass& pass, WriteView& view) {
   if (!view.endpoint.readable) {
     co_return Done{};
   }
-  auto shown = co_await pass.read(view.item.endpoint());
-  // Some plugins answer 400 for what they lack.
-  if (!shown && !shown.is(ErrorKind::NotFound) &&
-      !(shown.is(ErrorKind::Invalid) && view.traits.kv_version == 0)) {
+  const std::string& path = view.traits.shown_at.empty() ? view.item.name : view.traits.shown_at;
+  auto shown = co_await pass.read(view.item.root() + path);
+  if (!shown && !means_no_value(shown.error(), view.traits)) {
     co_return shown.error();
   }
   if (shown && !shown->empty()) {
     view.live = std::move(shown).value();
   }
   co_return Done{};
+}
+
+/// A mount may require check-and-set, and a deleted secret has a version too.
+async::Task<Result<Done>> read_secret_version(Pass& pass, WriteView& view) {
+  if (view.live) {
+    view.secret_version = kube::number_at(*view.live, {"metadata", "version"});
+    co_return Done{};
+  }
+  const auto metadata = co_await pass.read(view.item.root() + view.traits.metadata_at);
+  if (!metadata) {
+    co_return metadata.is(ErrorKind::NotFound) ? Result<Done>(Done{}) : metadata.error();
+  }
+  view.secret_version = kube::number_at(*metadata, {"current_version"});
+  // Somebody may have written it between the two reads, and that must not be overwritten unseen.
+  co_return co_await read_live(pass, view);
 }
 
 async::Task<Result<Record>> read_record(Pass& pass, std::string endpoint) {
@@ -139,11 +152,9 @@ async::Task<Result<Done>> note_rotation(Pass& pass, std::string settings) {
 
 async::Task<Result<Done>> send_write(Pass& pass, WriteView& view, WriteStep step) {
   const Record before = view.record;
-  const auto settings = rotated_by(view.item.name);
   Result<Done> noted = Done{};
-  if (settings) {
-    noted = co_await note_rotation(pass,
-                                   view.item.root() + *settings);  // a second rotation does no harm
+  if (!view.traits.rotates.empty()) {  // a second rotation does no harm, so it is never pending
+    noted = co_await note_rotation(pass, view.item.root() + view.traits.rotates);
   } else if (step.once) {
     Record pending = step.record;
     pending.pending = true;
@@ -188,7 +199,10 @@ async::Task<std::optional<Outcome>> observe_write(Comparison& run, WriteView& vi
     co_return refused_by_openbao("read its record", record.error());
   }
   view.record = record->uuid == view.uuid ? *record : record->passwords_only();
-  const auto read = co_await read_live(run.pass, view);
+  auto read = co_await read_live(run.pass, view);
+  if (read && view.traits.kv_version == 2) {
+    read = co_await read_secret_version(run.pass, view);
+  }
   if (!read) {
     co_return refused_by_openbao("read it", read.error());
   }
@@ -196,11 +210,10 @@ async::Task<std::optional<Outcome>> observe_write(Comparison& run, WriteView& vi
 }
 
 /// A rotation takes the password away from the manifest, so the settings come first.
-bool rotation_waits(const Comparison& run, const Item& item) {
-  const auto settings = rotated_by(item.name);
-  return settings && std::ranges::any_of(run.lines, [&](const Line& line) {
-           return line.name == *settings && !line.outcome.good();
-         });
+bool rotation_waits(const Comparison& run, const std::string& settings) {
+  return !settings.empty() && std::ranges::any_of(run.lines, [&](const Line& line) {
+    return line.name == settings && !line.outcome.good();
+  });
 }
 
 }  // namespace
@@ -215,7 +228,7 @@ async::Task<Outcome> sync_write(Comparison& run, Item item, Line& line) {
   Result<Done> done = Done{};
   if (!step.sends) {
     done = co_await store_record(pass, view, step.record);
-  } else if (rotation_waits(run, item)) {
+  } else if (rotation_waits(run, view.traits.rotates)) {
     co_return Outcome{"ValueMissing",
                       "The password is rotated once the settings that have it are in sync."};
   } else if (const auto missing = co_await find_missing_policy(pass, view)) {

@@ -90,6 +90,39 @@ TEST(Write, WhatMayHaveBeenGeneratedIsNotSentAgain) {
   EXPECT_TRUE(decide_write(view).sends);
 }
 
+TEST(Write, ACaThatIsThereIsNotReplacedUnlessTheManifestBringsItsKey) {
+  WriteView view = view_of("ssh", "ssh/config/ca", R"({"key_type": "ed25519"})");
+  view.endpoint.readable = true;
+  view.live = parsed(R"({"public_key": "trusted by every host"})");
+  EXPECT_FALSE(decide_write(view).sends);
+  view.fields = parsed(R"({"public_key": "ours", "private_key": "ours"})");
+  EXPECT_TRUE(decide_write(view).sends);
+}
+
+TEST(Write, AFormerKeyDoesNotProveThatANewRevisionArrived) {
+  WriteView view = view_of("ssh", "ssh/config/ca", "{}");
+  view.live = parsed(R"({"public_key": "a"})");
+  view.record = {.exists = true, .pending = true};
+  EXPECT_TRUE(decide_write(view).outcome.good());
+  view.item.written["revision"] = view.record.revision = "2";
+  EXPECT_EQ(decide_write(view).outcome.reason, "SentWithoutAnswer");
+}
+
+TEST(Write, EachRotationKnowsItsSettings) {
+  const std::array<std::string, 4> rows[] = {
+      {"database", "team/db", "rotate-root/pg", "config/pg"},
+      {"ldap", "ldap", "rotate-root", "config"},
+      {"gcp", "gcp", "config/rotate-root", "config"},
+      {"aws", "aws", "config/rotate-root", "config/root"},
+      {"aws", "auth/aws", "config/rotate-root", "config/client"}};
+  for (const auto& [type, path, rotation, settings] : rows) {
+    const Mount mount{path, {{"type", type}}};
+    const std::string rotated = traits_of(mount, fmt::format("{}/{}", path, rotation)).rotates;
+    EXPECT_EQ(rotated, fmt::format("{}/{}", path, settings));
+    EXPECT_NE(traits_of(mount, rotated).passwords, Passwords::Replaced) << rotated;
+  }
+}
+
 TEST(Write, AConfigThatIsReplacedAsAWholeKeepsItsRotatedKey) {
   WriteView view =
       view_of("aws", "aws/config/root", R"({"access_key": "first", "secret_key": "s"})");
@@ -142,12 +175,16 @@ TEST(Removal, OnlyANewSnapshotFromAfterTheRequestCounts) {
   cluster.spec = parsed(R"({"backup": {"schedule": "0 3 * * *", "target": {"bucket": "b"}}})");
   cluster.status = parsed(
       R"({"backup": {"lastAttemptTime": "2027-01-15T08:10:00Z", "lastBackupTime": "2027-01-15T08:12:00Z"}})");
+  const auto action = [&cluster](std::optional<api::WallTime> requested, api::WallTime now) {
+    Line line;
+    line.snapshot_requested = requested;
+    return decide_snapshot(cluster, line, now).action;
+  };
   using Action = SnapshotStep::Action;
-  EXPECT_EQ(decide_snapshot(cluster, at(10), at(13)).action, Action::Delete);
-  EXPECT_EQ(decide_snapshot(cluster, std::nullopt, at(13)).action, Action::Request);
-  EXPECT_EQ(decide_snapshot(cluster, at(11), at(12)).action, Action::Trigger)
-      << "it began too early";
-  EXPECT_EQ(decide_snapshot(cluster, at(10), at(30)).action, Action::Request) << "it is too old";
+  EXPECT_EQ(action(at(10), at(13)), Action::Delete);
+  EXPECT_EQ(action(std::nullopt, at(13)), Action::Request);
+  EXPECT_EQ(action(at(11), at(12)), Action::Trigger) << "it began too early";
+  EXPECT_EQ(action(at(10), at(30)), Action::Request) << "it is too old";
 }
 
 }  // namespace configuration_test

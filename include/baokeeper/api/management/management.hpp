@@ -3,6 +3,7 @@
 #pragma once
 
 #include "baokeeper/api/cluster.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <optional>
 #include <string>
@@ -58,6 +59,17 @@ std::string management_policy(const ManagementLogin& login);
 /// Whether an API path, such as sys/policies/acl/NAME or auth/jwt-operator/config, belongs to the
 /// operator: its mounts and policies, those of accesses, and what stops or replaces the servers.
 bool reserved_for_operator(std::string_view path);
+
+/// Whether nothing in an API path means anything to a URL, or is cleaned away by the server.
+/// `signs`: what it may have besides letters, digits and single slashes.
+bool is_plain_path(std::string_view path, std::string_view signs = "_.@=+:-");
+/// Whether a path of an access or a policy, which may end with *, includes `path`.
+bool includes_path(std::string_view granted, std::string_view path);
+
+/// Of condition Ready of an access or a configuration: it passes without a person.
+bool manifest_waits(const Reason& reason);
+/// The cluster takes no manifests from there.
+bool manifest_is_turned_away(const Reason& reason);
 
 /// The role of an OpenBaoAccess. A namespace has no dot, so two accesses never share one.
 std::string access_role(const ObjectKey& access);

@@ -1,0 +1,54 @@
+// What OpenBao does with a write to a path, as far as no schema says it. test/live/engines_test.py
+// checks it with real servers. Pure.
+#pragma once
+
+#include "../decide_mounts.hpp"
+
+#include "baokeeper/base/result.hpp"
+
+#include <string>
+
+namespace baokeeper::management {
+
+/// How a write treats a password that OpenBao already has.
+enum class Passwords {
+  Replaced,  // every write must carry it, or it is erased
+  Kept,      // a write may leave it out, and its user may have changed it
+  Rotated,   // the same, and OpenBao may have changed it
+  RotatedAndReplaced,
+};
+
+/// Its paths are within the item's namespace.
+struct PathTraits {
+  int kv_version = 0;  // of a secret in a KV mount; 0 for everything else
+  bool takes_plugin_fields = false;
+  bool once = false;        // each request makes something new
+  bool takes_key = false;   // ... unless it brings a key along
+  bool holds_data = false;  // its deletion destroys what no manifest can write again
+  Passwords passwords = Passwords::Replaced;
+  std::string shown_at;     // where its effect can be read, if that is another path
+  std::string metadata_at;  // of a secret in KV version 2
+  std::string rotates;      // the settings whose password it rotates
+  /// Schemas that replace the server's. A field with an empty one is never reset.
+  kube::Object corrected_fields;
+};
+
+/// REQUIRES: `mount` serves `path`.
+PathTraits traits_of(const Mount& mount, std::string_view path);
+/// Whether a request with these fields makes a new key or password each time.
+bool generates(const PathTraits& traits, const kube::Object& fields);
+bool rotates_password(std::string_view path);
+/// Whether OpenBao answers a read so where the path has no value.
+bool means_no_value(const Error& error, const PathTraits& traits);
+/// Whether the path has no such operation.
+bool is_unsupported(const Error& error);
+
+bool is_password(std::string_view field);
+/// Whether the order of this list matters. OpenBao sorts many of the others.
+bool is_ordered(std::string_view field);
+/// Whether OpenBao refuses this field after the first write, even with the same value.
+bool is_only_for_creation(std::string_view field);
+/// The name under which OpenBao shows a field.
+std::string_view shown_name(std::string_view field);
+
+}  // namespace baokeeper::management
