@@ -74,6 +74,11 @@ std::string next_step(const Object& cluster, const View& view, const std::string
            command_for("status", view.name, flags) + " --wait";
   }
   auto backups = about_backups(cluster, view, flags);
+  for (const auto& warning : view.warnings) {
+    if (backups.empty() && warning.of_manifest) {  // an application may be locked out
+      return "put right what " + warning.type + " says above.";
+    }
+  }
   if (backups.empty() && !view.warnings.empty()) {
     return "nothing is urgent. In time, do what " + view.warnings.front().type + " says above.";
   }

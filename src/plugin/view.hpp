@@ -36,6 +36,7 @@ struct Warning {
   Reason reason;
   std::string message;
   std::string since;
+  bool of_manifest = false;  // `type` then has the kind and name of an access or a configuration
 };
 
 BOOST_DEFINE_ENUM_CLASS(State,

@@ -65,10 +65,8 @@ Step judge_readiness(const Object& object) {
 }
 
 bool is_granted(const std::vector<std::string>& grants, std::string_view path) {
-  return std::ranges::any_of(grants, [path](std::string_view grant) {
-    return grant.ends_with('*') ? path.starts_with(grant.substr(0, grant.size() - 1))
-                                : path == grant;
-  });
+  return std::ranges::any_of(
+      grants, [path](std::string_view grant) { return api::includes_path(grant, path); });
 }
 
 Result<Plan> plan_paths(const Access& access, std::string typed) {

@@ -99,7 +99,11 @@ void Collector::read_endpoint(const std::string& path, const Endpoint& endpoint)
     if (!has_value(listed, path, manifest_.writes)) {
       return;
     }
-    queries = queries_below(path, sorted_keys(listed), manifest_.writes);
+    auto names = sorted_keys(listed);
+    if (endpoint.type == "identity") {  // OpenBao makes such an entity for everybody who logs in
+      std::erase_if(names, [](const auto& name) { return name.starts_with("entity_"); });
+    }
+    queries = queries_below(path, names, manifest_.writes);
   }
   if (queries.empty()) {
     return;

@@ -37,6 +37,8 @@ constexpr Endpoint kEndpoints[] = {
     {"database", "config/", {}, "password", "username"},
     {"database", "roles/"},
     {"database", "static-roles/"},
+    {"identity", "entity/name/"},
+    {"identity", "group/name/"},
     {"kubernetes", "config", {}, "service_account_jwt"},
     {"kubernetes", "roles/"},
     {"kv-v2", "config"},

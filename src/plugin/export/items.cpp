@@ -7,7 +7,6 @@
 #include "baokeeper/base/text.hpp"
 
 #include <algorithm>
-#include <cctype>
 
 namespace baokeeper::plugin::exported {
 namespace {
@@ -44,6 +43,11 @@ bool is_unset(std::string_view name,
 bool is_alias(std::string_view name, const Object& request_fields) {
   return kube::flag_at(request_fields, {name, "deprecated"}) &&
          (request_fields.contains("token_" + std::string(name)) || name == "bound_cidr_list");
+}
+
+/// Another cluster has other IDs, and logins change the members of an external group.
+bool is_identity_id(const Endpoint& endpoint, std::string_view name) {
+  return endpoint.type == "identity" && (name == "id" || name.starts_with("member_"));
 }
 
 std::string not_declared(std::string_view field, const value& given) {
@@ -88,16 +92,7 @@ std::string kind_of_mount(const Object& listed, bool is_auth) {
 
 }  // namespace
 
-bool is_declarable(std::string_view path) {
-  const std::string framed = "/" + std::string(path) + "/";
-  const auto has = [&framed](std::string_view part) { return framed.find(part) != framed.npos; };
-  const auto is_allowed = [](unsigned char c) {
-    return std::isalnum(c) != 0 ||
-           std::string_view("/_.@=+:-").find(static_cast<char>(c)) != std::string_view::npos;
-  };
-  return path.size() <= 256 && std::ranges::all_of(path, is_allowed) && !has("//") && !has("/./") &&
-         !has("/../");
-}
+bool is_declarable(std::string_view path) { return path.size() <= 256 && api::is_plain_path(path); }
 
 Item undeclarable(std::string_view path) {
   return {{},
@@ -218,7 +213,7 @@ std::optional<Item> write_item(const std::string& path,
   for (const auto& field : answer) {
     const std::string_view name = field.key();
     if ((!request_fields.empty() && !request_fields.contains(name)) ||
-        is_alias(name, request_fields) ||
+        is_alias(name, request_fields) || is_identity_id(endpoint, name) ||
         is_unset(name, field.value(), kube::object_at(request_fields, {name}), unset)) {
       continue;
     }
@@ -245,6 +240,9 @@ std::optional<Item> write_item(const std::string& path,
     put_at(item.fields, schema::kDeclaredWrite.data) = by_name(data);
   }
   mention(item, answer, {"deletion_allowed", "root_credentials_rotate_statements"});
+  if (endpoint.type == "identity") {
+    item.comments.emplace_back("Aliases and members are not exported; they stay as they are.");
+  }
   std::ranges::sort(secrets);
   secrets.erase(std::unique(secrets.begin(), secrets.end()), secrets.end());
   ask_for_secrets(item, secrets);

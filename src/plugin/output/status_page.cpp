@@ -188,10 +188,21 @@ Object view_json(const Object& cluster, const View& view, const std::string& fla
           {"next", next_step(cluster, view, flags)}};
 }
 
+/// Manifests that need a person are warnings, after those of the cluster itself.
+View view_with_manifests(const Seen& seen) {
+  constexpr std::ptrdiff_t kMostShown = 5;
+  View view = view_of(seen.cluster, seen.flags);
+  const auto& failing = seen.manifests.failing;
+  view.warnings.insert(view.warnings.end(),
+                       failing.begin(),
+                       failing.begin() + std::min(kMostShown, std::ssize(failing)));
+  return view;
+}
+
 }  // namespace
 
 std::string status_page(const Seen& seen, const Style& style) {
-  const View view = view_of(seen.cluster, seen.flags);
+  const View view = view_with_manifests(seen);
   std::string text = heading(seen, view, style);
   if (!seen.servers.empty()) {
     text += "\n" + servers_table(seen.servers);
@@ -205,6 +216,9 @@ std::string status_page(const Seen& seen, const Style& style) {
   }
   text += paragraph("backup", backup_text(seen.cluster, seen.now), kIndent);
   text += paragraph("certificate", certificate_text(seen.cluster, view, seen.now), kIndent);
+  if (const std::string summary = seen.manifests.summary(); !summary.empty()) {
+    text += paragraph("manifests", summary, kIndent);
+  }
   for (const auto& warning : view.warnings) {
     const auto age = since(warning.since, seen.now);
     text += "\n" + style.warn(warning.type) + ", " + warning.reason +
@@ -218,7 +232,13 @@ std::string status_page(const Seen& seen, const Style& style) {
 }
 
 Object status_json(const Seen& seen) {
-  Object made = view_json(seen.cluster, view_of(seen.cluster, seen.flags), seen.flags);
+  Object made = view_json(seen.cluster, view_with_manifests(seen), seen.flags);
+  if (const Manifests& all = seen.manifests; !all.summary().empty()) {
+    made["manifests"] = {{"ready", all.ready},
+                         {"waiting", all.waiting},
+                         {"notReady", all.failing.size()},
+                         {"notAllowed", all.turned_away}};
+  }
   kube::json::array servers;
   for (const auto& server : seen.servers) {
     Object one{{"name", server.name},

@@ -1,6 +1,7 @@
 // How clusters stand, as text for a terminal and as JSON for scripts. Pure.
 #pragma once
 
+#include "../access/manifests.hpp"
 #include "../servers.hpp"
 #include "../view.hpp"
 #include "text.hpp"
@@ -17,6 +18,7 @@ struct Seen {
   std::vector<std::string> notes;  // what could not be asked, and which right is missing
   Time now;
   std::string flags;  // as view_of() takes them
+  Manifests manifests;
 };
 
 /// One line for each cluster of a list; with their namespaces where `everywhere`.

@@ -35,6 +35,7 @@ constexpr std::string_view kSecretNames =
 struct Gathered {
   Object cluster;
   array objects;
+  array manifests;
   array events;
   std::string secrets;
   std::string operator_log;
@@ -172,6 +173,13 @@ std::optional<Gathered> gather(World& world, const Request& request) {
       all.objects.push_back(std::move(restore));
     }
   }
+  std::vector<std::string> unlisted;
+  for (const auto& manifest : read_manifests(world.kubectl, all.cluster, unlisted)) {
+    all.manifests.emplace_back(redacted_object(manifest.get_object()));  // status.txt quotes it
+  }
+  for (const std::string& line : unlisted) {
+    all.missing += redacted_text(line) + "\n";
+  }
   all.events = events_about(objects_in(answers[2]), name);
   all.secrets = answers[3].out;
   gather_operator_log(world, objects_in(answers[4]), all);
@@ -192,6 +200,7 @@ std::string status_text(const Gathered& all, Time now) {
   Seen seen;
   seen.cluster = redacted_object(all.cluster);
   seen.servers = servers_of(all.cluster, all.objects, {});
+  seen.manifests = judge_manifests(all.manifests);
   seen.now = now;
   return status_page(seen, Style());
 }
@@ -230,13 +239,14 @@ int run_report(World& world, const Request& request) {
       title, status, timeline(redacted_object(all->cluster), events, all->operator_log));
   std::string bytes = page;
   if (!request.has("html")) {
-    std::vector<File> files{{"status.txt", status},
-                            {"timeline.html", page},
-                            {"cluster.yaml", yaml_text(redacted_object(all->cluster))},
-                            {"objects.yaml", objects_text(all->objects)},
-                            {"events.yaml", objects_text(events)},
-                            {"secrets.txt", all->secrets},
-                            {"logs/operator.log", all->operator_log}};
+    std::vector<File> files{
+        {"status.txt", status},
+        {"timeline.html", page},
+        {"cluster.yaml", yaml_text(redacted_object(all->cluster))},
+        {"objects.yaml", objects_text(all->objects) + objects_text(all->manifests)},
+        {"events.yaml", objects_text(events)},
+        {"secrets.txt", all->secrets},
+        {"logs/operator.log", all->operator_log}};
     files.insert(files.end(), all->logs.begin(), all->logs.end());
     if (!all->missing.empty()) {
       files.push_back({"missing.txt", all->missing});

@@ -302,6 +302,37 @@ TEST_F(PluginCommands, AMissingRightCostsALine) {
             std::string::npos);
 }
 
+TEST_F(PluginCommands, StatusNamesTheManifestsThatNeedAPerson) {
+  there_is(with(ready_cluster(), {"spec", "management"}, R"({"enabled":true,"access":{}})"));
+  const auto access = [](const std::string& name, std::string_view where, std::string_view reason) {
+    Object made{{"kind", "OpenBaoAccess"}};
+    made["metadata"] = {{"name", name}, {"namespace", "shop"}};
+    kube::make_at(made, {"spec"})["cluster"] = {{"name", "vault"}, {"namespace", where}};
+    kube::make_at(made, {"status"})["conditions"].emplace_array().push_back(
+        Object{{"type", "Ready"},
+               {"status", reason == "AccessGranted" ? "True" : "False"},
+               {"reason", reason},
+               {"message", "About " + name}});
+    return made;
+  };
+  Object list;
+  list["items"] = {access("web", "team", "AccessGranted"),
+                   access("jobs", "team", "AccessInvalid"),
+                   access("new", "team", "ClusterBusy"),
+                   access("stranger", "team", "NamespaceNotAllowed"),
+                   access("stranger-2", "", "ClusterMissing")};
+  stage.kubectl.answer("get openbaoaccesses", list);
+  stage.kubectl.answer("get openbaoconfigurations", forbidden("list", "openbaoconfigurations"));
+  EXPECT_EQ(stage.run({"status", "vault"}), kDone);
+  for (const auto* part : {"1 Ready, 1 waiting, 1 not Ready, 1 not allowed",
+                           "OpenBaoAccess shop/jobs, AccessInvalid:\n  About jobs",
+                           "you may not list the configurations.",
+                           "put right what OpenBaoAccess shop/jobs says above."}) {
+    EXPECT_NE(stage.out.str().find(part), std::string::npos) << stage.out.str();
+  }
+  EXPECT_EQ(stage.out.str().find("stranger"), std::string::npos);
+}
+
 TEST_F(PluginCommands, StatusWaitEndsWithTheVerdict) {
   there_is(with(ready_cluster(),
                 {"status", "upgrade"},

@@ -47,6 +47,7 @@ Object planted_cluster() {
     "kms":{"config":{"x":"pLaNtEd7"}},"credentialsSecretRef":{"name":"seal-credentials"}})");
   spec["selfInit"] = parsed(
       R"({"enabled":true,"requests":[{"name":"user","path":"auth/userpass/users/a","data":{"x":"pLaNtEd8"}}]})");
+  spec["management"] = parsed(R"({"enabled":true})");
   spec["plugins"] = parsed(R"({"list":[{"name":"p","env":["ANY=pLaNtEd9"]}]})").at("list");
   kube::make_at(cluster, {"metadata", "annotations"}) = parsed(
       R"({"kubectl.kubernetes.io/last-applied-configuration":"{\"spec\":\"pLaNtEd10\"}","example.org/note":"pLaNtEd11",
@@ -61,6 +62,12 @@ constexpr std::string_view kObjects = R"({"items":[
    "status":{"containerStatuses":[{"name":"openbao","restartCount":1,"state":{"running":{}}}]}},
   {"kind":"ConfigMap","metadata":{"name":"vault-config"},"data":{"config.hcl":"seal \"x\" { key = \"pLaNtEd14\" }"}},
   {"kind":"Secret","metadata":{"name":"stray"},"data":{"token":"pLaNtEd15"},"stringData":{"a":"pLaNtEd16"}}]})";
+
+constexpr std::string_view kConfigurations = R"({"items":[
+  {"kind":"OpenBaoConfiguration","metadata":{"name":"main","namespace":"team"},
+   "spec":{"cluster":"vault","writes":[{"path":"database/config/pg","data":{"x":"pLaNtEd29"}}]},
+   "status":{"conditions":[{"type":"Ready","status":"False","reason":"RefusedByOpenBao","message":"password=pLaNtEd30"}]}},
+  {"kind":"OpenBaoConfiguration","metadata":{"name":"of-somebody-else","namespace":"team"},"spec":{"cluster":"other"}}]})";
 
 constexpr std::string_view kEvents = R"({"items":[
   {"kind":"Event","involvedObject":{"kind":"Pod","name":"vault-0"},"reason":"Failed","type":"Warning","lastTimestamp":"2026-12-24T12:50:00Z",
@@ -92,6 +99,7 @@ struct Report : testing::Test {
                                 "Error from server (Forbidden): openbaorestores.openbao.org is "
                                 "forbidden: User \"joe\" cannot list resource \"openbaorestores\" "
                                 "in API group \"openbao.org\" in the namespace \"team\"\n"});
+    stage.kubectl.answer("get openbaoconfigurations", parsed(kConfigurations));
     stage.kubectl.answer("get events", Answer{0, std::string(kEvents), {}});
     stage.kubectl.answer("get secrets", Answer{0, "vault-root-token (Opaque): token\n", {}});
     stage.kubectl.answer(
@@ -128,6 +136,8 @@ TEST_F(Report, HasNoSecretInItsArchive) {
                                         "vault-root-token (Opaque): token",
                                         "seal-credentials",
                                         "a-secret",
+                                        "database/config/pg",
+                                        "OpenBaoConfiguration team/main, RefusedByOpenBao",
                                         "a harmless line about raft",
                                         "kept=this",
                                         "sys/health",

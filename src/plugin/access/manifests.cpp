@@ -1,0 +1,100 @@
+#include "manifests.hpp"
+
+#include "../kubectl/api_group.hpp"
+#include "../run.hpp"
+
+#include "baokeeper/api/management/management.hpp"
+#include "baokeeper/api/schema/paths.hpp"
+
+#include <array>
+
+namespace baokeeper::plugin {
+namespace {
+
+ObjectKey cluster_of_manifest(const Object& manifest) {
+  const auto& named = schema::kOpenBaoAccess.spec.cluster;
+  ObjectKey key = kube::key_of(manifest);
+  if (const auto elsewhere = text_at(manifest, named.namespace_); !elsewhere.empty()) {
+    key.namespace_ = elsewhere;
+  }
+  key.name = at(manifest, named).is_object()
+                 ? text_at(manifest, named.name)
+                 : text_at(manifest, schema::kOpenBaoConfiguration.spec.cluster);
+  return key;
+}
+
+}  // namespace
+
+kube::json::array read_manifests(Kubectl& kubectl,
+                                 const Object& cluster,
+                                 std::vector<std::string>& notes) {
+  const auto& management = schema::kOpenBaoCluster.spec.management;
+  if (!flag_at(cluster, management.enabled)) {
+    return {};
+  }
+  std::vector<Call> calls{{{"get", full_name(kube::kOpenBaoConfigurations), "--output=json"}}};
+  if (at(cluster, management.access).is_object()) {
+    calls.push_back(
+        {{"get", full_name(kube::kOpenBaoAccesses), "--all-namespaces", "--output=json"}});
+  }
+  constexpr std::array kAsked{"list the configurations", "list the accesses of all namespaces"};
+  const auto answers = kubectl.run(calls);
+  kube::json::array found;
+  for (std::size_t i = 0; i < answers.size(); ++i) {
+    const auto list = kube::parse_or_null(answers[i].out);
+    if (!answers[i].ok() || !list.is_object()) {
+      notes.push_back(missing_right(answers[i]).empty()
+                          ? explain(answers[i], kAsked.at(i), "")
+                          : std::string("Manifests are left out: you may not ") + kAsked.at(i) +
+                                ".");
+      continue;
+    }
+    for (const auto& item : kube::array_at(list.get_object(), {"items"})) {
+      if (item.is_object() && cluster_of_manifest(item.get_object()) == kube::key_of(cluster)) {
+        found.push_back(item);
+      }
+    }
+  }
+  return found;
+}
+
+std::string Manifests::summary() const {
+  const std::pair<std::int64_t, std::string_view> counts[] = {{ready, " Ready"},
+                                                              {waiting, " waiting"},
+                                                              {std::ssize(failing), " not Ready"},
+                                                              {turned_away, " not allowed"}};
+  std::string text;
+  for (const auto& [count, state] : counts) {
+    if (count > 0) {
+      text.append(text.empty() ? "" : ", ").append(std::to_string(count)).append(state);
+    }
+  }
+  return text;
+}
+
+Manifests judge_manifests(const kube::json::array& objects) {
+  Manifests all;
+  for (const auto& item : objects) {
+    const Object& object = item.as_object();
+    const std::string kind(kube::text_at(object, {"kind"}));
+    const api::Condition ready = condition_of(object, api::condition::kReady);
+    const bool observed = number_at(object, schema::kOpenBaoAccess.status.observedGeneration) >=
+                          kube::number_at(object, {"metadata", "generation"});
+    if (!observed || ready.type.empty() || api::manifest_waits(ready.reason)) {
+      ++all.waiting;
+    } else if (ready.status == api::ConditionStatus::True) {
+      ++all.ready;
+    } else if (api::manifest_is_turned_away(ready.reason)) {
+      ++all.turned_away;
+    } else {
+      all.failing.push_back({kind + " " + kube::key_of(object).text(),
+                             ready.reason,
+                             harmless(ready.message),
+                             ready.last_transition_time,
+                             true});
+    }
+  }
+  return all;
+}
+
+}  // namespace baokeeper::plugin
