@@ -7,7 +7,7 @@
 namespace baokeeper::management {
 
 int Mount::kv_version() const {
-  if (type() != "kv") {
+  if (type() != "kv" && type() != "generic") {  // old mounts keep its former name
     return 0;
   }
   return kube::text_at(entry, {"options", "version"}) == "2" ? 2 : 1;

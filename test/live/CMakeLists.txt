@@ -76,7 +76,7 @@ foreach(story can_lead stale_cache)
 endforeach()
 
 baokeeper_label(needs=kubernetes live_take_over)  # for Helm
-baokeeper_label(needs=kubernetes live_one_secret live_configuration live_engines)  # for kubectl
+baokeeper_label(needs=kubernetes live_one_secret)  # for kubectl
 # Of the stories that both tiers have, a run with both plays these on the node, and the others here.
 foreach(story distroless sick_pods backup restore blue_green blue_green_rollback)
   baokeeper_label(covered_by=e2e_${story} live_${story})

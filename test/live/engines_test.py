@@ -96,6 +96,27 @@ class Engines(LiveStory):
         self.ask("DELETE", "kv-v2/data/a")
         self.wait_corrected("kv-v2/data/a", lambda shown: shown["data"] == {"b": "c"})
 
+    def test_settings_that_only_a_tune_understands(self):
+        self.begin()
+        config = {"audit_non_hmac_request_keys": "a,b", "user_lockout_config": {"lockout_threshold": 3, "lockout_duration": "5m"}}
+        self.mounts = [{"path": "auth/userpass", "type": "userpass", "config": config}]
+        self.declare({})
+        tune = "sys/mounts/auth/userpass/tune"
+        lockout = lambda shown: (shown.get("user_lockout_threshold"), shown.get("user_lockout_duration"))
+        self.assertEqual(lockout(self.ask("GET", tune)), (3, 300))
+        self.assertEqual(self.ask("GET", tune)["audit_non_hmac_request_keys"], ["a", "b"])
+        self.ask("POST", tune, {"user_lockout_config": {"lockout_disable": True}})
+        self.wait_corrected(tune, lambda shown: not shown["user_lockout_disable"])
+        config.clear()
+        self.declare({})
+        self.assertEqual(lockout(self.ask("GET", tune)), (0, 0))
+
+    def test_a_kv_mount_under_its_former_type_with_a_rate_limit(self):
+        self.begin("generic")
+        self.ask("POST", "generic/a", {"added": "by hand"})
+        self.declare({"generic/a": {"b": "c"}, "sys/quotas/rate-limit/a": {"path": "generic", "rate": 1000}})
+        self.assertEqual(self.ask("GET", "generic/a"), {"added": "by hand", "b": "c"})
+
     def test_paths_that_cannot_be_read(self):
         self.begin("transit", "auth/approle")
         self.declare({

@@ -7,10 +7,34 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
+
 namespace baokeeper::management {
 namespace {
 
 constexpr const auto& kMountFields = schema::kDeclaredMount;
+
+/// Enabling a mount ignores or refuses it, so it takes a tune.
+constexpr std::string_view kLockout = "user_lockout_config";
+
+/// A tune keeps what it does not name. A zero means the server's own setting.
+kube::Object whole_lockout(kube::Object given) {
+  for (const auto* name :
+       {"lockout_threshold", "lockout_duration", "lockout_counter_reset_duration"}) {
+    given.emplace(name, "0");
+  }
+  given.emplace("lockout_disable", false);
+  for (auto& field : given) {
+    if (field.value().is_number()) {
+      field.value() = kube::canonical_text(field.value());
+    }
+  }
+  return given;
+}
+
+bool is_list_setting(std::string_view name) {
+  return name.ends_with("_keys") || name.ends_with("_headers");
+}
 
 MountStep only_report(Outcome outcome) { return {.outcome = std::move(outcome)}; }
 
@@ -54,8 +78,11 @@ bool shows_setting(const Mount& mount, std::string_view name, const kube::json::
     return wanted.is_object() &&
            shows_all(wanted.get_object(), kube::object_at(mount.entry, {name}));
   }
-  if (name == "user_lockout_config") {
-    return true;  // the list shows it under other names
+  if (name == kLockout) {
+    return wanted.is_object() && std::ranges::all_of(wanted.get_object(), [&](const auto& field) {
+             const std::string listed = "user_" + std::string(field.key());
+             return means_same(field.value(), kube::at(mount.entry, {"config", kLockout, listed}));
+           });
   }
   const auto& shown = mount.entry.contains(name) ? kube::at(mount.entry, {name})
                                                  : kube::at(mount.entry, {"config", name});
@@ -67,7 +94,10 @@ kube::json::value reset_of(std::string_view name) {
   if (name.ends_with("_ttl")) {
     return "system";
   }
-  if (name.ends_with("_keys") || name.ends_with("_headers")) {
+  if (name == kLockout) {
+    return whole_lockout({});
+  }
+  if (is_list_setting(name)) {
     return kube::json::array();
   }
   if (name == "token_type") {
@@ -88,6 +118,7 @@ kube::Object enable_request(const Item& item) {
       config.erase(name);
     }
   }
+  config.erase(kLockout);
   body["config"] = std::move(config);
   return body;
 }
@@ -99,6 +130,11 @@ kube::Object mount_settings(const Item& item) {
   for (auto& setting : settings) {
     if (setting.key().ends_with("_ttl") && setting.value().is_number()) {
       setting.value() = kube::canonical_text(setting.value());  // enabling takes no number
+    } else if (is_list_setting(setting.key())) {
+      const auto words = words_of(setting.value());  // enabling takes "a,b" for one name
+      setting.value() = kube::json::array(words.begin(), words.end());
+    } else if (setting.key() == kLockout && setting.value().is_object()) {
+      setting.value() = whole_lockout(setting.value().get_object());
     }
   }
   if (const auto& description = at(item.written, kMountFields.description);
@@ -143,7 +179,7 @@ MountStep decide_mount(const Item& item, const Line& line, const Mounts& mounts,
     }
   }
   const bool edited = line.applied != item.digest;
-  if (step.differing.empty() && !(edited && writes && step.body.contains("user_lockout_config"))) {
+  if (step.differing.empty()) {
     return only_report(in_sync());
   }
   if (!edited && line.outcome == value_not_taken(step.differing)) {

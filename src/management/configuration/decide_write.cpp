@@ -78,6 +78,10 @@ bool agrees(const WriteView& view,
   if (is_ordered(field) && wanted.is_array()) {
     return words_of(wanted) == words_of(shown);
   }
+  if (view.item.name.starts_with("sys/quotas/") && wanted.is_string() &&
+      shown == value(std::string(wanted.get_string()) + "/")) {
+    return true;  // the path of a mount gets a slash
+  }
   const bool names_policies = field.ends_with("policies") && !wanted.is_object();
   return means_same(wanted, shown) ||
          (names_policies &&

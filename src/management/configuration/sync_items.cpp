@@ -27,6 +27,34 @@ async::Task<Result<MountStep>> look_at_mount(Comparison& run, Item item, Line& l
   co_return step;
 }
 
+/// Compares a mount right after a request, whatever spec.drift says.
+async::Task<Result<MountStep>> look_again(Comparison& run, Item item, Line& line) {
+  run.mounts.clear();
+  const auto mounts = co_await run.mounts_of(item);
+  CO_RETURN_IF_ERROR(mounts);
+  if (const Mount* mount = (*mounts)->at(item.name)) {
+    line.uuid = mount->uuid();
+  }
+  co_return decide_mount(item, line, **mounts, true);
+}
+
+/// Some settings reach a new mount only through a tune.
+async::Task<Outcome> complete_mount(Comparison& run, Item item, Line& line, bool is_new) {
+  auto after = co_await look_again(run, item, line);
+  if (is_new && after && after->action == MountStep::Action::Tune) {
+    const auto tuned = co_await run.pass.write(tune_path(item), after->body);
+    if (!tuned) {
+      co_return refused_by_openbao("tune the mount", tuned.error());
+    }
+    after = co_await look_again(run, item, line);
+  }
+  if (!after) {
+    co_return refused_by_openbao("read the mounts", after.error());
+  }
+  co_return after->action == MountStep::Action::Report ? after->outcome
+                                                       : value_not_taken(after->differing);
+}
+
 }  // namespace
 
 async::Task<Result<const Mounts*>> Comparison::mounts_of(Place place) {
@@ -128,16 +156,7 @@ async::Task<Outcome> sync_mount(Comparison& run, Item item, Line& line) {
                             fmt::join(step->differing, ", ")));
     }
     line.applied = item.digest;
-    const auto mounts = co_await run.mounts_of(item);
-    if (!mounts) {
-      co_return refused_by_openbao("read the mounts", mounts.error());
-    }
-    const MountStep after = decide_mount(item, line, **mounts, true);
-    outcome = after.action == MountStep::Action::Report ? after.outcome
-                                                        : value_not_taken(after.differing);
-    if (const Mount* mount = (*mounts)->at(item.name)) {
-      line.uuid = mount->uuid();
-    }
+    outcome = co_await complete_mount(run, item, line, enables);
   }
   if (outcome.good()) {
     line.applied = item.digest;
