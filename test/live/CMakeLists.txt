@@ -1,5 +1,5 @@
 # Stories with real OpenBao servers in the sandbox: as an ordinary user, without Kubernetes.
-foreach(story create readiness acme audit copied end lease volume volume_full upgrade keys renamed return transit transit_changes changes recovery_keys plugins awskms pkcs11 cloud_seals take_over taken_over group move_in other_network standby engines recipes)
+foreach(story create readiness acme audit copied end lease volume volume_full upgrade keys renamed return transit transit_changes changes recovery_keys plugins awskms pkcs11 cloud_seals take_over taken_over group move_in other_network standby)
   add_test(NAME live_${story}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
   set_tests_properties(live_${story} PROPERTIES
@@ -41,6 +41,12 @@ add_test(NAME live_configuration
          COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/story_test.py configuration 2.6.2 2.7.2)
 set_tests_properties(live_configuration PROPERTIES
   LABELS live TIMEOUT 1200 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+
+foreach(story engines recipes)
+  add_test(NAME live_${story} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/management/${story}_test.py)
+  set_tests_properties(live_${story} PROPERTIES
+    LABELS live TIMEOUT 900 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+endforeach()
 
 add_test(NAME live_from_bucket
          COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/story_test.py from_bucket 2.6.2 2.7.2)

@@ -1,4 +1,4 @@
-// What OpenBao does with a write to a path, as far as no schema says it. test/live/engines_test.py
+// What OpenBao does with a write to a path, as far as no schema says it. The live story "engines"
 // checks it with real servers. Pure.
 #pragma once
 

@@ -170,7 +170,7 @@ class Engines(LiveStory):
         self.assertFalse(postgres.admits(postgres.USER, first))
 
         # The statements were in the wrong order.
-        role["creation_statements"].reverse()
+        role["creation_statements"] = [CREATE, GRANT]
         writes[path] = connection
         with world.without_operator():
             self.configuration.remove()

@@ -29,12 +29,14 @@ def recipe(having):
 
 
 class Recipes(unittest.TestCase):
+    password = uuid.uuid4().hex
+    address = recipe("externalBaoAddr")["global"]["externalBaoAddr"]
+
     @classmethod
     def setUpClass(cls):
         for name in ("vault", "csi"):
             installation.ensure_namespace(name, {"kubernetes.io/metadata.name": name})
         accesses.make_tenant("shop", "shop")
-        cls.password = uuid.uuid4().hex
         for name in ("alice", "shop-db"):
             accesses.keep_password("vault", name, cls.password)
         vault = Cluster("vault", "vault")
@@ -43,7 +45,6 @@ class Recipes(unittest.TestCase):
             api.apply(manifest)
         accesses.Configuration(vault).wait_ready()
         accesses.Access(vault, "shop", "shop").wait_ready()
-        cls.address = recipe("externalBaoAddr")["global"]["externalBaoAddr"]
 
         token, settings = recipe("projected")["volumes"][0]["projected"]["sources"]
         token, files = token["serviceAccountToken"], api.get("ConfigMap", "shop", settings["configMap"]["name"])["data"]
