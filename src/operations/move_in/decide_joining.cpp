@@ -36,6 +36,30 @@ std::string hint_for_joining(const MoveInStatus& status, const Observation& seen
       seen.ours.pod_name(ordinal));
 }
 
+Step restart_to_join(int ordinal, std::string why) {
+  Step step = act(Act::RestartServer, std::move(why));
+  step.ordinal = ordinal;
+  return step;
+}
+
+/// A server reads the addresses and their CA once, so it misses a spec.moveFrom that is corrected
+/// or put back. One that Raft does not list and that has no data loses nothing with its pod.
+std::optional<Step> restart_outsider(const Observation& seen) {
+  constexpr std::chrono::minutes kTimeToJoin{2};
+  for (const auto& [ordinal, server] : seen.ours.servers) {
+    const auto pod = seen.ours.pods.find(ordinal);
+    if (server.answered && !server.initialized && pod != seen.ours.pods.end() &&
+        !pod->second.deleting && peer_of(seen, pod->second.name) == nullptr &&
+        seen.now - pod->second.created_at > kTimeToJoin) {
+      return restart_to_join(
+          ordinal,
+          fmt::format("{} has not joined, and starts again with the addresses in spec.moveFrom.",
+                      pod->second.name));
+    }
+  }
+  return std::nullopt;
+}
+
 /// Once all have joined without a seal they start again with their own.
 std::optional<Step> decide_own_seal(const MoveInStatus& status, const Observation& seen) {
   if (status.seal != api::kShamir || data_has_our_seal(status, seen)) {
@@ -105,9 +129,7 @@ std::optional<Step> decide_keys(const MoveInStatus& status, const Observation& s
       if (seen.ours.pods.at(ordinal).deleting) {
         return wait("GreenNotJoined", std::move(words));
       }
-      Step step = act(Act::RestartServer, std::move(words));
-      step.ordinal = ordinal;
-      return step;
+      return restart_to_join(ordinal, std::move(words));
     }
   }
   if (sealed_of_ours(seen).empty()) {
@@ -142,6 +164,9 @@ Step decide_joining(const MoveInStatus& status, const Observation& seen) {
   }
   if (all && early) {
     return move_peers("join", "Take back the votes that new servers got too early.");
+  }
+  if (const auto restart = restart_outsider(seen)) {
+    return *restart;
   }
   for (int ordinal = 0; ordinal < size_of(seen); ++ordinal) {
     if (peer_of(seen, seen.ours.pod_name(ordinal)) == nullptr || not_up(seen.ours, ordinal)) {

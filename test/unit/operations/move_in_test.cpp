@@ -195,6 +195,23 @@ TEST_F(Move, GoesNotBackOnceTheDataHasOurSeal) {
   EXPECT_EQ(step().phase, BlueGreenPhase::Promoting);
 }
 
+TEST_F(Move, RestartsOnlyAServerThatStaysOutsideAndHasNoData) {
+  in(BlueGreenPhase::JoiningMesh);
+  auto& server = seen.ours.servers[1];
+  server.sealed = true;
+  server.initialized = false;
+  seen.ours.pods[1].created_at = seen.now - std::chrono::minutes(3);
+  EXPECT_EQ(step().kind, Step::Kind::Wait) << "a large snapshot may be on its way";
+  std::erase_if(seen.raft->servers, [](const auto& peer) { return peer.node_id == "c-1"; });
+  EXPECT_EQ(step().act, Act::RestartServer);
+  EXPECT_EQ(step().ordinal, 1);
+  server.initialized = true;
+  EXPECT_EQ(step().kind, Step::Kind::Wait);
+  server.initialized = false;
+  seen.ours.pods[1].created_at = seen.now;
+  EXPECT_EQ(step().kind, Step::Kind::Wait);
+}
+
 TEST_F(Move, OpensNewServersWithThePeoplesKeysTwice) {
   record.move_in->seal = "shamir";
   in(BlueGreenPhase::JoiningMesh);
