@@ -79,16 +79,21 @@ async::Task<bool> name_peer_site(Pass& pass, resources::Inputs& inputs) {
     co_return true;
   }
   const bool tls = pass.cluster.tls_enabled();
-  if (tls && (!authority || pass.full)) {
+  // A server reads whom to join only once, so the first ones wait until the operator has reached
+  // the primary with the same name and CA.
+  const bool is_first = api::awaits_peer(pass.cluster) && pass.observe().named.empty();
+  const auto status = api::standby_status(pass.cluster);
+  const bool reached = status && status->peer == peer && !status->peer_leader.empty();
+  if (tls && (!authority || pass.full || (is_first && reached))) {
     const auto read = co_await read_site_secret(pass, peer->ca_secret, "ca.crt");
     if (read) {
       authority = std::make_shared<const std::string>(read->reveal());
     }
   }
-  if (authority || !tls) {
+  if ((authority || !tls) && (reached || !is_first)) {
     inputs.join = resources::join_blocks(*peer, authority ? *authority : std::string());
   } else {
-    inputs.members.clear();  // a server reads whom to join only once, so it waits for that
+    inputs.members.clear();
   }
   co_return !pass.error;
 }
