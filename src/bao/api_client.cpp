@@ -45,15 +45,6 @@ Request write(Endpoint at, std::string verb, std::string path, Token token, std:
           .mutating = true};
 }
 
-/// OpenBao answers 204, or 200 with JSON. An empty 200 is somebody else's, and proves nothing.
-Result<Done> decode_written(const Answer& answer) {
-  if (answer.status == 200 && answer.body.empty()) {
-    return make_error(ErrorKind::Unknown,
-                      "the answer was 200 without a body, which OpenBao never sends");
-  }
-  return decode_done(answer);
-}
-
 }  // namespace
 
 async::Task<Result<Health>> ApiClient::health(Endpoint at) {
@@ -330,14 +321,14 @@ async::Task<Result<Done>> ApiClient::write_at(Endpoint at,
       write(std::move(at), "POST", std::move(path), std::move(token), boost::json::serialize(body));
   const auto answer = co_await transport_.send(std::move(request));
   CO_RETURN_IF_ERROR(answer);
-  co_return decode_written(*answer);
+  co_return decode_done(*answer);
 }
 
 async::Task<Result<Done>> ApiClient::delete_at(Endpoint at, Token token, std::string path) {
   auto request = write(std::move(at), "DELETE", std::move(path), std::move(token), {});
   const auto answer = co_await transport_.send(std::move(request));
   CO_RETURN_IF_ERROR(answer);
-  co_return decode_written(*answer);
+  co_return decode_done(*answer);
 }
 
 async::Task<Result<boost::json::object>> ApiClient::schema_at(Endpoint at,

@@ -411,6 +411,10 @@ Result<Done> decode_done(const Answer& answer) {
   if (!succeeded(answer)) {
     return error_from_answer(answer);
   }
+  if (answer.status == 200 && answer.body.empty()) {
+    return make_error(ErrorKind::Unknown,
+                      "the answer was 200 without a body, which OpenBao never sends");
+  }
   return Done{};
 }
 

@@ -43,7 +43,7 @@ Result<std::vector<AuditDevice>> decode_audit_devices(const Answer& answer);
 /// Of each of `paths`; of one that the answer leaves out nothing is granted.
 Result<std::vector<Capabilities>> decode_capabilities(const Answer& answer,
                                                       const std::vector<std::string>& paths);
-/// Any 2xx, whatever the body.
+/// OpenBao answers 204, or 200 with JSON. An empty 200 is somebody else's, and proves nothing.
 Result<Done> decode_done(const Answer& answer);
 
 std::string encode(const InitRequest& request);

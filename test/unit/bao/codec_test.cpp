@@ -124,6 +124,12 @@ CORO_TEST_F(CodecTest, StatusCodesAreErrorKinds) {
   }
 }
 
+CORO_TEST_F(CodecTest, AnEmpty200ConfirmsNoWrite) {
+  transport.answer(200, "");
+  const auto answer = co_await client.step_down(at, token);
+  EXPECT_TRUE(answer.is(ErrorKind::Unknown));
+}
+
 CORO_TEST_F(CodecTest, ErrorsCarryOpenBaosTextOnOneLineAndBounded) {
   transport.answer(400, "{\"errors\":[\"1 error occurred:\\n\\t* no\\n\",\"second\"]}");
   const auto two = co_await client.promote(at, token, "c-1");
