@@ -175,7 +175,9 @@ bool Advice::follow_reason(const std::string& reason) {
     desk_.perform("break-glass " + desk_.name());
   } else if (reason == "SealKeysAwaited") {
     for_sealed_servers("give-recovery-key");
-  } else if (reason == "ServerSealed" && followed_[reason] == 0) {
+  } else if ((reason == "ServerSealed" && followed_[reason] == 0) ||
+             (reason == "StandbyBlocked" && message.find("delete the pod") != std::string::npos &&
+              followed_["delete the pod"]++ == 0)) {
     for_sealed_servers("delete Pod");
     desk_.perform("run 1m");
   } else if (reason == "SealUnavailable" && followed_[reason] == 0) {
@@ -190,6 +192,11 @@ bool Advice::follow_reason(const std::string& reason) {
         desk_.perform(fmt::format("acknowledge {} Resume", kube::key_of(*restore).name));
       }
     }
+  } else if (reason == "PrimaryUnreachable") {
+    const std::string peer(text_at(cluster, {"spec", "standby", "peer", "name"}));
+    const bool is_mistyped =
+        !peer.empty() && desk_.world().object(kube::kOpenBaoClusters, peer).empty();
+    return is_mistyped && correct_spec();
   } else if (reason == "RestoreFromRemoved") {
     return correct_spec();
   } else if (reason == "RestoreFromFailed") {

@@ -65,8 +65,9 @@ void Client::see(const sim::Change& change) {
   const kube::Object& object = *change.object;
   const bool added = change.type == sim::Change::Type::Added;
   if (is_cluster_of_people(change)) {
-    if (const auto peer = kube::text_at(object, {"spec", "standby", "peer", "name"});
-        !peer.empty()) {
+    // A typing error in the standby's manifest does not take the primary away from its clients.
+    if (const std::string peer(kube::text_at(object, {"spec", "standby", "peer", "name"}));
+        !peer.empty() && (ledgers_[change.ref.key.name].peer.empty() || ledgers_.contains(peer))) {
       ledgers_[change.ref.key.name].peer = peer;
     }
     if (added) {
