@@ -53,6 +53,14 @@ Record Record::passwords_only() const {
   return {.revision = revision, .used = used, .rotated = rotated};
 }
 
+std::string hash_of_field(std::string_view endpoint,
+                          std::string_view field,
+                          const kube::json::value& value) {
+  constexpr std::size_t kHashDigits = 32;
+  return sha256_hex(fmt::format("{}\n{}\n{}", endpoint, field, kube::canonical_text(value)))
+      .substr(0, kHashDigits);
+}
+
 std::string record_path(std::string_view endpoint) {
   return fmt::format("{}/{}", api::kRecordsMount, sha256_hex(endpoint));
 }

@@ -2,11 +2,14 @@
 // later than that, and is still new. Pure.
 #pragma once
 
-#include "decide_items.hpp"
+#include "decide_write.hpp"
 
 #include "baokeeper/api/cluster.hpp"
 
 namespace baokeeper::management {
+
+/// Whether a KV secret has only the values that the manifest has sent. It then needs no snapshot.
+bool is_as_sent(const Place& place, const kube::Object& secret, const Record& record);
 
 struct SnapshotStep {
   enum class Action {

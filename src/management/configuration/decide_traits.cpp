@@ -37,6 +37,17 @@ bool sounds_like_generating(std::string_view rest) {
          (whole.find("/generate/") != std::string::npos || whole.ends_with("/rotate/"));
 }
 
+/// Nothing says what the paths of another secrets engine hold, so each of them may hold a key.
+bool is_known_engine(const Mount& mount) {
+  const std::string_view type = mount.type();
+  const bool has_keys = is_one_of(type, {"transit", "totp", "ssh", "pki"});
+  const bool is_core = is_one_of(type, {"system", "ns_system", "identity", "ns_identity"});
+  const bool makes_logins =
+      is_one_of(type, {"database", "ldap", "openldap", "kubernetes", "rabbitmq"}) ||
+      is_one_of(type, {"aws", "azure", "gcp", "consul", "nomad"});
+  return has_keys || is_core || makes_logins || mount.path.starts_with("auth/");
+}
+
 std::string rotated_settings(const Mount& mount, std::string_view path) {
   if (mount.type() == "aws") {
     return mount.path + (mount.path.starts_with("auth/") ? "/config/client" : "/config/root");
@@ -91,12 +102,12 @@ PathTraits traits_of(const Mount& mount, std::string_view path) {
                             {"totp", "keys/+"}});
   traits.once = !traits.rotates.empty() || traits.takes_key || sounds_like_generating(rest) ||
                 is_at({{"pki", "root/rotate/+"}, {"transit", "keys/+/import"}});
-  traits.holds_data = is_at({{"transit", "keys/+"},
-                             {"totp", "keys/+"},
-                             {"ssh", "config/ca"},
-                             {"ssh", "issuer/+"},
-                             {"pki", "issuer/+"},
-                             {"pki", "key/+"}});
+  traits.holds_data = !is_known_engine(mount) || is_at({{"transit", "keys/+"},
+                                                        {"totp", "keys/+"},
+                                                        {"ssh", "config/ca"},
+                                                        {"ssh", "issuer/+"},
+                                                        {"pki", "issuer/+"},
+                                                        {"pki", "key/+"}});
   if (is_at({{"pki", "root/generate/+"}})) {
     traits.shown_at = mount.path + "/issuers?list=true";
   } else if (is_at({{"transit", "keys/+/config"}, {"transit", "keys/+/import"}})) {

@@ -3,7 +3,6 @@
 #include "../decide_values.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
-#include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/text.hpp"
 
 #include <fmt/format.h>
@@ -26,10 +25,7 @@ struct Differences {
 };
 
 std::string hash_of(const WriteView& view, std::string_view field, const value& one) {
-  constexpr std::size_t kHashDigits = 32;
-  return sha256_hex(
-             fmt::format("{}\n{}\n{}", view.item.endpoint(), field, kube::canonical_text(one)))
-      .substr(0, kHashDigits);
+  return hash_of_field(view.item.endpoint(), field, one);
 }
 
 bool has_hash(const std::map<std::string, std::string>& hashes,

@@ -31,6 +31,10 @@ struct Record {
 
 /// Where the record of the write to `endpoint` is.
 std::string record_path(std::string_view endpoint);
+/// What a record keeps of a value.
+std::string hash_of_field(std::string_view endpoint,
+                          std::string_view field,
+                          const kube::json::value& value);
 
 struct WriteView {
   Item item;

@@ -8,8 +8,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 namespace baokeeper::management {
 namespace {
 
@@ -45,19 +43,23 @@ async::Task<Result<Contents>> contents_of(Pass& pass, Line line, Mount mount) {
     co_return Contents::Replaceable;
   }
   const auto shown = co_await pass.read(line.endpoint());
+  if (!shown && is_unsupported(shown.error())) {
+    co_return Contents::Data;  // a plugin need not show what it has
+  }
   if (!shown) {
     co_return means_no_value(shown.error(), traits) ? Result<Contents>(Contents::Gone)
                                                     : shown.error();
   }
-  if (traits.kv_version == 0 && kube::at(*shown, {"deletion_allowed"}) == false) {
-    co_return Contents::Protected;
+  if (traits.kv_version == 0) {
+    co_return kube::at(*shown, {"deletion_allowed"}) == false ? Contents::Protected
+                                                              : Contents::Data;
   }
-  // A secret that has only the manifest's keys is what the person has asked to delete.
-  const bool is_declared =
-      traits.kv_version != 0 && std::ranges::all_of(*shown, [&line](const auto& field) {
-        return line.fields.contains(std::string(field.key()));
-      });
-  co_return is_declared ? Contents::Replaceable : Contents::Data;
+  const auto stored = co_await pass.read(record_path(line.endpoint()));
+  if (!stored) {
+    co_return stored.is(ErrorKind::NotFound) ? Result<Contents>(Contents::Data) : stored.error();
+  }
+  co_return is_as_sent(line, *shown, Record::from_json(*stored)) ? Contents::Replaceable
+                                                                 : Contents::Data;
 }
 
 async::Task<SnapshotStep> await_snapshot(Comparison& run, Line& line) {

@@ -132,8 +132,11 @@ class Engines(LiveStory):
     def test_no_write_takes_data_along_without_a_snapshot(self):
         self.begin("kv", "kv-v2", "transit", "ssh")
         with_data = {"kv/shared": {"a": "b"}, "kv-v2/metadata/a": {"max_versions": 3}, "transit/keys/k": {}, "ssh/config/ca": SSH_CA}
-        writes = {**with_data, "kv/own": {"a": "b"}}
-        self.declare(writes, deletionPolicy=dict.fromkeys(writes, "Delete"))
+        with_data |= {"kv/changed": {"a": "first"}, "kv/found": {"a": "first"}}
+        self.ask("POST", "kv/found", {"a": "older than the manifest"})
+        writes = {**with_data, "kv/own": {"a": "b", "n": 1}}
+        self.declare(writes, deletionPolicy=dict.fromkeys(writes, "Delete"), once={"kv/changed": True, "kv/found": True})
+        self.ask("POST", "kv/changed", {"a": "changed by hand"})
         self.ask("POST", "kv/shared", {"a": "b", "added": "by hand"})
         self.ask("POST", "kv-v2/data/a", {"data": {"b": "c"}})
         self.declare({}, "SnapshotImpossible")
@@ -142,7 +145,7 @@ class Engines(LiveStory):
         for path in with_data:
             self.configuration.wait_item(path, "SnapshotImpossible")
             self.assertTrue(self.ask("GET", path))
-        self.assertEqual(self.ask("LIST", "kv")["keys"], ["shared"])
+        self.assertEqual(self.ask("LIST", "kv")["keys"], ["changed", "found", "shared"])
         for path in with_data:
             self.ask("DELETE", path)
         self.vault.touch()

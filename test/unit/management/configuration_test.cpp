@@ -167,6 +167,22 @@ TEST(Write, AFieldIsNotResetWhereItsOtherNameTakesItsPlace) {
   EXPECT_EQ(decide_write(view).body, parsed(R"({"policies": ["a", "b"], "token_ttl": 0})"));
 }
 
+TEST(Removal, ASecretNeedsASnapshotUnlessItIsAsSent) {
+  const WriteView view = view_of("kv", "kv/a", R"({"a": "b"})");
+  const Record record = decide_write(view).record;
+  EXPECT_TRUE(is_as_sent(view.item, parsed(R"({"a": "b"})"), record));
+  EXPECT_FALSE(is_as_sent(view.item, parsed(R"({"a": "changed"})"), record));
+  EXPECT_FALSE(is_as_sent(view.item, parsed(R"({"a": "b", "added": "b"})"), record));
+  EXPECT_FALSE(is_as_sent(view.item, parsed(R"({"a": "b"})"), {})) << "it was only found there";
+}
+
+TEST(Removal, EveryPathOfAnUnknownEngineMayHoldData) {
+  EXPECT_TRUE(view_of("gpg", "gpg/keys/release", "{}").traits.holds_data);
+  EXPECT_FALSE(view_of("database", "database/roles/reader", "{}").traits.holds_data);
+  EXPECT_FALSE(view_of("system", "sys/quotas/rate-limit/all", "{}").traits.holds_data);
+  EXPECT_FALSE(traits_of({"auth/a", {{"type", "github"}}}, "auth/a/map/teams/b").holds_data);
+}
+
 TEST(Removal, OnlyANewSnapshotFromAfterTheRequestCounts) {
   const auto at = [](int minute) {
     return parse_rfc3339(fmt::format("2027-01-15T08:{:02}:00Z", minute)).value();
