@@ -53,8 +53,8 @@ class OperatorRollback(Story):
         installation.install()
         # The newer release said in the definitions that they are its own. On this stage it never was.
         note = {"metadata": {"annotations": {"openbao.org/schema-version": version.version()}}}
-        for kind in ("openbaoclusters", "openbaorestores", "openbaotenants"):
-            where = f"/apis/apiextensions.k8s.io/v1/customresourcedefinitions/{kind}.openbao.org"
+        for definition in (ROOT / "helm/baokeeper-crds/crds").glob("*.yaml"):
+            where = f"/apis/apiextensions.k8s.io/v1/customresourcedefinitions/{definition.stem}.openbao.org"
             api.must("PATCH", where, note, api.MERGE_PATCH)
         super().tearDown()
 
