@@ -150,6 +150,28 @@ TEST(Tables, ShowWhatPeopleLookFor) {
             (json::array{"p", "0/1", "Terminating", "0", "<unknown>"}));
 }
 
+TEST(Tables, ShowTheConditionThatAColumnSelects) {
+  const auto declared = json::parse(R"([
+    {"name": "Ready", "type": "string", "jsonPath": ".status.conditions[?(@.type=='Ready')].status"},
+    {"name": "Message", "type": "string", "priority": 1,
+     "jsonPath": ".status.conditions[?(@.type=='Ready')].message"}])");
+  const auto list = json::parse(R"({"items": [
+    {"metadata": {"name": "broken"}, "status": {"conditions": [
+      {"type": "Stalled", "status": "True"},
+      {"type": "Ready", "status": "False", "message": "The path is not allowed."}]}},
+    {"metadata": {"name": "other"}, "status": {"conditions": [{"type": "Stalled", "status": "True"}]}},
+    {"metadata": {"name": "new"}}]})");
+  const auto table =
+      table_of(list.as_object(), columns_of(kube::kOpenBaoClusters, declared.as_array()), {});
+  const auto& rows = table.at("rows");
+  EXPECT_EQ(rows.at(0).at("cells"), (json::array{"broken", "False", "The path is not allowed."}));
+  EXPECT_EQ(rows.at(1).at("cells"), (json::array{"other", "", ""}));
+  EXPECT_EQ(rows.at(2).at("cells"), (json::array{"new", "", ""}));
+  // kubectl prints a column with a priority only with -o wide.
+  EXPECT_EQ(table.at("columnDefinitions").at(1).at("priority"), 0);
+  EXPECT_EQ(table.at("columnDefinitions").at(2).at("priority"), 1);
+}
+
 /// A front on a real socket; requests are plain HTTP.
 class Front : public testing::Test {
  protected:

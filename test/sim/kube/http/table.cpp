@@ -27,13 +27,39 @@ const json::value* find(const Object& object, std::string_view path) {
   return value;
 }
 
+/// The value at a column's path, which may select an element of a list by one of its members:
+/// ".status.conditions[?(@.type=='Ready')].reason". The first element that matches counts.
+const json::value* find_selected(const Object& object, std::string_view path) {
+  constexpr std::string_view kOpen = "[?(@.";
+  constexpr std::string_view kEquals = "=='";
+  constexpr std::string_view kClose = "')]";
+  const auto open = path.find(kOpen);
+  const auto equals = path.find(kEquals, open);
+  const auto close = path.find(kClose, equals);
+  if (close == std::string_view::npos) {
+    return find(object, path);
+  }
+  const auto* list = find(object, path.substr(0, open));
+  if (list == nullptr || !list->is_array()) {
+    return nullptr;
+  }
+  const auto member = path.substr(0, equals).substr(open + kOpen.size());
+  const auto wanted = path.substr(0, close).substr(equals + kEquals.size());
+  for (const auto& element : list->get_array()) {
+    if (element.is_object() && kube::text_at(element.get_object(), {member}) == wanted) {
+      return find(element.get_object(), path.substr(close + kClose.size()));
+    }
+  }
+  return nullptr;
+}
+
 json::value cell(const Object& object,
                  const Column& column,
                  std::chrono::system_clock::time_point now) {
   if (!column.path.starts_with('.')) {
     return json::value(computed(column.path, object, now));
   }
-  const auto value = find(object, column.path);
+  const auto value = find_selected(object, column.path);
   if (!value || value->is_null()) {
     return column.type == "date" ? json::value("<unknown>") : json::value("");
   }
@@ -86,9 +112,11 @@ std::vector<Column> columns_of(const Resource& resource, const json::array& decl
   std::vector<Column> columns{{"Name", ".metadata.name"}};
   for (const auto& value : declared) {
     const auto& column = value.as_object();
+    const auto* priority = column.if_contains("priority");
     columns.push_back({std::string(kube::text_at(column, {"name"})),
                        std::string(kube::text_at(column, {"jsonPath"})),
-                       std::string(kube::text_at(column, {"type"}))});
+                       std::string(kube::text_at(column, {"type"})),
+                       priority != nullptr ? priority->to_number<int>() : 0});
   }
   if (!declared.empty()) {
     return columns;
@@ -111,7 +139,7 @@ Object table_of(const Object& object,
                                        {"type", column.type == "date" ? "string" : column.type},
                                        {"format", column.name == "Name" ? "name" : ""},
                                        {"description", ""},
-                                       {"priority", 0}});
+                                       {"priority", column.priority}});
   }
   json::array rows;
   const auto items = object.if_contains("items");

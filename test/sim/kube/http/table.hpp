@@ -14,6 +14,7 @@ struct Column {
   std::string name;
   std::string path;             // ".status.phase"; or the name of a computed cell, without a dot
   std::string type = "string";  // "date" shows the age
+  int priority = 0;             // above 0, kubectl prints the column only with -o wide
 };
 
 /// The columns of a built-in kind; a custom resource's are its additionalPrinterColumns
