@@ -14,7 +14,7 @@ import os
 import subprocess
 import sys
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -31,6 +31,8 @@ ROUND_TRIP_SECONDS = 0.08
 CLONE_NEWNET = 0x40000000
 OUR_NETWORK = "/proc/thread-self/ns/net"
 _libc = ctypes.CDLL(None, use_errno=True)
+sites: list["Site"] = []  # those that run
+before_end: list[Callable[[], None]] = []  # called while a site still runs, unless its block has failed
 
 
 def _enter(namespace: int) -> None:
@@ -99,11 +101,16 @@ def running() -> Iterator[Site]:
             url, logs = json.loads(process.stdout.readline())
             world.share_names(Path(names, "first"), Path(names, "second"))
             try:
-                yield Site(process.pid, url, Path(logs))
+                sites.append(Site(process.pid, url, Path(logs)))
+                yield sites[-1]
+                for call in before_end:
+                    call()
             except BaseException:
                 print(f"The second site's logs are in {logs}", flush=True)
                 process.kill()
                 raise
+            finally:
+                sites.clear()
 
 
 def _serve(names: Path) -> None:

@@ -5,21 +5,28 @@ import unittest
 import uuid
 from pathlib import Path
 
-from dev.sandbox import space, world
+from dev.sandbox import second_site, space, world
 from dev.stage.clients import api
 from dev.stage.clients.cluster import VERSION, Cluster
+from dev.stage.witness.story import Witnessed, require_witness
 
 SKIPPED = 77
 
 
-class LiveStory(unittest.TestCase):
+class LiveStory(Witnessed):
     """`self.vault` is not made yet, in a namespace of its own."""
 
     def setUp(self):
         name = f"live-{uuid.uuid4().hex[:6]}"
         api.create({"kind": "Namespace", "metadata": {"name": name}})
         self.vault = Cluster(name, "vault")
+        self.namespace = name
         self.addCleanup(self._end)
+        second_site.before_end.append(self.witness)  # a site may end before its story does
+        self.addCleanup(second_site.before_end.clear)
+
+    def other_sites(self):
+        return [site.entered for site in second_site.sites]
 
     def _end(self):
         """Leaves its cores to the next one; the space ends with all that is still there."""
@@ -49,6 +56,7 @@ def main(*versions, module="__main__", only="", store=False, lacks=lambda: ""):
     `only`: Class or Class.test. `store`: they need an object store. `lacks` makes what else they
     need, and gives why it cannot.
     """
+    require_witness(sys.modules[module] if isinstance(module, str) else module)
     if sys.argv[-1] == "--inside":
         _inside(module, only)
     lacking = space.lacks() or lacks()

@@ -18,13 +18,14 @@ from dev.stage import CLUSTER_DIR, installation, machine, network, results
 from dev.stage.clients import api, secrecy
 from dev.stage.clients.cluster import Cluster
 from dev.stage.waiting import until
+from dev.stage.witness.story import Witnessed, require_witness
 
 RESULTS = ROOT / "build" / "e2e-results.json"
 EVIDENCE = ROOT / "build" / "test-logs" / "e2e"
 SKIPPED = 77
 
 
-class Story(unittest.TestCase):
+class Story(Witnessed):
     maxDiff = None
 
     def setUp(self):
@@ -99,6 +100,7 @@ class Story(unittest.TestCase):
 
 
 def main():
+    require_witness(sys.modules["__main__"])
     lacking = machine.lacks()
     if lacking:
         print(f"SKIPPED: this machine lacks {'; '.join(lacking)}")

@@ -5,7 +5,7 @@ import time
 
 from dev.stage import node
 from dev.stage.clients import api, self_init
-from dev.stage.clients.openbao import Endpoint
+from dev.stage.clients.openbao import Endpoint, remember
 from dev.stage.clients.servers import Servers
 from dev.stage.waiting import until
 
@@ -23,6 +23,8 @@ OWNED_KINDS = (
     "NetworkPolicy",
     "PodDisruptionBudget",
 )
+# Where this process has named a cluster since the last story ended. The witness looks there.
+namespaces_in_use: set[str] = set()
 
 
 def manifest(namespace, name, replicas=3, **more):
@@ -59,6 +61,7 @@ class Cluster(Servers):
     def __init__(self, namespace, name):
         self.namespace, self.name = namespace, name
         self._token = None
+        namespaces_in_use.add(namespace)
 
     def __str__(self):
         return f"{self.namespace}/{self.name}"
@@ -225,6 +228,7 @@ class Cluster(Servers):
     def sign_in(self, token):
         """With a token that it did not make: its data came from elsewhere."""
         self._token = token
+        remember(token)
 
     def forget_login(self):
         """After a restore: a login of later than the snapshot is no login any more."""

@@ -5,8 +5,21 @@ import http.client
 import json
 import socket
 import ssl
+import threading
 
 PORT = 8200
+# Tokens that a server has accepted or a story has signed in with, the latest last. The witness tries them.
+accepted_tokens: dict[str, None] = {}
+KEPT_TOKENS = 30
+_remembering = threading.Lock()
+
+
+def remember(token: str) -> None:
+    with _remembering:
+        accepted_tokens.pop(token, None)
+        accepted_tokens[token] = None
+        if len(accepted_tokens) > KEPT_TOKENS:
+            del accepted_tokens[next(iter(accepted_tokens))]
 
 
 @functools.lru_cache(maxsize=32)
@@ -87,4 +100,6 @@ def send(connection, method, path, body=None, token=None):
     )
     answer = connection.getresponse()
     content = answer.read()
+    if token and answer.status < 300:
+        remember(token)
     return answer.status, json.loads(content) if content[:1] == b"{" else None

@@ -4,12 +4,16 @@ import os
 import subprocess
 
 from dev import ROOT
+from dev.stage.services.sandbox import PREBUILT, PROGRAMS
 
-PROGRAM = ROOT / "build/dev/kubectl-baokeeper"
+# A directory of programs that are built already need not have the plugin.
+_IS_PREBUILT = bool(PREBUILT) and (PROGRAMS / "kubectl-baokeeper").exists()
+PROGRAM = (PROGRAMS if _IS_PREBUILT else ROOT / "build/dev") / "kubectl-baokeeper"
 
 
 def build() -> None:
-    subprocess.run([ROOT / "dev/build", "--preset", "dev", PROGRAM.name], check=True)
+    if not _IS_PREBUILT:
+        subprocess.run([ROOT / "dev/build", "--preset", "dev", PROGRAM.name], check=True)
 
 
 def run(*words: str, **environment: str) -> subprocess.CompletedProcess[str]:

@@ -7,7 +7,6 @@ requests are those of openbao-csi-provider 2.0.
 import json
 import pathlib
 import subprocess
-import unittest
 import uuid
 
 import yaml
@@ -16,6 +15,7 @@ from dev.stage import CLUSTER_CACHE, installation
 from dev.stage.clients import accesses, api
 from dev.stage.clients.cluster import VERSION, Cluster
 from dev.stage.waiting import until
+from dev.stage.witness.story import Witnessed
 from test.docs import pages
 from test.live.live_story import main
 
@@ -28,7 +28,8 @@ def recipe(having):
     return yaml.safe_load(block)
 
 
-class Recipes(unittest.TestCase):
+class Recipes(Witnessed):
+    namespace = "vault"
     password = uuid.uuid4().hex
     address = recipe("externalBaoAddr")["global"]["externalBaoAddr"]
 
