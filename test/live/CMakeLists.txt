@@ -74,7 +74,7 @@ add_test(NAME live_edits_table COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_
 set_tests_properties(live_edits_table PROPERTIES LABELS live TIMEOUT 60)
 baokeeper_in_gate(baokeeper live_edits_table)
 
-foreach(story can_lead stale_cache witness)
+foreach(story can_lead stale_cache witness large_write forwarded_limits)
   add_test(NAME live_${story}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
   set_tests_properties(live_${story} PROPERTIES
