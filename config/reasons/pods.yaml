@@ -169,3 +169,9 @@ reasons:
     under: [Event]
     means: A required pod anti-affinity of `spec.scheduling` may also keep Jobs and the new servers of an upgrade off the servers' nodes.
     do: "Use `spec.scheduling.spread` instead."
+  ServerRanOutOfMemory:
+    under: [Degraded=True, Event]
+    means: >-
+      A server was killed for memory in the last 24 hours, and runs again. The message has the limit and the number of leases, which a
+      leader keeps in memory.
+    do: Raise the named field, or [find what creates the leases](../operations/health.md#a-server-that-was-killed-for-memory).

@@ -28,9 +28,20 @@ reasons:
   LeaderCannotServe:
     under: [Available=False, Degraded=True, OpenBaoLeader=False, Ready=False, Event]
     means: >-
-      The leader looks healthy but fails every request, even a step-down, because it cannot write its audit log: its volume is full or
-      the audit device is down.
-    do: If another server has space, delete the leader's pod, which hands over within a second. Then see VolumeFull.
+      The leader looks healthy, but its requests hang or fail, because its disk or an audit device does. The message says why it was not
+      [killed](../operations/health.md#a-leader-that-does-not-serve).
+    do: If the other servers are Ready, delete the leader's pod as the message says. Then repair the disk or the device.
+  ServerNotServing:
+    under: [Degraded=True, Event]
+    means: A server is not Ready, because the named disk or audit device hangs or fails. It is Ready again as soon as that works.
+    do: Repair the disk, its node or the device. [More](../operations/health.md).
+  HungLeaderKilled:
+    under: [Event]
+    means: A leader did not serve, and the program in its pod killed it so that another server could lead.
+  NoLeaderElected:
+    under: [Degraded=True, Event]
+    means: A majority of the servers runs and is unsealed, and none leads. No data is lost.
+    do: Kill a former leader that hangs, as the message says, or repair the network between the pods (port 8201).
   ServerCannotLead:
     under: [Upgrading=False, Degraded=True, Stalled=True, OpenBaoRestore, Event]
     means: >-

@@ -24,6 +24,12 @@ reasons:
     under: [Degraded=True, Event]
     means: A server cannot start, because its KMS is down or refuses its login.
     do: "**Restart nothing.** [Bring the KMS back](../operations/seals.md#while-the-kms-is-away); the pod then starts."
+  SealNotAnswering:
+    under: [Degraded=True, Upgrading=False, Event]
+    means: >-
+      Running servers can no longer use their seal, so a server that restarts would stay down, and backups fail. The operator's restarts
+      and upgrades wait.
+    do: Bring the KMS back, or [restart the servers with new credentials](../operations/health.md#a-seal-that-no-longer-answers).
   SealCredentialsInvalid:
     under: [Degraded=True, Event]
     blocks_ready: true

@@ -166,6 +166,25 @@ async::Task<Result<Done>> ApiClient::serves(Endpoint at) {
   co_return decode_done(*answer);
 }
 
+async::Task<Result<Done>> ApiClient::test_seal(Endpoint at) {
+  auto request = write(std::move(at),
+                       "PUT",
+                       "sys/storage/raft/bootstrap/challenge",
+                       {},
+                       encode_server_id(kSealCheckId));
+  request.mutating = false;
+  const auto answer = co_await transport_.send(std::move(request));
+  CO_RETURN_IF_ERROR(answer);
+  co_return decode_done(*answer);
+}
+
+async::Task<Result<std::int64_t>> ApiClient::count_leases(Endpoint at, Token token) {
+  auto request = read(std::move(at), "sys/metrics", std::move(token));
+  const auto answer = co_await transport_.send(std::move(request));
+  CO_RETURN_IF_ERROR(answer);
+  co_return decode_lease_count(*answer);
+}
+
 async::Task<Result<bool>> ApiClient::lacks_setup(Endpoint at) {
   auto request = read(std::move(at), "sys/host-info");
   request.ns = kUnknownNamespace;

@@ -1,6 +1,5 @@
 #include "codec.hpp"
 
-#include "baokeeper/base/approval.hpp"
 #include "baokeeper/base/bounded_seconds.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/json.hpp"
@@ -31,13 +30,7 @@ Result<json::object> parse(const Answer& answer) {
   return std::move(value.get_object());
 }
 
-bool is_held_back(const Answer& answer) {
-  return answer.status == 200 && awaits_approval(answer.body.reveal());
-}
-
-bool succeeded(const Answer& answer) {
-  return answer.status >= 200 && answer.status < 300 && !is_held_back(answer);
-}
+bool succeeded(const Answer& answer) { return answer.status >= 200 && answer.status < 300; }
 
 std::string text(const json::object& from, std::string_view name) {
   return std::string(json_members::text_at(from, {name}));
@@ -127,9 +120,6 @@ Result<T> decode_body(const Answer& answer, Decode decode) {
 }  // namespace
 
 Error error_from_answer(const Answer& answer) {
-  if (is_held_back(answer)) {
-    return make_error(ErrorKind::Forbidden, fmt::format("OpenBao refused: {}", kAwaitsApproval));
-  }
   const auto said = error_text(answer);
   auto error =
       make_error(kind_of(answer.status),
@@ -399,6 +389,21 @@ Result<std::vector<FileSystem>> decode_file_systems(const Answer& answer) {
     }
     return found;
   });
+}
+
+Result<std::int64_t> decode_lease_count(const Answer& answer) {
+  if (!succeeded(answer)) {
+    return error_from_answer(answer);
+  }
+  const auto body = parse(answer);
+  RETURN_IF_ERROR(body);
+  for (const auto& entry : json_members::array_at(*body, {"Gauges"})) {
+    const auto* gauge = entry.if_object();
+    if (gauge != nullptr && text(*gauge, "Name").ends_with(".expire.num_leases")) {
+      return number(*gauge, "Value");
+    }
+  }
+  return make_error(ErrorKind::NotFound, "OpenBao shows no gauge expire.num_leases");
 }
 
 Result<SealStatus> decode_seal_status(const Answer& answer) {

@@ -91,6 +91,14 @@ async::Task<Result<Done>> FencedClient::read_padding(Endpoint at,
 
 async::Task<Result<Done>> FencedClient::serves(Endpoint at) { return inner_.serves(std::move(at)); }
 
+async::Task<Result<Done>> FencedClient::test_seal(Endpoint at) {
+  return inner_.test_seal(std::move(at));
+}
+
+async::Task<Result<std::int64_t>> FencedClient::count_leases(Endpoint at, Token token) {
+  return inner_.count_leases(std::move(at), std::move(token));
+}
+
 async::Task<Result<bool>> FencedClient::lacks_setup(Endpoint at) {
   return inner_.lacks_setup(std::move(at));
 }

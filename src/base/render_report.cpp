@@ -9,6 +9,7 @@ constexpr std::string_view kEmpty = "data-directory=empty";
 constexpr std::string_view kUsed = "data-directory=used";
 constexpr std::string_view kConfig = "config=";
 constexpr std::string_view kVolume = "volume=told";
+constexpr std::string_view kServing = "serving=told";
 constexpr Reason kWaits = "EmptyVolume";
 
 }  // namespace
@@ -24,12 +25,15 @@ std::string RenderReport::text() const {
   if (tells_room) {
     words.append(" ").append(kVolume);
   }
+  if (watches) {
+    words.append(" ").append(kServing);
+  }
   return words;
 }
 
 RenderReport parse_render_report(std::string_view message) {
   RenderReport report;
-  report.tells_room = false;
+  report.tells_room = report.watches = false;
   while (!message.empty()) {
     const std::size_t end = std::min(message.find(' '), message.size());
     const std::string_view word = message.substr(0, end);
@@ -39,6 +43,8 @@ RenderReport parse_render_report(std::string_view message) {
       report.data_directory_empty = report.waits_for_name = true;
     } else if (word == kVolume) {
       report.tells_room = true;
+    } else if (word == kServing) {
+      report.watches = true;
     } else if (word.starts_with(kConfig)) {
       report.config_hash = word.substr(kConfig.size());
     }

@@ -128,6 +128,9 @@ Result<Done> serves(const Target& target, const ProbeOptions& options, const Cou
 
 Result<Done> is_ready(const Target& target, const ProbeOptions& options, const Countdown& time) {
   const ServerNotes notes(options.notes_directory);
+  if (const std::string cause = notes.not_serving(); !cause.empty()) {
+    return make_error(ErrorKind::ServerError, "the server does not serve: " + cause);
+  }
   for (std::size_t attempt = 0;; ++attempt) {
     const auto snapshot = notes.snapshot();
     // With standbyok=true a standby would answer like the leader, which is never held.

@@ -19,10 +19,18 @@ constexpr std::string_view kStandbyErrorNote = "standby-error";
 constexpr std::string_view kLeaderErrorNote = "leader-error";
 constexpr std::string_view kSnapshotNote = "snapshot";
 constexpr std::string_view kStaleNote = "stale";  // it was a standby after that snapshot
+constexpr std::string_view kNotServingNote = "not-serving";
+constexpr std::string_view kSealErrorNote = "seal-error";
+constexpr std::string_view kSealWarningNote = "seal-warning";
+constexpr std::string_view kKilledNote = "killed";
+constexpr std::string_view kAnyKilledNote = "any-killed";
 constexpr std::string_view kReportedNote = "reported";
 
 /// A standby of 2.7 repeats a failed setup, and an error that is over by then is not reported.
 constexpr std::chrono::seconds kTimeToRetry{5};
+/// A server repeats a failed test of its seal every minute, and at most log levels says nothing
+/// when it passes.
+constexpr std::chrono::seconds kSealWarningLasts{130};
 /// What the kubelet leaves a probe after its own timeout.
 constexpr std::chrono::milliseconds kReportingTime{900};
 
@@ -77,7 +85,13 @@ void ServerNotes::remove(std::string_view name) const {
 }
 
 void ServerNotes::begin() const {
-  for (const auto name : {kStandbyErrorNote, kLeaderErrorNote, kSnapshotNote, kStaleNote}) {
+  for (const auto name : {kStandbyErrorNote,
+                          kLeaderErrorNote,
+                          kSnapshotNote,
+                          kStaleNote,
+                          kNotServingNote,
+                          kSealErrorNote,
+                          kSealWarningNote}) {
     remove(name);
   }
   // The operator ignores a report from before this start, so the same text has to be sent again.
@@ -94,6 +108,10 @@ void ServerNotes::note(const SetupEvent& event) const {
     }
     return;
   }
+  if (event.kind == SetupEvent::Kind::SealFailed) {
+    write(kSealWarningNote, "");
+    return;
+  }
   // The first error stays: the next may differ in a port number, and would be another report.
   const auto name =
       event.kind == SetupEvent::Kind::FailedAsLeader ? kLeaderErrorNote : kStandbyErrorNote;
@@ -103,6 +121,58 @@ void ServerNotes::note(const SetupEvent& event) const {
 }
 
 void ServerNotes::note_snapshot() const { write(kSnapshotNote, ""); }
+
+void ServerNotes::write_or_remove(std::string_view name, std::string_view text) const {
+  if (text.empty()) {
+    remove(name);
+  } else {
+    write(name, text);
+  }
+}
+
+void ServerNotes::note_not_serving(std::string_view cause) const {
+  write_or_remove(kNotServingNote, cause);
+}
+
+void ServerNotes::note_seal_error(std::string_view error) const {
+  write_or_remove(kSealErrorNote, error);
+}
+
+void ServerNotes::note_leader_killed(std::string_view cause) const {
+  write(kKilledNote, cause);
+  write(kAnyKilledNote, "");
+}
+
+void ServerNotes::note_other_leader_killed() const { write(kAnyKilledNote, ""); }
+
+std::string ServerNotes::not_serving() const { return read(kNotServingNote).value_or(Note{}).text; }
+
+std::string ServerNotes::seal_error() const {
+  if (const auto error = read(kSealErrorNote)) {
+    return error->text;
+  }
+  const auto warning = read(kSealWarningNote);
+  return warning && time_of_day() - warning->at < kSealWarningLasts
+             ? "it encrypts, and does not decrypt"
+             : "";
+}
+
+std::optional<std::chrono::milliseconds> ServerNotes::age_of(std::string_view name) const {
+  const auto note = read(name);
+  if (!note) {
+    return std::nullopt;
+  }
+  // The clock may have been set back since.
+  return std::chrono::abs(std::chrono::floor<std::chrono::milliseconds>(time_of_day() - note->at));
+}
+
+std::optional<std::chrono::milliseconds> ServerNotes::since_leader_killed() const {
+  return age_of(kAnyKilledNote);
+}
+
+std::optional<std::chrono::milliseconds> ServerNotes::since_own_kill() const {
+  return age_of(kKilledNote);
+}
 
 std::optional<std::chrono::system_clock::time_point> ServerNotes::snapshot() const {
   const auto installed = read(kSnapshotNote);
@@ -142,7 +212,11 @@ std::string ServerNotes::setup_error() const {
 void ServerNotes::report(const std::string& account) const {
   const std::string error = setup_error();
   const bool stale = read(kStaleNote) && snapshot();
-  const std::string news = (stale ? "stale\n" : "") + error;
+  const std::string fault = not_serving();
+  const std::string seal = seal_error();
+  const auto killed = read(kKilledNote);
+  const std::string kill = killed ? server_report(killed->at, killed->text) : "";
+  const std::string news = (stale ? "stale\n" : "") + error + fault + seal + kill;
   const auto reported = read(kReportedNote);
   if (news == (reported ? reported->text : "") || !knows_own_pod()) {
     return;
@@ -153,6 +227,11 @@ void ServerNotes::report(const std::string& account) const {
   boost::json::object annotations;
   annotations[kSetupErrorAnnotation] = value(!error.empty(), error);
   annotations[kStaleCacheAnnotation] = value(stale, "caught up by a snapshot");
+  annotations[kNotServingAnnotation] = value(!fault.empty(), fault);
+  annotations[kSealErrorAnnotation] = value(!seal.empty(), seal);
+  if (killed) {
+    annotations[kLeaderKilledAnnotation] = kill;
+  }
   const auto status =
       patch_own_pod(R"({"metadata":{"annotations":)" + boost::json::serialize(annotations) + "}}",
                     account,

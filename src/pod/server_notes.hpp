@@ -27,6 +27,21 @@ class ServerNotes {
   void note(const SetupEvent& event) const;
   /// Raft has replaced the server's database by a snapshot from the leader.
   void note_snapshot() const;
+  /// What the watchdog has found; "" once it is over.
+  void note_not_serving(std::string_view cause) const;
+  void note_seal_error(std::string_view error) const;
+  /// These two outlast the container.
+  void note_leader_killed(std::string_view cause) const;
+  void note_other_leader_killed() const;
+
+  // For both. Each text is "" where nothing is wrong.
+
+  std::string not_serving() const;
+  std::string seal_error() const;
+  std::string setup_error() const;
+  /// Of any server of the cluster, as far as this pod has heard.
+  std::optional<std::chrono::milliseconds> since_leader_killed() const;
+  std::optional<std::chrono::milliseconds> since_own_kill() const;
 
   // For the probe.
 
@@ -48,9 +63,10 @@ class ServerNotes {
     std::string text;
   };
   std::optional<Note> read(std::string_view name) const;
+  std::optional<std::chrono::milliseconds> age_of(std::string_view name) const;
   void write(std::string_view name, std::string_view text) const;
   void remove(std::string_view name) const;
-  std::string setup_error() const;
+  void write_or_remove(std::string_view name, std::string_view text) const;
 
   std::string directory_;
 };

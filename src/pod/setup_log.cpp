@@ -74,6 +74,14 @@ std::optional<CoreLine> parse_json_line(std::string_view line) {
   return CoreLine{text("@timestamp"), text("@level") == "error", text("@message"), text("error")};
 }
 
+/// The watchdog can only make the server encrypt. A start needs the other direction.
+bool says_that_seal_fails(std::string_view line) {
+  const std::string words = "failed to decrypt seal health test value";
+  return line.starts_with('{')
+             ? line.find(R"("@message":")" + words) != std::string_view::npos
+             : line.substr(line.find(' ') + 1).starts_with("[WARN]  core.autoseal: " + words);
+}
+
 /// The setup was interrupted by an election or a shutdown, which says nothing about the next one.
 bool was_interrupted(std::string_view error) {
   constexpr std::array<std::string_view, 8> kInterruptions{"context canceled",
@@ -126,6 +134,9 @@ std::optional<SetupEvent> SetupLog::read_line(std::string_view line) {
   }
   if (const auto kind = std::exchange(begun_, std::nullopt)) {
     return failure(*kind, line.starts_with(kBar) ? std::string(line.substr(kBar.size())) : "");
+  }
+  if (says_that_seal_fails(line)) {
+    return SetupEvent{SetupEvent::Kind::SealFailed};
   }
   auto entry = line.starts_with('{') ? parse_json_line(line) : parse_text_line(line);
   if (!entry) {

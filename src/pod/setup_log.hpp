@@ -1,5 +1,6 @@
-// Finds in a server's log what it says about its setup after unsealing. A failed setup is logged at
-// level ERROR, so every log level shows it; both log formats are understood. Pure.
+// Finds in a server's log what it says about its setup after unsealing, and its seal. A failed
+// setup is logged at level ERROR, so every log level shows it; both log formats are understood.
+// Pure.
 #pragma once
 
 #include <chrono>
@@ -15,6 +16,7 @@ struct SetupEvent {
     Started,          // the server drops its caches next; level INFO
     FailedAsStandby,  // 2.7 tries again by itself, 2.6 only when it wins an election
     FailedAsLeader,   // it won an election, and gives leadership up again
+    SealFailed,       // its own test of the seal could not decrypt; level WARN
   };
   Kind kind = Kind::Started;
   std::chrono::system_clock::time_point at{};  // of Started; long ago where it is not known

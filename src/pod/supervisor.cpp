@@ -8,6 +8,7 @@
 #include "own_pod.hpp"
 #include "reload_turn.hpp"
 #include "server_watch.hpp"
+#include "serving/watchdog.hpp"
 #include "start_permission.hpp"
 #include "watched_files.hpp"
 
@@ -96,13 +97,15 @@ class Supervisor {
       : options_(options),
         files_(options.watch_files),
         volume_(options.data_directory, options.account),
-        watch_(options.notes_directory, options.data_directory) {}
+        watch_(options.notes_directory, options.data_directory),
+        watchdog_(options) {}
 
   int run();
 
  private:
   bool start();
   void forward();
+  void hand_on(int signal);
   bool serves_on(int signal);
   void end_now();
   bool reap();
@@ -114,6 +117,7 @@ class Supervisor {
   WatchedFiles files_;
   DataVolume volume_;
   ServerWatch watch_;
+  Watchdog watchdog_;
   Descriptor signals_;
   Descriptor timer_;
   pid_t server_ = 0;
@@ -168,12 +172,18 @@ bool Supervisor::start() {
   return true;
 }
 
+/// A leader that hangs closes its port at SIGTERM and keeps its lead, so that nobody serves.
+void Supervisor::hand_on(int signal) {
+  const bool hangs = (signal == SIGTERM || signal == SIGINT) && watchdog_.hangs_at_its_end();
+  ::kill(server_, hangs ? SIGKILL : signal);
+}
+
 void Supervisor::forward() {
   signalfd_siginfo signal{};
   while (::read(signals_.get(), &signal, sizeof signal) == sizeof signal) {
     const int number = static_cast<int>(signal.ssi_signo);
     if (number != SIGCHLD && !serves_on(number)) {
-      ::kill(server_, number);
+      hand_on(number);
     }
   }
 }
@@ -192,7 +202,7 @@ bool Supervisor::serves_on(int signal) {
 
 void Supervisor::end_now() {
   leaving_.reset();
-  ::kill(server_, SIGTERM);
+  hand_on(SIGTERM);
 }
 
 /// Collects every child that has ended. True when the server is one of them.
@@ -264,11 +274,14 @@ int Supervisor::run() {
                         {files_.descriptor(), POLLIN, 0},
                         {leaving_ ? leaving_->descriptor() : -1, POLLIN, 0},
                         watch_.log_events(),
-                        watch_.database_events()};
+                        watch_.database_events(),
+                        watchdog_.timer_events(),
+                        watchdog_.peer_events()};
     if (::poll(waiting, std::size(waiting), -1) < 0 && errno != EINTR) {
       say(system_error("cannot wait").message);
     }
     watch_.work();
+    watchdog_.work(server_);
     if (waiting[3].revents != 0) {
       end_now();
     }
@@ -299,6 +312,7 @@ int supervise(const SupervisorOptions& options) {
   }
   const char* name = std::getenv("HOSTNAME");
   await_turn(options.members, options.data_directory, name == nullptr ? "" : name);
+  sit_out_election(options);
   make_audit_files(audit_files_in_environment());
   return Supervisor(options).run();
 }

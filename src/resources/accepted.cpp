@@ -42,6 +42,12 @@ void erase_what_no_pod_has(Object& spec) {
       erase_at(spec, schema::kSpec.serviceAccount);
     }
   }
+  if (!at(spec, schema::kSpec.probes.hungLeader).is_null()) {
+    erase_at(spec, schema::kSpec.probes.hungLeader);
+    if (object_at(spec, schema::kSpec.probes).empty()) {
+      erase_at(spec, schema::kSpec.probes);
+    }
+  }
   if (at(spec, schema::kSpec.configuration.extraListeners).is_array()) {
     for (auto& listener : put_at(spec, schema::kSpec.configuration.extraListeners).get_array()) {
       erase_at(listener.as_object(), schema::kExtraListener.from);

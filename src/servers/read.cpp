@@ -82,6 +82,7 @@ void read_report(const kube::Object& pod, PodView& view) {
       view.waits_for_name = report.waits_for_name;
       view.found_no_data = report.data_directory_empty;
       view.room = report.tells_room ? VolumeRoom::Enough : VolumeRoom::Unknown;
+      view.watches = report.watches;
       view.rendered_hash = ended ? report.config_hash : std::string();
     }
   }
@@ -108,6 +109,9 @@ void read_end(const kube::Object& pod, const kube::Object* server, PodView& view
     const kube::Object& ended = last_end(*server);
     view.last_exit = static_cast<int>(kube::number_at(ended, {"exitCode"}));
     view.last_words = telling_part(kube::text_at(ended, {"message"}));
+    if (const auto finished = parse_rfc3339(kube::text_at(ended, {"finishedAt"}))) {
+      view.ended_at = *finished;
+    }
     take_reason(ended);
     return;
   }
@@ -265,7 +269,11 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
     view.setup_error = without_secrets(*error);
   }
   view.stale_cache = reported(kStaleCacheAnnotation).has_value();
-  view.ready = view.ready && !view.stale_cache;  // the kubelet needs two probes to say so
+  view.not_serving = without_secrets(reported(kNotServingAnnotation).value_or(""));
+  view.seal_error = without_secrets(reported(kSealErrorAnnotation).value_or(""));
+  view.leader_killed = without_secrets(kube::annotation_of(object, kLeaderKilledAnnotation));
+  // The kubelet needs two probes to say so.
+  view.ready = view.ready && !view.stale_cache && view.not_serving.empty();
   const std::string_view noted = kube::annotation_of(object, kStartedWithAnnotation);
   const std::string this_start = view.start() + " ";
   view.started_with = noted.starts_with(this_start) ? noted.substr(this_start.size()) : view.image;

@@ -81,6 +81,8 @@ void describe_workload(MemberTable& table, WorkloadStatus& status) {
   table.add(key.sealChange, status.seal_change);
   table.add(key.keyRotation, status.key_rotation);
   table.add(key.sealPlugin, status.seal_plugin);
+  table.add(key.sealAccess, status.seal_access);
+  table.add(key.sealFailingSince, status.seal_failing_since);
   table.add(key.auditDevices, status.audit_devices);
   table.add(key.sealKeyFingerprint, status.seal_key);
   // Before anything can be sealed with it, its Secret says enough.

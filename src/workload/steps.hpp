@@ -60,6 +60,12 @@ async::Task<Next> step_restored_servers(Pass& pass);
 async::Task<Next> step_named(Pass& pass);
 /// Asks the servers for their health, when something depends on it.
 async::Task<Next> step_servers(Pass& pass);
+/// Reports servers whose disk or audit device hangs.
+async::Task<Next> step_serving(Pass& pass);
+/// Reports a seal that the running servers can no longer use.
+async::Task<Next> step_seal_health(Pass& pass);
+/// Counts the leases after a server was killed for memory.
+async::Task<Next> step_memory_kills(Pass& pass);
 /// Corrects the label by which Services find the leader.
 async::Task<Next> step_active_label(Pass& pass);
 /// Unseals servers that were started with two seals.

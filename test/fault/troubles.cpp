@@ -17,6 +17,7 @@ void Troubles::note(const std::string& command) {
       {"executor-role", "executor-role {} back"},
       {"fill", "fill {} 60"},
       {"full-nodes", "full-nodes"},
+      {"hangs", "hangs {} no"},
       {"image", "image {} there"},
       {"link", "link back"},
       {"needs-memory", "needs-memory {}"},

@@ -17,7 +17,7 @@ endfunction()
 baokeeper_simulation(kube DEPENDS baokeeper_kube yaml-cpp)
 target_compile_options(sim_kube PRIVATE -O2)  # as JSON is, for the stories' sake
 baokeeper_simulation(objectstore DEPENDS baokeeper_objectstore)
-baokeeper_simulation(bao DEPENDS sim_kube baokeeper_bao baokeeper_job baokeeper_snapshot)
+baokeeper_simulation(bao DEPENDS sim_kube baokeeper_bao baokeeper_job baokeeper_snapshot baokeeper_pod)
 baokeeper_simulation(sandbox DEPENDS sim_bao sim_objectstore baokeeper_pki)
 
 add_executable(baokeeper-sandbox sandbox/main.cpp)

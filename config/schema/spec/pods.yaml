@@ -178,6 +178,12 @@ Probes:
   description: How patient Kubernetes is with the servers.
   type: object
   properties:
+    hungLeader:
+      description: >-
+        What becomes of a leader whose disk or audit device hangs; absent means Kill, so that another server leads.
+        Report only says so. An edit restarts no server.
+      type: string
+      enum: [Kill, Report]
     startup:
       description: While a server starts.
       type: object

@@ -248,6 +248,13 @@ WorkloadStatus:
             description: When its data last changed. Servers that started earlier use the old data.
             type: string
             format: date-time
+    sealAccess:
+      description: Hash of the fields by which every server reaches its seal. A restart that changes them does not wait for the seal.
+      type: string
+    sealFailingSince:
+      description: Since when running servers cannot use their seal. Restarts and upgrades wait meanwhile.
+      type: string
+      format: date-time
     auditDevices:
       description: >-
         Hash of the devices of spec.audit that every server was started with; "restarting" while they change. A

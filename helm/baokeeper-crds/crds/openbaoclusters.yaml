@@ -4273,6 +4273,9 @@ spec:
                           probes:
                             type: object
                             properties:
+                              hungLeader:
+                                type: string
+                                enum: [Kill, Report]
                               startup:
                                 type: object
                                 properties:
@@ -5711,6 +5714,12 @@ spec:
                 description: How patient Kubernetes is with the servers.
                 type: object
                 properties:
+                  hungLeader:
+                    description: >-
+                      What becomes of a leader whose disk or audit device hangs; absent means Kill, so that another
+                      server leads. Report only says so. An edit restarts no server.
+                    type: string
+                    enum: [Kill, Report]
                   startup:
                     description: While a server starts.
                     type: object
@@ -8999,6 +9008,11 @@ spec:
                         changedAt:
                           type: string
                           format: date-time
+                  sealAccess:
+                    type: string
+                  sealFailingSince:
+                    type: string
+                    format: date-time
                   auditDevices:
                     type: string
                   sealPlugin:

@@ -249,6 +249,12 @@ class Client {
   /// Whether a server that says that it is healthy serves clients, too: a question that needs no
   /// token and goes the way of theirs. ServerError: it does not, as when it can write no audit log.
   virtual async::Task<Result<Done>> serves(Endpoint at) = 0;
+  /// Whether the leader can encrypt with its seal: it does so for a join challenge, which needs no
+  /// token and is not stored. ServerError: it cannot, or it can write no audit log.
+  virtual async::Task<Result<Done>> test_seal(Endpoint at) = 0;
+  /// GET sys/metrics at the leader: its gauge of leases, tokens among them. NotFound in its first
+  /// seconds, and where a filter hides the gauge.
+  virtual async::Task<Result<std::int64_t>> count_leases(Endpoint at, Token token) = 0;
   /// Whether an unsealed server of 2.6 or later has not completed its setup after unsealing: it
   /// then answers no request itself. Needs no token and no leader, and is not audited.
   virtual async::Task<Result<bool>> lacks_setup(Endpoint at) = 0;

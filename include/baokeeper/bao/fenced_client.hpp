@@ -41,6 +41,8 @@ class FencedClient final : public Client {
   async::Task<Result<Done>> lookup_self(Endpoint at, Token token) override;
   async::Task<Result<Done>> read_padding(Endpoint at, Token token, std::size_t padding) override;
   async::Task<Result<Done>> serves(Endpoint at) override;
+  async::Task<Result<Done>> test_seal(Endpoint at) override;
+  async::Task<Result<std::int64_t>> count_leases(Endpoint at, Token token) override;
   async::Task<Result<bool>> lacks_setup(Endpoint at) override;
   async::Task<Result<std::vector<FileSystem>>> file_systems(Endpoint at, Token token) override;
   async::Task<Result<VersionHistory>> version_history(Endpoint at, Token token) override;

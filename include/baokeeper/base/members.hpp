@@ -10,6 +10,11 @@ namespace baokeeper {
 /// Where a server's pod has it.
 inline constexpr std::string_view kMembersFile = "/etc/bao/members/members";
 
+/// Another key of that ConfigMap, which has this value while spec.probes.hungLeader does. So an
+/// edit of the field reaches servers that run.
+inline constexpr std::string_view kHungLeaderKey = "hung-leader";
+inline constexpr std::string_view kOnlyReport = "Report";
+
 /// Follows the name of one that joins without a vote.
 inline constexpr std::string_view kNonVoterMark = ":non-voter";
 /// Follows the name of one that waits until its name stands there without this mark.

@@ -17,9 +17,10 @@ struct RenderReport {
                             // told
   bool tells_room = true;   // `baokeeper pod run` of this release tells when the data volume gets
                             // full (base/volume_room.hpp)
+  bool watches = true;      // ... and whether its server serves (base/server_report.hpp)
 
-  /// "data-directory=empty config=<hash> volume=told"; the part that is not known is left out.
-  /// "EmptyVolume" of a server that waits for its name.
+  /// "data-directory=empty config=<hash> volume=told serving=told"; the part that is not known is
+  /// left out. "EmptyVolume" of a server that waits for its name.
   std::string text() const;
 };
 

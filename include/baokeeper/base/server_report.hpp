@@ -14,6 +14,15 @@ namespace baokeeper {
 inline constexpr std::string_view kSetupErrorAnnotation = "openbao.org/setup-error";
 /// The server got a snapshot from the leader while it was unsealed, and still has its old caches.
 inline constexpr std::string_view kStaleCacheAnnotation = "openbao.org/stale-cache";
+/// The server calls itself healthy and does not serve. The text names the disk or the device.
+inline constexpr std::string_view kNotServingAnnotation = "openbao.org/not-serving";
+/// It led and was killed for that. This report also counts after the end of its container.
+inline constexpr std::string_view kLeaderKilledAnnotation = "openbao.org/leader-killed";
+/// The server cannot use its seal any more. The text is its error.
+inline constexpr std::string_view kSealErrorAnnotation = "openbao.org/seal-error";
+
+/// The server ID for which a join challenge is asked, to see whether the seal still encrypts.
+inline constexpr std::string_view kSealCheckId = "baokeeper-seal-check";
 
 /// A server that has completed its setup answers GET sys/host-info in this namespace itself, with
 /// 404. One that has not would forward the request, which is not allowed for that path: 400.

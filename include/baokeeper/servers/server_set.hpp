@@ -76,8 +76,9 @@ struct PodView {
   std::optional<int> last_exit;  // exit code of the container's last end
   std::string last_words;        // its termination message
   Reason end_reason;             // Kubernetes' word for that end, where it says why: "OOMKilled"
-  bool ended_by_node = false;    // that end says nothing of its image or settings
-  std::string memory_limit;      // of the server's container; "" = none
+  WallTime ended_at{};
+  bool ended_by_node = false;  // that end says nothing of its image or settings
+  std::string memory_limit;    // of the server's container; "" = none
   WallTime created_at{};
   Reason waiting_reason;  // "ImagePullBackOff", "CrashLoopBackOff", "Unschedulable", ...
   std::string waiting_message;
@@ -92,8 +93,12 @@ struct PodView {
   /// leader has no time to hand over.
   bool of_another = false;
   // What its program reports of the server that runs now; pods of earlier releases report nothing.
-  std::string setup_error{};  // why the setup after unsealing failed, without secrets
-  bool stale_cache = false;   // it caught up by a snapshot: not Ready, and still a voter
+  std::string setup_error{};    // why the setup after unsealing failed, without secrets
+  bool stale_cache = false;     // it caught up by a snapshot: not Ready, and still a voter
+  bool watches = false;         // it reports the next three
+  std::string not_serving{};    // which disk or device hangs: not Ready, and maybe still a voter
+  std::string seal_error{};     // why it cannot use its seal any more, without secrets
+  std::string leader_killed{};  // the last time that it was, in any container: "TIME CAUSE"
 
   /// Names one start of the container: what a server answered proves nothing after the next start.
   std::string start() const { return uid + "/" + std::to_string(restarts) + "/" + started_at; }

@@ -78,6 +78,8 @@ struct WorkloadStatus {
   std::optional<api::SealChange> seal_change;    // the data moves to another seal
   std::optional<api::KeyRotation> key_rotation;  // the static seal gets another key
   std::string seal_plugin;                       // that every server was started with
+  std::string seal_access;                       // workload/seal/seal_health.hpp
+  std::string seal_failing_since;                // RFC 3339; "" while it works
   std::string audit_devices;                     // the same of spec.audit: a hash, or "restarting"
   std::string seal_key;         // fingerprint of the key that the data is sealed with
   std::string seal_key_id;      // what the servers call it; "" = as every key was called once

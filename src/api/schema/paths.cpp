@@ -956,6 +956,7 @@ constexpr ProbesStartup::ProbesStartup(const Field* up, const char* own_name) : 
 constinit const ProbesStartup kProbesStartup(nullptr, "");
 
 constexpr Probes::Probes(const Field* up, const char* own_name) : Block(up, own_name)
+  , hungLeader(this, "hungLeader")
   , startup(this, "startup")
 {}
 constinit const Probes kProbes(nullptr, "");
@@ -1959,6 +1960,8 @@ constexpr WorkloadStatus::WorkloadStatus(const Field* up, const char* own_name) 
   , returning(this, "returning")
   , sealKeyLocation(this, "sealKeyLocation")
   , startupSecrets(this, "startupSecrets")
+  , sealAccess(this, "sealAccess")
+  , sealFailingSince(this, "sealFailingSince")
   , auditDevices(this, "auditDevices")
   , sealPlugin(this, "sealPlugin")
   , sealKeyID(this, "sealKeyID")

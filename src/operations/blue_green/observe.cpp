@@ -196,6 +196,7 @@ Observation observe(const kube::Store& store,
   seen.versions_led = answers.versions_led;
   seen.services = services_of(store, cluster, colours);
   static_cast<upgrade::BeforeStart&>(seen) = answers;
+  seen.seal_failure = servers::seal_failure(cluster);
   seen.room = answers.room;
   if (!record.blue_green) {
     return seen;

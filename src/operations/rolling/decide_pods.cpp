@@ -176,6 +176,10 @@ Step begin_pod(const Record& record, const Observation& seen, int target) {
     return *held;
   }
   const auto pod = seen.pods.find(target);
+  if (pod != seen.pods.end() && pod->second.ready && seen.seal_failure &&
+      !servers::may_restart(*seen.seal_failure, seen, pod->second)) {
+    return wait("SealNotAnswering", std::string(servers::kWaitsForSeal));
+  }
   const bool in_place = upgrade.mode == UpgradeMode::InPlace;
   if (in_place && (pod == seen.pods.end() || pod->second.deleting)) {
     return wait("PodNotReady", fmt::format("{} is not there yet.", seen.pod_name(target)));

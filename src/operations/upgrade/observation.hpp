@@ -11,6 +11,7 @@
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/plugins.hpp"
+#include "baokeeper/servers/seal_failure.hpp"
 
 #include <cstdint>
 #include <map>
@@ -109,6 +110,7 @@ struct BeforeStart {
   Registration registration = Registration::Stays;
   std::optional<servers::PluginVerdict> plugins;  // nothing: they do not change, or nobody answered
   std::vector<api::PeerServer> standbys{};        // status.standby.peerServers
+  std::optional<servers::SealFailure> seal_failure{};  // also before each restart
 };
 
 /// An action that failed and is being retried.

@@ -211,6 +211,7 @@ Observation observe(const kube::Store& store,
   seen.servers = answers.servers;
   memory.measure(seen);
   static_cast<BeforeStart&>(seen) = answers;
+  seen.seal_failure = servers::seal_failure(cluster);
   seen.raft = seen.raft_withheld ? servers::as_they_say(seen) : answers.raft;
   seen.versions_led = answers.versions_led;
   const bool starting =

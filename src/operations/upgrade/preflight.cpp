@@ -71,7 +71,7 @@ constexpr std::array<CheckRow, 20> kChecks{{
      kAtStart,
      check_pods_ready},
     {"ServersHealthy",
-     "Every server says that it is initialized and unsealed.",
+     "Every server says that it is initialized and unsealed, and their seal still answers.",
      "ClusterNotReady",
      kTransient,
      kFixed,

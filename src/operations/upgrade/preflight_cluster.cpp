@@ -57,6 +57,11 @@ Finding check_pods_ready(const Checked& seen) {
 }
 
 Finding check_servers_healthy(const Checked& seen) {
+  for (const auto& [ordinal, pod] : seen.pods) {
+    if (seen.seal_failure && !servers::may_restart(*seen.seal_failure, seen, pod)) {
+      return {Refused, std::string(servers::kWaitsForSeal)};
+    }
+  }
   for (int ordinal = 0; ordinal < seen.replicas; ++ordinal) {
     const auto found = seen.servers.find(ordinal);
     if (found == seen.servers.end() || !found->second.answered) {

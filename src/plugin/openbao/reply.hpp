@@ -10,9 +10,7 @@
 namespace baokeeper::plugin {
 
 struct BaoReply {
-  /// Of HTTP, with 200 for every success and 202 for a request that awaits an approval; 0 where
-  /// OpenBao did not answer.
-  int status = 0;
+  int status = 0;     // of HTTP, with 200 for every success; 0 where OpenBao did not answer
   kube::Object body;  // may hold secrets
   std::string error;  // one printable line, by OpenBao, bao or kubectl
   std::string right;  // that Kubernetes missed, such as "create pods/exec"

@@ -3,6 +3,7 @@
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/hash.hpp"
+#include "baokeeper/base/members.hpp"
 
 namespace baokeeper::resources {
 namespace {
@@ -37,6 +38,9 @@ Object members_map(const Inputs& inputs) {
   object["data"] = {{api::kMembersKey, inputs.members}};
   if (!inputs.join.empty()) {
     object["data"].as_object()[api::kJoinKey] = inputs.join;
+  }
+  if (text_at(inputs.cluster.spec, schema::kSpec.probes.hungLeader) == kOnlyReport) {
+    object["data"].as_object()[kHungLeaderKey] = kOnlyReport;
   }
   // Clients that were set up before there was <c>-connection read it here.
   if (!inputs.authority.empty()) {

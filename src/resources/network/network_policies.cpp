@@ -34,6 +34,13 @@ constexpr int kApiServerPort = 6443;     // where spec names an address alone
 
 Object tcp(int port) { return {{"port", port}, {"protocol", "TCP"}}; }
 
+/// Over UDP a leader that does not serve asks the others whether they do.
+array ports_between_servers() {
+  return {tcp(api::kApiPort),
+          tcp(api::kClusterPort),
+          Object{{"port", api::kClusterPort}, {"protocol", "UDP"}}};
+}
+
 Object block(const std::string& range) { return {{"ipBlock", {{"cidr", range}}}}; }
 
 Object requirement(std::string_view key, std::string_view relation, array values) {
@@ -151,7 +158,7 @@ Object server_pods(const api::Cluster& cluster) {
 array server_ingress(const Inputs& inputs) {
   const auto& cluster = inputs.cluster;
   const auto& network = object_at(cluster.spec, schema::kSpec.network);
-  const array peer_ports{tcp(api::kApiPort), tcp(api::kClusterPort)};
+  const array peer_ports = ports_between_servers();
   const array client_ports = ports_for_clients(cluster);
   array rules{Object{{"from", array{cluster_pods(cluster)}}, {"ports", peer_ports}}};
   const auto& trusted = array_at(network, schema::kNetwork.trustedIngressPeers);
@@ -214,8 +221,8 @@ Object network_policy(const Inputs& inputs) {
   const auto& cluster = inputs.cluster;
   Object object = new_object(kube::kNetworkPolicies, cluster, api::network_policy_name(cluster));
   array egress = common_egress(inputs);
-  egress.push_back(Object{{"to", array{cluster_pods(cluster)}},
-                          {"ports", array{tcp(api::kApiPort), tcp(api::kClusterPort)}}});
+  egress.push_back(
+      Object{{"to", array{cluster_pods(cluster)}}, {"ports", ports_between_servers()}});
   append(egress, outside_egress(cluster));
   append(egress, proxy_egress(cluster));
   append(egress, old_servers_egress(cluster));

@@ -191,6 +191,36 @@ std::optional<api::Problem> lost_majority_of_volumes(const Observation& seen) {
       "no leader"};
 }
 
+bool majority_answers(const Observation& seen) {
+  const auto takes_part = [&seen](const auto& entry) {
+    return entry.first < wanted_pods(seen) && entry.second.answered && !entry.second.sealed;
+  };
+  return servers::is_majority(static_cast<int>(std::ranges::count_if(seen.servers, takes_part)),
+                              wanted_pods(seen));
+}
+
+/// A leader that hangs closes its port when it is told to end, and keeps sending heartbeats.
+api::Problem no_leader_elected(const Observation& seen) {
+  std::string advice = "Look at the servers' logs and at the network between the pods (port 8201).";
+  for (const auto& [ordinal, pod] : seen.pods) {
+    const auto server = seen.servers.find(ordinal);
+    const bool is_silent = pod.deleting || server == seen.servers.end() || !server->second.answered;
+    if (pod.running && pod.labelled_active && is_silent) {
+      advice = fmt::format(
+          "{0} led last, does not answer and has not ended, so its data volume data-{0} or an "
+          "audit "
+          "device may hang. Kill it: kubectl -n {1} delete pod {0} --grace-period=1",
+          pod.name,
+          pod.ns);
+    }
+  }
+  return {kNoLeaderElected,
+          "No server leads, so nothing can be written, although a majority runs and is unsealed. " +
+              advice,
+          false,
+          "no leader"};
+}
+
 void add_lost_quorum(const Observation& seen, std::vector<api::Problem>& found) {
   const bool led = !active_pods(seen).empty();
   const bool has_data = seen.cluster.initialized() || seen.lived_before;
@@ -221,13 +251,13 @@ void add_lost_quorum(const Observation& seen, std::vector<api::Problem>& found) 
   if (unheard && !majority_is_away) {
     return;
   }
+  if (missing.empty() || majority_answers(seen)) {
+    found.push_back(no_leader_elected(seen));
+    return;
+  }
   const std::string who =
-      missing.empty() ? "Every pod is Ready, so look at the servers' logs and at the network "
-                        "between the pods (port 8201)."
-                      : fmt::format(
-                            "Away: {}. Bring them back (kubectl describe pod NAME says "
-                            "what each waits for).",
-                            listed(missing));
+      fmt::format("Away: {}. Bring them back (kubectl describe pod NAME says what each waits for).",
+                  listed(missing));
   found.push_back(
       {"QuorumLost",
        fmt::format("No server leads, so nothing can be read or written: a majority of the servers "

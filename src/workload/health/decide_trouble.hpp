@@ -26,6 +26,9 @@ inline constexpr std::chrono::seconds kSetupPatience{15};
 /// names that they had in another namespace, from which their volumes were copied.
 inline constexpr Reason kOldNames = "RaftKnowsOldNames";
 
+/// Nobody leads although a majority runs and is unsealed, so no volume has to be recovered.
+inline constexpr Reason kNoLeaderElected = "NoLeaderElected";
+
 /// The most telling first. REQUIRES: the servers were asked.
 std::vector<api::Problem> find_trouble(const Observation& seen);
 

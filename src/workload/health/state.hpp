@@ -22,13 +22,38 @@ struct ServerMemory {
   std::optional<bool> outsider;  // not in the leader's Raft configuration; nothing = not judged yet
 };
 
+/// Of a leader whose pod does not report whether it serves.
+struct LeaderWatch {
+  std::string start;  // PodView::start()
+  async::TimePoint next_read{};
+  async::TimePoint next_request{};  // one that passes the audit devices
+  std::uint64_t index = 0;
+  std::uint64_t tested_index = 0;  // at which the operator has tried a write last
+  bool concluded = false;          // the index was read twice
+  int failures = 0;                // in a row
+  std::string cause{};
+};
+
+/// The last time that a server was killed for memory.
+struct MemoryKill {
+  WallTime at{};
+  async::TimePoint count_until{};
+  async::TimePoint next_count{};
+  std::optional<std::int64_t> leases{};
+  bool counted = false;  // or given up
+  bool told = false;
+};
+
 /// Kept between passes.
 struct HealthMemory {
   std::map<int, ServerMemory> servers;
   std::map<int, ServerMemory> green_servers;  // of an upgrade under way
   bool asked_servers = false;                 // this process has, at least once
   std::uint64_t highest_index = 0;            // that a server was seen to have applied
-  unsigned waits = 0;  // passes in a row that waited for a server; spaces the questions out
+  unsigned waits = 0;    // passes in a row that waited for a server; spaces the questions out
+  WallTime told_kill{};  // of a hung leader
+  LeaderWatch leader_watch;
+  MemoryKill memory_kill;
 };
 
 }  // namespace baokeeper::workload

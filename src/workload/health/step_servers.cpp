@@ -79,7 +79,8 @@ using ServerMemories = std::map<int, ServerMemory>;
 bool needs_setup(const Pass& pass, const Observation& seen) {
   const bool shrinks =
       seen.stateful_set && seen.stateful_set->replicas > api::serving_colour(pass.cluster).replicas;
-  return shrinks || rollout_pending(seen) || pass.memory.timers.is_running(Reason("QuorumLost"));
+  return shrinks || rollout_pending(seen) || pass.memory.timers.is_running(Reason("QuorumLost")) ||
+         pass.memory.timers.is_running(kNoLeaderElected);
 }
 
 /// `kept`: of those of the pod's kind; a member of the cluster's memory.
@@ -130,8 +131,12 @@ std::vector<api::Problem> lasting_trouble(Pass& pass) {
     std::erase_if(found, [](const api::Problem& one) { return one.reason == "ServerSealed"; });
   }
   std::vector<api::Problem> lasting;
-  for (const Reason& reason : std::initializer_list<Reason>{
-           servers::kCannotLead, "ServerSealed", kOldNames, "QuorumLost", "PodMissing"}) {
+  for (const Reason& reason : std::initializer_list<Reason>{servers::kCannotLead,
+                                                            "ServerSealed",
+                                                            kOldNames,
+                                                            "QuorumLost",
+                                                            kNoLeaderElected,
+                                                            "PodMissing"}) {
     const auto trouble = std::find_if(
         found.begin(), found.end(), [&](const api::Problem& one) { return one.reason == reason; });
     const bool there = trouble != found.end();
@@ -169,13 +174,17 @@ async::Task<void> note_trouble(Pass& pass) {
   // That says why nobody leads, and neither the network nor a restore would help.
   if (!lasting.empty() && lasting.front().reason == servers::kCannotLead &&
       nobody_can_lead(pass.observe())) {
-    std::erase_if(lasting, [](const api::Problem& one) { return one.reason == "QuorumLost"; });
+    std::erase_if(lasting, [](const api::Problem& one) {
+      return one.reason == "QuorumLost" || one.reason == kNoLeaderElected;
+    });
     pass.memory.timers.reset(Reason("QuorumLost"));
+    pass.memory.timers.reset(kNoLeaderElected);
     pass.facts.leaderless = true;
   }
   for (const api::Problem& trouble : lasting) {
     pass.problem(trouble.reason, trouble.message, trouble.needs_person);
-    const bool leaderless = trouble.reason == kOldNames || trouble.reason == "QuorumLost";
+    const bool leaderless = trouble.reason == kOldNames || trouble.reason == "QuorumLost" ||
+                            trouble.reason == kNoLeaderElected;
     pass.facts.leaderless = pass.facts.leaderless || leaderless;
   }
 }

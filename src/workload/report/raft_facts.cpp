@@ -74,8 +74,10 @@ void note_recovery(Pass& pass) {
   }
   // Without servers no check finds anything, and the outage is not over.
   if (facts.active && pass.facts.active.empty() && pass.problems.current().empty()) {
-    for (const Reason& reason :
-         {Reason("QuorumLost"), Reason("DataLost"), Reason("RaftKnowsOldNames")}) {
+    for (const Reason& reason : {Reason("QuorumLost"),
+                                 Reason("NoLeaderElected"),
+                                 Reason("DataLost"),
+                                 Reason("RaftKnowsOldNames")}) {
       pass.problems.unchanged(reason);
     }
   }

@@ -1,8 +1,10 @@
 // Says how the cluster is: status by field owner, an Event for each transition that a person cares
 // for, metrics. Nothing is written when nothing changed.
 #include "../health/decide_trouble.hpp"
+#include "../health/memory_kills.hpp"
 #include "../read_replicas/read_replica_facts.hpp"
 #include "../rollout/decide_rollout.hpp"
+#include "../seal/seal_health.hpp"
 #include "../steps.hpp"
 #include "backup_facts.hpp"
 #include "measure.hpp"
@@ -424,12 +426,16 @@ async::Task<Next> step_status(Pass& pass) {
   note_move(pass);
   note_recovery(pass);
   note_standby(pass);
+  if (!idle) {
+    note_memory_kill(pass);
+  }
   remember_error(pass);
   pass.memory.report.troubled = !pass.problems.current().empty() || pass.error.has_value();
   const bool undecided = pass.facts.images.asking && pass.as_accepted;
   pass.facts.observed =
       (pass.objects.rendered && !undecided) || pass.facts.refused || pass.facts.paused;
   note_seal_plugin(pass);
+  note_seal_access(pass);
   note_audit_devices(pass);
   note_seal_change(pass);
   note_key_rotation(pass);

@@ -46,11 +46,23 @@ bool votes_before_ready(const Observation& seen, const PodView& pod) {
          (2 * ready <= replicas || starts_with_another);
 }
 
+/// Its audit device fails, and the leader commits with its vote. The restart may bring the cure.
+bool votes_without_serving(const Observation& seen, const PodView& pod) {
+  const auto server = seen.servers.find(pod.ordinal);
+  const auto leads_and_serves = [&seen](const auto& entry) {
+    return entry.second.active && seen.pods.contains(entry.first) &&
+           seen.pods.at(entry.first).ready;
+  };
+  return !pod.not_serving.empty() && server != seen.servers.end() && server->second.following &&
+         std::ranges::any_of(seen.servers, leads_and_serves);
+}
+
 /// Whether a restart costs nothing. One question without an answer does not show that: the server
 /// of a Ready pod may be the one that the quorum depends on. So may one with a stale cache.
 bool serves_nobody(const Observation& seen, const PodView& pod) {
   const auto server = seen.servers.find(pod.ordinal);
-  return (!pod.ready && !pod.stale_cache && !votes_before_ready(seen, pod)) ||
+  return (!pod.ready && !pod.stale_cache && !votes_before_ready(seen, pod) &&
+          !votes_without_serving(seen, pod)) ||
          (server != seen.servers.end() && server->second.answered && server->second.sealed);
 }
 
@@ -84,7 +96,7 @@ std::optional<RolloutDecision> reason_to_wait(const Observation& seen, int next)
     if (ordinal > next && pod.revision != set.update_revision) {
       return wait("RestartingPods", fmt::format("{} is being replaced.", pod.name));
     }
-    if (!is_back(seen, pod, in_quorum)) {
+    if (!is_back(seen, pod, in_quorum) && !(ordinal < next && votes_without_serving(seen, pod))) {
       return wait("ServerNotBack",
                   fmt::format("The next one waits until {} follows the leader again.", pod.name));
     }

@@ -1,10 +1,16 @@
 #include "restart_pod.hpp"
 
+#include "../seal/seal_health.hpp"
+
 #include "baokeeper/telemetry/log.hpp"
 
 namespace baokeeper::workload {
 
 async::Task<void> restart_pod(Pass& pass, PodView pod, std::string why) {
+  const bool waits = co_await restart_waits_for_seal(pass, pod);
+  if (waits) {
+    co_return;
+  }
   kube::DeleteOptions options;
   options.uid = pod.uid;
   options.resource_version = pod.resource_version;

@@ -4,6 +4,7 @@
 #include "../raft/decide_shrink.hpp"
 #include "../raft/following.hpp"
 #include "../raft/step_down.hpp"
+#include "../seal/seal_health.hpp"
 #include "../steps.hpp"
 #include "decide_rollout.hpp"
 #include "restart_pod.hpp"
@@ -12,6 +13,7 @@
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/servers/seal_failure.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
@@ -75,6 +77,18 @@ bool waits_for_shrink(Pass& pass, const Observation& seen) {
   return !pass.timed_out(kShrinkFirst, progress, kLongestStep) && shrinks;
 }
 
+/// The pod that `decision` would restart, or null.
+const PodView* next_to_restart(const Observation& seen, const RolloutDecision& decision) {
+  const bool deletes = decision.kind == RolloutDecisionKind::Delete;
+  const bool lowers =
+      decision.kind == RolloutDecisionKind::Lower || decision.kind == RolloutDecisionKind::HandOver;
+  const auto pod = seen.pods.find(deletes ? decision.ordinal : decision.partition);
+  const bool restarts =
+      pod != seen.pods.end() &&
+      (deletes || (lowers && pod->second.revision != seen.stateful_set->update_revision));
+  return restarts ? &pod->second : nullptr;
+}
+
 /// Another key or seal takes several rounds of restarts, which would look like a loop otherwise.
 std::string purpose_of(const status::WorkloadStatus& workload) {
   const auto& rotation = workload.key_rotation;
@@ -129,6 +143,13 @@ async::Task<Next> step_rollout(Pass& pass) {
     note_waiting(pass, {});
     pass.facts.restarting += " The next one waits until the surplus servers have left.";
     co_return Next::Continue;
+  }
+  if (const PodView* next = next_to_restart(seen, decision)) {
+    const bool waits = co_await restart_waits_for_seal(pass, *next);
+    if (waits) {
+      decision = {
+          RolloutDecisionKind::Wait, 0, 0, "SealNotAnswering", std::string(servers::kWaitsForSeal)};
+    }
   }
   if (decision.kind == RolloutDecisionKind::HandOver &&
       leads_again(pass, seen, decision.partition)) {

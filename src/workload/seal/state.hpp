@@ -36,6 +36,8 @@ struct SealMemory {
       unseal_before;                      // spec.unseal that the servers have, while another waits
   std::uint64_t written_credentials = 0;  // hash of those in spec that a Secret has by now
   async::TimePoint next_copy_look{};
+  std::optional<std::string> test_error;  // of the leader's seal; "" = it works; nothing = unknown
+  async::TimePoint next_test{};
 };
 
 /// For later steps of the same pass.

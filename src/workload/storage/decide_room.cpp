@@ -24,7 +24,8 @@ std::string claim_of(const PodView& pod) { return "data-" + pod.name; }
 
 bool fails_clients(const Observation& seen, const PodView& pod) {
   const auto server = seen.servers.find(pod.ordinal);
-  return server != seen.servers.end() && server->second.fails_clients;
+  // A pod that reports it itself knows the cause.
+  return server != seen.servers.end() && server->second.fails_clients && pod.not_serving.empty();
 }
 
 std::string away_from(const Observation& seen, const PodView& pod) {

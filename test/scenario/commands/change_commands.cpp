@@ -36,6 +36,42 @@ std::string kms_gone(World& world, std::istringstream& arguments) {
   } else {
     world.fleet.unreachable_seals.insert(address);
   }
+  world.fleet.tell_everybody();
+  return {};
+}
+
+/// hangs POD disk|audit|no: its data volume or its audit device takes no write from now on.
+std::string hangs(World& world, std::istringstream& arguments) {
+  using Hang = sim::Server::Hang;
+  std::string pod;
+  std::string what;
+  arguments >> pod >> what;
+  auto* server = world.fleet.find(std::string(World::kNamespace) + "/" + pod);
+  if (server == nullptr) {
+    return "not there\n";
+  }
+  server->hang = what == "disk" ? Hang::Disk : what == "audit" ? Hang::Audit : Hang::None;
+  world.fleet.tell_everybody();
+  return {};
+}
+
+/// leases NAME COUNT: clients have logged in so often. Each hundredth is an entry in Raft here.
+std::string leases(World& world, std::istringstream& arguments) {
+  std::string name;
+  int count = 0;
+  arguments >> name >> count;
+  const std::string cluster = std::string(World::kNamespace) + "/" + name;
+  auto* active = world.fleet.active(cluster);
+  if (active == nullptr) {
+    return "nobody leads\n";
+  }
+  for (int entry = 0; entry < count / 100; ++entry) {
+    active->data().group->append([](sim::Storage&, sim::Index) {});
+  }
+  for (sim::Server* server : world.fleet.servers(cluster)) {
+    server->leases = count;
+  }
+  world.fleet.tell_everybody();
   return {};
 }
 
@@ -94,6 +130,8 @@ std::optional<std::string> perform_change(World& world,
   static const std::map<std::string, std::string (*)(World&, std::istringstream&)> kCommands = {
       {"new-recovery-keys", new_recovery_keys},
       {"kms-gone", kms_gone},
+      {"hangs", hangs},
+      {"leases", leases},
       {"bring-ending-ca", bring_ending_ca},
       {"clients-trust", clients_trust},
   };

@@ -408,8 +408,25 @@ void Fleet::leave_group(Server& server, RaftGroup::Loss why) {
   }
 }
 
+bool Fleet::is_seal_away(const Server& server) const {
+  const auto is_away = [this](const auto& address) { return unreachable_seals.contains(address); };
+  return server.config.disabled_seal.empty() &&
+         std::ranges::any_of(server.config.seal_addresses, is_away);
+}
+
+void Fleet::tell_everybody() {
+  for (const std::string& cluster : clusters()) {
+    for (Server* server : servers(cluster)) {
+      changed(*server);
+    }
+  }
+}
+
 void Fleet::terminate(const std::string& key) {
   auto* server = find(key);
+  if (server && server->hang != Server::Hang::None) {
+    return;  // it waits for the requests that hang
+  }
   if (!server || server->hung || server->stuck || server->process == Server::Process::Exited ||
       server->process == Server::Process::Stopping) {
     return;

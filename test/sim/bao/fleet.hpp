@@ -102,6 +102,12 @@ class Fleet {
 
   /// Addresses of transit seals at which nobody answers: no server starts that names one.
   std::set<std::string> unreachable_seals;
+  /// Whether the seal that it encrypts with is among them.
+  bool is_seal_away(const Server& server) const;
+  /// Tells the observers of on_change() that something around every server has changed.
+  void tell_everybody();
+  /// By cluster: when a pod has last killed a leader that did not serve.
+  std::map<std::string, async::TimePoint> leader_kills;
   /// What the API server says to a server that asks for the signing keys of tokens (PEM).
   std::function<std::vector<std::string>()> signing_keys;
 

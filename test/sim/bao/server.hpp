@@ -37,8 +37,12 @@ struct ServerSpec {
 struct Server {
   enum class Process { Starting, Serving, Stopping, Exited };
 
+  /// What takes no write, also when the server is started again. It goes on sending heartbeats.
+  enum class Hang { None, Disk, Audit };
+
   ServerSpec spec;
   ServerConfig config;
+  Hang hang = Hang::None;
   Process process = Process::Exited;
   unsigned incarnation = 0;  // counts starts; an event of an earlier one is void
   bool unsealed = false;
@@ -70,6 +74,7 @@ struct Server {
   const bool* link_is_cut = nullptr;              // the same
   std::string error_as_leader;  // why it gave up when it won an election, since it started
   bool stale_cache = false;     // it got a snapshot as a standby, and has not led since
+  int leases = 0;               // as its metrics show them
   int exit_code = 0;
   std::string exit_message;
 

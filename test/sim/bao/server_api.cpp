@@ -118,6 +118,16 @@ async::Task<bao::Answer> ServerApi::answer(Call call) {
   if (call.path == "sys/host-info" && !call.ns.empty()) {
     co_return error(404, "namespace not found");
   }
+  const Server* leading = server->data().group ? server->data().group->leader() : nullptr;
+  const bool tests_seal = call.path == "sys/storage/raft/bootstrap/challenge";
+  const bool leader_hangs =
+      leading != nullptr && is_forwarded(call) &&
+      (leading->hang == Server::Hang::Audit ||
+       (leading->hang == Server::Hang::Disk && !is_read(call.verb) && !tests_seal));
+  if (server->hang == Server::Hang::Audit || leader_hangs) {
+    co_await fleet_.timeline().clock().sleep_for(kNeverAnswered);
+    co_return error(500, "context canceled");
+  }
   const bool is_open = call.path == "sys/internal/ui/mounts";
   if (server->data().free_percent == 0 && (is_open || !is_forwarded(call))) {
     co_return error(500, "internal error");
@@ -140,6 +150,10 @@ async::Task<bao::Answer> ServerApi::answer(Call call) {
   if (server->data().free_percent == 0) {
     const bool leaves = call.path == "sys/step-down";
     co_return error(500, leaves ? "failed to audit request, cannot continue" : "internal error");
+  }
+  if (tests_seal) {
+    co_return fleet_.is_seal_away(*server) ? error(500, "no such host")
+                                           : reply(200, json::object{{"data", json::object()}});
   }
   if (is_login(call.path)) {
     auto made = login(std::move(call));
@@ -554,6 +568,10 @@ bao::Answer ServerApi::read(const Server& server, const Call& call) const {
   const auto& storage = data.group->storage();
   if (call.path == "sys/storage/raft/configuration") {
     return raft_configuration(server);
+  }
+  if (call.path == "sys/metrics") {
+    const json::object leases{{"Name", "vault.expire.num_leases"}, {"Value", server.leases}};
+    return reply(200, json::object{{"Gauges", json::array(1, leases)}});
   }
   if (call.path == "sys/storage/raft/snapshot") {
     return server.nothing_new

@@ -35,7 +35,18 @@ TEST(Trouble, AReadyServerThatTheOperatorCannotHearMayLead) {
   seen.servers.at(0) = ServerView{};
   EXPECT_TRUE(find_trouble(seen).empty());
   seen.servers.at(0) = make_server(false);
-  EXPECT_EQ(reasons(seen), std::vector<std::string>{"QuorumLost"}) << "everybody was heard";
+  EXPECT_EQ(reasons(seen), std::vector<std::string>{"NoLeaderElected"}) << "everybody was heard";
+}
+
+TEST(Trouble, AHungLeaderThatGotSigtermIsNamedAndNoRecoveryIsOffered) {
+  Observation seen = healthy();
+  seen.pods.at(0).ready = false;
+  seen.pods.at(0).running = seen.pods.at(0).labelled_active = true;
+  seen.servers.at(0) = ServerView{};
+  ASSERT_EQ(reasons(seen), std::vector<std::string>{"NoLeaderElected"});
+  const std::string message = find_trouble(seen).front().message;
+  EXPECT_NE(message.find("data-c-0"), std::string::npos) << message;
+  EXPECT_EQ(message.find("recover"), std::string::npos) << message;
 }
 
 TEST(Trouble, AClusterThatNeverLivedHasNoQuorumToLose) {

@@ -1076,6 +1076,7 @@ extern const ProbesStartup kProbesStartup;
 
 struct Probes : Block {
   constexpr Probes(const Field*, const char*);
+  Text hungLeader;
   ProbesStartup startup;
 };
 extern const Probes kProbes;
@@ -2169,6 +2170,8 @@ struct WorkloadStatus : Block {
   WorkloadStatusReturning returning;
   Text sealKeyLocation;
   ListOf<WorkloadStatusStartupSecretsItem> startupSecrets;
+  Text sealAccess;
+  Text sealFailingSince;
   Text auditDevices;
   Text sealPlugin;
   Text sealKeyID;

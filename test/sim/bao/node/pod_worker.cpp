@@ -180,7 +180,7 @@ async::Task<void> PodWorker::mount() {
       state_.isolation = co_await check_isolation(kubelet_.api_, pod_);
       state_.initialized = true;
       state_.report.data_directory_empty = !data_->used;
-      state_.report.tells_room = !kubelet_.earlier_release;
+      state_.report.tells_room = state_.report.watches = !kubelet_.earlier_release;
       state_.report.config_hash = sha256_hex(file_of("/etc/bao/config/config.hcl"));
       co_return;
     }
@@ -249,6 +249,7 @@ async::Task<void> PodWorker::serve() {
       continue;
     }
     co_await await_turn();
+    co_await pause(watchdog_.sits_out_until - kubelet_.clock_.now());
     if (stopping() || wanted_image() != image) {
       continue;
     }
@@ -352,7 +353,11 @@ async::Task<void> PodWorker::attend(Server& server) {
       kubelet_.fleet_.kill(key());
       continue;
     }
-    auto next = fills ? std::min(full_at, probe(server)) : probe(server);
+    const auto next_look = co_await watch(server, kill_at.has_value());
+    if (server.process == Server::Process::Exited) {
+      continue;
+    }
+    auto next = std::min(next_look, fills ? std::min(full_at, probe(server)) : probe(server));
     co_await publish_labels(server);
     co_await publish_report(server);
     co_await publish();
@@ -361,6 +366,19 @@ async::Task<void> PodWorker::attend(Server& server) {
   }
   record_exit(server);
   co_await publish();
+}
+
+async::Task<async::TimePoint> PodWorker::watch(Server& server, bool ending) {
+  if (!state_.report.watches) {
+    co_return async::TimePoint::max();
+  }
+  if (server.hang != Server::Hang::None) {
+    auto reading = read_pod_files(kubelet_.api_, pod_, container_, &kubelet_.known_at(node_));
+    const auto files = co_await std::move(reading);
+    files_ = files.ok() ? *files : files_;
+  }
+  const bool may_kill = file_of("/etc/bao/members/" + std::string(kHungLeaderKey)) != kOnlyReport;
+  co_return watchdog_.look(kubelet_.fleet_, server, may_kill, ending);
 }
 
 // Sets started and ready as the probes would; gives when they would say something else.
@@ -393,8 +411,9 @@ async::TimePoint PodWorker::probe_readiness(const Server& server) {
   const auto& container = container_of(pod_, container_);
   auto& state = state_.container;
   const auto status = Fleet::health_status(server);
-  const bool healthy = status == 200 || (status == 429 && held_until_ <= now &&
-                                         (!server.stale_cache || kubelet_.earlier_release));
+  const bool healthy = watchdog_.not_serving.empty() &&
+                       (status == 200 || (status == 429 && held_until_ <= now &&
+                                          (!server.stale_cache || kubelet_.earlier_release)));
   if (healthy != healthy_) {
     healthy_ = healthy;
     healthy_since_ = now;
@@ -588,7 +607,8 @@ async::Task<void> PodWorker::publish_report(const Server& server) {
   const bool as_standby = fails_as_standby(server) && !Fleet::is_active(server);
   const std::string error =
       without_secrets(as_standby ? setup_failure(server)->error : server.error_as_leader);
-  const std::string news = (server.stale_cache ? "stale\n" : "") + error;
+  const std::string news = (server.stale_cache ? "stale\n" : "") + error + watchdog_.not_serving +
+                           watchdog_.seal_error + watchdog_.leader_killed;
   if (news == reported_ || kubelet_.earlier_release || gone_) {
     co_return;
   }
@@ -599,6 +619,11 @@ async::Task<void> PodWorker::publish_report(const Server& server) {
   auto& annotations = kube::make_at(patch, {"metadata", "annotations"});
   annotations[kSetupErrorAnnotation] = value(!error.empty(), error);
   annotations[kStaleCacheAnnotation] = value(server.stale_cache, "caught up by a snapshot");
+  annotations[kNotServingAnnotation] = value(!watchdog_.not_serving.empty(), watchdog_.not_serving);
+  annotations[kSealErrorAnnotation] = value(!watchdog_.seal_error.empty(), watchdog_.seal_error);
+  if (!watchdog_.leader_killed.empty()) {
+    annotations[kLeaderKilledAnnotation] = watchdog_.leader_killed;
+  }
   kube::WriteOptions options;
   options.field_manager = "openbao";
   const auto patched = co_await kubelet_.api_.merge_patch(ref(), patch, options);

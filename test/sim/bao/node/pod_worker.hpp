@@ -6,6 +6,7 @@
 #include "sim/bao/node/kubelet.hpp"
 #include "sim/bao/node/pod_status.hpp"
 #include "sim/bao/node/pod_volumes.hpp"
+#include "sim/bao/node/watchdog.hpp"
 
 #include "baokeeper/async/notify.hpp"
 #include "baokeeper/base/members.hpp"
@@ -50,6 +51,7 @@ class PodWorker {
   async::Task<void> serve();
   async::Task<std::string> pull();
   async::Task<void> attend(Server& server);
+  async::Task<async::TimePoint> watch(Server& server, bool ending);
   async::Task<void> back_off();
   async::Task<void> run_other();
   async::Task<ProgramEnd> run_container();
@@ -84,6 +86,7 @@ class PodWorker {
   PodState state_;
   kube::Object published_;
   kube::Object labels_;
+  Watchdog watchdog_;
   std::string reported_;  // what publish_report() wrote last
   async::TimePoint container_started_{};
   async::TimePoint held_until_{};                     // a standby that was away is not Ready before

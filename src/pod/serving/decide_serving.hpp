@@ -1,0 +1,64 @@
+// Whether a server that calls itself healthy serves, and whether a leader that does not may be
+// killed. Raft's heartbeats need neither a disk nor an audit device, so no election replaces such a
+// leader. A slow server is not a hung one: every rule here asks for the absence of progress, too.
+// Pure.
+#pragma once
+
+#include <chrono>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace baokeeper::pod {
+
+using Elapsed = std::chrono::milliseconds;
+
+/// A disk or a pipe that takes nothing for so long makes the server not Ready.
+inline constexpr std::chrono::seconds kTimeToFail{8};
+/// So much later a leader is killed. The other servers check themselves meanwhile.
+inline constexpr std::chrono::seconds kTimeToConfirm{4};
+/// After which a killed leader starts again: an election takes up to 24 s with OpenBao's own
+/// timings.
+inline constexpr std::chrono::seconds kTimeToSitOut{25};
+inline constexpr std::chrono::minutes kBetweenKills{10};
+
+/// Somewhere that the server writes to.
+struct PlaceState {
+  std::string name;        // in a sentence: "data volume data-vault-0"
+  bool is_data = false;    // otherwise an audit file
+  Elapsed waiting{};       // of our write that has not returned; zero where none is under way
+  Elapsed failing{};       // since our writes end with `error`
+  std::string error{};     // of the operating system
+  bool disk_busy = false;  // its block device completes other writes
+};
+
+struct ServingState {
+  std::vector<PlaceState> places;
+  Elapsed request_waiting{};  // of our request that passes the audit devices
+  Elapsed request_failing{};  // since such requests end with "internal error"
+  bool answers = true;        // sys/leader does, which it does not while a restore locks the server
+  bool applies = false;       // its Raft index has moved lately
+  bool ending = false;        // it was sent SIGTERM or SIGKILL, and may have closed its port
+};
+
+struct Fault {
+  std::string cause;   // a clause that names the disk or the device
+  bool hangs = false;  // the server would not end at SIGTERM
+  bool confirmed = false;
+};
+
+std::optional<Fault> find_fault(const ServingState& state);
+
+/// What speaks for and against killing a leader with a confirmed fault.
+struct Succession {
+  bool allowed = true;  // by spec.probes.hungLeader
+  int voters = 0;       // the leader among them; 0 where they are not known
+  int able = 0;         // other voters that have just passed their own checks
+  bool seal_fails = false;
+  std::optional<Elapsed> since_kill{};  // of any server of the cluster
+};
+
+/// A clause for status; "" where the leader may be killed.
+std::string why_not_killed(const Succession& succession);
+
+}  // namespace baokeeper::pod

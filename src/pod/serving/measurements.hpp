@@ -1,0 +1,43 @@
+// What the watchdog's child processes do. Each blocks for as long as the disk or the server takes,
+// and gives its result as text, which a pipe carries to the supervisor.
+#pragma once
+
+#include "server_files.hpp"
+
+#include <string>
+#include <string_view>
+
+namespace baokeeper::pod {
+
+/// How a result begins. One with neither word proves nothing.
+inline constexpr std::string_view kPassed = "passed";
+inline constexpr std::string_view kFailed = "failed ";
+
+/// Writes and syncs a page in `directory`. Failed, with the error, where the file system is broken
+/// or full. After the first line: the block device as "MAJOR MINOR".
+std::string measure_disk(const std::string& directory);
+
+/// The same for the data directory, where a full volume is left to the operator.
+std::string measure_data_volume(const std::string& directory);
+
+/// A line "NAME HOST" for each voter, from the database in the data directory.
+std::string list_voters(const std::string& directory);
+
+/// Of a regular file, as measure_disk() beside it. Of a pipe, it returns once that has room, or its
+/// reader has taken anything.
+std::string measure_audit_file(const std::string& file);
+
+/// A request without a token, which leaves an entry at every audit device and nothing in Raft.
+std::string measure_request(const Target& server);
+
+/// Asks the leader for a join challenge, which it encrypts with its seal and does not store.
+std::string measure_seal(const Target& server);
+
+/// "leader INDEX", "standby INDEX", "sealed", or "" of a server that does not answer.
+std::string measure_role(const Target& server);
+
+/// How many writes that block device has completed, as text; "" where it has no statistics. It
+/// never blocks.
+std::string completed_writes(std::string_view device);
+
+}  // namespace baokeeper::pod

@@ -1,0 +1,142 @@
+#include "peers.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+#include <memory>
+#include <netdb.h>
+#include <netinet/in.h>
+#include <sstream>
+#include <sys/socket.h>
+
+namespace baokeeper::pod {
+namespace {
+
+constexpr std::uint16_t kPeerPort = 8201;
+/// No shorter than an answer, so that the port amplifies nothing.
+constexpr std::string_view kQuestion = "baokeeper 1: can you lead instead of me?";
+constexpr std::string_view kKillNotice = "baokeeper 1: the leader is killed";
+constexpr std::chrono::milliseconds kAnswerTime{700};
+constexpr int kDatagram = SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC;
+
+struct PeerSocket {
+  Descriptor socket;
+  std::string address;
+};
+
+PeerSocket send_to_peer(const std::string& host, std::string_view text, int flags) {
+  addrinfo wanted{};
+  wanted.ai_socktype = SOCK_DGRAM;
+  wanted.ai_flags = AI_NUMERICSERV | flags;
+  addrinfo* found = nullptr;
+  if (::getaddrinfo(host.c_str(), std::to_string(kPeerPort).c_str(), &wanted, &found) != 0) {
+    return {};
+  }
+  const std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> owner(found, ::freeaddrinfo);
+  std::array<char, NI_MAXHOST> address{};
+  ::getnameinfo(found->ai_addr,
+                found->ai_addrlen,
+                address.data(),
+                address.size(),
+                nullptr,
+                0,
+                NI_NUMERICHOST);
+  Descriptor socket(::socket(found->ai_family, kDatagram, 0));
+  if (::connect(socket.get(), found->ai_addr, found->ai_addrlen) != 0 ||
+      ::send(socket.get(), text.data(), text.size(), 0) < 0) {
+    return {};
+  }
+  return {std::move(socket), address.data()};
+}
+
+template <class Address>
+Descriptor bound_to(int family, const Address& address) {
+  Descriptor socket(::socket(family, kDatagram, 0));
+  const int both_families = 0;
+  ::setsockopt(socket.get(), IPPROTO_IPV6, IPV6_V6ONLY, &both_families, sizeof both_families);
+  return ::bind(socket.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0
+             ? std::move(socket)
+             : Descriptor();
+}
+
+}  // namespace
+
+void PeerPort::open() {
+  socket_ =
+      bound_to(AF_INET6, sockaddr_in6{.sin6_family = AF_INET6, .sin6_port = htons(kPeerPort)});
+  if (!socket_) {
+    socket_ = bound_to(AF_INET, sockaddr_in{.sin_family = AF_INET, .sin_port = htons(kPeerPort)});
+  }
+}
+
+PeerPort::News PeerPort::receive(const PeerAnswer& own) const {
+  constexpr int kMostAtOnce = 16;  // a flood must not keep the supervisor from its signals
+  News news;
+  for (int count = 0; count < kMostAtOnce; ++count) {
+    std::array<char, 64> buffer{};
+    sockaddr_storage storage{};
+    auto* from = reinterpret_cast<sockaddr*>(&storage);
+    socklen_t length = sizeof storage;
+    const auto size = ::recvfrom(socket_.get(), buffer.data(), buffer.size(), 0, from, &length);
+    if (size < 0) {
+      break;
+    }
+    const std::string_view text(buffer.data(), static_cast<std::size_t>(size));
+    news.leader_killed = news.leader_killed || text == kKillNotice;
+    if (text == kQuestion) {
+      news.asked = true;
+      const std::string answer = fmt::format("{:d} {:d} {}",
+                                             own.can_lead,
+                                             own.seal_fails,
+                                             own.since_kill.value_or(Elapsed{-1}).count());
+      ::sendto(socket_.get(), answer.data(), answer.size(), 0, from, length);
+    }
+  }
+  return news;
+}
+
+std::string ask_peers(const std::vector<std::string>& hosts) {
+  std::vector<PeerSocket> peers;
+  peers.reserve(hosts.size());
+  for (const std::string& host : hosts) {
+    peers.push_back(send_to_peer(host, kQuestion, 0));
+  }
+  const Countdown time(kAnswerTime);
+  std::string answers;
+  for (const PeerSocket& peer : peers) {
+    std::array<char, 64> buffer{};
+    const auto size = peer.socket && time.wait(peer.socket.get(), POLLIN)
+                          ? ::recv(peer.socket.get(), buffer.data(), buffer.size(), 0)
+                          : 0;
+    if (size > 0) {
+      const std::string_view answer(buffer.data(), static_cast<std::size_t>(size));
+      answers += fmt::format("{} {}\n", peer.address, answer.substr(0, answer.find('\n')));
+    }
+  }
+  return answers;
+}
+
+void count_answers(std::string_view answers, Succession& succession) {
+  for (const std::string_view line : lines_of(answers)) {
+    std::istringstream words{std::string(line)};
+    std::string address;
+    PeerAnswer answer;
+    Elapsed::rep since_kill = 0;
+    if (!(words >> address >> answer.can_lead >> answer.seal_fails >> since_kill)) {
+      continue;
+    }
+    succession.able += answer.can_lead ? 1 : 0;
+    succession.seal_fails = succession.seal_fails || answer.seal_fails;
+    if (since_kill >= 0 && Elapsed{since_kill} < succession.since_kill.value_or(Elapsed::max())) {
+      succession.since_kill = Elapsed{since_kill};
+    }
+  }
+}
+
+void announce_kill(std::string_view answers) {
+  for (const std::string_view line : lines_of(answers)) {
+    send_to_peer(std::string(line.substr(0, line.find(' '))), kKillNotice, AI_NUMERICHOST);
+  }
+}
+
+}  // namespace baokeeper::pod

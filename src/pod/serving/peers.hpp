@@ -1,0 +1,47 @@
+// How the watchdogs of a cluster ask each other, in datagrams on UDP port 8201. OpenBao's API does
+// not tell whether a server's disk works, and Kubernetes may be away. Nothing is sent at rest. The
+// datagrams are not authenticated: a forged one can prevent a kill, or allow that of a leader which
+// does not serve anyway. Lifetime: a member of the watchdog.
+#pragma once
+
+#include "../descriptor.hpp"
+#include "decide_serving.hpp"
+#include "server_files.hpp"
+
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace baokeeper::pod {
+
+struct PeerAnswer {
+  bool can_lead = false;
+  bool seal_fails = false;
+  std::optional<Elapsed> since_kill{};
+};
+
+class PeerPort {
+ public:
+  struct News {
+    bool asked = false;
+    bool leader_killed = false;
+  };
+
+  /// Without the port nobody gets an answer, and so no leader is killed.
+  void open();
+  int descriptor() const { return socket_.get(); }
+  /// Answers every question that waits. It never blocks.
+  News receive(const PeerAnswer& own) const;
+
+ private:
+  Descriptor socket_;
+};
+
+/// For a child process: asks those hosts, and gives a line for each that answers.
+std::string ask_peers(const std::vector<std::string>& hosts);
+/// Adds what ask_peers() gave.
+void count_answers(std::string_view answers, Succession& succession);
+/// Tells those that answered that the leader is killed now. It never blocks.
+void announce_kill(std::string_view answers);
+
+}  // namespace baokeeper::pod

@@ -1,0 +1,42 @@
+// What the watchdog learns from the server's own files, so that it needs neither flags nor the
+// operator: how to reach the server and where it audits from its configuration, and who votes from
+// its database. Pure; any bytes may be given.
+#pragma once
+
+#include "../health_request.hpp"
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace baokeeper::pod {
+
+struct AuditFile {
+  std::string device;  // its path in sys/audit
+  std::string file;    // absolute, or "stdout"
+  bool operator==(const AuditFile&) const = default;
+};
+
+struct WatchedConfig {
+  Target server;  // over the loopback address
+  std::vector<AuditFile> audit_files;
+  bool audits_over_network = false;
+  bool has_remote_seal = false;
+};
+
+/// Of a configuration as the operator renders it, with one attribute on each line.
+WatchedConfig read_watched_config(std::string_view config);
+
+struct Voter {
+  std::string name;
+  std::string host;
+  bool operator==(const Voter&) const = default;
+};
+
+/// From the last Raft configuration that was applied to vault.db. Empty where it cannot be read.
+std::vector<Voter> read_voters(std::string_view vault_db);
+
+/// The lines of `text`, without their ends.
+std::vector<std::string_view> lines_of(std::string_view text);
+
+}  // namespace baokeeper::pod

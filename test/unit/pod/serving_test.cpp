@@ -1,0 +1,168 @@
+// When a server counts as hung, when a leader may be killed, and what is read from its files.
+#include "../../../src/pod/serving/decide_serving.hpp"
+#include "../../../src/pod/serving/peers.hpp"
+#include "../../../src/pod/serving/server_files.hpp"
+#include "../../../src/pod/setup_log.hpp"
+#include "unit/pod/bolt_pages.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+namespace baokeeper::pod {
+namespace serving_test {
+
+using std::chrono::minutes;
+using std::chrono::seconds;
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+ServingState disk_waits(Elapsed time) { return {.places = {{"the disk", true, time}}}; }
+
+ServingState pipe_waits(Elapsed time, Elapsed request) {
+  return {.places = {{"the pipe", false, time}}, .request_waiting = request};
+}
+
+/// "", "fails" or "confirmed".
+std::string verdict(const ServingState& state) {
+  const auto fault = find_fault(state);
+  return !fault ? "" : fault->confirmed ? "confirmed" : "fails";
+}
+
+TEST(Serving, ADiskThatTakesNothingFailsAndIsNamed) {
+  EXPECT_EQ(verdict(disk_waits(seconds{7})), "");
+  EXPECT_EQ(verdict(disk_waits(seconds{8})), "fails");
+  EXPECT_EQ(verdict(disk_waits(seconds{12})), "confirmed");
+  EXPECT_EQ(find_fault(disk_waits(seconds{12}))->cause, "a write to the disk does not return");
+}
+
+TEST(Serving, ADiskIsOnlySlowWhileRaftOrTheDeviceMakesProgress) {
+  ServingState state = disk_waits(minutes{10});
+  state.applies = true;
+  EXPECT_EQ(verdict(state), "");
+  state = disk_waits(seconds{50});
+  state.places[0].disk_busy = true;
+  EXPECT_EQ(verdict(state), "");
+  state.places[0].waiting = seconds{70};
+  EXPECT_EQ(verdict(state), "confirmed");
+}
+
+TEST(Serving, ARestoreThatLocksTheServerAndKeepsTheDiskBusyIsNoHang) {
+  ServingState state = disk_waits(minutes{10});
+  state.request_waiting = minutes{10};
+  state.answers = false;
+  state.places[0].disk_busy = true;
+  EXPECT_EQ(verdict(state), "");
+}
+
+TEST(Serving, AServerThatWasToldToEndNeedNotAnswer) {
+  ServingState state = pipe_waits(seconds{9}, {});
+  state.answers = false;
+  state.ending = true;
+  EXPECT_TRUE(find_fault(state)->hangs);
+}
+
+TEST(Serving, AnAuditFileCountsOnlyWhileRequestsWait) {
+  EXPECT_EQ(verdict(pipe_waits(minutes{10}, {})), "");
+  ServingState state = pipe_waits(seconds{14}, seconds{12});
+  state.applies = true;  // leases end without a request
+  EXPECT_EQ(verdict(state), "confirmed");
+}
+
+TEST(Serving, ARequestThatWaitsForNoKnownDeviceGetsAMinute) {
+  EXPECT_EQ(verdict(pipe_waits({}, seconds{29})), "");
+  EXPECT_EQ(verdict(pipe_waits({}, seconds{59})), "fails");
+  ServingState state = pipe_waits({}, seconds{60});
+  EXPECT_EQ(verdict(state), "confirmed");
+  state.applies = true;
+  EXPECT_EQ(verdict(state), "fails");
+}
+
+TEST(Serving, ErrorsCountAsWellAndNeedNoSigkill) {
+  ServingState state{.places = {{"the log", false, {}, seconds{12}, "No space left on device"}}};
+  EXPECT_EQ(verdict(state), "") << "another device may take the entries";
+  state.request_failing = seconds{12};
+  EXPECT_THAT(find_fault(state)->cause, HasSubstr("the log fails: No space left on device"));
+  EXPECT_FALSE(find_fault(state)->hangs);
+  state = {.places = {{"the disk", true, {}, seconds{12}, "Read-only file system"}}};
+  EXPECT_EQ(verdict(state), "confirmed");
+}
+
+TEST(Serving, ALeaderIsKilledOnlyIfAMajorityOfOthersCanDoBetter) {
+  EXPECT_EQ(why_not_killed({.voters = 3, .able = 2}), "");
+  EXPECT_EQ(why_not_killed({.voters = 5, .able = 3, .since_kill = minutes{10}}), "");
+  EXPECT_THAT(why_not_killed({.voters = 3, .able = 1}), HasSubstr("too few"));
+  EXPECT_THAT(why_not_killed({.voters = 4, .able = 2}), HasSubstr("too few"));
+  EXPECT_THAT(why_not_killed({.voters = 2, .able = 1}), HasSubstr("fewer than three"));
+  EXPECT_THAT(why_not_killed({.voters = 0, .able = 2}), HasSubstr("could not read"));
+  EXPECT_THAT(why_not_killed({.allowed = false, .voters = 3, .able = 2}), HasSubstr("Report"));
+  EXPECT_THAT(why_not_killed({.voters = 3, .able = 2, .seal_fails = true}), HasSubstr("seal"));
+  EXPECT_THAT(why_not_killed({.voters = 3, .able = 2, .since_kill = minutes{9}}),
+              HasSubstr("ten minutes"));
+}
+
+TEST(Serving, TheAnswersOfPeersAddUp) {
+  Succession succession{.since_kill = minutes{20}};
+  count_answers("10.0.0.1 1 0 -1\nfd00::2 0 1 5000\n10.0.0.3 nonsense\n", succession);
+  EXPECT_EQ(succession.able, 1);
+  EXPECT_TRUE(succession.seal_fails);
+  EXPECT_EQ(succession.since_kill, seconds{5});
+}
+
+TEST(Serving, TheConfigurationNamesTheServerAndItsAuditFiles) {
+  const WatchedConfig found = read_watched_config(R"(seal "transit" {
+  file_path = "/not/of/a/device"
+}
+storage "raft" {
+  retry_join {
+    leader_tls_servername = "openbao-cluster-c.local"
+    leader_ca_cert_file   = "/etc/bao/tls/ca.crt"
+  }
+}
+audit "file" "kept" {
+  options = {
+    file_path = "/bao/data/audit.log"
+  }
+}
+audit "file" "none" {
+  options = {
+    file_path = "discard"
+  }
+}
+audit "http" "collector" {
+}
+)");
+  EXPECT_TRUE(found.server.tls && found.audits_over_network && found.has_remote_seal);
+  EXPECT_EQ(found.server.server_name, "openbao-cluster-c.local");
+  EXPECT_EQ(found.server.ca_file, "/etc/bao/tls/ca.crt");
+  EXPECT_THAT(found.audit_files, ElementsAre(AuditFile{"kept", "/bao/data/audit.log"}));
+  const WatchedConfig plain = read_watched_config("seal \"static\" {\n}\n");
+  EXPECT_FALSE(plain.server.tls || plain.audits_over_network || plain.has_remote_seal);
+}
+
+TEST(Serving, OnlyVotersAreReadFromTheDatabase) {
+  const auto bytes = [](char tag, const std::string& text) {
+    return std::string{tag, static_cast<char>(text.size())} + text;
+  };
+  const auto server = [&bytes](const std::string& suffrage, const std::string& name) {
+    return bytes('\x12', suffrage + bytes('\x12', name) + bytes('\x1a', name + ".c.ns.svc:8201"));
+  };
+  const std::string configuration = "\x08\x07" + server("", "c-0") + server("\x08\x01", "c-read-0");
+  const auto voters_of = [](const std::string& value) {
+    return read_voters(bolt_pages::database("config", "latest_config", value));
+  };
+  EXPECT_THAT(voters_of(configuration), ElementsAre(Voter{"c-0", "c-0.c.ns.svc"}));
+  EXPECT_THAT(voters_of(configuration.substr(0, configuration.size() - 1)), ElementsAre());
+  EXPECT_THAT(read_voters("no database"), ElementsAre());
+}
+
+TEST(Serving, TheLogTellsOfASealThatDoesNotDecrypt) {
+  const std::string words = "failed to decrypt seal health test value, seal backend may be away";
+  SetupLog log;
+  EXPECT_EQ(log.read("T [WARN]  core.autoseal: " + words + "\n").at(0).kind,
+            SetupEvent::Kind::SealFailed);
+  EXPECT_EQ(log.read(R"({"@level":"warn","@message":")" + words + "\"}\n").size(), 1U);
+  EXPECT_TRUE(log.read("T [INFO]  core: path=\"T [WARN]  core.autoseal: " + words + "\n").empty());
+}
+
+}  // namespace serving_test
+}  // namespace baokeeper::pod
