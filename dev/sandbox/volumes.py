@@ -17,6 +17,8 @@ from . import CA_FILE, DATA
 CLAIMS = DATA / "claims"
 TOKEN_SECONDS = 1800  # half the life of one
 SIZE_ANNOTATION = "sandbox/size"  # of a claim's namespace: its new volumes are no larger ("48m")
+DISK_ANNOTATION = "sandbox/disks"  # the same: they are ext4 on loop devices, which can be frozen
+DISK_BYTES = 1 << 30
 
 
 ACCOUNT, ACCOUNT_PATH = "kube-api-access", "/var/run/secrets/kubernetes.io/serviceaccount"
@@ -36,9 +38,25 @@ def _data(kind, namespace, name, optional):
     return {key: decode(value) for key, value in data.items()}
 
 
+def can_make_disks():
+    tools = all(shutil.which(tool) for tool in ("mkfs.ext4", "fsfreeze"))
+    return tools and os.access("/dev/loop-control", os.W_OK)
+
+
+def _mount_disk(path):
+    """The image has no name left, and the loop device goes with the mount."""
+    with tempfile.NamedTemporaryFile(dir="/var/tmp") as image:
+        image.truncate(DISK_BYTES)
+        subprocess.run(["mkfs.ext4", "-q", "-E", "lazy_itable_init=0", image.name], check=True)
+        subprocess.run(["mount", "-o", "loop", image.name, path], check=True)
+    path.chmod(0o777)
+
+
 def _limit(path, namespace):
     notes = (api.get("Namespace", None, namespace) or {}).get("metadata", {}).get("annotations", {})
-    if SIZE_ANNOTATION in notes:
+    if DISK_ANNOTATION in notes:
+        _mount_disk(path)
+    elif SIZE_ANNOTATION in notes:
         options = f"size={notes[SIZE_ANNOTATION]},mode=0777"
         subprocess.run(["mount", "-t", "tmpfs", "-o", options, "none", path], check=True)
 

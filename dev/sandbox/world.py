@@ -86,8 +86,10 @@ def without_operator():
     REQUIRES: within running().
     """
     _operator["program"].close()
-    yield
-    _operator["process"] = _operator["program"].enter_context(_operator["start"]())
+    try:
+        yield
+    finally:  # or every later story of the file would fail, too
+        _operator["process"] = _operator["program"].enter_context(_operator["start"]())
 
 
 def is_running():

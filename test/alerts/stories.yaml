@@ -21,6 +21,20 @@
   alert: OpenBaoServersSealed
   says: 2 servers of OpenBao team/vault are sealed.
 
+- story: Somebody revokes the token of the Transit seal.
+  series: {'baokeeper_cluster_problem{namespace="team", cluster="vault", reason="SealNotAnswering"}': _x6 1x34}
+  silent: 7m
+  fires: 8m
+  alert: OpenBaoSealNotAnswering
+  says: The seal of OpenBao team/vault does not answer.
+
+- story: A client creates tokens until the leader is killed for memory.
+  series: {'baokeeper_cluster_problem{namespace="team", cluster="vault", reason="ServerRanOutOfMemory"}': _x6 1x34}
+  silent: 7m
+  fires: 8m
+  alert: OpenBaoRanOutOfMemory
+  says: A server of OpenBao team/vault was killed for memory.
+
 - story: The link to the primary is cut after five minutes.
   series: {baokeeper_cluster_standby_lag_seconds: 0.1x5 60+60x20}
   silent: 10m

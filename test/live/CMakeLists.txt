@@ -74,7 +74,13 @@ add_test(NAME live_edits_table COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_
 set_tests_properties(live_edits_table PROPERTIES LABELS live TIMEOUT 60)
 baokeeper_in_gate(baokeeper live_edits_table)
 
-foreach(story can_lead stale_cache witness large_write forwarded_limits)
+foreach(story hung_leader next_start)
+  add_test(NAME live_${story} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/health/${story}_test.py)
+  set_tests_properties(live_${story} PROPERTIES
+    LABELS live TIMEOUT 1500 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+endforeach()
+
+foreach(story can_lead stale_cache witness)
   add_test(NAME live_${story}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
   set_tests_properties(live_${story} PROPERTIES

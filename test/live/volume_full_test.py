@@ -51,14 +51,12 @@ class VolumeFull(LiveStory):
         self.wait_healed()
 
     def test_full_at_once(self):
-        """Too late to be asked: what to do is said, and helps."""
+        """Too late to be asked: it fails every request, so its pod kills it."""
         full = self.vault.leader()
         filler = self.fill(full, 0)
-        found = self.vault.wait_condition("Available", "LeaderCannotServe", "False", 120)
-        self.assertIn(f"kubectl -n {self.vault.namespace} delete pod {full}", found["message"])
-        self.assertEqual(self.vault.identities(), self.before)
-        api.delete("Pod", self.vault.namespace, full)
-        until("another leader", lambda: self.vault.leader() not in (None, full), 60)
+        until("another leader", lambda: self.vault.leader() not in (None, full), 120)
+        named = lambda: f"data-{full}" in self.vault.condition("Degraded")["message"]
+        until("status to name the volume", named, last=self.vault.describe)
         self.assertTrue(self.vault.write(self.vault.leader_endpoint(), "again", "yes"))
         filler.unlink()
         self.wait_healed()

@@ -23,7 +23,7 @@ NAMESPACE, NAME = "demo", "vault"
 
 
 def arguments():
-    names = "\n".join(f"  {name:10} {what}" for name, (what, _) in scenes.SCENARIOS.items())
+    names = "\n".join(f"  {name:11} {what}" for name, (what, _) in scenes.SCENARIOS.items())
     parser = argparse.ArgumentParser(
         prog="dev/demo",
         description=f"{__doc__}\nscenarios:\n{names}",

@@ -8,6 +8,7 @@ from dev.stage.clients.cluster import NEWER_VERSION, VERSION, Cluster
 from dev.stage.clients.writer import Writer
 from dev.stage.demo import worst_day_scenes
 from dev.stage.demo.access_scene import access
+from dev.stage.demo.hung_leader_scene import hung_leader
 from dev.stage.demo.move_scene import move_in
 from dev.stage.demo.scene_parts import POINT_SECONDS, nothing_lost, timed
 from dev.stage.services.key_store import KeyStore, wait_sealed_with
@@ -299,6 +300,7 @@ def seal(screen, cluster):
 SCENARIOS = {
     "create": ("three servers come up", create),
     "repair": ("three servers come up, are damaged three times, and are repaired", repair),
+    "hung-leader": ("the leader's audit file hangs, and then its disk, while a client writes", hung_leader),
     "rolling": ("three servers go from one version to the next while a client writes", rolling),
     "blue-green": (
         "beside three servers come three of the next version: taken back once, then they take over",
@@ -320,7 +322,7 @@ NEED_NEWER = {"rolling", "blue-green"}
 NEED_A_STORE = {"backup"}
 NEED_TWO_SITES = {"standby"}
 # Where servers are simulated no Job runs, no Service leads to them, and no person has a password.
-NEED_REAL_SERVERS = {"blue-green", "backup", "move-in", "quorum", "standby", "access"}
+NEED_REAL_SERVERS = {"blue-green", "backup", "move-in", "quorum", "standby", "access", "hung-leader"}
 
 
 def play(scenario, screen, cluster: Cluster):

@@ -1,0 +1,87 @@
+"""Makes the disk or the audit file of a real server stop answering, for stories and the demo."""
+
+import contextlib
+import os
+import signal
+import subprocess
+import threading
+from collections.abc import Iterator
+from pathlib import Path
+
+from dev.sandbox import volumes, world
+from dev.stage import node
+from dev.stage.clients import api
+from dev.stage.clients.cluster import Cluster
+
+AUDIT_DEVICE = {"type": "file", "path": "log", "fileOptions": {"filePath": "/bao/data/audit.log"}}
+
+
+def volume_of(cluster: Cluster, pod: str) -> Path:
+    claim = api.get("PersistentVolumeClaim", cluster.namespace, f"data-{pod}")
+    return Path(volumes.CLAIMS / claim["metadata"]["uid"] if world.is_running() else node.volume_path(claim))
+
+
+def can_freeze_disks() -> bool:
+    return world.is_running() and volumes.can_make_disks()
+
+
+def use_disks(namespace: str) -> None:
+    """The namespace's new volumes are file systems on block devices. REQUIRES: can_freeze_disks()."""
+    api.merge("Namespace", None, namespace, {"metadata": {"annotations": {volumes.DISK_ANNOTATION: "true"}}})
+
+
+@contextlib.contextmanager
+def frozen_disk(cluster: Cluster, pod: str) -> Iterator[None]:
+    """No write to its data volume returns meanwhile. REQUIRES: use_disks() came before the cluster."""
+    volume = volume_of(cluster, pod)
+    if not volume.is_mount():
+        raise AssertionError(f"{volume} is no file system of its own")
+    subprocess.run(["fsfreeze", "--freeze", volume], check=True)
+    try:
+        yield
+    finally:
+        subprocess.run(["fsfreeze", "--unfreeze", volume], check=True)
+
+
+class Collector:
+    """Reads the audit log of one server from a FIFO, from __enter__ to __exit__. The cluster has AUDIT_DEVICE.
+
+    It takes `bytes_per_second`: none at 0, and all at None.
+    """
+
+    def __init__(self, cluster: Cluster, pod: str, bytes_per_second: int | None = None) -> None:
+        self.bytes_per_second = bytes_per_second
+        self._cluster, self._pod = cluster, pod
+        self._file = volume_of(cluster, pod) / "audit.log"
+        self._ending = threading.Event()
+        self._thread = threading.Thread(target=self._read, daemon=True)
+
+    def _reopen(self) -> None:
+        pod = api.get("Pod", self._cluster.namespace, self._pod)
+        with contextlib.suppress(AssertionError, KeyError, OSError, StopIteration):  # it restarts just now
+            os.kill(node.server_process(pod), signal.SIGHUP)
+
+    def __enter__(self) -> "Collector":
+        fifo = self._file.with_suffix(".fifo")
+        os.mkfifo(fifo)
+        fifo.chmod(0o666)
+        owner = self._file.stat()
+        os.chown(fifo, owner.st_uid, owner.st_gid)
+        self._pipe = os.open(fifo, os.O_RDWR | os.O_NONBLOCK)
+        fifo.replace(self._file)
+        self._thread.start()
+        self._reopen()
+        return self
+
+    def _read(self) -> None:
+        while not self._ending.wait(0.01 if self.bytes_per_second is None else 0.1):
+            wanted = 1 << 16 if self.bytes_per_second is None else self.bytes_per_second // 10
+            with contextlib.suppress(BlockingIOError):
+                os.read(self._pipe, wanted)
+
+    def __exit__(self, *_error: object) -> None:
+        """A server that writes to a pipe without a reader opens its file again, and gets a regular one."""
+        self._ending.set()
+        self._thread.join()
+        self._file.unlink()
+        os.close(self._pipe)
