@@ -35,6 +35,26 @@ groups:
         A sealed server serves nobody, and the others may not open again once they restart. Restart none of them
         before you know why: the key in its Secret, the KMS, or somebody who sealed it.
       runbook: docs/runbooks/servers-sealed.md
+  - alert: OpenBaoSealNotAnswering
+    expr: max by (namespace, cluster) (baokeeper_cluster_problem{reason=~"SealNotAnswering|SealUnavailable"})
+    for: 2m
+    labels: {severity: critical}
+    annotations:
+      summary: The seal of OpenBao {{ $labels.namespace }}/{{ $labels.cluster }} does not answer.
+      description: >-
+        Backups fail, and a server that restarts stays down. Restart none and drain no node before the KMS is back
+        or the servers have working credentials.
+      runbook: docs/operations/health.md#a-seal-that-no-longer-answers
+  - alert: OpenBaoRanOutOfMemory
+    expr: max by (namespace, cluster) (baokeeper_cluster_problem{reason=~"ServerRanOutOfMemory|OOMKilled"})
+    for: 2m
+    labels: {severity: warning}
+    annotations:
+      summary: A server of OpenBao {{ $labels.namespace }}/{{ $labels.cluster }} was killed for memory.
+      description: >-
+        The next leader may be killed, too. The condition Degraded has the limit and the number of leases:
+        kubectl -n {{ $labels.namespace }} describe openbaocluster {{ $labels.cluster }}
+      runbook: docs/operations/health.md#a-server-that-was-killed-for-memory
   - alert: OpenBaoVolumeNearlyFull
     expr: baokeeper_cluster_volumes_nearly_full > 0
     for: 10m
