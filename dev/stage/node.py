@@ -40,9 +40,10 @@ def server_process(pod):
     waiting = [first]
     while waiting:
         process = waiting.pop()
-        if pathlib.Path(f"/proc/{process}/comm").read_text().strip() == "bao":
-            return process
-        waiting += children(process)
+        with contextlib.suppress(FileNotFoundError, ProcessLookupError):  # a check that has just ended
+            if pathlib.Path(f"/proc/{process}/comm").read_text().strip() == "bao":
+                return process
+            waiting += children(process)
     raise AssertionError(f"no server runs in {pod['metadata']['name']}")
 
 

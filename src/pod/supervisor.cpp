@@ -97,15 +97,14 @@ class Supervisor {
       : options_(options),
         files_(options.watch_files),
         volume_(options.data_directory, options.account),
-        watch_(options.notes_directory, options.data_directory),
-        watchdog_(options) {}
+        watch_(options.notes_directory, options.data_directory) {}
 
   int run();
 
  private:
   bool start();
   void forward();
-  void hand_on(int signal);
+  void hand_on(int signal) const;
   bool serves_on(int signal);
   void end_now();
   bool reap();
@@ -117,10 +116,10 @@ class Supervisor {
   WatchedFiles files_;
   DataVolume volume_;
   ServerWatch watch_;
-  Watchdog watchdog_;
   Descriptor signals_;
   Descriptor timer_;
   pid_t server_ = 0;
+  pid_t watchdog_ = 0;
   int exit_code_ = kNotRunnable;
   bool looked_ = false;  // at the version, since a change was seen
   std::optional<Countdown> turn_;
@@ -165,6 +164,7 @@ bool Supervisor::start() {
   }
   tells = Descriptor();
   watch_.started();
+  watchdog_ = start_watchdog(options_, server_);
   int number = 0;
   if (::read(told.get(), &number, sizeof number) == sizeof number) {
     say(system_error("cannot run " + options_.command[0], number).message);
@@ -172,10 +172,11 @@ bool Supervisor::start() {
   return true;
 }
 
-/// A leader that hangs closes its port at SIGTERM and keeps its lead, so that nobody serves.
-void Supervisor::hand_on(int signal) {
-  const bool hangs = (signal == SIGTERM || signal == SIGINT) && watchdog_.hangs_at_its_end();
-  ::kill(server_, hangs ? SIGKILL : signal);
+void Supervisor::hand_on(int signal) const {
+  ::kill(server_, signal);
+  if (watchdog_ > 0 && (signal == SIGTERM || signal == SIGINT)) {
+    ::kill(watchdog_, SIGTERM);
+  }
 }
 
 void Supervisor::forward() {
@@ -214,6 +215,7 @@ bool Supervisor::reap() {
       ended = true;
       exit_code_ = WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
     }
+    watchdog_ = pid == watchdog_ ? 0 : watchdog_;
     volume_.ended(pid, status);
   }
   return ended;
@@ -274,14 +276,11 @@ int Supervisor::run() {
                         {files_.descriptor(), POLLIN, 0},
                         {leaving_ ? leaving_->descriptor() : -1, POLLIN, 0},
                         watch_.log_events(),
-                        watch_.database_events(),
-                        watchdog_.timer_events(),
-                        watchdog_.peer_events()};
+                        watch_.database_events()};
     if (::poll(waiting, std::size(waiting), -1) < 0 && errno != EINTR) {
       say(system_error("cannot wait").message);
     }
     watch_.work();
-    watchdog_.work(server_);
     if (waiting[3].revents != 0) {
       end_now();
     }

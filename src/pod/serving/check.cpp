@@ -15,7 +15,7 @@ constexpr std::chrono::seconds kRecentCheck{4};
 [[noreturn]] void work_and_end(const std::function<std::string()>& work, int result) {
   constexpr int kResult = STDERR_FILENO + 1;
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  // A child that hangs must not keep the supervisor's socket and pipes open.
+  // A child that hangs must not keep the watchdog's socket and pipes open.
   ::dup2(result, kResult);
   ::syscall(SYS_close_range, kResult + 1, ~0U, 0);
   const std::string text = work();

@@ -1,6 +1,6 @@
 // One thing that the watchdog finds out again and again, each time in a child process: a write to a
-// disk that hangs cannot be interrupted, and the supervisor has to go on. At most one child is
-// under way. Lifetime: a member of the watchdog; the supervisor reaps the children.
+// disk that hangs cannot be interrupted, and the watchdog has to go on. At most one child is
+// under way. REQUIRES: SIGCHLD is ignored, because nobody reaps the children.
 #pragma once
 
 #include "../descriptor.hpp"

@@ -1,5 +1,5 @@
 // What the watchdog's child processes do. Each blocks for as long as the disk or the server takes,
-// and gives its result as text, which a pipe carries to the supervisor.
+// and gives its result as text, which a pipe carries to the watchdog.
 #pragma once
 
 #include "server_files.hpp"

@@ -70,7 +70,7 @@ void PeerPort::open() {
 }
 
 PeerPort::News PeerPort::receive(const PeerAnswer& own) const {
-  constexpr int kMostAtOnce = 16;  // a flood must not keep the supervisor from its signals
+  constexpr int kMostAtOnce = 16;  // a flood must not keep the watchdog from its checks
   News news;
   for (int count = 0; count < kMostAtOnce; ++count) {
     std::array<char, 64> buffer{};

@@ -44,7 +44,7 @@ class HungLeader(LiveStory):
         until("another leader", lambda: self.vault.leader() not in (None, leader), last=self.vault.describe)
         elected = time.monotonic()
         until("writes to go on", lambda: writer.writes_since(elected))
-        print(f"  longest gap {writer.gap_since(began)[0]:.1f} s", flush=True)
+        print(f"  writes go on after {time.monotonic() - began:.1f} s", flush=True)
 
     def wait_message(self, words):
         said = lambda: words in self.vault.condition("Degraded").get("message", "")

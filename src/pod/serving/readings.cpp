@@ -1,0 +1,163 @@
+#include "readings.hpp"
+
+#include "measurements.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace baokeeper::pod {
+namespace {
+
+constexpr Elapsed kAtRest{4000};
+constexpr std::chrono::seconds kSuspect{2};
+/// Each request leaves entries in the audit log. Files are watched without them, so there it is
+/// sent at once only when a file is suspect.
+constexpr std::chrono::seconds kBetweenRequests{60};
+constexpr std::chrono::seconds kBetweenNetworkRequests{10};
+constexpr std::chrono::seconds kBetweenSealChecks{60};
+constexpr std::chrono::seconds kBetweenFailedSealChecks{10};
+
+/// How long ago a moment was; zero of none.
+Elapsed since(Elapsed moment, Elapsed now) { return moment == Elapsed{} ? moment : now - moment; }
+
+bool is_within(Elapsed moment, Elapsed now, Elapsed time) {
+  return moment != Elapsed{} && now - moment < time;
+}
+
+/// The first failure of a series stays.
+Elapsed failing_since(std::string_view result, Elapsed before, Elapsed now) {
+  return !result.starts_with(kFailed) ? Elapsed{} : before == Elapsed{} ? now : before;
+}
+
+}  // namespace
+
+Readings::Readings(WatchedConfig config, const std::string& data_directory, const std::string& name)
+    : config_(std::move(config)) {
+  places_.push_back({{"its data volume data-" + name, true}, data_directory});
+  for (const AuditFile& audit : config_.audit_files) {
+    places_.push_back(
+        {{fmt::format("audit device {} ({})", audit.device, audit.file)}, audit.file});
+  }
+}
+
+void Readings::collect_place(Place& place, Elapsed now) {
+  if (place.check.waiting(now) >= kInTrouble) {
+    std::string writes = completed_writes(place.device);
+    if (!place.device_writes.empty() && writes != place.device_writes) {
+      place.device_wrote_at = now;
+    }
+    place.device_writes = std::move(writes);
+  }
+  const auto result = place.check.collect(now);
+  if (!result) {
+    return;
+  }
+  const auto lines = lines_of(*result);
+  place.passed = result->starts_with(kPassed);
+  place.failing_since = failing_since(*result, place.failing_since, now);
+  place.state.error = result->starts_with(kFailed) ? lines[0].substr(kFailed.size()) : "";
+  place.device = lines.size() > 1 ? lines[1] : "";
+  place.device_writes.clear();
+}
+
+/// Those of before stay where the disk no longer lets them be read.
+void Readings::collect_voters(Elapsed now) {
+  const auto listed = voter_check_.collect(now);
+  if (!listed || listed->empty()) {
+    return;
+  }
+  voters_.clear();
+  for (const std::string_view line : lines_of(*listed)) {
+    const auto blank = line.find(' ');
+    voters_.push_back({std::string(line.substr(0, blank)), std::string(line.substr(blank + 1))});
+  }
+}
+
+void Readings::collect(Elapsed now) {
+  for (Place& place : places_) {
+    collect_place(place, now);
+  }
+  if (const auto role = role_check_.collect(now)) {
+    answers_ = !role->empty();
+    if (answers_) {
+      unsealed_ = *role != "sealed";
+      leads_ = role->starts_with("leader");
+      const std::string index = role->substr(role->find(' ') + 1);
+      applied_at_ = std::exchange(index_, index) == index ? applied_at_ : now;
+    }
+  }
+  if (const auto result = request_check_.collect(now)) {
+    request_passed_ = result->starts_with(kPassed);
+    request_failing_since_ = failing_since(*result, request_failing_since_, now);
+  }
+  const std::string seal = seal_check_.collect(now).value_or("");
+  if (seal.starts_with(kFailed) && seal_failures_++ == 0) {
+    seal_error_ = seal.substr(kFailed.size());
+  } else if (seal.starts_with(kPassed) || !leads_) {
+    seal_failures_ = 0;  // only a leader can tell, and the next one does
+  }
+  collect_voters(now);
+}
+
+void Readings::start_checks(Elapsed now, bool asked, bool ending) {
+  bool suspect = request_failing_since_ != Elapsed{} || request_check_.waiting(now) >= kSuspect;
+  for (Place& place : places_) {
+    suspect = suspect || place.check.waiting(now) >= kSuspect || place.failing_since != Elapsed{};
+  }
+  const Elapsed period = asked || suspect ? kInTrouble : kAtRest;
+  for (Place& place : places_) {
+    // A pipe's reader may end when we close it, unless the server has it open, too.
+    if (place.state.is_data) {
+      place.check.repeat(now, period, [&place] { return measure_data_volume(place.path); });
+    } else if (unsealed_) {
+      place.check.repeat(now, period, [&place] { return measure_audit_file(place.path); });
+    }
+  }
+  const Target& server = config_.server;
+  role_check_.repeat(now, unsealed_ ? period : kAtRest, [&server] { return measure_role(server); });
+  if (!unsealed_ || ending) {
+    return;
+  }
+  const Elapsed at_rest = config_.audits_over_network ? kBetweenNetworkRequests : kBetweenRequests;
+  const Elapsed between_requests = asked ? kInTrouble : suspect ? kSuspect : at_rest;
+  request_check_.repeat(now, between_requests, [&server] { return measure_request(server); });
+  if (leads_) {
+    voter_check_.repeat(now, period, [this] { return list_voters(places_.front().path); });
+  }
+  if (config_.has_remote_seal && leads_) {
+    const Elapsed between = seal_failures_ > 0 ? kBetweenFailedSealChecks
+                            : suspect          ? kAtRest
+                                               : Elapsed{kBetweenSealChecks};
+    seal_check_.repeat(now, between, [&server] { return measure_seal(server); });
+  }
+}
+
+ServingState Readings::serving_state(Elapsed now) const {
+  ServingState state;
+  for (const Place& place : places_) {
+    state.places.push_back(place.state);
+    state.places.back().waiting = place.check.waiting(now);
+    state.places.back().failing = since(place.failing_since, now);
+    state.places.back().disk_busy = is_within(place.device_wrote_at, now, kTimeToFail);
+  }
+  state.request_waiting = request_check_.waiting(now);
+  state.request_failing = unsealed_ ? since(request_failing_since_, now) : Elapsed{};
+  state.answers = answers_;
+  state.applies = is_within(applied_at_, now, kTimeToFail);
+  return state;
+}
+
+bool Readings::passes_promptly(Elapsed now) const {
+  const bool places_work = std::ranges::all_of(
+      places_, [now](const Place& place) { return place.passed && place.check.was_prompt(now); });
+  return places_work && answers_ && unsealed_ && role_check_.was_prompt(now) && request_passed_ &&
+         request_check_.was_prompt(now);
+}
+
+bool Readings::doubts_seal(Elapsed now) const {
+  return seal_failures_ > 0 ||
+         (seal_check_.waiting(now) >= kSuspect && request_check_.was_prompt(now));
+}
+
+}  // namespace baokeeper::pod

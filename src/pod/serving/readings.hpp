@@ -1,0 +1,62 @@
+// What the watchdog knows of its own server: it repeats each measurement, more often while
+// something is suspect, and keeps the results. Nothing here waits for a disk or a server. All times
+// are the machine's uptime. Lifetime: a member of the watchdog.
+#pragma once
+
+#include "check.hpp"
+#include "server_files.hpp"
+
+namespace baokeeper::pod {
+
+/// Between two checks while something is suspect here, or at the leader.
+inline constexpr Elapsed kInTrouble{900};
+
+class Readings {
+ public:
+  /// `name`: of the pod.
+  Readings(WatchedConfig config, const std::string& data_directory, const std::string& name);
+
+  void collect(Elapsed now);
+  /// `asked`: a leader with a fault wants fresh results. `ending`: the server was told to end.
+  void start_checks(Elapsed now, bool asked, bool ending);
+
+  ServingState serving_state(Elapsed now) const;
+  /// Every check has just passed, and quickly.
+  bool passes_promptly(Elapsed now) const;
+  /// As the server said when it answered last.
+  bool leads() const { return leads_; }
+  const std::vector<Voter>& voters() const { return voters_; }
+  /// "" unless the seal has failed twice in a row: a KMS that fails one call is not away.
+  std::string seal_error() const { return seal_failures_ >= 2 ? seal_error_ : ""; }
+  /// It has failed once, or is slow to answer just now.
+  bool doubts_seal(Elapsed now) const;
+
+ private:
+  struct Place {
+    PlaceState state;
+    std::string path;
+    Check check{};
+    bool passed = false;
+    Elapsed failing_since{};
+    std::string device{};
+    std::string device_writes{};
+    Elapsed device_wrote_at{};
+  };
+
+  static void collect_place(Place& place, Elapsed now);
+  void collect_voters(Elapsed now);
+
+  WatchedConfig config_;
+  std::vector<Place> places_;  // the data volume is the first
+  Check role_check_, request_check_, seal_check_, voter_check_;
+  bool answers_ = false, unsealed_ = false, leads_ = false;
+  std::string index_;
+  Elapsed applied_at_{};
+  bool request_passed_ = false;
+  Elapsed request_failing_since_{};
+  int seal_failures_ = 0;  // in a row
+  std::string seal_error_;
+  std::vector<Voter> voters_;
+};
+
+}  // namespace baokeeper::pod
