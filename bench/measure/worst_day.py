@@ -1,4 +1,4 @@
-"""worst-day: the demo's scenarios `quorum` and `standby` in the sandbox, against their limits.
+"""worst-day: the demo's scenarios `hung-leader`, `quorum` and `standby` in the sandbox, against their limits.
 
 The scenes fail where an acknowledged write is lost. As a program it plays one of them.
 """
@@ -15,6 +15,8 @@ from dev.stage.demo import scenes, screen
 
 RUNS = 3
 ROWS = (
+    ("hung-leader", "audit_gap", "the leader's audit file hangs: gap of a writer", "s", 30),
+    ("hung-leader", "disk_gap", "... its disk hangs", "s", 30),
     ("quorum", "to_writes", "two of three volumes lost: approval -> writes", "s", 10),
     ("quorum", "to_voters", "... -> three voters", "s", 30),
     ("standby", "lag", "standby 80 ms away: median lag", "s", 0.3),
@@ -35,8 +37,11 @@ def measure(table: Table) -> None:
     if space.lacks() or link.lacks() or not world.prepare():
         print("  not measured: no sandbox with two sites here")
         return
-    runs = {scenario: [_once(scenario) for _ in range(RUNS)] for scenario in ("quorum", "standby")}
+    runs = {scenario: [_once(scenario) for _ in range(RUNS)] for scenario in ("hung-leader", "quorum", "standby")}
     for scenario, name, words, unit, limit in ROWS:
+        if name not in runs[scenario][0]:
+            print(f"  not measured: {words}; that takes root")
+            continue
         values = sorted(run[name] for run in runs[scenario])
         table.add(words, statistics.median(values), unit, limit, ", ".join(f"{value:.2f}" for value in values))
     table.detail(**runs)

@@ -11,7 +11,8 @@ from dev.stage.demo.screen import Screen
 from dev.stage.waiting import until
 
 
-def _hang(screen: Screen, cluster: Cluster, of_disk: bool) -> None:
+def _hang(screen: Screen, cluster: Cluster, of_disk: bool) -> float:
+    """The longest gap between two writes."""
     screen.step(f"Create OpenBaoCluster {cluster} with 3 servers and an audit file")
     began = time.monotonic()
     cluster.create(audit=[hanging.AUDIT_DEVICE]).wait_running(300)
@@ -29,7 +30,7 @@ def _hang(screen: Screen, cluster: Cluster, of_disk: bool) -> None:
         until("another leader", lambda: cluster.leader() not in (None, leader), last=cluster.describe)
         elected = time.monotonic()
         until("writes to go on", lambda: writer.writes_since(elected))
-        gap = writer.gap_since(began)[0]
+        gap: float = writer.gap_since(began)[0]
         screen.finished(f"{leader} was killed by the program in its pod: writes go on after {gap:.1f} s")
         screen.step("Read status")
         screen.finished(cluster.wait_condition("Degraded", "ServerNotServing", seconds=120)["message"])
@@ -40,15 +41,16 @@ def _hang(screen: Screen, cluster: Cluster, of_disk: bool) -> None:
     screen.writer = None
     nothing_lost(writer)
     screen.finished(f"Ready again after {timed(began)}, 0 acknowledged writes lost")
+    return gap
 
 
-def hung_leader(screen: Screen, cluster: Cluster) -> None:
-    _hang(screen, cluster, of_disk=False)
+def hung_leader(screen: Screen, cluster: Cluster) -> dict[str, float]:
+    gaps = {"audit_gap": _hang(screen, cluster, of_disk=False)}
     if not hanging.can_freeze_disks():
         screen.step("The same with a disk that hangs")
         screen.finished("left out: that takes the sandbox, root and a loop device")
-        return
+        return gaps
     # No second leader of a cluster is killed within ten minutes.
     screen.cluster = Cluster(cluster.namespace, f"{cluster.name}-disk")
     hanging.use_disks(cluster.namespace)
-    _hang(screen, screen.cluster, of_disk=True)
+    return gaps | {"disk_gap": _hang(screen, screen.cluster, of_disk=True)}
