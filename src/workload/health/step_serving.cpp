@@ -81,7 +81,7 @@ async::Task<std::string> find_hang(Pass& pass, PodView leader, bool with_write) 
   const auto request = co_await async::with_deadline<Done>(
       clock, clock.now() + kHangTimeout, pass.services.bao.serves(pass.endpoint(leader)));
   if (!request && got_no_answer(request.error())) {
-    co_return "requests do not return, so an audit device probably hangs";
+    co_return "requests do not return, so an audit device or the disk below it probably hangs";
   }
   if (!with_write) {
     co_return "";

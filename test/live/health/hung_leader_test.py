@@ -23,7 +23,7 @@ LONGER_THAN_A_KILL = 25
 
 class HungLeader(LiveStory):
     def create(self, **spec):
-        self.vault.create(3, audit=[hanging.AUDIT_DEVICE], **spec).wait_running().wait_voters(3)
+        self.vault.create(3, **{"audit": [hanging.AUDIT_DEVICE], **spec}).wait_running().wait_voters(3)
         self.vault.wait_following()
         self.before = self.vault.identities()
         return self.vault.leader()
@@ -58,7 +58,7 @@ class HungLeader(LiveStory):
         return [event["note"] for event in self.vault.events() if event["reason"] == "HungLeaderKilled"]
 
     def test_disk_hangs_and_no_operator_runs(self):
-        leader = self.create_on_disks()
+        leader = self.create_on_disks(audit=[])
         with self.writing() as writer:
             began = time.monotonic()
             with hanging.frozen_disk(self.vault, leader):
