@@ -5519,6 +5519,20 @@ spec:
                   namespace:
                     type: string
                     maxLength: 63
+                  peer:
+                    type: object
+                    required: [cluster]
+                    properties:
+                      cluster:
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                      namespace:
+                        type: string
+                        maxLength: 63
+                  ignoreNewer:
+                    type: string
+                    maxLength: 1024
                   snapshot:
                     type: string
                     maxLength: 1024
@@ -8587,6 +8601,8 @@ spec:
                       digest:
                         type: string
                         pattern: ^sha256:[a-f0-9]{64}$
+                      sealKeyID:
+                        type: string
                   lastAttemptTime:
                     type: string
                     format: date-time
@@ -8669,6 +8685,8 @@ spec:
                           clusterID:
                             type: string
                           version:
+                            type: string
+                          sealKeyID:
                             type: string
                           startedAt:
                             type: string

@@ -92,6 +92,14 @@ reasons:
     under: [Job, status.backup.restoreTest]
     means: The store has no snapshot with a manifest that fits `source.select`. A restore test has no good backup to test yet.
     do: For a restore, check `pathPrefix`, the cluster's name and namespace, and the time.
+  NewerSnapshotExists:
+    under: [Job]
+    means: The cluster has taken a newer snapshot than the one that `spec.restoreFrom` asks for. Nothing was sent.
+    do: "[Choose the newer one, or approve the loss](../operations/from-a-bucket.md#it-may-stay-in-git)."
+  SnapshotsDiverged:
+    under: [Job]
+    means: The two sites of a cluster with a standby have snapshots of different data, so their times do not tell which is right. Nothing was sent.
+    do: "[Name the snapshot by its key](../operations/standby.md#backups-of-two-sites)."
   TargetNotEmpty:
     under: [Job]
     means: The restore was created for `spec.restoreFrom`, and the cluster has data by now. Nothing was sent.
@@ -121,7 +129,7 @@ reasons:
     under: [Job]
     means: The snapshot needs another seal key. Nothing was changed.
     do: >-
-      [Give the servers that key](../operations/seals.md#a-new-key-for-the-static-seal). Forcing it [seals every
+      [Give the servers that key](../operations/seals.md#older-snapshots). Forcing it [seals every
       server](../recovery/sealed-by-restore.md).
   SealUnknown:
     under: [Job]

@@ -37,8 +37,10 @@ reasons:
   SitesDiverged:
     under: [Degraded=True, Stalled=True]
     blocks_ready: true
-    means: The peer leads a Raft cluster without these servers, as after a promotion.
-    do: "[Rejoin](../operations/standby.md#the-old-primary-returns) the site whose writes you give up."
+    means: The peer leads a Raft cluster without these servers, as after a promotion, or after the primary came back from a survivor or a snapshot.
+    do: >-
+      [Rejoin](../operations/standby.md#the-old-primary-returns) the site whose writes you give up. To keep the writes of a
+      standby, [promote it first](../operations/standby.md#the-primary-loses-its-data).
   SwitchOverRefused:
     under: [Event]
     means: A switch-over or rejoin could not begin. Nothing has changed.

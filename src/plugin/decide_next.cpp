@@ -3,6 +3,7 @@
 #include "output/text.hpp"
 #include "view.hpp"
 
+#include "baokeeper/api/raft/other_site.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/manual.hpp"
 
@@ -58,8 +59,10 @@ std::string next_step(const Object& cluster, const View& view, const std::string
   }
   const Reason degraded = condition_of(cluster, "Degraded").reason;
   if (degraded == "QuorumLost" || degraded == "PrimaryUnreachable") {
-    return "bring the missing servers back if you can. Only if they are gone for good: " +
-           command_for("recover", view.name, flags);
+    const auto parsed = api::parse_cluster(cluster);
+    return "bring the missing servers back if you can. " +
+           (parsed ? api::standby_advice(*parsed) : "") +
+           "Only if they are gone for good: " + command_for("recover", view.name, flags);
   }
   if (const auto* warning = gravest(view)) {
     return "put right what " + warning->type +

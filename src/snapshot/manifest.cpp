@@ -5,6 +5,7 @@
 
 #include <boost/json.hpp>
 
+#include <algorithm>
 #include <utility>
 
 namespace baokeeper::snapshot {
@@ -79,6 +80,12 @@ bool is_digest(std::string_view text) {
          is_hex_digits(text.substr(kDigestPrefix.size()));
 }
 
+bool is_seal_key_id(std::string_view text) {
+  constexpr std::size_t kLongest = 256;
+  return !text.empty() && text.size() <= kLongest &&
+         std::ranges::all_of(text, [](char c) { return c > ' ' && c <= '~'; });
+}
+
 std::string to_text(const Manifest& manifest) {
   json::object members{{"format", kFormat},
                        {"key", manifest.key},
@@ -98,6 +105,15 @@ std::string to_text(const Manifest& manifest) {
   }
   if (!manifest.recovery_login.empty()) {
     members["recoveryLogin"] = manifest.recovery_login;
+  }
+  if (!manifest.seal_key_id.empty()) {
+    members["sealKeyID"] = manifest.seal_key_id;
+  }
+  if (!manifest.peer.empty()) {
+    members["peer"] = manifest.peer;
+  }
+  if (manifest.unfollowed_primary_since) {
+    members["unfollowedPrimarySince"] = format_rfc3339(*manifest.unfollowed_primary_since);
   }
   const std::string without_audit = json::serialize(members) + "\n";
   members["audit"] = to_json(manifest.audit);
@@ -137,6 +153,13 @@ std::optional<Manifest> parse_manifest(std::string_view text) {
   manifest.type = *type;
   manifest.origin = reader.optional_text("origin");
   manifest.recovery_login = reader.optional_text("recoveryLogin");
+  if (auto id = reader.optional_text("sealKeyID"); is_seal_key_id(id)) {
+    manifest.seal_key_id = std::move(id);
+  }
+  manifest.peer = reader.optional_text("peer");
+  if (const auto since = parse_rfc3339(reader.optional_text("unfollowedPrimarySince"))) {
+    manifest.unfollowed_primary_since = std::chrono::floor<std::chrono::seconds>(*since);
+  }
   if (const auto* audit = value.get_object().if_contains("audit")) {
     manifest.audit = audit_devices_from(*audit);
   }

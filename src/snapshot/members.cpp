@@ -1,5 +1,7 @@
 #include "members.hpp"
 
+#include "sealed_sums.hpp"
+
 #include "baokeeper/base/digits.hpp"
 
 #include <boost/json.hpp>
@@ -139,6 +141,7 @@ Finding Members::finish(Facts& facts) const {
     }
   }
   facts.sealed_sums = members_[SealedSums].has_value() && members_[SealedSums]->size > 0;
+  facts.seal_key_id = facts.sealed_sums ? seal_key_id_of(members_[SealedSums]->text) : "";
   if (auto found = check_sums(); !found.ok()) {
     return found;
   }

@@ -200,6 +200,11 @@ bool Advice::follow_reason(const std::string& reason) {
   } else if (reason == "RestoreFromRemoved") {
     return correct_spec();
   } else if (reason == "RestoreFromFailed") {
+    if (message.find("ignoreNewer") != std::string::npos) {
+      desk_.perform(fmt::format(
+          R"(edit {0} {{"spec": {{"restoreFrom": {{"cluster": "{0}", "snapshot": null}}}}}})",
+          desk_.name()));
+    }
     desk_.perform("run 3m");  // the operator tries again by itself
   } else if (reason == "RestoredLoginMissing") {
     desk_.perform(fmt::format("login-token {} root", desk_.name()));

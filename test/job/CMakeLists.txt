@@ -1,7 +1,7 @@
 # Executors in memory: the product's own code against simulated servers and a store in memory.
 baokeeper_test(snapshot_job_test SOURCES snapshot_job_test.cpp snapshot_sweep_test.cpp snapshot_stage.cpp
                LIBS sim_bao sim_objectstore baokeeper_pki TIER scenario TIMEOUT 300)
-baokeeper_test(restore_job_test SOURCES restore_job_test.cpp restore_stage.cpp snapshot_stage.cpp
+baokeeper_test(restore_job_test SOURCES restore_job_test.cpp snapshot_choice_test.cpp restore_stage.cpp snapshot_stage.cpp
                LIBS sim_bao sim_kube sim_objectstore baokeeper_pki TIER scenario TIMEOUT 300)
 baokeeper_test(peer_job_test OPTIMISED SOURCES peer_sweep_test.cpp LIBS sim_bao sim_kube baokeeper_pki TIER scenario TIMEOUT 300)
 # Taking clusters over from the other operator of this API.

@@ -1,12 +1,12 @@
 # Stories with real OpenBao servers in the sandbox: as an ordinary user, without Kubernetes.
-foreach(story create readiness acme audit copied end lease volume volume_full upgrade keys renamed return transit transit_changes changes recovery_keys plugins awskms pkcs11 cloud_seals take_over taken_over group move_in other_network standby)
+foreach(story create readiness acme audit copied end lease volume volume_full upgrade keys renamed return transit transit_changes changes recovery_keys plugins awskms pkcs11 cloud_seals take_over taken_over group move_in other_network standby newest_copy)
   add_test(NAME live_${story}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
   set_tests_properties(live_${story} PROPERTIES
     LABELS live TIMEOUT 900 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 endforeach()
 
-set_tests_properties(live_transit_changes live_move_in live_standby PROPERTIES TIMEOUT 1500)
+set_tests_properties(live_transit_changes live_move_in live_standby live_newest_copy PROPERTIES TIMEOUT 1500)
 
 # The same as `create`, in the API's other group.
 add_test(NAME live_create_kubebao COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/create_test.py)
@@ -89,6 +89,7 @@ endforeach()
 
 baokeeper_label(needs=kubernetes live_take_over)  # for Helm
 baokeeper_label(needs=kubernetes live_one_secret)  # for kubectl
+baokeeper_label(needs=kubernetes live_newest_copy)  # the same
 # Of the stories that both tiers have, a run with both plays these on the node, and the others here.
 foreach(story distroless sick_pods backup restore blue_green blue_green_rollback)
   baokeeper_label(covered_by=e2e_${story} live_${story})

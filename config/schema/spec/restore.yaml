@@ -179,6 +179,11 @@ RestoreSource:
           description: Namespace of that cluster; absent means the restore's own.
           type: string
           maxLength: 63
+        peer:
+          $ref: SnapshotSite
+          description: >-
+            Other site of a cluster with a standby, whose snapshots count too. A peer that the newest manifest names
+            counts without this field.
         before:
           description: >-
             Only snapshots taken at or before this time count, for example 2027-01-15T03:00:00Z; absent means the

@@ -16,6 +16,17 @@ RestoreFrom:
       description: Namespace of the former cluster; absent means this cluster's own.
       type: string
       maxLength: 63
+    peer:
+      $ref: SnapshotSite
+      description: >-
+        Other site of the former cluster, if it had a standby. Its snapshots count too, because backups are stored
+        under the name of the site that leads. Absent means the other site of spec.standby.
+    ignoreNewer:
+      description: >-
+        Approves a loss. The restore stops if this cluster has taken a newer snapshot than the chosen one, until this
+        field has the full key of its newest snapshot. The value all approves every such loss.
+      type: string
+      maxLength: 1024
     snapshot:
       description: >-
         latest; or a time such as 2027-01-15T03:00:00Z, for the newest snapshot at or before it; or the full
@@ -33,3 +44,18 @@ RestoreFrom:
       maximum: 5497558138880
     scratchVolume:
       $ref: ScratchVolume
+
+SnapshotSite:
+  description: A cluster whose snapshots are in the same bucket, below the same pathPrefix.
+  type: object
+  required: [cluster]
+  properties:
+    cluster:
+      description: Name of the cluster.
+      type: string
+      minLength: 1
+      maxLength: 253
+    namespace:
+      description: Namespace of the cluster; absent means that of the first site.
+      type: string
+      maxLength: 63

@@ -43,6 +43,9 @@ BackupStatus:
           description: SHA-256 of the snapshot, as sha256:<64 hexadecimal digits>.
           type: string
           pattern: ^sha256:[a-f0-9]{64}$
+        sealKeyID:
+          description: Name of the seal key that opens the snapshot; absent if the snapshot does not say.
+          type: string
     lastAttemptTime:
       description: When a backup was last attempted.
       type: string
@@ -158,6 +161,9 @@ RestoreTestStatus:
           type: string
         version:
           description: Version that took the snapshot, and that the new cluster runs.
+          type: string
+        sealKeyID:
+          description: Name of the seal key that the new cluster gets; absent means the current key.
           type: string
         startedAt:
           description: When it began.

@@ -38,6 +38,12 @@ RestoreStatus:
       description: When the snapshot that source.select chose was taken.
       type: string
       format: date-time
+    missingSealKeyID:
+      description: Name of the seal key that the snapshot needs, if the servers have no key of that name.
+      type: string
+    readableSnapshotKey:
+      description: With missingSealKeyID, the newest snapshot that was sealed with a key that the servers have.
+      type: string
     snapshotSize:
       description: Bytes of the snapshot.
       type: integer

@@ -5521,6 +5521,20 @@ spec:
                   namespace:
                     type: string
                     maxLength: 63
+                  peer:
+                    type: object
+                    required: [cluster]
+                    properties:
+                      cluster:
+                        type: string
+                        minLength: 1
+                        maxLength: 253
+                      namespace:
+                        type: string
+                        maxLength: 63
+                  ignoreNewer:
+                    type: string
+                    maxLength: 1024
                   snapshot:
                     type: string
                     maxLength: 1024
@@ -8589,6 +8603,8 @@ spec:
                       digest:
                         type: string
                         pattern: ^sha256:[a-f0-9]{64}$
+                      sealKeyID:
+                        type: string
                   lastAttemptTime:
                     type: string
                     format: date-time
@@ -8671,6 +8687,8 @@ spec:
                           clusterID:
                             type: string
                           version:
+                            type: string
+                          sealKeyID:
                             type: string
                           startedAt:
                             type: string

@@ -380,6 +380,22 @@ spec:
                         description: Namespace of that cluster; absent means the restore's own.
                         type: string
                         maxLength: 63
+                      peer:
+                        description: >-
+                          Other site of a cluster with a standby, whose snapshots count too. A peer that the newest
+                          manifest names counts without this field.
+                        type: object
+                        required: [cluster]
+                        properties:
+                          cluster:
+                            description: Name of the cluster.
+                            type: string
+                            minLength: 1
+                            maxLength: 253
+                          namespace:
+                            description: Namespace of the cluster; absent means that of the first site.
+                            type: string
+                            maxLength: 63
                       before:
                         description: >-
                           Only snapshots taken at or before this time count, for example 2027-01-15T03:00:00Z; absent
@@ -2652,6 +2668,13 @@ spec:
                 description: When the snapshot that source.select chose was taken.
                 type: string
                 format: date-time
+              missingSealKeyID:
+                description: Name of the seal key that the snapshot needs, if the servers have no key of that name.
+                type: string
+              readableSnapshotKey:
+                description: >-
+                  With missingSealKeyID, the newest snapshot that was sealed with a key that the servers have.
+                type: string
               snapshotSize:
                 description: Bytes of the snapshot.
                 type: integer

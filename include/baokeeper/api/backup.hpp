@@ -51,6 +51,7 @@ struct LatestSnapshot {
   std::string version;
   std::int64_t size = 0;
   std::string digest;
+  std::string seal_key_id{};  // "" where the snapshot does not say
 
   bool operator==(const LatestSnapshot&) const = default;
 };

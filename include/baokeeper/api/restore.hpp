@@ -64,6 +64,7 @@ std::string_view to_string(Disposition disposition);
 struct SnapshotSelection {
   ClusterKey cluster;
   std::optional<WallTime> before;
+  std::optional<ClusterKey> peer{};  // the other site, whose snapshots count too
 
   bool operator==(const SnapshotSelection&) const = default;
 };
@@ -166,6 +167,8 @@ struct RestoreStatus {
   std::optional<Disposition> administrator_disposition;
   std::vector<Condition> conditions;
   std::optional<WallTime> snapshot_time{};
+  std::string missing_seal_key_id{};
+  std::string readable_snapshot_key{};
 
   /// Completed or Failed: nothing is ever done about it again.
   bool finished() const;

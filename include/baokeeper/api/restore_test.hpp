@@ -56,6 +56,7 @@ struct ActiveRestoreTest {
   std::string cluster_id;
   std::string version;
   WallTime started_at{};
+  std::string seal_key_id{};  // of the snapshot; "" where it does not say
 
   bool operator==(const ActiveRestoreTest&) const = default;
 };

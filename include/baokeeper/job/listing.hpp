@@ -5,13 +5,15 @@
 #include "baokeeper/objectstore/store.hpp"
 #include "baokeeper/snapshot/object_key.hpp"
 
+#include <optional>
 #include <string>
 
 namespace baokeeper::job {
 
-/// One line of JSON for each of the newest thousand snapshots, newest first, and a last one with
-/// the number of all of them.
+/// One line of JSON for each of the newest thousand snapshots of both sites, newest first, and a
+/// last one with the number of all of them.
 async::Task<Result<std::string>> describe_snapshots(objectstore::Store& store,
-                                                    snapshot::KeyScope scope);
+                                                    snapshot::KeyScope scope,
+                                                    std::optional<snapshot::KeyScope> peer);
 
 }  // namespace baokeeper::job

@@ -27,6 +27,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace baokeeper::job {
 
@@ -55,6 +56,12 @@ struct RestoreFlags {
   std::string select{};
   std::string before{};
   bool for_reader = false;  // into a copy for single secrets: snapshot/graft.hpp
+  std::string peer{};       // with `select`: NAMESPACE/CLUSTER of the other site
+  // For spec.restoreFrom: where the cluster's own snapshots are, and which of them may be lost.
+  std::string own{};  // NAMESPACE/CLUSTER of each of its sites, separated by commas
+  std::string own_prefix{};
+  std::string ignore_newer{};
+  std::string seal_keys{};  // names of the servers' static keys, separated by commas
 };
 
 /// What a snapshot must be, as far as somebody said it.
@@ -70,6 +77,13 @@ struct Expected {
 struct Selection {
   snapshot::KeyScope scope;
   std::optional<async::WallTime> before;
+  std::optional<snapshot::KeyScope> peer{};
+};
+
+/// The snapshots that a restore must not silently fall behind.
+struct OwnSnapshots {
+  std::vector<snapshot::KeyScope> scopes;  // none: nothing is checked
+  std::string ignored;                     // the key of the newest one, if a person gave it up
 };
 
 struct RestoreInputs {
@@ -90,6 +104,9 @@ struct RestoreInputs {
   std::string audit{};
   std::optional<Selection> select{};
   bool for_reader = false;
+  OwnSnapshots own{};
+  std::vector<std::string> seal_keys{};
+  std::string path_prefix{};
 };
 
 /// Checks the flags. `ca_pem`: of the servers; null without TLS. The error's message names the

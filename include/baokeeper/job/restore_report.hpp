@@ -65,6 +65,10 @@ struct RestoreReport {
   std::string cluster_id;        // as the restored server tells it
   std::string version;           // of that server
   std::string snapshot_version;  // of the server that the snapshot was taken from
+  // Where the servers have no static key of the name that the snapshot needs: that name, and the
+  // newest snapshot that they could open, if there is one.
+  std::string missing_seal_key_id{};
+  std::string readable_key{};
 
   /// Accepted, and its effect verified.
   bool succeeded() const { return failure == RestoreFailure::None; }

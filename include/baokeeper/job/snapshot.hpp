@@ -42,6 +42,8 @@ struct SnapshotFlags {
   std::string audit{};  // the cluster's devices: snapshot/audit.hpp
   // For the manifest.
   std::string origin{};
+  std::string peer{};
+  std::string unfollowed_primary_since{};  // RFC 3339
   std::string recovery_login{};
 };
 
@@ -58,6 +60,8 @@ struct SnapshotInputs {
   async::Duration timeout{};
   std::string audit{};
   std::string recovery_login{};
+  std::string peer{};
+  std::optional<std::chrono::sys_seconds> unfollowed_primary_since{};
 };
 
 /// Checks the flags. `ca_pem`: of the servers; null without TLS. The error's message names the

@@ -52,6 +52,8 @@ struct SnapshotReport {
   std::vector<std::string> deleted;  // keys; as many of them as there is room for
   std::string retention_problem;     // a sentence; "" where all went well
 
+  std::string seal_key_id{};  // of the snapshot; "" where it does not say
+
   bool succeeded() const { return failure == SnapshotFailure::None; }
   bool operator==(const SnapshotReport&) const = default;
 };

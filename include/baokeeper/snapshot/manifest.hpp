@@ -37,6 +37,10 @@ struct Manifest {
   std::vector<AuditDevice> audit{};  // empty also where the manifest does not say
   std::string origin{};              // of a cluster that began from a snapshot: RetentionPolicy
   std::string recovery_login{};      // api/restore_from/recovery_login.hpp; no secret
+  std::string seal_key_id{};         // of the key that opens it; "" where that is not known
+  std::string peer{};                // NAMESPACE/NAME of the other site of a cluster with a standby
+  /// Only if that site did not follow: since when this one had been the primary.
+  std::optional<std::chrono::sys_seconds> unfollowed_primary_since{};
 
   bool operator==(const Manifest&) const = default;
 };
@@ -46,6 +50,9 @@ inline constexpr std::size_t kLargestManifest = 8192;
 
 /// "sha256:" and 64 lower-case hex digits.
 bool is_digest(std::string_view text);
+
+/// Whether `text` can be the name of a seal key in a manifest, a report and a message.
+bool is_seal_key_id(std::string_view text);
 
 /// JSON, for programs and for people.
 std::string to_text(const Manifest& manifest);

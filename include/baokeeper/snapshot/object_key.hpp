@@ -20,6 +20,8 @@ struct KeyScope {
   std::string path_prefix;  // as in spec.backup.target.pathPrefix; "/" at its ends does not count
   std::string namespace_;
   std::string cluster;
+
+  bool operator==(const KeyScope&) const = default;
 };
 
 struct KeyParts {

@@ -46,6 +46,7 @@ struct Facts {
   std::uint64_t bytes = 0;       // of the snapshot as it was given
   std::string digest;            // of the same: "sha256:" and 64 hex digits
   bool sealed_sums = false;      // SHA256SUMS.sealed is in it; a server needs it unless forced
+  std::string seal_key_id{};     // of the key that sealed it; "" where it does not say
 
   bool operator==(const Facts&) const = default;
 };

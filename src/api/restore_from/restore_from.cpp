@@ -1,5 +1,6 @@
 #include "baokeeper/api/restore_from/restore_from.hpp"
 
+#include "baokeeper/api/raft/other_site.hpp"
 #include "baokeeper/base/hash.hpp"
 
 namespace baokeeper::api {
@@ -16,6 +17,15 @@ std::optional<RestoreFrom> restore_from(const Cluster& cluster) {
   from.target = at(cluster.spec, field.target).is_object()
                     ? object_at(cluster.spec, field.target)
                     : object_at(cluster.spec, schema::kSpec.backup.target);
+  from.peer = snapshot_site(object_at(cluster.spec, field.peer), from.former);
+  if (const auto other = other_site(cluster); other && !from.peer) {
+    if (from.former == cluster.key) {
+      from.peer = other;
+    } else if (from.former == *other) {
+      from.peer = cluster.key;
+    }
+  }
+  from.ignore_newer = text_at(cluster.spec, field.ignoreNewer);
   // Every key has the cluster's name before a slash, and no time has one.
   const auto snapshot = text_at(cluster.spec, field.snapshot);
   if (snapshot.find('/') != std::string_view::npos) {

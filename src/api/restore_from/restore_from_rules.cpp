@@ -23,6 +23,15 @@ std::string check_snapshot_choice(const kube::json::value& value) {
                "snapshot";
 }
 
+std::string check_ignored_snapshot(const kube::json::value& value) {
+  const auto text = text_of(value);
+  if (text.find('/') != std::string_view::npos) {
+    return check_object_key(value);
+  }
+  return text.empty() || text == kIgnoreAllNewer ? ""
+                                                 : "must be the whole key of a snapshot, or all";
+}
+
 }  // namespace
 
 void add_restore_from_rules(FieldTable& table) {
@@ -30,6 +39,9 @@ void add_restore_from_rules(FieldTable& table) {
   table.add({
       {field.cluster, check_dns_subdomain},
       {field.namespace_, check_dns_label},
+      {field.peer.cluster, check_dns_subdomain},
+      {field.peer.namespace_, check_dns_label},
+      {field.ignoreNewer, check_ignored_snapshot},
       {field.snapshot, check_snapshot_choice},
       {field.scratchVolume.storageClassName, check_dns_subdomain},
   });

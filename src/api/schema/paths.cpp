@@ -1114,9 +1114,17 @@ constexpr Standby::Standby(const Field* up, const char* own_name) : Block(up, ow
 {}
 constinit const Standby kStandby(nullptr, "");
 
+constexpr SnapshotSite::SnapshotSite(const Field* up, const char* own_name) : Block(up, own_name)
+  , cluster(this, "cluster")
+  , namespace_(this, "namespace")
+{}
+constinit const SnapshotSite kSnapshotSite(nullptr, "");
+
 constexpr RestoreFrom::RestoreFrom(const Field* up, const char* own_name) : Block(up, own_name)
   , cluster(this, "cluster")
   , namespace_(this, "namespace")
+  , peer(this, "peer")
+  , ignoreNewer(this, "ignoreNewer")
   , snapshot(this, "snapshot")
   , target(this, "target")
   , maxSnapshotSizeBytes(this, "maxSnapshotSizeBytes")
@@ -1724,6 +1732,7 @@ constexpr BackupStatusLatestSnapshot::BackupStatusLatestSnapshot(const Field* up
   , version(this, "version")
   , size(this, "size")
   , digest(this, "digest")
+  , sealKeyID(this, "sealKeyID")
 {}
 constinit const BackupStatusLatestSnapshot kBackupStatusLatestSnapshot(nullptr, "");
 
@@ -1752,6 +1761,7 @@ constexpr RestoreTestStatusActive::RestoreTestStatusActive(const Field* up, cons
   , size(this, "size")
   , clusterID(this, "clusterID")
   , version(this, "version")
+  , sealKeyID(this, "sealKeyID")
   , startedAt(this, "startedAt")
 {}
 constinit const RestoreTestStatusActive kRestoreTestStatusActive(nullptr, "");
@@ -2099,6 +2109,7 @@ constinit const OpenBaoConfiguration kOpenBaoConfiguration(nullptr, "");
 constexpr RestoreSourceSelect::RestoreSourceSelect(const Field* up, const char* own_name) : Block(up, own_name)
   , cluster(this, "cluster")
   , namespace_(this, "namespace")
+  , peer(this, "peer")
   , before(this, "before")
 {}
 constinit const RestoreSourceSelect kRestoreSourceSelect(nullptr, "");
@@ -2194,6 +2205,8 @@ constexpr RestoreStatus::RestoreStatus(const Field* up, const char* own_name) : 
   , completionTime(this, "completionTime")
   , snapshotKey(this, "snapshotKey")
   , snapshotTime(this, "snapshotTime")
+  , missingSealKeyID(this, "missingSealKeyID")
+  , readableSnapshotKey(this, "readableSnapshotKey")
   , snapshotSize(this, "snapshotSize")
   , execution(this, "execution")
   , submissionClaim(this, "submissionClaim")

@@ -32,6 +32,7 @@ void describe(MemberTable& table, LatestSnapshot& latest) {
   table.add(key.version, latest.version, Write::Always);
   table.add(key.size, latest.size, Write::Always);
   table.add(key.digest, latest.digest, Write::Always);
+  table.add(key.sealKeyID, latest.seal_key_id);
   table.require(!latest.digest.empty());
 }
 

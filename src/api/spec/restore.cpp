@@ -6,6 +6,7 @@
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/program_image.hpp"
+#include "baokeeper/api/raft/other_site.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/base/duration.hpp"
 
@@ -25,9 +26,11 @@ std::optional<SnapshotSelection> selection_of(const Restore& restore) {
   }
   const std::string ns = text(restore.spec, field.namespace_);
   const auto before = parse_rfc3339(text_at(restore.spec, field.before));
-  return SnapshotSelection{
-      {ns.empty() ? restore.key.namespace_ : ns, text(restore.spec, field.cluster)},
-      before ? std::optional<WallTime>(*before) : std::nullopt};
+  const ClusterKey cluster{ns.empty() ? restore.key.namespace_ : ns,
+                           text(restore.spec, field.cluster)};
+  return SnapshotSelection{cluster,
+                           before ? std::optional<WallTime>(*before) : std::nullopt,
+                           snapshot_site(object_at(restore.spec, field.peer), cluster)};
 }
 
 }  // namespace
@@ -37,6 +40,7 @@ std::string RestoreSource::description() const {
     return key;
   }
   return "the latest snapshot of " + select->cluster.namespace_ + "/" + select->cluster.name +
+         (select->peer ? " or " + select->peer->namespace_ + "/" + select->peer->name : "") +
          (select->before ? " at or before " + format_rfc3339(*select->before) : "");
 }
 

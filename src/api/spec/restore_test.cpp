@@ -72,6 +72,7 @@ void describe(MemberTable& table, ActiveRestoreTest& active) {
   table.add(key.size, active.size);
   table.add(key.clusterID, active.cluster_id);
   table.add(key.version, active.version);
+  table.add(key.sealKeyID, active.seal_key_id);
   table.require(!active.name.empty());
 }
 

@@ -57,6 +57,8 @@ FieldTable make_restore_fields() {
       {kRestoreSpec.source.key, check_object_key},
       {kRestoreSpec.source.select.cluster, check_dns_subdomain},
       {kRestoreSpec.source.select.namespace_, check_dns_subdomain},
+      {kRestoreSpec.source.select.peer.cluster, check_dns_subdomain},
+      {kRestoreSpec.source.select.peer.namespace_, check_dns_label},
       {kRestoreSpec.source.select.before, check_snapshot_time},
       {kRestoreSpec.source.expectedDigest, check_snapshot_digest},
       {kRestoreSpec.source.expectedSize, check_snapshot_size},

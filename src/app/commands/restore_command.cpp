@@ -94,6 +94,20 @@ void add_request_flags(CLI::App& command, job::RestoreFlags& flags) {
   command.add_option(
       "--select", flags.select, "Instead of --key: the newest snapshot of NAMESPACE/CLUSTER");
   command.add_option("--before", flags.before, "With --select: latest time (RFC 3339) that counts");
+  command.add_option("--peer", flags.peer, "With --select: NAMESPACE/CLUSTER of the other site")
+      ->envname("RESTORE_PEER");
+  command
+      .add_option("--own", flags.own, "Stop if one of these NAMESPACE/CLUSTER has a newer snapshot")
+      ->envname("RESTORE_OWN");
+  command
+      .add_option("--own-path-prefix", flags.own_prefix, "Path prefix of the snapshots of --own")
+      ->envname("RESTORE_OWN_PATH_PREFIX");
+  command
+      .add_option("--ignore-newer", flags.ignore_newer, "Go on if this key is the newest of --own")
+      ->envname("RESTORE_IGNORE_NEWER");
+  command
+      .add_option("--seal-keys", flags.seal_keys, "Names of the servers' static keys, for messages")
+      ->envname("RESTORE_SEAL_KEYS");
   command.add_option("--audit", flags.audit, "The cluster's audit devices, as JSON")
       ->envname(kAuditSummaryVariable);
   command.add_option(

@@ -73,6 +73,14 @@ void add_snapshot(CLI::App& job, Chosen& chosen) {
       ->envname("BACKUP_ORIGIN");
   command->add_option("--recovery-login", flags->recovery_login, "For the manifest; no secret")
       ->envname("BACKUP_RECOVERY_LOGIN");
+  command
+      ->add_option("--peer", flags->peer, "For the manifest: NAMESPACE/CLUSTER of the other site")
+      ->envname("BACKUP_PEER");
+  command
+      ->add_option("--unfollowed-primary-since",
+                   flags->unfollowed_primary_since,
+                   "For the manifest, if the other site does not follow: since when this one leads")
+      ->envname("BACKUP_UNFOLLOWED_PRIMARY_SINCE");
   add_server_flags(*command, flags->servers);
   add_login_flags(*command, flags->login);
   add_store_flags(*command, flags->store);

@@ -2,10 +2,8 @@
 
 #include "small_objects.hpp"
 
-#include "baokeeper/base/duration.hpp"
 #include "baokeeper/objectstore/problem.hpp"
-
-#include <fmt/format.h>
+#include "baokeeper/telemetry/log.hpp"
 
 #include <algorithm>
 #include <tuple>
@@ -21,26 +19,10 @@ std::chrono::sys_seconds window_of(const snapshot::KeyScope& scope, const std::s
   return snapshot::parse_object_key(scope, key).value_or(snapshot::KeyParts{}).taken_at;
 }
 
-Error no_snapshot(const Selection& selection, const std::vector<snapshot::StoredObject>& objects) {
-  const std::string prefix = snapshot::list_prefix(selection.scope);
-  if (objects.empty()) {
-    return make_error(ErrorKind::NotFound,
-                      fmt::format("the bucket has no snapshot below {}. Check pathPrefix, and the "
-                                  "namespace and name of the cluster that took them",
-                                  prefix),
-                      "NoSnapshot");
-  }
-  return make_error(
-      ErrorKind::NotFound,
-      fmt::format("no snapshot below {} has a manifest that fits{}. The oldest of {} is {}",
-                  prefix,
-                  selection.before
-                      ? " and was taken at or before " + format_rfc3339(*selection.before)
-                      : std::string(),
-                  objects.size(),
-                  objects.back().key),
-      "NoSnapshot");
-}
+/// Sites name each other, so there are two as a rule. This bounds a chain of renamed ones.
+constexpr std::size_t kMostSites = 4;
+/// Each costs a request.
+constexpr std::size_t kMostSearched = 1000;
 
 }  // namespace
 
@@ -79,25 +61,84 @@ async::Task<Result<snapshot::StoredObject>> with_manifest(objectstore::Store& st
   co_return text.error();
 }
 
-async::Task<Result<std::string>> choose_snapshot(objectstore::Store& store, Selection selection) {
-  auto listing = list_snapshots(store, selection.scope);
-  const auto objects = co_await std::move(listing);
-  CO_RETURN_IF_ERROR(objects);
-  const auto in_time = [&selection](std::chrono::sys_seconds time) {
-    return !selection.before || time <= std::chrono::floor<std::chrono::seconds>(*selection.before);
+async::Task<Result<std::optional<snapshot::Manifest>>> newest_manifest(objectstore::Store& store,
+                                                                       const SiteSnapshots& site,
+                                                                       SnapshotFilter filter) {
+  const auto in_time = [&filter](std::chrono::sys_seconds time) {
+    return !filter.before || time <= std::chrono::floor<std::chrono::seconds>(*filter.before);
   };
-  for (const auto& listed : *objects) {
-    if (!in_time(window_of(selection.scope, listed.key))) {
+  std::size_t read = 0;
+  for (const auto& listed : site.objects) {
+    if (!in_time(window_of(site.scope, listed.key))) {
       continue;
+    }
+    if (!filter.seal_keys.empty() && ++read > kMostSearched) {
+      break;
     }
     auto reading = with_manifest(store, listed);
     const auto object = co_await std::move(reading);
     CO_RETURN_IF_ERROR(object);
-    if (snapshot::is_verified(selection.scope, *object) && in_time(object->manifest->taken_at)) {
-      co_return object->key;
+    const auto& manifest = object->manifest;
+    if (manifest && snapshot::is_verified(site.scope, *object) && in_time(manifest->taken_at) &&
+        (filter.seal_keys.empty() ||
+         std::ranges::count(filter.seal_keys, manifest->seal_key_id) > 0)) {
+      co_return manifest;
     }
   }
-  co_return no_snapshot(selection, *objects);
+  co_return std::optional<snapshot::Manifest>();
+}
+
+async::Task<Result<std::vector<SiteSnapshots>>> list_sites(objectstore::Store& store,
+                                                           std::vector<snapshot::KeyScope> scopes) {
+  std::vector<SiteSnapshots> sites;
+  for (std::size_t at = 0; at < std::min(scopes.size(), kMostSites); ++at) {
+    SiteSnapshots site{scopes[at], {}, std::nullopt, std::nullopt};
+    if (std::ranges::count(sites, site.scope, &SiteSnapshots::scope) > 0) {
+      continue;
+    }
+    auto listing = list_snapshots(store, site.scope);
+    auto objects = co_await std::move(listing);
+    Result<std::optional<snapshot::Manifest>> newest = std::optional<snapshot::Manifest>();
+    if (objects.ok()) {
+      site.objects = std::move(objects).value();
+      auto reading = newest_manifest(store, site, {});
+      newest = co_await std::move(reading);
+    } else {
+      newest = objects.error();
+    }
+    if (newest.ok()) {
+      site.newest = std::move(newest).value();
+    } else if (objectstore::problem_of(newest.error()) == objectstore::Problem::AccessDenied) {
+      site.objects.clear();
+      site.denied = newest.error();
+      telemetry::log(telemetry::Level::Warning,
+                     "the store denies access to these snapshots, so newer ones may be overlooked",
+                     {{"prefix", snapshot::list_prefix(site.scope)}});
+    } else {
+      co_return newest.error();
+    }
+    auto peer = snapshot::scope_of(site.scope.path_prefix, site.newest ? site.newest->peer : "");
+    if (peer && std::ranges::count(scopes, *peer) == 0) {
+      scopes.push_back(std::move(*peer));
+    }
+    sites.push_back(std::move(site));
+  }
+  co_return sites;
+}
+
+async::Task<Result<std::vector<SiteSnapshots>>> list_sites_of(objectstore::Store& store,
+                                                              Selection selection) {
+  std::vector<snapshot::KeyScope> scopes{selection.scope};
+  if (selection.peer) {
+    scopes.push_back(*selection.peer);
+  }
+  auto listing = list_sites(store, std::move(scopes));
+  auto sites = co_await std::move(listing);
+  CO_RETURN_IF_ERROR(sites);
+  if (const auto& denied = sites->front().denied) {
+    co_return *denied;
+  }
+  co_return sites;
 }
 
 }  // namespace baokeeper::job

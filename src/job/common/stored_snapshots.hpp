@@ -5,6 +5,7 @@
 #include "baokeeper/job/restore.hpp"
 #include "baokeeper/snapshot/decide_retention.hpp"
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,9 +19,32 @@ async::Task<Result<std::vector<snapshot::StoredObject>>> list_snapshots(objectst
 async::Task<Result<snapshot::StoredObject>> with_manifest(objectstore::Store& store,
                                                           snapshot::StoredObject object);
 
-/// The key of the newest snapshot that fits its manifest and was taken in time. NoSnapshot where
-/// there is none. A manifest that the store fails to give is an error: passing over it would
-/// silently restore older data.
-async::Task<Result<std::string>> choose_snapshot(objectstore::Store& store, Selection selection);
+/// The snapshots of one site. A cluster with a standby has two, because each site stores its
+/// backups under its own name while it is the primary.
+struct SiteSnapshots {
+  snapshot::KeyScope scope;
+  std::vector<snapshot::StoredObject> objects;  // as list_snapshots() gives them
+  std::optional<snapshot::Manifest> newest;     // of the newest verified one
+  std::optional<Error> denied;                  // the credentials do not reach this prefix
+};
+
+/// These sites in their order, and then those that the newest manifests name as peers.
+async::Task<Result<std::vector<SiteSnapshots>>> list_sites(objectstore::Store& store,
+                                                           std::vector<snapshot::KeyScope> scopes);
+/// The same for the sites of a selection. It is an error if the store denies the first one.
+async::Task<Result<std::vector<SiteSnapshots>>> list_sites_of(objectstore::Store& store,
+                                                              Selection selection);
+
+struct SnapshotFilter {
+  std::optional<async::WallTime> before{};
+  std::vector<std::string> seal_keys{};  // none: sealed with any key
+};
+
+/// Of the newest snapshot of `site` that fits its manifest and the filter. A manifest that the
+/// store fails to give is an error: passing over it would silently restore older data. `site`
+/// outlives the call.
+async::Task<Result<std::optional<snapshot::Manifest>>> newest_manifest(objectstore::Store& store,
+                                                                       const SiteSnapshots& site,
+                                                                       SnapshotFilter filter);
 
 }  // namespace baokeeper::job

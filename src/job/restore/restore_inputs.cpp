@@ -5,6 +5,7 @@
 #include "baokeeper/job/restore.hpp"
 #include "baokeeper/snapshot/manifest.hpp"
 
+#include <sstream>
 #include <utility>
 
 namespace baokeeper::job {
@@ -39,6 +40,10 @@ Result<std::optional<Selection>> make_selection(const RestoreFlags& flags) {
     return bad_input("--select must be NAMESPACE/CLUSTER, and excludes --key");
   }
   Selection selection{std::move(*scope), std::nullopt};
+  selection.peer = snapshot::scope_of(flags.store.path_prefix, flags.peer);
+  if (!selection.peer && !flags.peer.empty()) {
+    return bad_input("--peer must be NAMESPACE/CLUSTER");
+  }
   if (!flags.before.empty()) {
     const auto before = parse_rfc3339(flags.before);
     if (!before.ok()) {
@@ -47,6 +52,27 @@ Result<std::optional<Selection>> make_selection(const RestoreFlags& flags) {
     selection.before = *before;
   }
   return std::optional(std::move(selection));
+}
+
+std::vector<std::string> comma_separated(const std::string& text) {
+  std::vector<std::string> items;
+  std::istringstream list(text);
+  for (std::string item; std::getline(list, item, ',');) {
+    items.push_back(item);
+  }
+  return items;
+}
+
+Result<OwnSnapshots> make_own(const RestoreFlags& flags) {
+  OwnSnapshots own{{}, flags.ignore_newer};
+  for (const std::string& site : comma_separated(flags.own)) {
+    auto scope = snapshot::scope_of(flags.own_prefix, site);
+    if (!scope) {
+      return bad_input("--own must be NAMESPACE/CLUSTER, or several of them with commas");
+    }
+    own.scopes.push_back(std::move(*scope));
+  }
+  return own;
 }
 
 }  // namespace
@@ -61,6 +87,8 @@ Result<RestoreInputs> make_inputs(const RestoreFlags& flags,
   RETURN_IF_ERROR(servers);
   auto selection = make_selection(flags);
   RETURN_IF_ERROR(selection);
+  auto own = make_own(flags);
+  RETURN_IF_ERROR(own);
   if (!flags.expected_digest.empty() && !snapshot::is_digest(flags.expected_digest)) {
     return bad_input("--expected-digest must be \"sha256:\" and 64 hex digits");
   }
@@ -91,7 +119,10 @@ Result<RestoreInputs> make_inputs(const RestoreFlags& flags,
                        .timeout = timeout.value(),
                        .audit = flags.audit,
                        .select = std::move(selection).value(),
-                       .for_reader = flags.for_reader};
+                       .for_reader = flags.for_reader,
+                       .own = std::move(own).value(),
+                       .seal_keys = comma_separated(flags.seal_keys),
+                       .path_prefix = flags.store.path_prefix};
 }
 
 Result<RestoreInputs> read_inputs(const RestoreFlags& flags) {

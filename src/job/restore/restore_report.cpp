@@ -64,26 +64,34 @@ bool fits(const RestoreReport& report, const ReportLimits& limits) {
          (report.digest.empty() || snapshot::is_digest(report.digest)) &&
          may_be(report.cluster_id, limits.cluster_id) && may_be(report.version, limits.version) &&
          may_be(report.snapshot_version, limits.version) &&
+         may_be(report.missing_seal_key_id, kKeyLimit) && may_be(report.readable_key, kKeyLimit) &&
          (!sent || (!report.target.empty() && !report.key.empty() && !report.digest.empty() &&
                     report.size > 0)) &&
          (!report.succeeded() || (!report.cluster_id.empty() && !report.version.empty()));
 }
 
 std::string text_with(const RestoreReport& report, std::size_t sentence_limit) {
-  return json::serialize(json::object{{"operation", shortened(report.operation, kWordLimit)},
-                                      {"action", kAction},
-                                      {"error", to_string(report.failure)},
-                                      {"reason", shortened(report.reason, kWordLimit)},
-                                      {"message", shortened(report.message, sentence_limit)},
-                                      {"submission", to_string(report.submission)},
-                                      {"verified", report.verified},
-                                      {"target", report.target},
-                                      {"key", report.key},
-                                      {"digest", report.digest},
-                                      {"size", report.size},
-                                      {"clusterID", report.cluster_id},
-                                      {"version", report.version},
-                                      {"snapshotVersion", report.snapshot_version}});
+  json::object members{{"operation", shortened(report.operation, kWordLimit)},
+                       {"action", kAction},
+                       {"error", to_string(report.failure)},
+                       {"reason", shortened(report.reason, kWordLimit)},
+                       {"message", shortened(report.message, sentence_limit)},
+                       {"submission", to_string(report.submission)},
+                       {"verified", report.verified},
+                       {"target", report.target},
+                       {"key", report.key},
+                       {"digest", report.digest},
+                       {"size", report.size},
+                       {"clusterID", report.cluster_id},
+                       {"version", report.version},
+                       {"snapshotVersion", report.snapshot_version}};
+  if (!report.missing_seal_key_id.empty()) {
+    members["missingSealKeyID"] = report.missing_seal_key_id;
+  }
+  if (!report.readable_key.empty() && sentence_limit == kSentenceLimit) {
+    members["readableKey"] = report.readable_key;
+  }
+  return json::serialize(members);
 }
 
 }  // namespace
@@ -139,7 +147,9 @@ std::optional<RestoreReport> parse_restore_report(std::string_view text,
                        .size = *size,
                        .cluster_id = *cluster_id,
                        .version = *version,
-                       .snapshot_version = *snapshot_version};
+                       .snapshot_version = *snapshot_version,
+                       .missing_seal_key_id = text_at(body, "missingSealKeyID").value_or(""),
+                       .readable_key = text_at(body, "readableKey").value_or("")};
   return fits(report, limits) ? std::optional(std::move(report)) : std::nullopt;
 }
 

@@ -3,8 +3,8 @@
 #include "../common/patience.hpp"
 #include "../common/sign_in.hpp"
 #include "../common/small_objects.hpp"
-#include "../common/stored_snapshots.hpp"
 #include "../snapshot/check_beside.hpp"
+#include "snapshot_choice.hpp"
 
 #include "baokeeper/async/deadline.hpp"
 #include "baokeeper/objectstore/problem.hpp"
@@ -128,7 +128,26 @@ async::Task<RestoreOutcome> RestoreSteps::run() {
   grafted_ = {};
   file_.reset();
   token_ = {};
+  if (trouble && trouble->reason == "SealMismatch") {
+    auto noting = note_missing_key(*trouble);
+    co_await std::move(noting);
+  }
   co_return trouble;
+}
+
+// The server has judged the key. The names only explain its refusal.
+async::Task<void> RestoreSteps::note_missing_key(RestoreTrouble refusal) {
+  const auto& known = inputs_.seal_keys;
+  if (seal_key_id_.empty() || known.empty() || std::ranges::count(known, seal_key_id_) > 0) {
+    co_return;
+  }
+  missing_seal_key_id_ = seal_key_id_;
+  tell_(report(refusal));  // the process may end during the search
+  auto searching = find_readable_snapshot(
+      store_, scopes_, inputs_.select ? inputs_.select->before : std::nullopt, known);
+  const auto found = co_await async::with_deadline<std::string>(
+      clock_, clock_.now() + kSearch, std::move(searching));
+  readable_key_ = found.ok() ? *found : "";
 }
 
 RestoreTrouble RestoreSteps::cut_off(baokeeper::Reason reason, const std::string& why) const {
@@ -137,6 +156,8 @@ RestoreTrouble RestoreSteps::cut_off(baokeeper::Reason reason, const std::string
     trouble.failure = RestoreFailure::Unknown;
   } else if (submission_ == Submission::Accepted) {
     trouble.failure = RestoreFailure::Unverified;
+  } else if (submission_ == Submission::Refused) {
+    trouble.failure = RestoreFailure::Refused;
   }
   return trouble;
 }
@@ -155,6 +176,8 @@ RestoreReport RestoreSteps::report(const RestoreOutcome& trouble) const {
                        .digest = staged_.digest,
                        .size = staged_.size,
                        .version = leader_.health.version};
+  report.missing_seal_key_id = missing_seal_key_id_;
+  report.readable_key = readable_key_;
   if (const auto* manifest = fitting_manifest(stored_)) {
     report.snapshot_version = manifest->version;
   }
@@ -172,7 +195,8 @@ async::Task<RestoreOutcome> RestoreSteps::look() {
     if (!chosen.ok()) {
       co_return trouble_of(RestoreFailure::Storage, chosen.error());
     }
-    stored_.key = std::move(chosen).value();
+    stored_.key = chosen->key;
+    scopes_ = chosen->scopes;
   }
   const auto found = co_await store_.head(stored_.key);
   if (!found.ok()) {
@@ -183,6 +207,13 @@ async::Task<RestoreOutcome> RestoreSteps::look() {
   auto trouble = co_await std::move(looking);
   if (!trouble) {
     trouble = doubt_of(stored_, inputs_.expected, inputs_.force);
+  }
+  if (const auto* manifest = fitting_manifest(stored_); manifest != nullptr && !trouble) {
+    if (scopes_.empty()) {
+      scopes_.push_back({inputs_.path_prefix, manifest->namespace_, manifest->cluster});
+    }
+    auto checking = check_own_snapshots(store_, inputs_.own, *manifest, scopes_);
+    trouble = co_await std::move(checking);
   }
   // A copy for a reader gets none of the snapshot's audit devices.
   co_return trouble || inputs_.for_reader ? trouble : doubt_of_audit(stored_, inputs_.audit);
@@ -250,6 +281,7 @@ async::Task<RestoreOutcome> RestoreSteps::download() {
     co_return trouble_of(RestoreFailure::Storage, kept.error());
   }
   staged_ = {check.facts().digest, check.facts().bytes};
+  seal_key_id_ = check.facts().seal_key_id;
   auto doubt = doubt_of(stored_, check.facts(), inputs_.expected, inputs_.force);
   if (!doubt && stored_.manifest && stored_.manifest->digest != staged_.digest) {
     stored_.manifest.reset();  // forced: what it says is of other bytes

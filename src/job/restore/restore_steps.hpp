@@ -58,6 +58,7 @@ class RestoreSteps {
   async::Task<RestoreOutcome> download();
   async::Task<RestoreOutcome> confirm_target(bao::Endpoint at);
   RestoreOutcome answered(const Result<Done>& answer);
+  async::Task<void> note_missing_key(RestoreTrouble refusal);
 
   async::Clock& clock_;
   bao::Client& client_;
@@ -70,6 +71,10 @@ class RestoreSteps {
 
   const Step* step_ = nullptr;  // at the moment
   StoredSnapshot stored_;
+  std::vector<snapshot::KeyScope> scopes_;  // that it was chosen from
+  std::string seal_key_id_;                 // as its bytes say
+  std::string missing_seal_key_id_;
+  std::string readable_key_;
   std::unique_ptr<StagedFile> file_;
   Staged staged_;
   Grafted grafted_;  // where it has content, that is sent

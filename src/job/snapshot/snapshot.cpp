@@ -138,6 +138,7 @@ void Snapshot::Run::keep() {
   report_.size = manifest.size;
   report_.digest = manifest.digest;
   report_.index = manifest.index;
+  report_.seal_key_id = manifest.seal_key_id;
   report_.message =
       steps_.stored_before() ? "it was stored by an earlier run of this operation" : "";
   if (!steps_.stored_before()) {

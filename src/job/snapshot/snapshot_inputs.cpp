@@ -58,6 +58,14 @@ Result<SnapshotInputs> make_inputs(const SnapshotFlags& flags,
   policy->origin = flags.origin;
   const auto timeout = parse_timeout(flags.timeout);
   RETURN_IF_ERROR(timeout);
+  std::optional<std::chrono::sys_seconds> since;
+  if (!flags.unfollowed_primary_since.empty()) {
+    const auto time = parse_rfc3339(flags.unfollowed_primary_since);
+    if (!time.ok()) {
+      return bad_input("--unfollowed-primary-since must be a time such as 2027-01-15T03:00:00Z");
+    }
+    since = std::chrono::floor<std::chrono::seconds>(*time);
+  }
   return SnapshotInputs{.operation = flags.operation,
                         .run = std::move(run),
                         .type = *type,
@@ -69,7 +77,9 @@ Result<SnapshotInputs> make_inputs(const SnapshotFlags& flags,
                         .in_use = {flags.keep.begin(), flags.keep.end()},
                         .timeout = timeout.value(),
                         .audit = flags.audit,
-                        .recovery_login = flags.recovery_login};
+                        .recovery_login = flags.recovery_login,
+                        .peer = flags.peer,
+                        .unfollowed_primary_since = since};
 }
 
 Result<SnapshotInputs> read_inputs(const SnapshotFlags& flags) {

@@ -58,6 +58,7 @@ bool fits(const SnapshotReport& report, const ReportLimits& limits) {
          is_printable(report.cluster_id, limits.cluster_id) &&
          is_printable(report.version, limits.version) && report.size > 0 &&
          report.size <= limits.size && snapshot::is_digest(report.digest) && report.index > 0 &&
+         (report.seal_key_id.empty() || snapshot::is_seal_key_id(report.seal_key_id)) &&
          report.deleted.size() <= report.deleted_count;
 }
 
@@ -74,6 +75,9 @@ json::object without_keys(const SnapshotReport& report, std::size_t sentence_lim
     object["size"] = report.size;
     object["digest"] = report.digest;
     object["index"] = report.index;
+    if (!report.seal_key_id.empty()) {
+      object["sealKeyID"] = report.seal_key_id;
+    }
     object["durationMs"] = report.duration.count();
     object["deletedCount"] = report.deleted_count;
     object["retentionProblem"] = shortened(report.retention_problem, sentence_limit);
@@ -140,7 +144,8 @@ std::optional<SnapshotReport> parse_snapshot_report(std::string_view text,
                         .duration = std::chrono::milliseconds(*duration),
                         .deleted_count = *deleted_count,
                         .deleted = std::move(*deleted),
-                        .retention_problem = text_at(body, "retentionProblem").value_or("")};
+                        .retention_problem = text_at(body, "retentionProblem").value_or(""),
+                        .seal_key_id = text_at(body, "sealKeyID").value_or("")};
   return fits(report, limits) ? std::optional(std::move(report)) : std::nullopt;
 }
 

@@ -262,6 +262,9 @@ async::Task<SnapshotSteps::Outcome> SnapshotSteps::write_manifest() {
   manifest_.size = facts.bytes;
   manifest_.digest = facts.digest;
   manifest_.index = facts.index;
+  manifest_.seal_key_id = facts.seal_key_id;
+  manifest_.peer = inputs_.peer;
+  manifest_.unfollowed_primary_since = inputs_.unfollowed_primary_since;
   manifest_.operation_id = inputs_.operation;
   manifest_.type = inputs_.type;
   manifest_.operator_version = BAOKEEPER_VERSION;

@@ -47,8 +47,11 @@ void succeed(Record& next, const job::SnapshotReport& report, WallTime now) {
   backup.last_backup_size = static_cast<std::int64_t>(report.size);
   backup.last_backup_duration =
       fmt::format("{:.3f}s", std::chrono::duration<double>(report.duration).count());
-  backup.latest_snapshot = api::LatestSnapshot{
-      report.cluster_id, report.version, static_cast<std::int64_t>(report.size), report.digest};
+  backup.latest_snapshot = api::LatestSnapshot{report.cluster_id,
+                                               report.version,
+                                               static_cast<std::int64_t>(report.size),
+                                               report.digest,
+                                               report.seal_key_id};
   ++backup.successful_backups;
   backup.consecutive_failures = 0;
   backup.last_failure_reason.clear();

@@ -132,23 +132,26 @@ Step decide_surveying(Record record, const Observation& seen) {
     return end(
         record,
         seen,
-        "No volume that could be read has data. Bring a volume back and ask again, or create "
-        "a cluster from the backups with spec.restoreFrom.");
+        seen.standby_advice +
+            "No volume that could be read has data. Bring a volume back and ask again, or create "
+            "a cluster from the backups with spec.restoreFrom.");
   }
   enter(status, RecoveryPhase::AwaitingApproval, seen.now);
   status.proposed = newest->server;
   status.writes_lost_from = newest->last_write;
   status.nonce = new_nonce(seen.cluster_uid, status.operation_id, seen.now);
   status.waiting_reason = kAwaitingApproval;
-  status.waiting_for = fmt::format(
-      "{0} has the newest data that could be read (term {1}, index {2}). {3} If the other servers "
-      "are gone for good, go on from it: kubectl baokeeper recover {4} -n {5}",
-      newest->server,
-      newest->term,
-      newest->index,
-      loss_of(status, *newest),
-      seen.cluster,
-      seen.namespace_);
+  status.waiting_for = seen.standby_advice +
+                       fmt::format(
+                           "{0} has the newest data that could be read (term {1}, index {2}). {3} "
+                           "If the other servers "
+                           "are gone for good, go on from it: kubectl baokeeper recover {4} -n {5}",
+                           newest->server,
+                           newest->term,
+                           newest->index,
+                           loss_of(status, *newest),
+                           seen.cluster,
+                           seen.namespace_);
   std::string words = status.waiting_for;
   return go_on(std::move(record), kAwaitingApproval, std::move(words));
 }

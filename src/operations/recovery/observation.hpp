@@ -52,8 +52,9 @@ struct Observation {
   bool has_data = false;  // it was initialized, or has found the volumes of an earlier cluster
   std::string request;    // the two annotations
   std::string approval;
-  std::string leader;    // a server that leads, here or at the primary of a standby
-  std::string obstacle;  // a sentence: why no server may be stopped or started now
+  std::string leader;          // a server that leads, here or at the primary of a standby
+  std::string obstacle;        // a sentence: why no server may be stopped or started now
+  std::string standby_advice;  // api::standby_advice()
   std::uint64_t highest_index = 0;
   int free_generation = 1;  // the next one whose names no volume has
   std::vector<Volume> volumes;

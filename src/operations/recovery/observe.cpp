@@ -5,6 +5,7 @@
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/other_site.hpp"
 #include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/api/returning.hpp"
@@ -223,9 +224,12 @@ Observation observe(const kube::Store& store,
       static_cast<std::uint64_t>(number_at(cluster.status, schema::kStatus.workload.highestIndex));
   seen.free_generation = free_generation(store, cluster);
   seen.obstacle = find_obstacle(store, cluster, spec_problem, seen.free_generation);
-  if (const auto standby = api::standby_status(cluster); standby && api::follows_peer(cluster)) {
+  // A peer that leads without the servers here is no reason to refuse their promotion.
+  if (const auto standby = api::standby_status(cluster);
+      standby && api::follows_peer(cluster) && standby->waiting_reason != "SitesDiverged") {
     seen.leader = standby->peer_leader;
   }
+  seen.standby_advice = api::standby_advice(cluster);
   for (const auto* claim : store.of_cluster(cluster.key, kube::kPersistentVolumeClaims)) {
     auto volume = volume_of(store, cluster, *claim);
     const bool is_copy =

@@ -3,6 +3,7 @@
 // become stored beside a claim, and a Job cannot claim after that was stored.
 #include "decide_parts.hpp"
 
+#include "baokeeper/api/snapshot_key.hpp"
 #include "baokeeper/base/sentences.hpp"
 #include "baokeeper/resources/restore_job.hpp"
 
@@ -69,6 +70,18 @@ Step decide_unverified(const api::Restore& restore, const job::RestoreReport& re
   return made;
 }
 
+/// "" unless the servers lack the key that the snapshot names. A cluster that starts from its
+/// bucket has advice of its own.
+std::string key_advice(const api::Restore& restore, const job::RestoreReport& report) {
+  if (report.missing_seal_key_id.empty() || !restore.replaces().empty()) {
+    return {};
+  }
+  return " " +
+         (restore.fresh()
+              ? fmt::format("The snapshot was sealed with key {}.", report.missing_seal_key_id)
+              : api::missing_key_advice(report.missing_seal_key_id, report.readable_key));
+}
+
 Step decide_report(const api::Restore& restore, const job::RestoreReport& report) {
   if (report.submission != job::Submission::NotSent && !claimed(restore)) {
     // The watch is behind the claim; the write of anything would conflict.
@@ -76,13 +89,17 @@ Step decide_report(const api::Restore& restore, const job::RestoreReport& report
   }
   switch (report.submission) {
     case job::Submission::NotSent:
-      return nothing_sent(reason_of(report), as_told(report.message));
+      return nothing_sent(reason_of(report), as_told(report.message) + key_advice(restore, report));
     case job::Submission::Refused:
       if (restore.fresh() && report.reason == "SealMismatch") {
-        return target_of_another_seal(restore, false);
+        Step failed = target_of_another_seal(restore, false);
+        failed.message += key_advice(restore, report);
+        return failed;
       }
       return change(
-          Change::Fail, reason_of(report), as_told(report.message) + " The data is as it was.");
+          Change::Fail,
+          reason_of(report),
+          as_told(report.message) + " The data is as it was." + key_advice(restore, report));
     case job::Submission::Accepted:
       if (restore.fresh() && report.failure == job::RestoreFailure::Unverified) {
         return decide_unverified(restore, report);

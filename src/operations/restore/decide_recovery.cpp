@@ -72,14 +72,23 @@ Step decide_login(const api::Restore& restore, const Observation& seen) {
                               "one of them there, such as the root token of the old cluster.",
                               api::root_token_name(api::restore_target(restore))));
   }
+  const std::string site_mount = seen.cluster ? seen.cluster->site_mount : "";
   return report(
       "OperatorAccessUnavailable",
-      fmt::format("The operator cannot log in any more ({}), because roles, policies and tokens "
-                  "are those of the snapshot now. Put a token of the restored data into Secret "
-                  "{}-root-token, or write the role openbao-operator of the mount jwt-operator "
-                  "again.",
-                  seen.login_error,
-                  restore.cluster().name));
+      fmt::format(
+          "The operator cannot log in any more ({}), because roles, policies and tokens "
+          "are those of the snapshot now. Its Jobs may not either. {}",
+          seen.login_error,
+          site_mount.empty()
+              ? fmt::format("Run kubectl baokeeper create-login {} -n {} with an administrator's "
+                            "token of the restored data in BAO_TOKEN.",
+                            restore.cluster().name,
+                            restore.cluster().namespace_)
+              : fmt::format(
+                    "To create mount {} again, put an administrator's token of the restored "
+                    "data into a Secret, under the key token, and name it in "
+                    "spec.standby.tokenSecretRef.",
+                    site_mount)));
 }
 
 Step decide_servers(const Observation& seen, bool restarts) {

@@ -211,6 +211,10 @@ void note_choice(RestoreStatus& status, const Observation& seen) {
   } else if (status.snapshot_key.empty() && seen.report) {
     status.snapshot_key = seen.report->key;
   }
+  if (seen.report) {
+    status.missing_seal_key_id = seen.report->missing_seal_key_id;
+    status.readable_snapshot_key = seen.report->readable_key;
+  }
 }
 
 /// Ready, Reconciling and Stalled, from which Flux, Argo CD and `kubectl wait` know how it stands.

@@ -46,8 +46,9 @@ struct ClusterView {
   std::optional<api::OperationLock> lock;
   std::string made_for;  // UID of the restore that made it
   bool initialized = false;
-  std::string trouble;     // its own words for what does not work; may be empty
-  std::string unverified;  // why no Job may start: an image without a signature; "" = all may
+  std::string trouble;       // its own words for what does not work; may be empty
+  std::string unverified;    // why no Job may start: an image without a signature; "" = all may
+  std::string site_mount{};  // where a cluster that began as a standby logs in; "" for any other
 
   bool operator==(const ClusterView&) const = default;
 };

@@ -11,6 +11,7 @@
 #include "volume_history.hpp"
 
 #include "baokeeper/api/image_verification.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/status/workload_status.hpp"
 
 #include <algorithm>
@@ -129,6 +130,8 @@ async::Task<Result<Done>> RestoreTurn::look() {
                              {api::ImageUse::Program,
                               api::restore_image(*restore_, *cluster_, services_.operator_image),
                               "spec.image"});
+    const std::string mount = api::login_mount(*cluster_);
+    seen_.cluster->site_mount = mount.starts_with(api::kSiteMountPrefix) ? mount : "";
   }
   if (asks_servers(*restore_, seen_)) {
     recovering_ = true;

@@ -108,6 +108,7 @@ Step begin(const Record& record, const Observation& seen, const Due& due) {
   active.size = snapshot.size;
   active.cluster_id = snapshot.cluster_id;
   active.version = snapshot.version;
+  active.seal_key_id = snapshot.seal_key_id;
   active.started_at = instant(seen.now);
   made.message = fmt::format(
       "Snapshot {} is being restored into the new cluster {}/{}, which is deleted afterwards.",

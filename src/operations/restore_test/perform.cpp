@@ -1,8 +1,9 @@
 #include "perform.hpp"
 
 #include "../job/make_once.hpp"
+#include "../snapshot/find_seal_key.hpp"
 
-#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/snapshot_key.hpp"
 #include "baokeeper/resources/restore_test.hpp"
 #include "baokeeper/status/workload_status.hpp"
 
@@ -53,18 +54,15 @@ async::Task<Outcome> ask_whose(const Services& services, kube::Ref ref, std::str
 async::Task<Outcome> place_key(const Services& services,
                                ClusterPtr cluster,
                                api::ActiveRestoreTest test) {
-  kube::Ref source{kube::kSecrets, {cluster->key.namespace_, api::unseal_key_name(*cluster)}};
-  const std::string source_text = source.text();
-  const auto key = co_await services.api.get(std::move(source));
+  std::string key_id = test.seal_key_id.empty() ? api::current_key_id(*cluster) : test.seal_key_id;
+  const auto key = co_await find_seal_key(services.api, cluster, std::move(key_id));
   if (key.is(ErrorKind::NotFound)) {
-    co_return refused(
-        fmt::format("{} with the seal key of the snapshot does not exist any more.", source_text),
-        "SecretMissing");
+    co_return refused(key.error().message, "SecretMissing");
   }
   if (!key) {
     co_return outcome_of(key.error());
   }
-  auto copy = resources::restore_test_key(*cluster, test, kube::object_at(*key, {"data"}));
+  auto copy = resources::restore_test_key(*cluster, test, *key);
   kube::WriteOptions options = as_operations();
   const auto made =
       co_await services.api.create(copy.ref, std::move(copy.body), std::move(options));

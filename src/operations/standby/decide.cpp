@@ -19,8 +19,6 @@ using api::StandbyStatus;
 constexpr std::chrono::seconds kSwitchPatience{30};
 /// So long the site that takes the votes may also give them back undisturbed.
 constexpr std::chrono::minutes kHandOverPatience{1};
-/// Each rejoin leaves volumes behind, so one that does not help is not repeated unasked.
-constexpr std::chrono::hours kBetweenRejoins{1};
 
 Step move_peers(Record record, std::string action) {
   Step step = go_on(std::move(record));
@@ -79,6 +77,19 @@ Step rejoin(Record record, const Observation& seen, std::string_view why) {
 Step decide_diverged(Record record, const Observation& seen) {
   if (seen.rejoin_request == standby_of(record).nonce) {
     return rejoin(std::move(record), seen, "A person made this site the standby.");
+  }
+  if (standby_of(record).phase == StandbyPhase::Following) {
+    return wait(
+        std::move(record),
+        "SitesDiverged",
+        fmt::format("{0} leads {1}, so this standby may have writes that the primary has "
+                    "lost. To keep them, promote it, and then rejoin the other site: kubectl "
+                    "baokeeper recover {2} -n {3}. To give them up: kubectl baokeeper rejoin "
+                    "{2} -n {3}",
+                    seen.peer_leader,
+                    has_other_data(seen) ? "a cluster with other data" : "without the servers here",
+                    seen.cluster,
+                    seen.namespace_));
   }
   const std::string state =
       has_other_data(seen) ? fmt::format("{} leads a cluster with other data.", seen.peer_leader)
@@ -219,18 +230,14 @@ Step decide_switch(Record record, const Observation& seen) {
 /// Joining, Following and HandingOver, while a server of the peer leads.
 Step decide_led(Record record, const Observation& seen) {
   const StandbyStatus status = standby_of(record);
-  const bool rejoined_lately = record.recovery && record.recovery->rejoin &&
-                               seen.now - record.recovery->phase_started_at < kBetweenRejoins;
-  if (has_other_data(seen) ||
-      (has_outsider(seen) && (rejoined_lately || status.phase == StandbyPhase::HandingOver))) {
+  // A primary that came back from a snapshot or a survivor has the same cluster ID and may have a
+  // higher index, so nothing proves that it has every write that the servers here have.
+  if (has_other_data(seen) || has_outsider(seen)) {
     return decide_diverged(std::move(record), seen);
   }
   if (!seen.raft) {
     auto joining = seen.initialized ? std::nullopt : decide_servers(record, seen);
     return joining ? std::move(*joining) : await_login(std::move(record), seen);
-  }
-  if (has_outsider(seen)) {
-    return rejoin(std::move(record), seen, "The primary no longer lists the servers here.");
   }
   if (is_vote_due(seen)) {
     const bool waits = status.phase == StandbyPhase::HandingOver &&

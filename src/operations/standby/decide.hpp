@@ -6,7 +6,8 @@
 // - A site whose server leads changes no votes otherwise. One that follows gives up its own.
 // - A lost link looks like a lost site, so no standby promotes itself. That is a recovery
 //   (operations/recovery), and so is the way in which a site begins again with empty volumes.
-// - A site that may have taken writes of its own gives them up only on a person's word.
+// - A site that may have writes that the other lacks gives them up only on a person's word. That is
+//   also true of a standby that the primary no longer lists.
 #pragma once
 
 #include "observation.hpp"

@@ -56,14 +56,17 @@ void print_snapshots(World& world, const Listing& listing) {
     world.out << "The bucket has no snapshot below " << prefix << "\n";
     return;
   }
-  std::vector<std::vector<std::string>> rows{{"TAKEN", "TYPE", "VERSION", "SIZE", "KEY"}};
+  std::vector<std::vector<std::string>> rows{
+      {"TAKEN", "TYPE", "VERSION", "SIZE", "SEAL KEY", "KEY"}};
   for (const auto& item : listing.snapshots) {
     const kube::Object& one = item.get_object();
     const bool verified = kube::flag_at(one, {"verified"});
+    const std::string seal_key = printable(kube::text_at(one, {"sealKeyID"}));
     rows.push_back({printable(kube::text_at(one, {"takenAt"})),
                     verified ? printable(kube::text_at(one, {"type"})) : "no manifest",
                     verified ? printable(kube::text_at(one, {"version"})) : "-",
                     bytes(kube::number_at(one, {"size"})),
+                    seal_key.empty() ? "-" : seal_key,
                     printable(kube::text_at(one, {"key"}))});
   }
   world.out << table(rows, kUncut);
@@ -155,6 +158,14 @@ int run_backups(World& world, const Request& request) {
             ? fmt::format(
                   "Job {0} ended without a list. See: kubectl describe job {0}{1}", job, flags)
             : "The store could not be listed: " + harmless(as_sentence(listing.failure)));
+  }
+  for (const auto& prefix : kube::array_at(listing.summary, {"denied"})) {
+    world.err << paragraph(
+        "",
+        fmt::format(
+            "The store denies access below {}, so the other site's snapshots are not listed.",
+            printable(prefix.is_string() ? std::string_view(prefix.get_string()) : "")),
+        0);
   }
   if (request.has("output")) {
     world.out << kube::json::serialize(listing.snapshots) << "\n";

@@ -3,8 +3,10 @@
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/other_site.hpp"
 #include "baokeeper/api/restore_from/recovery_login.hpp"
 #include "baokeeper/api/seal.hpp"
+#include "baokeeper/api/snapshot_key.hpp"
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/base/hash.hpp"
@@ -18,14 +20,7 @@ namespace {
 using kube::Object;
 using schema::kSpec;
 
-/// What servers call a static key whose Secret and status name none.
-constexpr std::string_view kFirstKeyId = "operator-generated-v1";
 constexpr std::size_t kMarkDigits = 12;
-
-std::string seal_key_id(const api::Cluster& cluster) {
-  const auto id = text_at(cluster.status, schema::kStatus.workload.sealKeyID);
-  return std::string(id.empty() ? kFirstKeyId : id);
-}
 
 /// The operator keeps the key from before a rotation, and spec names no other.
 bool keeps_previous_key(const api::Cluster& cluster) {
@@ -76,7 +71,7 @@ Object kept_secret(const api::Cluster& cluster, const KitOrder& order, const Obj
   }
   Object data = kube::object_at(live, {"data"});
   if (name == api::unseal_key_name(cluster)) {
-    data.emplace("key-id", base64_encode(seal_key_id(cluster)));
+    data.emplace("key-id", base64_encode(api::current_key_id(cluster)));
   }
   const auto type = kube::text_at(live, {"type"});
   return {{"apiVersion", "v1"},
@@ -123,6 +118,9 @@ Object spec_in_kit(const api::Cluster& live, const KitOrder& order) {
   put_at(spec, kSpec.restoreFrom.cluster) = live.key.name;
   put_at(spec, kSpec.restoreFrom.namespace_) = live.key.namespace_;
   put_at(spec, kSpec.restoreFrom.snapshot) = "latest";
+  if (const auto peer = api::other_site(live)) {
+    put_at(spec, kSpec.restoreFrom.peer) = api::snapshot_site_json(*peer);
+  }
   if (flag_at(spec, kSpec.selfInit.enabled)) {
     put_at(spec, kSpec.selfInit.oidc.enabled) = true;
   }
@@ -196,7 +194,7 @@ std::vector<std::string> secrets_outside_kit(const api::Cluster& cluster) {
 
 std::string kit_mark(const api::Cluster& cluster) {
   const auto& workload = schema::kStatus.workload;
-  std::string what = seal_key_id(cluster);
+  std::string what = api::current_key_id(cluster);
   if (!api::has_static_seal(cluster)) {
     const auto login = api::parse_recovery_login(text_at(cluster.status, workload.recoveryLogin));
     what = api::seal_name(cluster) + "\n" +
@@ -204,6 +202,27 @@ std::string kit_mark(const api::Cluster& cluster) {
            (login ? login->secret_id : "");
   }
   return sha256_hex(what).substr(0, kMarkDigits);
+}
+
+std::string kit_annotation(const api::Cluster& cluster, const std::string& time) {
+  const std::string peer = api::site_text(api::other_site(cluster));
+  return kit_mark(cluster) + " " + time + (peer.empty() ? "" : " " + peer);
+}
+
+void keep_earlier_keys(KitOrder& order, const Object& secret) {
+  Object& kept = order.earlier_keys;
+  for (const auto& member : kube::object_at(secret, {"data"})) {
+    const auto is_same = [&member](const auto& one) { return one.value() == member.value(); };
+    if (!member.key().starts_with(api::kEarlierKeyEntry) ||
+        (!member.key().starts_with(api::kNamedKeyEntry) && std::ranges::any_of(kept, is_same))) {
+      continue;
+    }
+    std::string entry(member.key());
+    while (kept.contains(entry) && kept.at(entry) != member.value()) {
+      entry += "-former";
+    }
+    kept[entry] = member.value();
+  }
 }
 
 std::vector<Object> kit_objects(const api::Cluster& cluster, const KitOrder& order) {
@@ -214,9 +233,20 @@ std::vector<Object> kit_objects(const api::Cluster& cluster, const KitOrder& ord
   for (const auto& [name, live] : order.secrets) {
     objects.push_back(kept_secret(cluster, order, live));
   }
+  if (!order.earlier_keys.empty()) {
+    objects.push_back({{"apiVersion", "v1"},
+                       {"kind", "Secret"},
+                       {"metadata",
+                        Object{{"name", api::former_keys_name(order.name)},
+                               {"namespace", cluster.key.namespace_}}},
+                       {"type", "Opaque"},
+                       {"data", order.earlier_keys}});
+  }
   Object metadata{{"name", order.name}, {"namespace", cluster.key.namespace_}};
   Object& annotations = kube::make_at(metadata, {"annotations"});
-  annotations[kRecoveryKitAnnotation] = order.annotation;
+  if (order.name == cluster.key.name) {  // under another name, the kit does not find its backups
+    annotations[kRecoveryKitAnnotation] = order.annotation;
+  }
   for (const auto& [name, refusal] :
        {std::pair{api::kRecoveryLoginAnnotation, std::string_view("false")},
         std::pair{api::kCreateLoginAnnotation, api::kNoLogin}}) {

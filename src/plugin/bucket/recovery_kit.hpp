@@ -11,7 +11,7 @@
 
 namespace baokeeper::plugin {
 
-/// On the cluster: "MARK TIME" of the last kit.
+/// On the cluster: "MARK TIME" of the last kit, and then the peer that it names, if any.
 inline constexpr std::string_view kRecoveryKitAnnotation = "openbao.org/recovery-kit";
 
 struct KitSecret {
@@ -35,7 +35,14 @@ struct KitOrder {
   std::string name;                             // of the cluster that it makes
   std::string annotation;                       // the value of kRecoveryKitAnnotation
   std::map<std::string, kube::Object> secrets;  // by name, as the API server has them
+  kube::Object earlier_keys{};  // the data of a Secret with the keys of all earlier rotations
 };
+
+/// The value of kRecoveryKitAnnotation for a kit that is taken at `time`.
+std::string kit_annotation(const api::Cluster& cluster, const std::string& time);
+
+/// Adds the earlier seal keys that `secret` has to the order.
+void keep_earlier_keys(KitOrder& order, const kube::Object& secret);
 
 /// The namespace, the Secrets and the cluster, in the order in which they are applied.
 std::vector<kube::Object> kit_objects(const api::Cluster& cluster, const KitOrder& order);

@@ -6,6 +6,9 @@
 #include "recovery_kit.hpp"
 
 #include "baokeeper/api/key_rotation.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/other_site.hpp"
+#include "baokeeper/api/snapshot_key.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/yaml.hpp"
@@ -89,6 +92,47 @@ bool read_kit_secrets(World& world,
   return true;
 }
 
+/// False as above.
+bool read_earlier_keys(World& world,
+                       const Request& request,
+                       const api::Cluster& cluster,
+                       KitOrder& order) {
+  for (const std::string& name :
+       {api::unseal_key_copy_name(cluster), api::former_keys_name(cluster.key.name)}) {
+    const auto answer =
+        world.kubectl.run({"get", "secret", name, "--ignore-not-found", "--output=json"});
+    if (!answer.ok() && missing_right(answer).empty()) {
+      fail(world, explain(answer, "read Secret " + name, repeated_flags(request)));
+      return false;
+    }
+    if (!answer.ok()) {  // a kit without them still opens the newest snapshots
+      world.err << paragraph(
+          "",
+          fmt::format(
+              "You may not read Secret {}, so the kit lacks any earlier seal keys that it has.",
+              name),
+          0);
+    } else if (const auto parsed = kube::parse_or_null(answer.out); parsed.is_object()) {
+      keep_earlier_keys(order, parsed.get_object());
+    }
+  }
+  return true;
+}
+
+/// "" for a cluster without a peer.
+std::string about_other_site(const api::Cluster& cluster) {
+  const auto peer = api::other_site(cluster);
+  return !peer
+             ? std::string()
+             : fmt::format(
+                   "While the other site, {0}, has its volumes, it may have newer data than any "
+                   "snapshot. Then do not apply this kit, but promote that site: kubectl baokeeper "
+                   "recover {0} -n {1}. The kit finds the snapshots of both sites if they have the "
+                   "same bucket and pathPrefix.",
+                   peer->name,
+                   peer->namespace_);
+}
+
 std::string kit_text(const api::Cluster& cluster, const KitOrder& order, const std::string& time) {
   std::string text = fmt::format(
       "# Recovery kit of {}/{}, taken at {}. It is as secret as the data.\n"
@@ -97,6 +141,9 @@ std::string kit_text(const api::Cluster& cluster, const KitOrder& order, const s
       cluster.key.name,
       time,
       manual_page(kKitPage));
+  if (const std::string site = about_other_site(cluster); !site.empty()) {
+    text += "# " + site + "\n";
+  }
   for (const kube::Object& object : kit_objects(cluster, order)) {
     text += "---\n" + yaml_text(object);
   }
@@ -109,7 +156,14 @@ void describe_kit(World& world, const api::Cluster& cluster, const KitOrder& ord
       world.out << "  Secret " << secret.name << ": " << secret.purpose << "\n";
     }
   }
+  if (!order.earlier_keys.empty()) {
+    world.out << "  Secret " << api::former_keys_name(order.name)
+              << ": the seal keys of all earlier rotations\n";
+  }
   world.out << "  OpenBaoCluster " << order.name << ": today's spec, with restoreFrom\n";
+  if (const std::string site = about_other_site(cluster); !site.empty()) {
+    world.out << paragraph("", site, 0);
+  }
   if (const auto others = secrets_outside_kit(cluster); !others.empty()) {
     world.out << paragraph(
         "", fmt::format("The cluster also needs these Secrets: {}.", fmt::join(others, ", ")), 0);
@@ -141,9 +195,10 @@ int run_recovery_kit(World& world, const Request& request) {
   const std::string time = format_rfc3339(std::chrono::floor<std::chrono::seconds>(world.now()));
   KitOrder order{.api_version = std::string(kube::text_at(*object, {"apiVersion"})),
                  .name = request.has("name") ? request.flag("name") : name,
-                 .annotation = kit_mark(*cluster) + " " + time,
+                 .annotation = kit_annotation(*cluster, time),
                  .secrets = {}};
-  if (!read_kit_secrets(world, request, *cluster, order)) {
+  if (!read_kit_secrets(world, request, *cluster, order) ||
+      !read_earlier_keys(world, request, *cluster, order)) {
     return kNotDone;
   }
   std::string stamp = time;

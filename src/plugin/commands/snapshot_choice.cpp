@@ -3,6 +3,7 @@
 #include "cluster_status.hpp"
 
 #include "baokeeper/api/one_secret/exchange.hpp"
+#include "baokeeper/api/raft/other_site.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/duration.hpp"
 
@@ -62,13 +63,21 @@ Result<SnapshotChoice> choose_snapshot(const kube::Object& cluster,
   }
   SnapshotChoice choice;
   put_at(choice.source, schema::kRestoreSource.target) = target;
-  if (request.has("at")) {
-    choice.before = time_of_at(request.flag("at"), now);
+  const ClusterStatus status = read_status(cluster);
+  const auto parsed = api::parse_cluster(cluster);
+  const auto peer = parsed ? api::other_site(*parsed) : std::nullopt;
+  // Until a new primary has taken a backup, the newest one is the other site's.
+  const bool peer_is_newer = peer && status.standby && !request.has("key") &&
+                             status.backup.last_backup < status.standby->phase_started_at;
+  if (request.has("at") || peer_is_newer) {
+    choice.before = time_of_at(request.has("at") ? request.flag("at") : "0s", now);
     put_at(choice.source, schema::kRestoreSource.select.cluster) = name;
     put_at(choice.source, schema::kRestoreSource.select.before) = choice.before;
+    if (peer) {
+      put_at(choice.source, schema::kRestoreSource.select.peer) = api::snapshot_site_json(*peer);
+    }
     return choice;
   }
-  const ClusterStatus status = read_status(cluster);
   const std::string& newest = status.backup.last_backup_name;
   choice.key = request.has("key") ? request.flag("key") : newest;
   if (choice.key.empty()) {

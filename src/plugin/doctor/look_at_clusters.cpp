@@ -3,6 +3,9 @@
 #include "cluster_status.hpp"
 #include "findings.hpp"
 
+#include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/raft/other_site.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/base/manual.hpp"
@@ -131,6 +134,40 @@ void look_at_kit(const Object& object,
                "fit new backups.",
          "Take one, and keep it elsewhere: " +
              command_for("recovery-kit", cluster->key.name, flags)});
+  } else if (const auto peer = api::other_site(*cluster);
+             peer && !taken.ends_with(" " + api::site_text(peer))) {
+    found.push_back({Grade::Look,
+                     subject,
+                     "The last recovery kit does not name the other site, " + peer->name +
+                         ", so it may miss the backups that are taken there after a switch-over.",
+                     "Take a new one: " + command_for("recovery-kit", cluster->key.name, flags)});
+  }
+}
+
+/// The field acts again when the cluster loses its volumes, and should then find its own backups.
+void look_at_restore_from(const Object& object, const std::string& subject, Findings& found) {
+  const auto cluster = api::parse_cluster(object);
+  if (!cluster || !cluster->initialized()) {
+    return;
+  }
+  const auto from = api::restore_from(*cluster);
+  const auto backup = api::backup_spec(*cluster);
+  if (!from || !backup) {
+    return;
+  }
+  const api::StoreTarget target = api::store_target(from->target);
+  const bool finds_own =
+      (from->former == cluster->key || from->peer == cluster->key) && from->key.empty() &&
+      from->before.empty() && target.endpoint == backup->target.endpoint &&
+      target.bucket == backup->target.bucket && target.path_prefix == backup->target.path_prefix;
+  if (!finds_own) {
+    found.push_back(
+        {Grade::Look,
+         subject,
+         "spec.restoreFrom does not ask for this cluster's latest backup. If the cluster is "
+         "lost, the same manifest asks for older data.",
+         "In the manifest, set spec.restoreFrom to {cluster: " + cluster->key.name +
+             "} and nothing else."});
   }
 }
 
@@ -167,6 +204,7 @@ Findings look_at_clusters(const kube::json::array& clusters,
       look_at_storage(cluster, subject, *storage_classes, found);
     }
     look_at_backups(cluster, subject, found);
+    look_at_restore_from(cluster, subject, found);
     const std::string ns(text_at(cluster, {"metadata", "namespace"}));
     look_at_kit(cluster, subject, everywhere ? " -n " + ns + flags : flags, found);
   }

@@ -56,7 +56,8 @@ kube::Object isolation_of_copy(const api::Cluster& live, const Request& request)
 Result<kube::Object> plan_copy(const kube::Object& cluster,
                                const SnapshotChoice& snapshot,
                                const Request& request,
-                               const std::string& suffix) {
+                               const std::string& suffix,
+                               const std::string& earlier_key) {
   const auto live = api::parse_cluster(cluster);
   RETURN_IF_ERROR(live);
   const std::string& name = live->key.name;
@@ -86,6 +87,12 @@ Result<kube::Object> plan_copy(const kube::Object& cluster,
       std::chrono::seconds(kCopyLifetime).count();
   put_at(spec, schema::kRestoreSpec.source) = snapshot.source;
   put_at(spec, schema::kRestoreSpec.clusterTemplate) = api::copy_template(*live, copy);
+  if (!earlier_key.empty()) {
+    kube::Object& made = make_at(spec, schema::kRestoreSpec.clusterTemplate);
+    put_at(made, schema::kClusterTemplate.unseal.static_.previousKeySecretRef.name) =
+        api::lent_secret_name(copy);
+    put_at(made, schema::kClusterTemplate.unseal.static_.previousKeyID) = earlier_key;
+  }
   if (auto isolation = isolation_of_copy(*live, request); !isolation.empty()) {
     put_at(spec, schema::kRestoreSpec.isolation) = std::move(isolation);
   }

@@ -15,6 +15,7 @@ inline constexpr std::chrono::minutes kCopyLifetime{15};
 Result<kube::Object> plan_copy(const kube::Object& cluster,
                                const SnapshotChoice& snapshot,
                                const Request& request,
-                               const std::string& suffix);
+                               const std::string& suffix,
+                               const std::string& earlier_key = {});
 
 }  // namespace baokeeper::plugin

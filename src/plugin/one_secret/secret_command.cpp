@@ -23,15 +23,18 @@ constexpr std::chrono::milliseconds kCopyPollPause{500};
 /// error, so that --print can be piped.
 class SecretSession {
  public:
-  SecretSession(World& world, const Request& request, std::string copy)
+  SecretSession(World& world, const Request& request, std::string copy, bool may_retry)
       : world_(world),
         request_(request),
         copy_(std::move(copy)),
         flags_(repeated_flags(request)),
-        begun_(world.now()) {}
+        begun_(world.now()),
+        may_retry_(may_retry) {}
 
   int run();
   void delete_copy();
+  /// After run(): the earlier seal key that the copy lacked, where another copy is worth a try.
+  const std::string& missing_key() const { return missing_key_; }
 
  private:
   /// Each gives an exit code where the command ends there.
@@ -49,7 +52,9 @@ class SecretSession {
   std::string copy_;
   std::string flags_;
   Time begun_;
+  bool may_retry_;
   std::string told_;
+  std::string missing_key_;
 };
 
 void SecretSession::tell_progress(const std::string& words) {
@@ -101,6 +106,14 @@ std::optional<int> SecretSession::look_at_restore() {
   const auto& status = object_at(parsed.get_object(), schema::kOpenBaoRestore.status);
   const auto phase = text_at(status, schema::kRestoreStatus.phase);
   const std::string message(text_at(status, schema::kRestoreStatus.message));
+  if (phase == "Failed" && may_retry_) {
+    missing_key_ = text_at(status, schema::kRestoreStatus.missingSealKeyID);
+    if (!missing_key_.empty()) {
+      tell_progress("The snapshot needs the earlier seal key " + missing_key_ +
+                    ", so another copy gets that key.");
+      return kNotDone;
+    }
+  }
   if (phase == "Failed" || phase == "Unknown") {
     return fail(world_,
                 "The copy could not be made, and the live cluster was not touched. " +
@@ -240,6 +253,36 @@ void SecretSession::delete_copy() {
   }
 }
 
+struct CopyEnd {
+  int code;
+  std::string missing_key;
+};
+
+CopyEnd use_copy(World& world,
+                 const Request& request,
+                 const kube::Object& cluster,
+                 const SnapshotChoice& snapshot,
+                 const std::string& earlier_key) {
+  const auto restore = plan_copy(cluster, snapshot, request, world.token(), earlier_key);
+  if (!restore) {
+    return {fail(world, restore.error().message), {}};
+  }
+  const auto made = world.kubectl.run({"create", "--filename=-"}, kube::json::serialize(*restore));
+  if (!made.ok()) {
+    return {fail(world, explain(made, "ask for a copy", repeated_flags(request))), {}};
+  }
+  const std::string copy(kube::text_at(*restore, {"metadata", "name"}));
+  world.err << paragraph("",
+                         "The operator restores the snapshot into a copy, " + copy +
+                             ". If you interrupt this, it deletes the copy after " +
+                             span(kCopyLifetime) + ".",
+                         0);
+  SecretSession session(world, request, copy, earlier_key.empty());
+  const int code = session.run();
+  session.delete_copy();
+  return {code, session.missing_key()};
+}
+
 }  // namespace
 
 int run_restore_secret(World& world, const Request& request) {
@@ -263,24 +306,11 @@ int run_restore_secret(World& world, const Request& request) {
   if (!snapshot) {
     return fail(world, snapshot.error().message);
   }
-  const auto restore = plan_copy(*cluster, *snapshot, request, world.token());
-  if (!restore) {
-    return fail(world, restore.error().message);
-  }
-  const auto made = world.kubectl.run({"create", "--filename=-"}, kube::json::serialize(*restore));
-  if (!made.ok()) {
-    return fail(world, explain(made, "ask for a copy", repeated_flags(request)));
-  }
-  const std::string copy(kube::text_at(*restore, {"metadata", "name"}));
-  world.err << paragraph("",
-                         "The operator restores the snapshot into a copy, " + copy +
-                             ". If you interrupt this, it deletes the copy after " +
-                             span(kCopyLifetime) + ".",
-                         0);
-  SecretSession session(world, request, copy);
-  const int code = session.run();
-  session.delete_copy();
-  return code;
+  // Only a Job can read which key the snapshot needs. The copy has the last two from the start.
+  const CopyEnd first = use_copy(world, request, *cluster, *snapshot, "");
+  return first.missing_key.empty()
+             ? first.code
+             : use_copy(world, request, *cluster, *snapshot, first.missing_key).code;
 }
 
 }  // namespace baokeeper::plugin

@@ -5,6 +5,7 @@
 #include "../commands/follow.hpp"
 #include "../run.hpp"
 
+#include "baokeeper/api/raft/other_site.hpp"
 #include "baokeeper/api/raft/recovery.hpp"
 
 #include <istream>
@@ -131,7 +132,11 @@ int cancel_recovery(World& world, const Request& request, const RecoveryStatus& 
   return kDone;
 }
 
-int choose_survivor(World& world, const Request& request, const RecoveryStatus& status) {
+/// `standby`: api::standby_advice() of the cluster.
+int choose_survivor(World& world,
+                    const Request& request,
+                    const RecoveryStatus& status,
+                    const std::string& standby) {
   const std::string& name = request.names.front();
   const std::string flags = repeated_flags(request);
   const std::string server = request.has("from") ? request.flag("from") : status.proposed;
@@ -142,6 +147,9 @@ int choose_survivor(World& world, const Request& request, const RecoveryStatus& 
         world,
         "--from must name a server whose volume has data, such as " + printable(status.proposed),
         kMistyped);
+  }
+  if (!standby.empty()) {
+    world.out << paragraph("", printable(standby), 0) << "\n";
   }
   world.out << paragraph("", consequences(status, *chosen), 0);
   std::string word = request.flag("nonce");
@@ -181,6 +189,8 @@ int run_recover(World& world, const Request& request) {
                     command_for("resume", name, flags));
   }
   const RecoveryStatus status = read_status(*cluster).recovery;
+  const auto parsed = api::parse_cluster(*cluster);
+  const std::string standby = parsed ? api::standby_advice(*parsed) : "";
   if (request.has("cancel")) {
     return cancel_recovery(world, request, status);
   }
@@ -188,7 +198,7 @@ int run_recover(World& world, const Request& request) {
     return see_recovery_through(world, request, "");
   }
   if (status.phase == RecoveryPhase::AwaitingApproval && !request.has("again")) {
-    return choose_survivor(world, request, status);
+    return choose_survivor(world, request, status, standby);
   }
   const std::string asked = world.token();
   if (const auto answer = annotate(world, name, api::kRecoverAnnotation, asked); !answer.ok()) {
@@ -199,7 +209,7 @@ int run_recover(World& world, const Request& request) {
     surveyed = read_status(now).recovery;
     return judge_survey(surveyed, asked);
   });
-  return code == kDone ? choose_survivor(world, request, surveyed) : code;
+  return code == kDone ? choose_survivor(world, request, surveyed, standby) : code;
 }
 
 }  // namespace baokeeper::plugin

@@ -8,8 +8,10 @@
 #include "baokeeper/api/job_containers.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/other_site.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/base/audit_files.hpp"
+#include "baokeeper/base/duration.hpp"
 #include "baokeeper/resources/audit_history.hpp"
 
 #include <fmt/format.h>
@@ -89,6 +91,10 @@ Desired snapshot_job(const Inputs& inputs,
   job.annotations = upgrade_annotations(cluster, kSnapshotAction, order.attempt);
   job.arguments = arguments(inputs, spec, order, in_use);
   job.environment.add("BACKUP_KEY", order.key);
+  job.environment.add("BACKUP_PEER", api::site_text(api::other_site(cluster)));
+  if (const auto since = api::unfollowed_primary_since(cluster)) {
+    job.environment.add("BACKUP_UNFOLLOWED_PRIMARY_SINCE", format_rfc3339(*since));
+  }
   job.environment.add("BACKUP_ORIGIN", api::backup_origin(cluster));
   job.environment.add("BACKUP_RECOVERY_LOGIN",
                       std::string(text_at(cluster.status, schema::kStatus.workload.recoveryLogin)));

@@ -7,6 +7,7 @@
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/job_containers.hpp"
 #include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/raft/other_site.hpp"
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/resources/backup_job.hpp"
@@ -28,6 +29,9 @@ Object restore_spec_of(const api::Cluster& cluster, const api::RestoreFrom& from
   if (from.key.empty()) {
     put_at(spec, field.source.select.cluster) = from.former.name;
     put_at(spec, field.source.select.namespace_) = from.former.namespace_;
+    if (from.peer) {
+      put_at(spec, field.source.select.peer) = api::snapshot_site_json(*from.peer);
+    }
   } else {
     put_at(spec, field.source.key) = from.key;
   }
@@ -52,7 +56,8 @@ std::vector<Desired> listing_as(const Inputs& inputs,
                                 std::string_view request,
                                 Desired account,
                                 const api::StoreTarget& target,
-                                const ClusterKey& of) {
+                                const ClusterKey& of,
+                                const std::optional<ClusterKey>& peer) {
   const api::Cluster& cluster = inputs.cluster;
   StoreJob job;
   job.name = api::listing_job_name(cluster, request);
@@ -62,6 +67,7 @@ std::vector<Desired> listing_as(const Inputs& inputs,
   job.labels = api::base_labels(cluster.key.name);
   job.labels[api::kComponentLabel] = kube::label_of(account.body, api::kComponentLabel);
   job.arguments = {"job", "list", "--of=" + of.namespace_ + "/" + of.name};
+  job.environment.add("LIST_PEER", api::site_text(peer));
   job.resources = store_job_resources(target);
   job.deadline_seconds = kListingSeconds;
   job.kept_seconds_after = kListingKeptSeconds;
@@ -77,9 +83,10 @@ Desired restore_of_former(const api::Cluster& cluster,
   Object spec = restore_spec_of(cluster, from);
   Object& metadata = kube::make_at(object, {"metadata"});
   metadata.erase("labels");  // tools that prune by label would take it for theirs
-  metadata["annotations"] = Object{
-      {api::kRestoreReplacesAnnotation, empty_id},
-      {kRestoreWishAnnotation, sha256_hex(kube::canonical_text(spec)).substr(0, kWishDigits)}};
+  metadata["annotations"] =
+      Object{{api::kRestoreReplacesAnnotation, empty_id},
+             {kRestoreWishAnnotation,
+              sha256_hex(kube::canonical_text(spec) + from.ignore_newer).substr(0, kWishDigits)}};
   object["spec"] = std::move(spec);
   return {{kube::kOpenBaoRestores, kube::key_of(object)}, std::move(object)};
 }
@@ -92,7 +99,8 @@ std::vector<Desired> listing_objects(const Inputs& inputs, std::string_view requ
                                request,
                                backup_service_account(cluster, *backup),
                                backup->target,
-                               cluster.key)
+                               cluster.key,
+                               api::other_site(cluster))
                   : std::vector<Desired>();
   }
   const auto from = api::restore_from(cluster);
@@ -105,7 +113,8 @@ std::vector<Desired> listing_objects(const Inputs& inputs, std::string_view requ
                     request,
                     restore_access(cluster, restore).front(),
                     api::store_target(from->target),
-                    from->former);
+                    from->former,
+                    from->peer);
 }
 
 }  // namespace baokeeper::resources

@@ -11,6 +11,9 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/one_secret/copy.hpp"
+#include "baokeeper/api/raft/other_site.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
+#include "baokeeper/api/snapshot_key.hpp"
 #include "baokeeper/base/audit_files.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
@@ -19,6 +22,7 @@
 #include "baokeeper/resources/identity_egress.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -153,6 +157,29 @@ std::vector<std::string> arguments(const Inputs& inputs,
   return args;
 }
 
+/// Tells the Job of spec.restoreFrom where the cluster stores its own backups. The Job opens one
+/// bucket, so it cannot look into another.
+void add_own_snapshots(Environment& environment,
+                       const api::Cluster& cluster,
+                       const api::Restore& restore) {
+  const auto from = api::restore_from(cluster);
+  const auto backup = api::backup_spec(cluster);
+  if (restore.replaces().empty() || !from || !backup ||
+      from->ignore_newer == api::kIgnoreAllNewer) {
+    return;
+  }
+  const api::StoreTarget read = restore.source().target;
+  const api::StoreTarget& own = backup->target;
+  if (std::tie(read.provider, read.endpoint, read.azure_account, read.bucket) !=
+      std::tie(own.provider, own.endpoint, own.azure_account, own.bucket)) {
+    return;
+  }
+  const std::string peer = api::site_text(api::other_site(cluster));
+  environment.add("RESTORE_OWN", api::site_text(cluster.key) + (peer.empty() ? "" : "," + peer));
+  environment.add("RESTORE_OWN_PATH_PREFIX", own.path_prefix);
+  environment.add("RESTORE_IGNORE_NEWER", from->ignore_newer);
+}
+
 std::string account_of(const api::Cluster& cluster, const api::Restore& restore) {
   const std::string given = restore.given_account();
   return given.empty() ? api::restore_service_account_name(cluster) : given;
@@ -248,6 +275,10 @@ Desired restore_job(const Inputs& inputs, const api::Restore& restore) {
   job.annotations = upgrade_annotations(cluster, kRestoreAction, {execution.operation_id, 1});
   job.arguments = arguments(inputs, restore, largest);
   job.environment.add("RESTORE_KEY", source.key);
+  job.environment.add("RESTORE_PEER", source.select ? api::site_text(source.select->peer) : "");
+  job.environment.add("RESTORE_SEAL_KEYS",
+                      fmt::format("{}", fmt::join(api::server_key_ids(cluster), ",")));
+  add_own_snapshots(job.environment, cluster, restore);
   job.environment.add(kAuditSummaryVariable, audit_summary(cluster));
   job.environment.add("RESTORE_FORCE", restore.skips_seal_check() ? "true" : "");
   job.environment.add("RESTORE_REQUEST_NAME", restore.key.name);

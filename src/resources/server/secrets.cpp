@@ -6,6 +6,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/restore_from/recovery_login.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
+#include "baokeeper/api/snapshot_key.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/resources/unowned.hpp"
 
@@ -42,10 +43,8 @@ void add_key(Object& object, const Sensitive<std::string>& key, const std::strin
   object["data"] = std::move(data);
 }
 
-constexpr std::string_view kEarlierKey = "earlier-key-";
-
 bool is_key(const kube::json::key_value_pair& member) {
-  return member.key() == "key" || member.key().starts_with(kEarlierKey);
+  return member.key() == "key" || member.key().starts_with(api::kEarlierKeyEntry);
 }
 
 bool has(const Object& data, const kube::json::key_value_pair& key) {
@@ -53,12 +52,22 @@ bool has(const Object& data, const kube::json::key_value_pair& key) {
       data.begin(), data.end(), [&key](const auto& known) { return known.value() == key.value(); });
 }
 
+/// A key keeps its name in its entry, because that is how a snapshot asks for it.
 void add_earlier_keys(Object& data, const Object& before) {
+  const auto key_id = base64_decode(kube::text_at(before, {"key-id"}));
   int count = 0;
   for (const auto& member : before) {
-    if (is_key(member) && !has(data, member)) {
-      data[std::string(kEarlierKey) + std::to_string(++count)] = member.value();
+    if (!is_key(member) || has(data, member)) {
+      continue;
     }
+    std::string entry(member.key().starts_with(api::kNamedKeyEntry) ? member.key() : "");
+    if (member.key() == "key" && key_id) {
+      entry = api::earlier_key_entry(*key_id);
+    }
+    while (entry.empty() || data.contains(entry)) {
+      entry = std::string(api::kEarlierKeyEntry) + std::to_string(++count);
+    }
+    data[entry] = member.value();
   }
 }
 
@@ -150,7 +159,7 @@ Desired unseal_key_next_copy(const api::Cluster& cluster,
 bool has_earlier_keys(const Object& copy) {
   const Object& data = kube::object_at(copy, {"data"});
   return std::any_of(data.begin(), data.end(), [](const auto& member) {
-    return member.key().starts_with(kEarlierKey);
+    return member.key().starts_with(api::kEarlierKeyEntry);
   });
 }
 

@@ -7,6 +7,7 @@
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/other_site.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/resources/unowned.hpp"
@@ -156,13 +157,14 @@ async::Task<void> ask_about_loss(Pass& pass, bool lost) {
       kDataLost,
       fmt::format(
           "{}Every {} found its volume empty, so the operator starts nothing. If the "
-          "disks are only not mounted, mount them and delete the pods. If the data is "
+          "disks are only not mounted, mount them and delete the pods. {}If the data is "
           "lost, restore a snapshot into a new cluster. To {} instead: kubectl -n {} "
           "annotate --overwrite openbaocluster {} {}={}",
           copies ? "The read replicas may hold the last copy of the data, and an empty cluster "
                    "deletes their volumes: kubectl baokeeper recover goes on from one. "
                  : "",
           copies ? "voter" : "server",
+          api::standby_advice(pass.cluster),
           api::restore_from(pass.cluster) ? "restore the snapshot of spec.restoreFrom here"
           : would_move_in(pass.cluster)   ? "move in from the servers in spec.moveFrom"
                                           : "start again with an empty cluster",

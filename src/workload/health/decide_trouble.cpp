@@ -7,6 +7,7 @@
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/other_site.hpp"
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_change.hpp"
@@ -181,12 +182,13 @@ std::optional<api::Problem> lost_majority_of_volumes(const Observation& seen) {
       "QuorumLost",
       fmt::format(
           "No server leads, and none can be elected: the volumes of {0} are empty. If those "
-          "disks are only not mounted, mount them and delete the pods. Otherwise keep the "
+          "disks are only not mounted, mount them and delete the pods. {4}Otherwise keep the "
           "volume of {1}, which may hold newer data than any backup, and go on from it: {2}{3}",
           listed(empty),
           listed(others),
           recover_command(seen),
-          never_created),
+          never_created,
+          api::standby_advice(seen.cluster)),
       true,
       "no leader"};
 }
@@ -260,11 +262,13 @@ void add_lost_quorum(const Observation& seen, std::vector<api::Problem>& found) 
                   listed(missing));
   found.push_back(
       {"QuorumLost",
-       fmt::format("No server leads, so nothing can be read or written: a majority of the servers "
-                   "has to run and to reach each other. {} Only when they are gone for good, go on "
-                   "from a volume that is left: {}",
-                   who,
-                   recover_command(seen)),
+       fmt::format(
+           "No server leads, so nothing can be read or written: a majority of the servers "
+           "has to run and to reach each other. {} {}Only when they are gone for good, go on "
+           "from a volume that is left: {}",
+           who,
+           api::standby_advice(seen.cluster),
+           recover_command(seen)),
        false,
        "no leader"});
 }

@@ -47,11 +47,23 @@ async::Task<bool> remove_by_uid(Pass& pass, kube::Ref ref, std::string uid) {
 }
 
 void tell_restored(Pass& pass) {
+  const auto from = api::restore_from(pass.cluster);
+  std::string other_site;
+  if (from && from->peer) {
+    const ClusterKey& other = *from->peer == pass.cluster.key ? from->former : *from->peer;
+    other_site = fmt::format(
+        " If the other site, {0}, still has its volumes, it may have newer data. To go on from "
+        "that "
+        "instead, in its Kubernetes cluster: kubectl baokeeper recover {0} -n {1}",
+        other.name,
+        other.namespace_);
+  }
   pass.event(false,
              "RestoredFromBucket",
              "Initialize",
-             fmt::format("The cluster has the data of snapshot {}.",
-                         pass.workload.restore_from.snapshot_key));
+             fmt::format("The cluster has the data of snapshot {}.{}",
+                         pass.workload.restore_from.snapshot_key,
+                         other_site));
 }
 
 void note_field_removed(Pass& pass) {

@@ -16,6 +16,8 @@
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/seal.hpp"
+#include "baokeeper/api/snapshot_key.hpp"
+#include "baokeeper/base/manual.hpp"
 #include "baokeeper/resources/restore_from.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
@@ -53,12 +55,35 @@ std::string way_out(const Pass& pass, const api::Restore& restore) {
     return restore.status.message;
   }
   const auto named = text_at(pass.cluster.spec, schema::kSpec.unseal.credentialsSecretRef.name);
+  const std::string secret =
+      named.empty() ? api::unseal_key_name(pass.cluster) : std::string(named);
+  if (const std::string& key_id = restore.status.missing_seal_key_id; !key_id.empty()) {
+    const std::string& readable = restore.status.readable_snapshot_key;
+    return fmt::format(
+        "Snapshot {0} needs another seal key: {1}, and Secret {2} has {3}. If {1} is the later "
+        "key, "
+        "apply a recovery kit that was taken after the rotation. If it is an earlier one, see {4}. "
+        "{5}",
+        restore.status.snapshot_key,
+        key_id,
+        secret,
+        api::current_key_id(pass.cluster),
+        manual_page("docs/operations/seals.md#older-snapshots"),
+        readable.empty() ? "No manifest names a key that this cluster has. Snapshots from before "
+                           "the rotation may "
+                           "still open: choose one with spec.restoreFrom.snapshot, from kubectl "
+                           "baokeeper backups."
+                         : "Only if that key is lost, give up what was written since the newest "
+                           "snapshot that opens: "
+                           "set spec.restoreFrom.snapshot to " +
+                               readable);
+  }
   return fmt::format(
       "Snapshot {} needs another seal key. {}",
       pass.workload.restore_from.snapshot_key,
       api::has_static_seal(pass.cluster)
           ? fmt::format("Replace Secret {} with the one from the former cluster's recovery kit.",
-                        named.empty() ? api::unseal_key_name(pass.cluster) : std::string(named))
+                        secret)
           : "Set spec.unseal to the seal and the key that the former cluster had.");
 }
 

@@ -219,8 +219,8 @@ class OneSecret(StoreStory):
         self.vault.change(unseal={"static": {"currentKeyID": "third"}})
         wait_key(self.vault, "third")
         self.vault.wait_running()
-        refused = self.restore(carol, "--path", "secret/db", "--key", first, "--print", code=1)
-        self.assertIn("needs a seal key that the cluster does not have", " ".join(refused.stderr.split()))
+        printed = self.restore(carol, "--path", "secret/db", "--key", first, "--print")
+        self.assertEqual(json.loads(printed.stdout), {"secret/db": wanted})
         self.wait_nothing_left()
 
 

@@ -38,10 +38,22 @@ std::string meta_of(const DataDirectory& data, std::string_view state) {
                    {"Size", state.size()}});
 }
 
-// Of a real one nobody can see what is in it. A real server finds the cluster's id among its data.
+// A field of a protocol buffer, with a length that always takes two bytes.
+std::string proto_field(int number, const std::string& bytes) {
+  return std::string{static_cast<char>(number * 8 + 2),
+                     static_cast<char>(bytes.size() % 128 + 128),
+                     static_cast<char>(bytes.size() / 128)} +
+         bytes;
+}
+
+// Of a real one nobody can see more than the name of the key. A real server finds the cluster's id
+// among its data.
 std::string sealed_of(const DataDirectory& data) {
-  return json::serialize(json::object{{"seal_key", base64_encode(data.seal_key)},
-                                      {"cluster_id", data.group->cluster_id()}});
+  const std::string hidden = json::serialize(json::object{
+      {"seal_key", base64_encode(data.seal_key)}, {"cluster_id", data.group->cluster_id()}});
+  const std::string key_id =
+      data.seal_type == "static" ? data.seal_key.substr(0, data.seal_key.find('/')) : "";
+  return proto_field(5, proto_field(3, key_id)) + proto_field(1, hidden);
 }
 
 }  // namespace
@@ -75,7 +87,8 @@ Result<SnapshotContent> read_snapshot(const std::string& bytes) {
   }
   const auto files = snapshot::untar(snapshot::gunzip(bytes));
   const auto state = json::parse(files.at("state.bin")).as_object();
-  const auto sealed = json::parse(files.at("SHA256SUMS.sealed")).as_object();
+  const std::string& sums = files.at("SHA256SUMS.sealed");
+  const auto sealed = json::parse(sums.substr(sums.find("{\""))).as_object();
   const auto seal_key = base64_decode(sealed.at("seal_key").as_string());
   SnapshotContent content{.seal_key = seal_key.value(),
                           .cluster_id = std::string(sealed.at("cluster_id").as_string())};

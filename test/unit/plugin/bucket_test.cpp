@@ -121,6 +121,63 @@ TEST_F(PluginBucket, DoctorAsksForAKitUntilOneFitsTheKey) {
   EXPECT_THAT(doctor(), HasSubstr("since the key changed"));
 }
 
+TEST_F(PluginBucket, TheKitNamesTheOtherSiteAndDoctorAsksForOneThatDoes) {
+  auto& annotation = kube::make_at(cluster, {"metadata", "annotations"})[kRecoveryKitAnnotation];
+  annotation = kit_annotation(api::parse_cluster(cluster).value(), "2026-12-24T13:00:00Z");
+  put_at(cluster, kCluster.spec.standby) = kube::parse_or_null(
+      R"({"peer": {"name": "west", "namespace": "far", "caSecretRef": {"name": "ca"}}})");
+  EXPECT_THAT(doctor(), HasSubstr("does not name the other site"));
+
+  const auto paired = api::parse_cluster(cluster).value();
+  const auto made = api::parse_cluster(kit_objects(paired, order).back()).value();
+  EXPECT_EQ(api::summary(api::validate(made)), "");
+  EXPECT_EQ(text_at(made.spec, schema::kSpec.restoreFrom.peer.cluster), "west");
+  EXPECT_EQ(text_at(made.spec, schema::kSpec.restoreFrom.peer.namespace_), "far");
+  kube::make_at(cluster, {"metadata", "annotations"})[kRecoveryKitAnnotation] =
+      kit_annotation(paired, "2026-12-24T13:00:00Z");
+  EXPECT_THAT(doctor(), Not(HasSubstr("recovery-kit")));
+}
+
+TEST_F(PluginBucket, ARestoreOnANewPrimaryLooksAtBothSites) {
+  put_at(cluster, kCluster.spec.standby.peer.name) = "west";
+  put_at(cluster, kCluster.status.standby.phase) = "Leading";
+  put_at(cluster, kCluster.status.standby.startTime) = "2026-12-24T12:00:00Z";
+  put_at(cluster, kCluster.status.backup.lastBackupName) = "before-the-switch-over.snap";
+  put_at(cluster, kCluster.status.backup.lastBackupTime) = "2026-12-20T03:00:00Z";
+  stage.kubectl.answer("create --filename=-", Answer{});
+  ASSERT_EQ(run({"restore", "vault", "--yes"}), kDone) << stage.err.str();
+  EXPECT_THAT(stage.kubectl.inputs, HasSubstr(R"("peer":{"cluster":"west")"));
+  EXPECT_THAT(stage.kubectl.inputs, Not(HasSubstr("before-the-switch-over")));
+}
+
+TEST_F(PluginBucket, DoctorAsksForARestoreFromThatFindsTheClustersOwnBackups) {
+  put_at(cluster, kCluster.spec.restoreFrom.cluster) = "vault";
+  EXPECT_THAT(doctor(), Not(HasSubstr("restoreFrom")));
+  put_at(cluster, kCluster.spec.restoreFrom.snapshot) = "2026-12-24T03:00:00Z";
+  EXPECT_THAT(doctor(), HasSubstr("restoreFrom"));
+
+  order.name = "again";
+  const auto objects = kit_objects(api::parse_cluster(cluster).value(), order);
+  EXPECT_EQ(kube::annotation_of(objects.back(), kRecoveryKitAnnotation), "");
+}
+
+TEST_F(PluginBucket, TheKitHandsEveryEarlierKeyOn) {
+  secret("vault-unseal-key");
+  secret("s3");
+  const auto has = [this](const std::string& name, const std::string& entry, const char* key) {
+    kube::Object made;
+    kube::make_at(made, {"data"})[entry] = base64_encode(key);
+    stage.kubectl.answer("get secret " + name + " ", made);
+  };
+  has("vault-unseal-key-copy", "earlier-key-1", "of this cluster");
+  has("vault-former-seal-keys", "earlier-key-1", "of the one before");
+  ASSERT_EQ(run({"recovery-kit", "vault", "-o", file}), kDone) << stage.err.str();
+  for (const char* key : {"of this cluster", "of the one before"}) {
+    EXPECT_THAT(in_file(), HasSubstr(base64_encode(key)));
+    EXPECT_THAT(stage.out.str() + stage.err.str(), Not(HasSubstr(base64_encode(key))));
+  }
+}
+
 TEST_F(PluginBucket, BackupsShowsTheListAmongTheLinesOfTheLog) {
   stage.kubectl.answer("get job ", Answer{0, R"({"status": {"succeeded": 1}})", {}});
   stage.kubectl.answer("logs job/",

@@ -104,6 +104,15 @@ TEST_F(PluginOneSecret, ShowsKeysAsksAndWritesOnlyWhatWasShown) {
   EXPECT_TRUE(deleted_last());
 }
 
+TEST_F(PluginOneSecret, ASecondCopyGetsTheEarlierKeyThatTheSnapshotNames) {
+  stage.kubectl.answer("get openbaorestores",
+                       parsed(R"({"status": {"phase": "Failed", "missingSealKeyID": "first"}})"));
+  the_reader_answers({outcome("secret/a", SecretState::Same)});
+  EXPECT_EQ(run({"--path", "secret/a", "--yes"}), kDone) << stage.err.str();
+  EXPECT_THAT(stage.kubectl.inputs, HasSubstr(R"("previousKeyID":"first")"));
+  EXPECT_TRUE(deleted_last());
+}
+
 TEST_F(PluginOneSecret, WritesNothingWithoutAYes) {
   the_reader_answers({outcome("secret/a", SecretState::Missing)});
   stage.world.terminal = true;

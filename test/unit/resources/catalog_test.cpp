@@ -325,11 +325,14 @@ TEST(Secrets, TheCopyOfTheSealKeyForgetsNoKey) {
     return found;
   };
   for (const auto* key : {"one", "two", "one", "three"}) {
-    const auto copy =
-        unseal_key_copy(golden_case.cluster, Sensitive<std::string>(std::string(key)), {}, data);
+    const auto copy = unseal_key_copy(golden_case.cluster,
+                                      Sensitive<std::string>(std::string(key)),
+                                      std::string("of-") + key,
+                                      data);
     data = kube::object_at(copy.body, {"data"});
   }
-  EXPECT_EQ(names(), "key=three earlier-key-1=one earlier-key-2=two ");
+  EXPECT_EQ(names(),
+            "key=three key-id=of-three earlier-key-id.of-one=one earlier-key-id.of-two=two ");
 }
 
 TEST(Secrets, ACopyOfTheSealKeyKnowsWhetherItHasTheKeysOfAnother) {

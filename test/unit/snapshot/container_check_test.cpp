@@ -56,6 +56,7 @@ TEST(ContainerCheck, ARealSnapshotIsRight) {
   EXPECT_GT(facts.term, 0U);
   EXPECT_GT(facts.state_size, 10'000U);
   EXPECT_TRUE(facts.sealed_sums);
+  EXPECT_EQ(facts.seal_key_id, "k1");
 }
 
 TEST(ContainerCheck, HowItComesInPiecesDoesNotMatter) {
@@ -145,6 +146,22 @@ TEST(ContainerCheck, AHandmadeSnapshotIsRight) {
   auto files = files_of("state");
   std::swap(files[0], files[2]);
   EXPECT_EQ(verdict_of(files), "fine") << "the order of the files says nothing";
+}
+
+TEST(ContainerCheck, SealedSumsThatNameNoUsableKeyAreStillRight) {
+  const auto key_id = [](const std::string& sealed) {
+    auto files = files_of("state");
+    files.back() = {"SHA256SUMS.sealed", sealed};
+    const auto [verdict, facts] = check(gzip(tar(files)));
+    EXPECT_TRUE(verdict.ok());
+    return facts.seal_key_id;
+  };
+  const std::string whole = "\x0a\x01x\x2a\x06\x08\x07\x1a\x02k1";
+  EXPECT_EQ(key_id(whole), "k1");
+  for (std::size_t size = 1; size < whole.size(); ++size) {
+    EXPECT_EQ(key_id(whole.substr(0, size)), "") << size;
+  }
+  EXPECT_EQ(key_id("\x2a\x04\x1a\x02k\n"), "");
 }
 
 TEST(ContainerCheck, ASnapshotWithoutSealedSumsIsRightAndSaysSo) {

@@ -27,12 +27,17 @@ inline constexpr std::string_view kUnusedVolumeAnnotation = "openbao.org/awaits-
 inline constexpr std::string_view kListBackupsAnnotation = "openbao.org/list-backups";
 inline constexpr std::string_view kListFormer = "former";
 
+/// In spec.restoreFrom.ignoreNewer: no snapshot of the cluster's own stops the restore.
+inline constexpr std::string_view kIgnoreAllNewer = "all";
+
 /// spec.restoreFrom, with its defaults.
 struct RestoreFrom {
   ClusterKey former;
   Object target;       // as written; empty where neither it nor spec.backup has one
   std::string before;  // at most one of these two is set; neither means the latest
   std::string key;
+  std::optional<ClusterKey> peer;  // the former cluster's other site
+  std::string ignore_newer;
 };
 
 std::optional<RestoreFrom> restore_from(const Cluster& cluster);

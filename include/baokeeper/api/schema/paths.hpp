@@ -1251,10 +1251,19 @@ struct Standby : Block {
 };
 extern const Standby kStandby;
 
+struct SnapshotSite : Block {
+  constexpr SnapshotSite(const Field*, const char*);
+  Text cluster;
+  Text namespace_;
+};
+extern const SnapshotSite kSnapshotSite;
+
 struct RestoreFrom : Block {
   constexpr RestoreFrom(const Field*, const char*);
   Text cluster;
   Text namespace_;
+  SnapshotSite peer;
+  Text ignoreNewer;
   Text snapshot;
   StoreTarget target;
   Integer maxSnapshotSizeBytes;
@@ -1911,6 +1920,7 @@ struct BackupStatusLatestSnapshot : Block {
   Text version;
   Integer size;
   Text digest;
+  Text sealKeyID;
 };
 extern const BackupStatusLatestSnapshot kBackupStatusLatestSnapshot;
 
@@ -1942,6 +1952,7 @@ struct RestoreTestStatusActive : Block {
   Integer size;
   Text clusterID;
   Text version;
+  Text sealKeyID;
   Text startedAt;
 };
 extern const RestoreTestStatusActive kRestoreTestStatusActive;
@@ -2322,6 +2333,7 @@ struct RestoreSourceSelect : Block {
   constexpr RestoreSourceSelect(const Field*, const char*);
   Text cluster;
   Text namespace_;
+  SnapshotSite peer;
   Text before;
 };
 extern const RestoreSourceSelect kRestoreSourceSelect;
@@ -2425,6 +2437,8 @@ struct RestoreStatus : Block {
   Text completionTime;
   Text snapshotKey;
   Text snapshotTime;
+  Text missingSealKeyID;
+  Text readableSnapshotKey;
   Integer snapshotSize;
   RestoreStatusExecution execution;
   RestoreStatusSubmissionClaim submissionClaim;

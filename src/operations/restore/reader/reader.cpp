@@ -2,7 +2,9 @@
 
 #include "../../job/make_once.hpp"
 #include "../../known_cluster.hpp"
+#include "../../snapshot/find_seal_key.hpp"
 
+#include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/one_secret/copy.hpp"
 #include "baokeeper/api/restore_target.hpp"
@@ -31,18 +33,9 @@ bool is_owned_by(const kube::Object& object, std::string_view uid) {
 }
 
 /// A Secret of that name that this restore did not make would be deleted with the copy.
-async::Task<Outcome> copy_secret(const Services& services,
-                                 std::shared_ptr<const api::Restore> restore,
-                                 std::shared_ptr<const api::Cluster> live,
-                                 std::string from,
-                                 std::string to) {
-  const kube::Ref source{kube::kSecrets, {live->key.namespace_, std::move(from)}};
-  const auto key = co_await services.api.get(source);
-  if (!key) {
-    co_return key.is(ErrorKind::NotFound) ? refused(source.text() + " does not exist")
-                                          : outcome_of(key.error());
-  }
-  auto copy = resources::copied_secret(*restore, *live, to, *key);
+async::Task<Outcome> place_secret(const Services& services,
+                                  std::shared_ptr<const api::Restore> restore,
+                                  resources::Desired copy) {
   const auto made = co_await services.api.create(copy.ref, copy.body, as_operations(false));
   if (!made.is(ErrorKind::AlreadyExists)) {
     co_return made ? Outcome{} : outcome_of(made.error());
@@ -59,6 +52,39 @@ async::Task<Outcome> copy_secret(const Services& services,
   co_return target || is_owned_by(*found, restore->uid)
       ? Outcome{}
       : refused(copy.ref.text() + " exists, and this restore did not create it");
+}
+
+async::Task<Outcome> copy_secret(const Services& services,
+                                 std::shared_ptr<const api::Restore> restore,
+                                 std::shared_ptr<const api::Cluster> live,
+                                 std::string from,
+                                 std::string to) {
+  const kube::Ref source{kube::kSecrets, {live->key.namespace_, std::move(from)}};
+  const auto key = co_await services.api.get(source);
+  if (!key) {
+    co_return key.is(ErrorKind::NotFound) ? refused(source.text() + " does not exist")
+                                          : outcome_of(key.error());
+  }
+  auto copy = resources::copied_secret(*restore, *live, to, *key);
+  auto outcome = co_await place_secret(services, std::move(restore), std::move(copy));
+  co_return outcome;
+}
+
+/// Gives the copy the earlier static key that its template names, of whichever rotation that is.
+async::Task<Outcome> lend_earlier_key(const Services& services,
+                                      std::shared_ptr<const api::Restore> restore,
+                                      std::shared_ptr<const api::Cluster> live,
+                                      api::PreviousKey wanted) {
+  const auto data = co_await find_seal_key(services.api, live, wanted.key_id);
+  if (!data) {
+    co_return data.is(ErrorKind::NotFound) ? refused(data.error().message)
+                                           : outcome_of(data.error());
+  }
+  kube::Object secret;
+  secret["data"] = *data;
+  auto copy = resources::copied_secret(*restore, *live, wanted.secret, secret);
+  auto outcome = co_await place_secret(services, std::move(restore), std::move(copy));
+  co_return outcome;
 }
 
 }  // namespace
@@ -88,7 +114,10 @@ async::Task<Outcome> prepare_copy(const Services& services,
     outcome = co_await copy_secret(
         services, restore, live, api::unseal_key_name(*live), api::unseal_key_name(copy));
   }
-  if (const std::string lent = api::lent_secret(*live); outcome.done() && !lent.empty()) {
+  const auto earlier = api::previous_key(copy);
+  if (outcome.done() && earlier && earlier->secret == api::lent_secret_name(copy.key.name)) {
+    outcome = co_await lend_earlier_key(services, restore, live, *earlier);
+  } else if (const std::string lent = api::lent_secret(*live); outcome.done() && !lent.empty()) {
     outcome =
         co_await copy_secret(services, restore, live, lent, api::lent_secret_name(copy.key.name));
   }

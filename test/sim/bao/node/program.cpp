@@ -194,6 +194,8 @@ job::SnapshotFlags snapshot_flags(const kube::Object& pod, const std::vector<std
   flags.type = flag(line, "type");
   flags.key = variable(pod, "BACKUP_KEY");
   flags.origin = variable(pod, "BACKUP_ORIGIN");
+  flags.peer = variable(pod, "BACKUP_PEER");
+  flags.unfollowed_primary_since = variable(pod, "BACKUP_UNFOLLOWED_PRIMARY_SINCE");
   flags.recovery_login = variable(pod, "BACKUP_RECOVERY_LOGIN");
   flags.audit = variable(pod, "BAOKEEPER_AUDIT");
   flags.servers.ns = variable(pod, "CLUSTER_NAMESPACE");
@@ -272,6 +274,11 @@ job::RestoreFlags restore_flags(const kube::Object& pod, const std::vector<std::
   flags.store = common.store;
   flags.select = flag(line, "select");
   flags.before = flag(line, "before");
+  flags.peer = variable(pod, "RESTORE_PEER");
+  flags.own = variable(pod, "RESTORE_OWN");
+  flags.own_prefix = variable(pod, "RESTORE_OWN_PATH_PREFIX");
+  flags.ignore_newer = variable(pod, "RESTORE_IGNORE_NEWER");
+  flags.seal_keys = variable(pod, "RESTORE_SEAL_KEYS");
   flags.audit = variable(pod, "BAOKEEPER_AUDIT");
   flags.expected_digest = flag(line, "expected-digest");
   read_number(flag(line, "expected-size"), flags.expected_size);

@@ -70,6 +70,10 @@ TEST_F(RestoreRecovery, ALoginThatTheDataDoesNotKnowIsToldAndKeepsNobody) {
   seen.login = Login::Refused;
   seen.login_error = "role unknown";
   EXPECT_EQ(decided().change, Change::Report);
+  EXPECT_THAT(decided().message, HasSubstr("create-login"));
+  seen.cluster->site_mount = "jwt-site-west";
+  EXPECT_THAT(decided().message, HasSubstr("jwt-site-west"));
+  EXPECT_THAT(decided().message, HasSubstr("spec.standby.tokenSecretRef"));
   seen.login_failing = kLoginPatience;
   EXPECT_EQ(go().change, Change::Complete);
   EXPECT_EQ(restore.status.phase, RestorePhase::Completed);
