@@ -163,6 +163,15 @@ class TwoSites(BucketStory):
         self.assertIn(self.promote, kit.read_text())
         self.assertEqual(self.store.manifest(newest)["peer"], f"{self.namespace}/east")
 
+    def test_restore_to_a_time_before_the_switch_over(self):
+        self.pair()
+        taken = self.store.manifest(backing_up.status(self.east)["lastBackupName"])["takenAt"]
+        self.write(self.east, "a mistake")
+        self.plugin(self.west, "switch-over")
+        backing_up.wait_good(self.west, 1, PATIENCE)
+        self.plugin(self.west, "restore", "--at", taken, "--yes", "--wait")
+        self.wait_value(self.west, "in the snapshot")
+
 
 class OneSite(BucketStory):
     def test_manifest_that_stayed_in_git(self):

@@ -63,12 +63,20 @@ std::string in_first_group(std::string trace) {
   return trace;
 }
 
-/// The word that accepts a loss is another one in every run.
+/// The word that accepts a loss is another one in every run, and so is the name of a new seal key.
 std::string without_random(std::string trace) {
   const std::string before = std::string(api::kAcknowledgeLossAnnotation) + "=";
   for (auto at = trace.find(before); at != std::string::npos; at = trace.find(before, at + 1)) {
     const auto word = at + before.size();
     trace.replace(word, trace.find_first_of(" .,\n", word) - word, "WORD");
+  }
+  constexpr std::string_view kKeyName = "baokeeper-";
+  constexpr std::size_t kDigits = 8;
+  for (auto at = trace.find(kKeyName); at != std::string::npos; at = trace.find(kKeyName, at + 1)) {
+    const auto digits = at + kKeyName.size();
+    if (trace.find_first_not_of("0123456789abcdef", digits) == digits + kDigits) {
+      trace.replace(digits, kDigits, "KEY");
+    }
   }
   return in_first_group(without_hashes(trace));
 }

@@ -60,10 +60,9 @@ std::string way_out(const Pass& pass, const api::Restore& restore) {
   if (const std::string& key_id = restore.status.missing_seal_key_id; !key_id.empty()) {
     const std::string& readable = restore.status.readable_snapshot_key;
     return fmt::format(
-        "Snapshot {0} needs another seal key: {1}, and Secret {2} has {3}. If {1} is the later "
-        "key, "
-        "apply a recovery kit that was taken after the rotation. If it is an earlier one, see {4}. "
-        "{5}",
+        "Snapshot {0} needs another seal key: {1}. The key in Secret {2} is named {3}. Take that "
+        "Secret from a recovery kit with key {1}; a kit from before a rotation lacks the new key. "
+        "For an earlier key, see {4}. {5}",
         restore.status.snapshot_key,
         key_id,
         secret,

@@ -28,6 +28,7 @@ struct DataDirectory {
   bool self_init_failed = false;  // every later start exits 1
   std::string seal_type;          // that its keys are wrapped with
   std::string seal_key;           // identity of the key that its keys are wrapped with
+  bool of_another_site = false;   // it has joined a group that another cluster made
   bool needs_people = false;      // who have unseal keys: no server of these data opens by itself
   bool tears_in_move = false;     // of the next move to another seal it gets only a part
   bool half_moved = false;        // that has happened: neither seal opens it

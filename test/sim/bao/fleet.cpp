@@ -199,7 +199,8 @@ std::shared_ptr<RaftGroup> Fleet::initialize(Server& server) {
   const auto& cluster = server.spec.cluster;
   const bool second = std::ranges::any_of(directories_, [&](const auto& weak) {
     const auto directory = weak.lock();
-    return directory && directory->group && directory->group->cluster() == cluster;
+    return directory && directory->group && directory->group->cluster() == cluster &&
+           !directory->of_another_site;
   });
   if (second) {
     monitor_.report(timeline_.now(), fmt::format("a second cluster called {} was made", cluster));
@@ -311,6 +312,7 @@ void Fleet::try_join(Server& server) {
   data.needs_people = needs_people;
   data.group = target->data().group;
   data.seal_key = group.leader()->data().seal_key;
+  data.of_another_site = group.cluster() != server.spec.cluster;
   data.seal_type = group.leader()->data().seal_type;
   const auto* known = group.find(server.node_id());
   const bool moved = known && known->dialled != server.spec.address;
