@@ -122,6 +122,18 @@ class TwoSites(BucketStory):
         for site in (self.west, self.east):
             self.wait_value(site, "newest")
 
+    def test_primary_comes_back_from_its_kit(self):
+        self.pair()
+        kit = self.take_kit(self.east)
+        self.write(self.east, "newest")
+        self.wait_value(self.west, "newest")
+        self.lose(self.east)
+        self.apply(kit)
+        self.east.wait_running(PATIENCE)
+        self.check_standby_waits()
+        self.wait_value(self.west, "newest")
+        self.assertTrue(any(self.promote in str(event) for event in self.east.events()))
+
     def test_primary_goes_on_from_a_survivor_that_was_behind(self):
         self.pair(3)
         self.east.wait_following()
