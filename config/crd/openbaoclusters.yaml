@@ -2949,7 +2949,7 @@ spec:
                           start.
                         type: boolean
                       audience:
-                        description: Audience of the tokens; absent means that of the operator, openbao-internal.
+                        description: Audience of the Jobs' tokens; absent means that of the installation, openbao-internal.
                         type: string
                         maxLength: 256
                       issuer:
@@ -3088,8 +3088,9 @@ spec:
                 type: boolean
               controllerJWTMode:
                 description: >-
-                  Token the operator signs in with: Shared (as if absent) is one for the installation, Target is one
-                  for this cluster alone and needs selfInit.oidc. Target cannot be taken back.
+                  Audience of the operator's token. Absent: one for this cluster alone. Shared: that of the Jobs,
+                  as in earlier releases. Target: one from the UID, which needs selfInit.oidc and cannot be taken
+                  back.
                 type: string
                 enum: [Shared, Target]
               upgrade:
@@ -8937,6 +8938,12 @@ spec:
                         type: string
                       error:
                         type: string
+                  loginAudience:
+                    type: string
+                  uncheckedLogins:
+                    type: array
+                    items:
+                      type: string
                   loginMount:
                     type: string
                   highestIndex:

@@ -123,6 +123,28 @@ reasons:
     under: [SecurityRisk=True, ProductionReady=False]
     means: The root token is in a Secret. This is checked hourly, and when an annotation of the cluster changes.
     do: Once another login works, revoke it and delete the Secret.
+  OperatorAudienceShared:
+    under: [SecurityRisk=True]
+    means: >-
+      The operator's role takes an audience that servers of other clusters get too, and its policy may not
+      [rebind the role](../operations/login.md#the-audience-of-the-operators-token).
+    do: Run `kubectl baokeeper create-login` with an administrator's token.
+  RecoveryLoginEnabled:
+    under: [SecurityRisk=True]
+    means: A Hardened cluster has [the recovery login](../operations/from-a-bucket.md#the-recovery-login), and nobody has chosen that.
+    do: Set annotation `openbao.org/recovery-login` to `"false"` to switch it off, or to `"true"` to keep it.
+  RecoveryLoginSaltPublic:
+    under: [SecurityRisk=True]
+    means: >-
+      Backup Jobs cannot read a random salt for [the recovery login](../operations/from-a-bucket.md#the-recovery-login), so its
+      Secret alone lets somebody log in as the operator.
+    do: >-
+      Run `kubectl baokeeper create-login`, and remove `spec.backup.tokenSecretRef` and `spec.backup.image`. Or switch the
+      recovery login off.
+  LoginKeysUnknown:
+    under: [SecurityRisk=Unknown, Event]
+    means: The operator cannot read whom one of its mounts trusts, usually because an earlier release wrote its policy.
+    do: Run `kubectl baokeeper create-login` with an administrator's token.
   EtcdEncryptionUnknown:
     under: [EtcdEncryptionWarning=Unknown]
     means: The operator cannot see whether the API server encrypts Secrets.

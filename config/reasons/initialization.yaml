@@ -61,9 +61,15 @@ reasons:
     under: [Degraded=True, Event]
     means: OpenBao refuses the logins of the operator and its Jobs.
     do: Run the message's command, which installs the current signing keys.
+  LoginTrustsStranger:
+    under: [Degraded=True, Event]
+    means: >-
+      One of the operator's mounts [trusts a signing key](../operations/login.md#whom-the-mounts-trust) that is neither this
+      Kubernetes' nor the peer's: that of a removed standby, of a lost Kubernetes, or one that somebody added.
+    do: Run the message's command. If nobody knows the key, look in the audit log for logins at that mount.
   PoliciesReplaced:
     under: [Event]
-    means: The operator's policies lacked rights and were replaced.
+    means: The operator's policies lacked rights, or were an earlier release's, and were replaced.
   RootTokenMissing:
     under: [Request]
     means: &RootTokenMissing The operator has no root token or JWT role to log in with.

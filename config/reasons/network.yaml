@@ -68,7 +68,9 @@ reasons:
   MountsNotChecked:
     under: [Event]
     means: The operator may not read a mount's configuration, so it cannot tell whether the servers reach what it names.
-    do: Add the paths from the message to policy `openbao-operator`, or check the egress rules yourself.
+    do: >-
+      Check the egress rules yourself, or add the paths from the message to policy `openbao-operator`. The connections of a database
+      mount can show passwords and client keys.
   TokenReviewNotAllowed:
     under: [Degraded=True, Event]
     blocks_ready: true

@@ -20,7 +20,7 @@ reasons:
     means: The cluster has the data of the snapshot that the message names.
   LoginsRebound:
     under: [Event]
-    means: The logins of the operator and its Jobs trust this Kubernetes cluster now, and the former one no longer.
+    means: The mount at which the operator and its Jobs log in trusts this Kubernetes cluster now, and the former one no longer.
   RestoredLoginMissing:
     under: [Degraded=True, Event]
     means: The cluster serves the restored data, but the operator or its Jobs cannot log in. There are no backups.

@@ -65,8 +65,8 @@ tenants:
 # overrides it.
 openbaoRepository: docker.io/openbao/openbao
 
-# Audience of the ServiceAccount tokens that the operator and its Jobs log in to OpenBao with. Must
-# equal the audience that the clusters' JWT roles bind.
+# Audience of the ServiceAccount tokens that the operator's Jobs log in to OpenBao with. Must equal
+# the audience that the clusters' JWT roles bind. The operator has one for each cluster.
 jwtAudience: openbao-internal
 
 # auto (asks the API server), kubernetes, or openshift (which chooses user ids itself, so none are

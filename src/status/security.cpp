@@ -5,6 +5,9 @@
 
 #include <fmt/format.h>
 
+#include <optional>
+#include <span>
+
 namespace baokeeper::status {
 
 using api::Condition;
@@ -52,16 +55,32 @@ Condition production_ready(const api::Cluster& cluster, const Facts& facts) {
                         "Profile Development is not for production; profile Hardened is.");
 }
 
-Condition security_risk(const api::Cluster& cluster, const Facts& facts) {
+/// Outside of profile Development it is there only while it has something to say.
+std::optional<Condition> security_risk(const api::Cluster& cluster, const Facts& facts) {
   constexpr auto kType = condition::kSecurityRisk;
-  if (facts.root_token_kept) {
-    return make_condition(
-        kType,
-        ConditionStatus::True,
-        "RootTokenStored",
-        fmt::format("The root token is in Secret {}, and whoever reads it may do everything. "
-                    "Revoke it once another login works.",
-                    api::root_token_name(cluster)));
+  const bool is_development = cluster.profile() == api::Profile::Development;
+  std::vector<api::Problem> risks;
+  if (facts.root_token_kept && is_development) {
+    risks.push_back(
+        {"RootTokenStored",
+         fmt::format("The root token is in Secret {}, and whoever reads it may do everything. "
+                     "Revoke it once another login works.",
+                     api::root_token_name(cluster))});
+  }
+  risks.insert(risks.end(), facts.login_risks.begin(), facts.login_risks.end());
+  const ConditionStatus status = risks.empty() ? ConditionStatus::Unknown : ConditionStatus::True;
+  if (!facts.logins_unknown.empty()) {
+    risks.push_back({"LoginKeysUnknown", facts.logins_unknown});
+  }
+  if (!risks.empty()) {
+    std::string message = risks.front().message;
+    for (const api::Problem& risk : std::span(risks).subspan(1)) {
+      message += fmt::format(" Also {}: {}", risk.reason, risk.message);
+    }
+    return make_condition(kType, status, risks.front().reason, std::move(message));
+  }
+  if (!is_development) {
+    return std::nullopt;
   }
   return make_condition(
       kType,
@@ -85,8 +104,8 @@ void set_security(const api::Cluster& cluster,
   if (cluster.profile() != api::Profile::Other) {
     set(production_ready(cluster, facts));
   }
-  if (cluster.profile() == api::Profile::Development) {
-    set(security_risk(cluster, facts));
+  if (auto risk = security_risk(cluster, facts)) {
+    set(std::move(*risk));
   } else {
     api::remove_condition(list, condition::kSecurityRisk);
   }

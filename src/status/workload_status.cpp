@@ -67,6 +67,8 @@ void describe_workload(MemberTable& table, WorkloadStatus& status) {
   const bool begun = !status.initialization_started_at.empty();
   table.add(key.autopilotHash, status.autopilot_hash);
   table.add(key.loginKeysHash, status.login_keys);
+  table.add(key.loginAudience, status.login_audience);
+  table.add(key.uncheckedLogins, status.unchecked_logins);
   table.add_group(key.login, status.login, describe_login);
   table.add(key.loginMount, status.login_mount);
   table.add(key.highestIndex, status.highest_index);

@@ -24,6 +24,11 @@ class Security(unittest.TestCase):
             self.assertTrue(named, 'a threat has no test')
             self.assertEqual(named - known, set())
 
+    def test_every_path_of_a_policy_is_in_the_table(self):
+        paths = set(re.findall(r'^ +\{"(?:\+/)*([^"]+)", R"', pages.text('src/api/spec/policies.cpp'), re.MULTILINE))
+        self.assertGreater(len(paths), 15)
+        self.assertEqual(paths - set(re.findall(r'`(.+?)`', PAGE.partition('## Rights in OpenBao')[2])), set())
+
     def test_every_right_has_a_reason(self):
         lists = re.findall(r'resources: \[(.*)\]', pages.text('helm/baokeeper/templates/_rules.tpl'))
         granted = {one.partition('/')[0] for listed in lists for one in listed.split(', ')}

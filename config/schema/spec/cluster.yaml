@@ -183,8 +183,8 @@ Spec:
     controllerJWTMode:
       $inPodHash: true
       description: >-
-        Token the operator signs in with: Shared (as if absent) is one for the installation, Target is one
-        for this cluster alone and needs selfInit.oidc. Target cannot be taken back.
+        Audience of the operator's token. Absent: one for this cluster alone. Shared: that of the Jobs, as in
+        earlier releases. Target: one from the UID, which needs selfInit.oidc and cannot be taken back.
       type: string
       enum: [Shared, Target]
     upgrade:

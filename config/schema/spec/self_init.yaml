@@ -34,7 +34,7 @@ Oidc:
         true creates the auth method jwt-operator with policies and roles at the first start.
       type: boolean
     audience:
-      description: Audience of the tokens; absent means that of the operator, openbao-internal.
+      description: Audience of the Jobs' tokens; absent means that of the installation, openbao-internal.
       type: string
       maxLength: 256
     issuer:

@@ -122,6 +122,15 @@ WorkloadStatus:
         error:
           description: Why they could not be created then; empty when they were.
           type: string
+    loginAudience:
+      description: Audience that the operator's role takes, as far as the operator knows.
+      type: string
+    uncheckedLogins:
+      description: Auth mounts of the operator whose signing keys it could not read.
+      type: array
+      items:
+        description: Path of one mount.
+        type: string
     loginMount:
       description: Auth mount of those logins in a cluster that began as a standby; absent means jwt-operator.
       type: string
@@ -131,7 +140,7 @@ WorkloadStatus:
       format: int64
       minimum: 0
     recoveryLogin:
-      description: What an operator in another Kubernetes needs to log in to this data, besides the key.
+      description: What an operator in another Kubernetes needs to log in to this data, besides key and salt.
       type: string
     restoreFrom:
       description: How far spec.restoreFrom has come.

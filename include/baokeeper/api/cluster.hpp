@@ -160,8 +160,9 @@ bool has_step_down_jobs(const Cluster& cluster);
 /// The audience of the tokens that executor Jobs show: spec.selfInit.oidc.audience as it was when
 /// the cluster was made, else `otherwise`.
 std::string executor_audience(const Cluster& cluster, std::string_view otherwise);
-/// The same of the operator's own token. With spec.controllerJWTMode Target it is one that no other
-/// cluster takes: urn:openbao:controller:<UID>, of the cluster as it was made first.
+/// The audience of the operator's own token: one of this cluster alone (login/audience.hpp). With
+/// spec.controllerJWTMode Shared it is that of the Jobs; with Target, urn:openbao:controller:<UID>,
+/// of the cluster as it was made first.
 std::string operator_audience(const Cluster& cluster, std::string_view otherwise);
 
 /// The UID that a cluster had before a migration to another API group made it anew.

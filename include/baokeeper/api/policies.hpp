@@ -10,7 +10,7 @@ namespace baokeeper::api {
 
 std::string operator_policy();
 /// Beside the operator's policy, for one that logs in at `mount`: it may pass signing keys on
-/// there.
+/// there, and rebind its roles.
 std::string site_policy(std::string_view mount);
 std::string backup_policy();
 std::string upgrade_policy();
@@ -22,5 +22,11 @@ struct Policy {
 };
 /// Those that other operators of this API wrote with fewer rights.
 std::vector<Policy> policies_to_replace();
+/// Those that differ from an earlier release's.
+std::vector<Policy> policies_to_renew();
+/// Whether that is the text of one of them as that release wrote it, so that nobody has edited it.
+bool is_policy_of_earlier_release(std::string_view text);
+/// Whether a policy has the rules with which a backup Job reads the recovery login.
+bool reads_recovery_login(std::string_view policy);
 
 }  // namespace baokeeper::api

@@ -24,9 +24,10 @@ struct OperatorIdentity {
 
 struct OperatorLogin {
   bao::Token token;
-  std::chrono::seconds lease{0};  // 0: does not end (the root token)
-  bool keys_outdated = false;     // only the second way in was open: Jobs, which lack it, fail
-  bool root_token_kept = false;   // its Secret has a token, whether or not that works
+  std::chrono::seconds lease{0};   // 0: does not end (the root token)
+  bool keys_outdated = false;      // only the second way in was open: Jobs, which lack it, fail
+  bool root_token_kept = false;    // its Secret has a token, whether or not that works
+  bool own_audience_only = false;  // the role took a token that no other cluster takes
 };
 
 /// The token in Secret <c>-root-token, whether or not it works. NotFound where there is none.
@@ -37,9 +38,10 @@ async::Task<Result<Sensitive<std::string>>> own_jwt(kube::Api& api,
                                                     std::string audience,
                                                     OperatorIdentity identity);
 
-/// Logs in at `at`, which should be the active server: a JWT login is a commit. NotFound
-/// (RootTokenMissing, OperatorLoginMissing): there is no login, and waiting does not help. Others
-/// as the API server or OpenBao say.
+/// Logs in at `at`, which should be the active server: a JWT login is a commit. Where the role
+/// refuses the cluster's own audience, it tries those of older data (api/login/audience.hpp).
+/// NotFound (RootTokenMissing, OperatorLoginMissing): there is no login, and waiting does not help.
+/// Others as the API server or OpenBao say.
 async::Task<Result<OperatorLogin>> operator_login(kube::Api& api,
                                                   bao::Client& bao,
                                                   api::Cluster cluster,

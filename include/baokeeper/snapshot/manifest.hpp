@@ -36,7 +36,7 @@ struct Manifest {
   std::string operator_version;
   std::vector<AuditDevice> audit{};  // empty also where the manifest does not say
   std::string origin{};              // of a cluster that began from a snapshot: RetentionPolicy
-  std::string recovery_login{};      // api/restore_from/recovery_login.hpp; no secret
+  std::string recovery_login{};      // api/restore_from/recovery_login.hpp, with its salt
   std::string seal_key_id{};         // of the key that opens it; "" where that is not known
   std::string peer{};                // NAMESPACE/NAME of the other site of a cluster with a standby
   /// Only if that site did not follow: since when this one had been the primary.

@@ -130,6 +130,8 @@ struct Facts {
   bool restart_brings = false;   // pods of an earlier release run, and nothing restarts them
   bool reads_briefly = false;    // ... whose servers read a request for 30 s at most
   bool root_token_kept = false;
+  std::vector<api::Problem> login_risks;  // who else could log in as the operator
+  std::string logins_unknown;             // sentence while the keys of a login cannot be read
   bool observed = true;  // this generation of spec was acted on (or is refused, or paused)
   bool app_armor_wanted = false;
   std::string app_armor_refused;  // sentence while a node refuses a pod for it

@@ -87,6 +87,8 @@ struct WorkloadStatus {
   int replicas = 0;             // last accepted; 0: never recorded
   std::string autopilot_hash;   // of the settings that the servers accepted last
   std::string login_keys;       // of the API server's signing keys that the login was given last
+  std::string login_audience;   // that the operator's role takes; "" = not known
+  std::vector<std::string> unchecked_logins;  // mounts whose keys the operator could not read
   LoginStatus login;
   std::string login_mount;          // api::login_mount(); "" = the usual one
   std::uint64_t highest_index = 0;  // that was seen applied; only while nobody leads

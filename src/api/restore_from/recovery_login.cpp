@@ -1,13 +1,20 @@
 #include "baokeeper/api/restore_from/recovery_login.hpp"
 
 namespace baokeeper::api {
+namespace {
+
+constexpr std::string_view kRecoveryKeyLabel = "Recovery login: ";
+
+}  // namespace
 
 std::string to_text(const RecoveryLogin& login) {
   Object text{{"secretID", login.secret_id},
-              {"salt", login.salt},
               {"issuer", login.issuer},
               {"subject", login.subject},
               {"audience", login.audience}};
+  if (!login.salt.empty()) {
+    text["salt"] = login.salt;
+  }
   if (!login.mount.empty()) {
     text["mount"] = login.mount;
   }
@@ -29,7 +36,19 @@ std::optional<RecoveryLogin> parse_recovery_login(std::string_view text) {
                       member("subject"),
                       member("audience"),
                       member("mount")};
-  return login.secret_id.empty() || login.salt.empty() ? std::nullopt : std::optional(login);
+  return login.secret_id.empty() ? std::nullopt : std::optional(login);
+}
+
+std::string labelled_key(const RecoveryLogin& login, std::string_view pem) {
+  return std::string(kRecoveryKeyLabel) + to_text(login) + "\n" + std::string(pem);
+}
+
+std::optional<RecoveryLogin> login_of_key(std::string_view key) {
+  if (!key.starts_with(kRecoveryKeyLabel)) {
+    return std::nullopt;
+  }
+  key.remove_prefix(kRecoveryKeyLabel.size());
+  return parse_recovery_login(key.substr(0, key.find('\n')));
 }
 
 bool wants_recovery_login(const Cluster& cluster) {

@@ -3,6 +3,7 @@
 #include "../member_codec.hpp"
 #include "declared_audit.hpp"
 
+#include "baokeeper/api/login/audience.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/program_image.hpp"
 #include "baokeeper/api/restore_target.hpp"
@@ -261,8 +262,9 @@ std::string executor_audience(const Cluster& cluster, std::string_view otherwise
 }
 
 std::string operator_audience(const Cluster& cluster, std::string_view otherwise) {
-  if (text_at(cluster.spec, schema::kSpec.controllerJWTMode) != "Target") {
-    return executor_audience(cluster, otherwise);
+  const auto mode = text_at(cluster.spec, schema::kSpec.controllerJWTMode);
+  if (mode != "Target") {
+    return mode == "Shared" ? executor_audience(cluster, otherwise) : audience_of(cluster.key);
   }
   const std::vector<std::string> former = former_uids(cluster.status);
   const std::string before =

@@ -1,5 +1,7 @@
 #include "baokeeper/api/policies.hpp"
 
+#include "baokeeper/base/hash.hpp"
+
 #include <span>
 
 namespace baokeeper::api {
@@ -33,6 +35,8 @@ constexpr std::string_view kBinding =
 
 constexpr Rule kOperator[] = {
     {"sys/health", R"("read")"},
+    // The number of leases, after a server was killed for memory.
+    {"sys/metrics", R"("read")"},
     {"sys/step-down", R"("sudo", "update")"},
     {"sys/storage/raft/autopilot/configuration", R"("read", "update")"},
     {"sys/storage/raft/autopilot/state", R"("read")"},
@@ -41,14 +45,17 @@ constexpr Rule kOperator[] = {
     // For a switch-over between a primary and its standby.
     {"sys/storage/raft/promote", R"("update")"},
     {"sys/storage/raft/demote", R"("update")"},
-    // The API server's signing keys, when they change.
-    {"auth/jwt-operator/config", R"("update")"},
-    // Other ServiceAccounts, in a cluster that starts from a snapshot of this one.
-    {"auth/jwt-operator/role/*", R"("update")", kBinding},
-    {"auth/jwt-operator-discovery/role/openbao-operator", R"("update")", kBinding},
+    // The API server's signing keys, when they change; and to see whether somebody added others.
+    {"auth/jwt-operator/config", R"("read", "update")"},
+    // The cluster's own audience, and other ServiceAccounts in a cluster that starts from a
+    // snapshot of this one.
+    {"auth/jwt-operator/role/*", R"("read", "update")", kBinding},
+    {"auth/jwt-operator-discovery/role/openbao-operator", R"("read", "update")", kBinding},
+    // To see whether backup Jobs may read the recovery login.
+    {"sys/policies/acl/openbao-operator-backup", R"("read")"},
     // What an upgrade has to know before it begins: which versions have led, and what is mounted
     // that the next one may lack. `+` is one namespace; deeper ones than three stay unread, and the
-    // check says so.
+    // check says so. `+` also matches the name of a mount or a folder (docs/security.md).
     {"sys/version-history", R"("list")"},
     {"sys/plugins/catalog", R"("read")"},
     {"sys/namespaces", R"("scan")"},
@@ -60,13 +67,17 @@ constexpr Rule kOperator[] = {
     {"+/sys/auth", R"("read")"},
     {"+/+/sys/auth", R"("read")"},
     {"+/+/+/sys/auth", R"("read")"},
-    // Whom mounts connect to, for the check of the network policy. These answers hold no password.
-    // Databases only at the usual path: a pattern would also match secrets of a KV mount.
+    // Whom auth mounts connect to, for the check of the network policy. Not the connections of a
+    // database mount: OpenBao shows their client keys, and passwords that are no part of a URL.
     {"auth/+/config", R"("read")"},
-    {"database/config/*", R"("read", "list")"},
 };
 
-constexpr Rule kBackup[] = {{"sys/storage/raft/snapshot", R"("read")"}};
+constexpr Rule kBackup[] = {
+    {"sys/storage/raft/snapshot", R"("read")"},
+    // The recovery login's salt, for the manifest. A pattern can only end with `*`.
+    {"auth/jwt-operator/config", R"("read")"},
+    {"auth/jwt-site-*", R"("read")"},
+};
 
 constexpr Rule kUpgrade[] = {
     {"sys/health", R"("read")"},
@@ -90,7 +101,8 @@ std::string operator_policy() { return policy_text(kOperator); }
 
 std::string site_policy(std::string_view mount) {
   const std::string path = "auth/" + std::string(mount) + "/config";
-  const Rule rules[] = {{path, R"("update")"}};
+  const std::string roles = "auth/" + std::string(mount) + "/role/*";
+  const Rule rules[] = {{path, R"("read", "update")"}, {roles, R"("read", "update")", kBinding}};
   return policy_text(rules);
 }
 
@@ -104,6 +116,20 @@ std::vector<Policy> policies_to_replace() {
   return {{"openbao-operator", operator_policy()},
           {"openbao-operator-upgrade", upgrade_policy()},
           {"openbao-operator-restore", restore_policy()}};
+}
+
+std::vector<Policy> policies_to_renew() {
+  return {{"openbao-operator-backup", backup_policy()}, {"openbao-operator", operator_policy()}};
+}
+
+bool is_policy_of_earlier_release(std::string_view text) {
+  const std::string hash = sha256_hex(text);
+  return hash == "0e37f9371328244f70ac999d88685257495b754af620ed837661f91bb17b3885" ||  // operator
+         hash == "bf00f28128327440706c81402b5abdf44a9ae69964b18cbf28f6a6116b873af6";    // backup
+}
+
+bool reads_recovery_login(std::string_view policy) {
+  return policy.find(policy_text(std::span(kBackup).subspan(1))) != std::string_view::npos;
 }
 
 }  // namespace baokeeper::api

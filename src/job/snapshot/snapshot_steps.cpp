@@ -4,6 +4,7 @@
 #include "../common/sign_in.hpp"
 #include "../common/small_objects.hpp"
 
+#include "baokeeper/api/restore_from/recovery_login.hpp"
 #include "baokeeper/objectstore/problem.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
@@ -18,6 +19,7 @@ using objectstore::Problem;
 using objectstore::problem_of;
 
 constexpr std::chrono::seconds kSearch{30};
+constexpr int kMostOpenings = 3;
 
 Trouble unverified(baokeeper::Reason reason, std::string message) {
   return {SnapshotFailure::Verification, std::move(reason), std::move(message)};
@@ -147,14 +149,51 @@ async::Task<SnapshotSteps::Outcome> SnapshotSteps::log_in() {
   co_return std::nullopt;
 }
 
+// A random salt is only in the mount. A backup without it is better than none, so this never fails.
+async::Task<std::string> SnapshotSteps::read_recovery_login() {
+  const auto given = api::parse_recovery_login(inputs_.recovery_login);
+  if (!given || !given->salt.empty()) {
+    co_return inputs_.recovery_login;
+  }
+  const std::string path = fmt::format("auth/{}/config", inputs_.login.mount);
+  const auto ask = [this, &path] { return client_.read_at(leader_.at, token_, path, {}); };
+  auto asking = patiently(clock_, ask);
+  const auto config = co_await std::move(asking);
+  if (config.ok()) {
+    for (const auto& key : kube::array_at(*config, {"jwt_validation_pubkeys"})) {
+      const auto login = key.is_string() ? api::login_of_key(key.get_string()) : std::nullopt;
+      if (login) {
+        co_return api::to_text(*login);
+      }
+    }
+  }
+  telemetry::log(
+      telemetry::Level::Warning,
+      "the manifest will have no recovery login",
+      {{"path", path}, {"error", config.ok() ? "no key has a salt" : config.error().message}});
+  co_return std::string();
+}
+
+// The operator may replace the salt at any time, and the manifest needs the one in the snapshot.
 async::Task<SnapshotSteps::Outcome> SnapshotSteps::open() {
   const auto ask = [this] { return client_.snapshot(leader_.at, token_); };
-  auto asking = patiently(clock_, ask);
-  auto stream = co_await std::move(asking);
-  if (!stream.ok()) {
-    co_return no_stream(stream.error());
+  auto reading = read_recovery_login();
+  manifest_.recovery_login = co_await std::move(reading);
+  for (int opening = 1; opening <= kMostOpenings; ++opening) {
+    stream_.reset();
+    auto asking = patiently(clock_, ask);
+    auto stream = co_await std::move(asking);
+    if (!stream.ok()) {
+      co_return no_stream(stream.error());
+    }
+    stream_ = std::move(*stream);
+    auto reading_again = read_recovery_login();
+    std::string afterwards = co_await std::move(reading_again);
+    if (afterwards.empty() || afterwards == manifest_.recovery_login) {
+      break;
+    }
+    manifest_.recovery_login = std::move(afterwards);
   }
-  stream_ = std::move(*stream);
   manifest_.taken_at = std::chrono::floor<std::chrono::seconds>(clock_.wall_now());
   co_return std::nullopt;
 }
@@ -270,7 +309,6 @@ async::Task<SnapshotSteps::Outcome> SnapshotSteps::write_manifest() {
   manifest_.operator_version = BAOKEEPER_VERSION;
   manifest_.audit = snapshot::parse_audit_summary(inputs_.audit).devices;
   manifest_.origin = inputs_.retention.origin;
-  manifest_.recovery_login = inputs_.recovery_login;
   leftovers_.note_manifest();
   auto putting = put_text(store_, snapshot::manifest_key(inputs_.key), to_text(manifest_));
   const auto put = co_await std::move(putting);

@@ -50,6 +50,7 @@ class SnapshotSteps {
   async::Task<Outcome> write_manifest();
 
   async::Task<Outcome> look_at_manifest(std::uint64_t size);
+  async::Task<std::string> read_recovery_login();
   async::Task<Outcome> confirm_leader();
   Outcome doubt_of(const objectstore::ObjectInfo& found);
 

@@ -249,6 +249,7 @@ std::vector<Object> kit_objects(const api::Cluster& cluster, const KitOrder& ord
   }
   for (const auto& [name, refusal] :
        {std::pair{api::kRecoveryLoginAnnotation, std::string_view("false")},
+        std::pair{api::kRecoveryLoginAnnotation, std::string_view("true")},
         std::pair{api::kCreateLoginAnnotation, api::kNoLogin}}) {
     if (cluster.annotation(name) == refusal) {
       annotations[name] = refusal;

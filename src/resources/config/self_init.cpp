@@ -4,6 +4,7 @@
 
 #include "baokeeper/api/autopilot.hpp"
 #include "baokeeper/api/init_values.hpp"
+#include "baokeeper/api/login/audience.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/policies.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
@@ -91,7 +92,7 @@ class Bootstrap {
              api::operator_policy(),
              inputs_.operator_namespace,
              inputs_.operator_service_account,
-             operator_audience());
+             operator_audiences());
     // All of them, whatever spec asks for today: it is written once.
     executor(kSubjects.backup, schema::kSpec.backup.jwtAuthRole, api::backup_policy());
     executor(kSubjects.upgrade, schema::kSpec.upgrade.jwtAuthRole, api::upgrade_policy());
@@ -139,7 +140,7 @@ class Bootstrap {
                 "openbao-operator",
                 inputs_.operator_namespace,
                 inputs_.operator_service_account,
-                operator_audience()));
+                operator_audiences()));
   }
 
   /// The policy that both sites share lets an operator write the signing keys of the first mount.
@@ -153,7 +154,7 @@ class Bootstrap {
                         name,
                         inputs_.operator_namespace,
                         inputs_.operator_service_account,
-                        operator_audience());
+                        operator_audiences());
     both["policies"] = both["token_policies"] = kube::json::array{"openbao-operator", name};
     update("extend-operator-role", "auth/" + mount_ + "/role/openbao-operator", std::move(both));
   }
@@ -162,8 +163,8 @@ class Bootstrap {
     return api::executor_audience(inputs_.cluster, inputs_.oidc.default_audience);
   }
 
-  std::string operator_audience() const {
-    return api::operator_audience(inputs_.cluster, audience());
+  std::vector<std::string> operator_audiences() const {
+    return api::role_audiences(inputs_.cluster, audience());
   }
 
   /// A Job's policy, and its role under the name that spec gives it.
@@ -178,7 +179,7 @@ class Bootstrap {
              policy,
              inputs_.cluster.key.namespace_,
              inputs_.cluster.key.name + "-" + action + "-serviceaccount",
-             audience());
+             {audience()});
   }
 
   /// `who`: the field of kSubjects for operator, backup, upgrade or restore.
@@ -186,14 +187,14 @@ class Bootstrap {
                const std::string& policy_name,
                const std::string& ns,
                const std::string& service_account,
-               const std::string& audience) const {
+               const std::vector<std::string>& audiences) const {
     const std::string subject = "system:serviceaccount:" + ns + ":" + service_account;
     kube::json::array subjects = array_at(spec(), who);
     const bool alone = subjects.empty();
     subjects.insert(subjects.begin(), kube::json::value(subject));
     return {{"role_type", "jwt"},
             {"user_claim", "sub"},
-            {"bound_audiences", kube::json::array{audience}},
+            {"bound_audiences", kube::json::value_from(audiences)},
             // A role knows one subject, or claims that may each have several values.
             {alone ? "bound_subject" : "bound_claims",
              alone ? kube::json::value(subject)
@@ -210,13 +211,13 @@ class Bootstrap {
                 const std::string& policy,
                 const std::string& ns,
                 const std::string& service_account,
-                const std::string& audience) {
+                const std::vector<std::string>& audiences) {
     update("create-" + std::string(name_of(who)) + "-policy",
            "sys/policies/acl/" + policy_name,
            {{"policy", policy}});
     update("create-" + requests + "-role",
            "auth/" + mount_ + "/role/" + role_name,
-           role(who, policy_name, ns, service_account, audience));
+           role(who, policy_name, ns, service_account, audiences));
   }
 
   const Inputs& inputs_;

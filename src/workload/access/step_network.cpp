@@ -2,8 +2,10 @@
 // providers and databases of mounts; and Kubernetes logins that the servers may not review.
 //
 // Mounts are read at a resync if anything was written since, and when spec.network changes. The
-// first pass of a process reads none, so that a start of the operator logs in nowhere.
+// first pass of a process reads none, so that a start of the operator logs in nowhere. The same
+// login serves to check whom the operator's own mounts trust.
 #include "../health/active_server.hpp"
+#include "../login/check_logins.hpp"
 #include "../objects/live_set.hpp"
 #include "../steps.hpp"
 
@@ -28,14 +30,14 @@ std::uint64_t hash_network_settings(const api::Cluster& cluster) {
 void report_unread(Pass& pass, const servers::MountNeeds& needs) {
   const auto& before = pass.memory.access.mounts;
   if (!needs.unread.empty() && (before == nullptr || before->unread != needs.unread)) {
-    pass.event(
-        false,
-        "MountsNotChecked",
-        "Reconcile",
-        fmt::format("The operator may not read {}, so it cannot tell whether the servers "
-                    "reach what these mounts connect to. Add read and list on them to policy "
-                    "openbao-operator, or check spec.network.egressRules yourself.",
-                    fmt::join(needs.unread, ", ")));
+    pass.event(false,
+               "MountsNotChecked",
+               "Reconcile",
+               fmt::format("The operator may not read {}, so it cannot tell whether the servers "
+                           "reach what these mounts connect to. Check spec.network.egressRules "
+                           "yourself. Or add read and list on them to policy openbao-operator, "
+                           "which then sees the passwords and keys that these paths show.",
+                           fmt::join(needs.unread, ", ")));
   }
 }
 
@@ -46,7 +48,8 @@ async::Task<bool> read_mounts(Pass& pass, bao::Endpoint at) {
   if (!leader) {
     co_return false;
   }
-  if (memory.mounts != nullptr && leader->applied_index == memory.mounts_index) {
+  if (memory.mounts != nullptr && leader->applied_index == memory.mounts_index &&
+      !is_login_check_due(pass)) {
     co_return true;
   }
   const auto login = co_await operator_login(pass, at);
@@ -57,6 +60,7 @@ async::Task<bool> read_mounts(Pass& pass, bao::Endpoint at) {
     needs = co_await async::with_deadline<servers::MountNeeds>(
         clock, clock.now() + kMountsTimeout, std::move(asking));
   }
+  const bool checked = co_await check_logins(pass, at, login);
   if (login && login->lease.count() > 0) {
     // The login was a write, and so is its end. Neither is to make the next resync read again.
     const auto revoked = co_await pass.services.bao.write_at(
@@ -64,7 +68,7 @@ async::Task<bool> read_mounts(Pass& pass, bao::Endpoint at) {
     const auto after = co_await pass.services.bao.leader(at);
     leader->applied_index = after && !revoked.is(ErrorKind::Unknown) ? after->applied_index : 0;
   }
-  if ((!login && is_transient(login.error().kind)) ||
+  if (!checked || (!login && is_transient(login.error().kind)) ||
       (!needs && is_transient(needs.error().kind))) {
     co_return false;
   }
@@ -134,11 +138,14 @@ async::Task<Next> step_mounts(Pass& pass) {
   const bool asks_for_review = flag_at(pass.cluster.spec, schema::kSpec.serviceAccount.tokenReview);
   const bool reported = pass.problems.is_reported("MountUnreachable") ||
                         (!asks_for_review && pass.problems.is_reported("TokenReviewNotAllowed"));
-  memory.mounts_due = memory.mounts_due || edited || (first ? reported : pass.full);
+  memory.mounts_due =
+      memory.mounts_due || edited || is_login_check_due(pass) ||
+      (first ? reported || pass.problems.is_reported("LoginTrustsStranger") : pass.full);
   // Operations count on the operator's own commits.
   if (memory.mounts_due && !api::operation_lock(pass.cluster)) {
     co_await refresh_mounts(pass);
   }
+  report_strangers(pass);
   if (memory.mounts != nullptr) {
     report_mounts(pass, *memory.mounts, asks_for_review);
   } else if (reported) {

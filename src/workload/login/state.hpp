@@ -3,6 +3,7 @@
 
 #include "baokeeper/async/clock.hpp"
 
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -14,6 +15,14 @@ struct LoginMemory {
   std::optional<async::TimePoint> next_keys_try;  // set while sending the signing keys fails
   std::set<std::string> failed_jobs;              // UIDs, as the last pass saw them
   bool others_sign_in = false;  // the cluster has logins that spec.selfInit did not ask for
+  std::string keys_basis;       // what spec said about the keys when they were compared last
+
+  // Of check_logins.hpp.
+  std::optional<std::string> strangers;                 // sentences; nothing before the first check
+  std::string checked_with;                             // what spec said then
+  std::optional<async::TimePoint> check_at;             // besides the resync
+  std::map<std::string, async::TimePoint> counts_from;  // by mount that trusts a stranger
+  std::string recovery_key;  // the element of the mount's keys that was recognised last
 };
 
 }  // namespace baokeeper::workload

@@ -3,14 +3,15 @@
 // Any other gets them when annotation openbao.org/create-login has a new value: with the token that
 // a person has put into Secret <c>-login-token, which is deleted afterwards, or else the root
 // token.
-#include "../health/active_server.hpp"
 #include "../objects/live_set.hpp"
 #include "../secrets.hpp"
+#include "../standby/peer_site.hpp"
 #include "../steps.hpp"
 #include "create_login.hpp"
 #include "recovery_login.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/async/deadline.hpp"
 #include "baokeeper/resources/management.hpp"
 
@@ -120,7 +121,9 @@ async::Task<void> handle_login(Pass& pass, bao::Endpoint leader, std::string req
 async::Task<Result<std::string>> create_login(Pass& pass, bao::Endpoint leader, bao::Token token) {
   const auto facts = co_await pass.services.oidc.facts();
   CO_RETURN_IF_ERROR(facts);
-  const auto trust = co_await login_trust(pass, *facts);
+  const std::string bound = std::exchange(pass.workload.login_audience, own_audience(pass));
+  const auto trust = co_await login_trust(pass, *facts, salt_of_spec(pass));
+  pass.workload.login_audience = bound;  // until the role is written
   CO_RETURN_IF_ERROR(trust);
   resources::Inputs inputs = rendering_inputs(pass, api::serving_colour(pass.cluster), {});
   inputs.login_mount = pass.workload.login_mount;
@@ -142,7 +145,11 @@ async::Task<Result<std::string>> create_login(Pass& pass, bao::Endpoint leader, 
     }
   }
   pass.workload.recovery_login = trust->recovery_login;
-  co_return trust->issuer.hash();
+  pass.workload.login_audience = own_audience(pass);
+  if (!pass.workload.unchecked_logins.empty() || pass.problems.is_reported("LoginTrustsStranger")) {
+    pass.memory.login.check_at = clock.now();
+  }
+  co_return trust->hash;
 }
 
 async::Task<Next> step_create_login(Pass& pass) {
@@ -151,6 +158,10 @@ async::Task<Next> step_create_login(Pass& pass) {
     co_return Next::Continue;
   }
   std::string request(pass.cluster.annotation(api::kCreateLoginAnnotation));
+  const bool follows = api::follows_peer(pass.cluster);
+  if (follows && (request.empty() || request == api::kNoLogin)) {
+    co_return Next::Continue;  // a standby writes its logins again only on request
+  }
   if (request == api::kNoLogin) {
     workload.self_init_applied->oidc =
         workload.self_init_applied->oidc && workload.self_initialized;
@@ -163,12 +174,12 @@ async::Task<Next> step_create_login(Pass& pass) {
       co_await delete_given_token(pass);  // the operator before may have ended before it could
     }
   }
-  if (request.empty() && !workload.login.pending) {
+  if (request.empty() && (follows || !workload.login.pending)) {
     co_return Next::Continue;
   }
-  const auto active = active_pod(pass.observe());
-  if (active) {
-    co_await handle_login(pass, pass.endpoint(*active), std::move(request));
+  auto leader = leader_endpoint(pass);
+  if (leader) {
+    co_await handle_login(pass, std::move(*leader), std::move(request));
   } else {
     pass.poll_after(std::chrono::seconds{1});
   }

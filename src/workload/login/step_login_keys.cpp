@@ -9,6 +9,7 @@
 // which is never the only way in (docs/operations/login.md).
 #include "../standby/peer_site.hpp"
 #include "../steps.hpp"
+#include "audience.hpp"
 #include "recovery_login.hpp"
 
 #include "baokeeper/api/names.hpp"
@@ -66,6 +67,49 @@ async::Task<bool> write_policies(Pass& pass, bao::Endpoint active, bao::Token to
              "Reconcile",
              "OpenBao's policies for the operator lacked rights and were replaced.");
   co_return true;
+}
+
+/// With the root token: replaces the policies of an earlier release that nobody has edited.
+async::Task<Result<Done>> renew_policies(Pass& pass, bao::Endpoint active, bao::Token token) {
+  bool renewed = false;
+  const auto policies = api::policies_to_renew();
+  for (const auto& policy : policies) {
+    const std::string name(policy.name);
+    const auto stored =
+        co_await pass.services.bao.read_at(active, token, "sys/policies/acl/" + name, {});
+    Result<Done> written = stored ? Result<Done>(Done{}) : stored.error();
+    if (stored && api::is_policy_of_earlier_release(kube::text_at(*stored, {"policy"}))) {
+      written = co_await pass.services.bao.write_policy(active, token, name, policy.text);
+      renewed = renewed || written.ok();
+    }
+    if (!written && is_transient(written.error().kind)) {
+      co_return written;
+    }
+  }
+  if (renewed) {
+    pass.event(false,
+               "PoliciesReplaced",
+               "Reconcile",
+               "OpenBao's policies for the operator and its backups were those of an earlier "
+               "release, and were replaced.");
+  }
+  co_return Done{};
+}
+
+/// Brings policies and audience up to date, and finds out which salt they allow.
+async::Task<Result<LoginTrust>> prepare_keys(Pass& pass,
+                                             bao::Endpoint active,
+                                             servers::OperatorLogin login,
+                                             OidcIssuer issuer) {
+  if (login.lease.count() == 0) {
+    const auto renewed = co_await renew_policies(pass, active, login.token);
+    CO_RETURN_IF_ERROR(renewed);
+  }
+  const auto bound = co_await bind_audience(pass, active, login.token, login.own_audience_only);
+  CO_RETURN_IF_ERROR(bound);
+  const auto salt = co_await possible_salt(pass, std::move(active), std::move(login.token));
+  CO_RETURN_IF_ERROR(salt);
+  co_return co_await login_trust(pass, std::move(issuer), *salt);
 }
 
 void note_no_login(Pass& pass, const OidcIssuer& issuer, const Error& error) {
@@ -162,32 +206,37 @@ async::Task<void> note_lacking_rights(Pass& pass, bao::Endpoint active, bao::Tok
 
 /// Logs in, and gives OpenBao the keys. REQUIRES: `active` leads.
 /// True: OpenBao has them now.
-async::Task<bool> send(Pass& pass, bao::Endpoint active, OidcIssuer issuer, LoginTrust trust) {
-  auto token = co_await operator_token(pass, active);
-  if (!token) {
-    note_no_login(pass, issuer, token.error());
+async::Task<bool> send(Pass& pass, bao::Endpoint active, OidcIssuer issuer) {
+  const auto login = co_await operator_login(pass, active);
+  if (!login) {
+    note_no_login(pass, issuer, login.error());
     co_return false;
   }
-  const std::string hash = trust.issuer.hash();
-  const bao::JwtIssuer wanted{std::move(trust.issuer.issuer), std::move(trust.issuer.jwks_pems)};
+  const bao::Token& token = login->token;
+  auto trust = co_await prepare_keys(pass, active, *login, std::move(issuer));
+  if (!trust) {
+    note_refusal(pass, trust.error());
+    co_return false;
+  }
+  const bao::JwtIssuer wanted{std::move(trust->issuer.issuer), std::move(trust->issuer.jwks_pems)};
   const std::string mount = api::login_mount(pass.cluster);
-  auto sent = co_await pass.services.bao.configure_jwt(active, *token, mount, wanted);
+  auto sent = co_await pass.services.bao.configure_jwt(active, token, mount, wanted);
   if (sent.is(ErrorKind::Forbidden)) {
-    const bool replaced = co_await write_policies(pass, active, *token);
+    const bool replaced = co_await write_policies(pass, active, token);
     if (replaced) {
-      sent = co_await pass.services.bao.configure_jwt(active, *token, mount, wanted);
+      sent = co_await pass.services.bao.configure_jwt(active, token, mount, wanted);
     }
   }
   if (sent) {
-    pass.workload.login_keys = hash;
-    pass.workload.recovery_login = std::move(trust.recovery_login);
+    pass.workload.login_keys = trust->hash;
+    pass.workload.recovery_login = std::move(trust->recovery_login);
     co_return true;
   }
   if (sent.is(ErrorKind::NotFound) && pass.cluster.has_login_beside_root()) {
     pass.workload.login.pending = true;  // a restore has brought data from before it was created
     pass.requeue_after(std::chrono::milliseconds{100});
   } else if (sent.is(ErrorKind::Forbidden)) {
-    co_await note_lacking_rights(pass, active, *token);
+    co_await note_lacking_rights(pass, active, token);
   } else {
     note_refusal(pass, sent.error());
   }
@@ -226,13 +275,12 @@ async::Task<bool> follow(Pass& pass, bool keys_in_doubt) {
     pass.poll_after(kRetry);
     co_return false;
   }
-  auto trust = co_await login_trust(pass, *issuer);
-  if (!trust) {
-    pass.failed(trust.error(), "The recovery login could not be prepared");
+  const auto recovery = co_await wanted_recovery_login(pass);
+  if (!recovery) {
+    pass.failed(recovery.error(), "The recovery login could not be prepared");
     co_return false;
   }
-  if (trust->issuer.hash() == pass.workload.login_keys) {
-    pass.workload.recovery_login = trust->recovery_login;
+  if (keys_hash(pass, *issuer, *recovery) == pass.workload.login_keys) {
     co_return true;
   }
   const auto active = leader_endpoint(pass);
@@ -240,20 +288,21 @@ async::Task<bool> follow(Pass& pass, bool keys_in_doubt) {
     pass.poll_after(std::chrono::seconds{1});
     co_return false;
   }
-  co_return co_await send(pass, *active, std::move(issuer).value(), std::move(trust).value());
+  co_return co_await send(pass, *active, std::move(issuer).value());
 }
 
 }  // namespace
 
 async::Task<Next> step_login_keys(Pass& pass) {
-  const bool has_login = pass.workload.initialized && pass.cluster.oidc() &&
-                         pass.workload.self_init_applied && pass.workload.self_init_applied->oidc &&
-                         !pass.workload.login.pending;
-  if (!has_login || awaits_rebinding(pass)) {
+  if (!has_own_logins(pass) || awaits_rebinding(pass)) {
     co_return Next::Continue;
   }
   Problems& problems = pass.problems;
   auto& next_try = pass.memory.login.next_keys_try;
+  const std::string basis = std::exchange(pass.memory.login.keys_basis, keys_basis(pass));
+  if (!basis.empty() && basis != pass.memory.login.keys_basis) {
+    next_try = pass.services.clock.now();  // spec was edited
+  }
   const bool failing =
       problems.is_reported("LoginKeysNotFollowed") || problems.is_reported("OperatorLoginRefused");
   const bool due =

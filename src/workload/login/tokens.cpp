@@ -1,4 +1,5 @@
 #include "../pass.hpp"
+#include "recovery_login.hpp"
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/servers/operator_login.hpp"
@@ -12,6 +13,7 @@ async::Task<Result<servers::OperatorLogin>> operator_login(Pass& pass, bao::Endp
   // What this pass knows may be newer than the object that it began with.
   api::Cluster cluster = pass.cluster;
   cluster.status["selfInitialized"] = pass.workload.self_initialized;
+  kube::make_at(cluster.status, {"workload"})["loginAudience"] = pass.workload.login_audience;
   auto login = co_await servers::operator_login(
       pass.services.api, pass.services.bao, std::move(cluster), std::move(identity), std::move(at));
   if (!pass.workload.self_initialized && (login || login.is(ErrorKind::NotFound))) {
@@ -20,6 +22,11 @@ async::Task<Result<servers::OperatorLogin>> operator_login(Pass& pass, bao::Endp
   if (login && login->keys_outdated) {
     pass.workload.login_keys.clear();
     pass.services.oidc.look_again();
+  }
+  const bool by_role = login && login->lease.count() > 0;
+  if (by_role && !login->own_audience_only && pass.workload.login_audience == own_audience(pass)) {
+    pass.workload.login_audience.clear();  // older data is back, or somebody has changed the role
+    pass.workload.login_keys.clear();
   }
   co_return login;
 }

@@ -2,6 +2,7 @@
 // release that pods run is decided and persisted. Under a refused spec a running cluster is
 // repaired as the last accepted one says.
 #include "../bootstrap/decide_initialization.hpp"
+#include "../login/audience.hpp"
 #include "../objects/live_set.hpp"
 #include "../report/restore_facts.hpp"
 #include "../return/decide_return.hpp"
@@ -218,6 +219,7 @@ void note_restore(Pass& pass) {
   if (pass.held) {
     pass.workload.autopilot_hash.clear();
     pass.workload.login_keys.clear();  // a snapshot brings the keys of its time
+    expect_restored_audience(pass, restores);
   }
   if (pass.facts.restoring.state == State::Unknown) {
     pass.problem("RestoreUnknown", pass.facts.restoring.message, true);

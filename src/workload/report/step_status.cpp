@@ -2,6 +2,7 @@
 // for, metrics. Nothing is written when nothing changed.
 #include "../health/decide_trouble.hpp"
 #include "../health/memory_kills.hpp"
+#include "../login/check_logins.hpp"
 #include "../read_replicas/read_replica_facts.hpp"
 #include "../rollout/decide_rollout.hpp"
 #include "../seal/seal_health.hpp"
@@ -429,6 +430,7 @@ async::Task<Next> step_status(Pass& pass) {
   if (!idle) {
     note_memory_kill(pass);
   }
+  note_login_risks(pass);
   remember_error(pass);
   pass.memory.report.troubled = !pass.problems.current().empty() || pass.error.has_value();
   const bool undecided = pass.facts.images.asking && pass.as_accepted;

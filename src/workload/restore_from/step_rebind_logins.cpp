@@ -7,6 +7,7 @@
 // jwt-operator-discovery where the operator has the former one's name.
 #include "../annotate_cluster.hpp"
 #include "../health/active_server.hpp"
+#include "../login/audience.hpp"
 #include "../login/create_login.hpp"
 #include "../login/recovery_login.hpp"
 #include "../objects/live_set.hpp"
@@ -15,12 +16,15 @@
 
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/restore_from/recovery_login.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/resources/self_init.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
+
+#include <algorithm>
 
 namespace baokeeper::workload {
 namespace {
@@ -74,19 +78,44 @@ async::Task<Result<bao::Token>> token_of_operator_role(Pass& pass, bao::Endpoint
 bool keeps_names(const Pass& pass) {
   const status::RestoreFromStatus& state = pass.workload.restore_from;
   const auto former = api::parse_recovery_login(state.recovery_login);
+  const std::string shared =
+      api::executor_audience(pass.cluster, pass.services.settings.jwt_audience);
   return state.former == pass.cluster.key.namespace_ + "/" + pass.cluster.key.name &&
-         (!former ||
-          (former->subject == operator_subject(pass) && former->audience == own_audience(pass)));
+         (!former || (former->subject == operator_subject(pass) &&
+                      (former->audience == own_audience(pass) || former->audience == shared)));
+}
+
+/// A site that began as a standby may have disabled the first mount since. Its own serves then.
+async::Task<Result<Done>> choose_mount(Pass& pass, bao::Endpoint leader, bao::Token token) {
+  const auto former = api::parse_recovery_login(pass.workload.restore_from.recovery_login);
+  if (!former || !former->mount.starts_with(api::kSiteMountPrefix) ||
+      !pass.workload.login_mount.empty()) {
+    co_return Done{};
+  }
+  const auto mounts =
+      co_await pass.services.bao.auth_mounts(std::move(leader), std::move(token), {});
+  CO_RETURN_IF_ERROR(mounts);
+  if (std::ranges::count(*mounts, fmt::format("{}/", api::kLoginMount), &bao::Mount::path) > 0) {
+    co_return Done{};
+  }
+  pass.workload.login_mount = former->mount;
+  const bool recorded = co_await persist(pass);
+  if (!recorded) {
+    pass.workload.login_mount.clear();
+    co_return make_error(ErrorKind::Unreachable, "status could not be written");
+  }
+  co_return Done{};
 }
 
 /// The signing keys come last: they end the recovery login that this may be using.
 async::Task<Result<Done>> rebind_as_operator(Pass& pass, bao::Endpoint leader, bao::Token token) {
   const auto facts = co_await pass.services.oidc.facts();
   CO_RETURN_IF_ERROR(facts);
-  const auto trust = co_await login_trust(pass, *facts);
-  CO_RETURN_IF_ERROR(trust);
-  auto requests =
-      resources::rebinding_requests(rendering_inputs(pass, api::serving_colour(pass.cluster), {}));
+  const auto chosen = co_await choose_mount(pass, leader, token);
+  CO_RETURN_IF_ERROR(chosen);
+  resources::Inputs inputs = rendering_inputs(pass, api::serving_colour(pass.cluster), {});
+  inputs.login_mount = pass.workload.login_mount;
+  auto requests = resources::rebinding_requests(inputs);
   bool refused = false;
   for (auto& request : requests) {
     const auto written =
@@ -96,11 +125,17 @@ async::Task<Result<Done>> rebind_as_operator(Pass& pass, bao::Endpoint leader, b
     }
     refused = refused || (!written && !request.may_fail);
   }
+  const auto bound = co_await bind_audience(pass, leader, token, false);
+  CO_RETURN_IF_ERROR(bound);
+  const auto salt = co_await possible_salt(pass, leader, token);
+  CO_RETURN_IF_ERROR(salt);
+  const auto trust = co_await login_trust(pass, *facts, *salt);
+  CO_RETURN_IF_ERROR(trust);
   const bao::JwtIssuer wanted{trust->issuer.issuer, trust->issuer.jwks_pems};
   const auto sent = co_await pass.services.bao.configure_jwt(
-      std::move(leader), std::move(token), std::string(api::kLoginMount), wanted);
+      std::move(leader), std::move(token), operator_mount(pass), wanted);
   CO_RETURN_IF_ERROR(sent);
-  pass.workload.login_keys = trust->issuer.hash();
+  pass.workload.login_keys = trust->hash;
   pass.workload.recovery_login = trust->recovery_login;
   if (refused && !keeps_names(pass)) {
     co_return make_error(ErrorKind::Forbidden,
@@ -167,6 +202,7 @@ async::Task<void> finish_restore_from(Pass& pass) {
   pass.workload.restore_from.stage = api::kStageDone;
   pass.workload.restore_from.recovery_login.clear();
   pass.memory.timers.reset(kLoginMissing);
+  pass.memory.login.check_at = pass.services.clock.now();  // other mounts may trust the former one
   co_await persist(pass);
 }
 
@@ -200,11 +236,14 @@ async::Task<Next> step_rebind_logins(Pass& pass) {
   }
   if (rebound && !pass.error) {
     telemetry::audit("LoginsRebound", pass.cluster.key.namespace_, pass.cluster.key.name);
-    pass.event(false,
-               "LoginsRebound",
-               "Reconcile",
-               "The logins of the operator and its Jobs trust this Kubernetes cluster now, and no "
-               "other. Other auth methods are as they were in the snapshot.");
+    pass.event(
+        false,
+        "LoginsRebound",
+        "Reconcile",
+        fmt::format(
+            "The operator and its Jobs log in at auth/{}, which trusts this Kubernetes "
+            "cluster now, and no other. Other auth methods are as they were in the snapshot.",
+            operator_mount(pass)));
   }
   co_return Next::Continue;
 }

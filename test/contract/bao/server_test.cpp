@@ -142,6 +142,43 @@ CONTRACT_STORY(BaoServer, MergesAutopilotConfigurations) {
   EXPECT_GT(after->applied_index, before->applied_index);
 }
 
+CONTRACT_STORY(BaoServer, KeepsTextBeforeASigningKeyAndTakesOneAudienceOfSeveral) {
+  const bool ready = co_await initialize_first();
+  CO_ASSERT_TRUE(ready);
+  const bool enabled = co_await enable_jwt({{"sys/storage/raft/configuration", {"read"}}});
+  CO_ASSERT_TRUE(enabled);
+  const std::string path = "auth/jwt-operator/config";
+  const auto plain = co_await client().read_at(at(0), root, path, "");
+  CO_ASSERT_OK(plain);
+  const std::string key = R"(A label: {"a":1,"b":2})"
+                          "\n" +
+                          std::string(plain->at("jwt_validation_pubkeys").at(0).as_string());
+  const bao::JwtIssuer labelled{issuer.issuer, {key}};
+  const auto sent = co_await client().configure_jwt(at(0), root, "jwt-operator", labelled);
+  CO_ASSERT_OK(sent);
+  const auto shown = co_await client().read_at(at(0), root, path, "");
+  CO_ASSERT_OK(shown);
+  EXPECT_EQ(shown->at("jwt_validation_pubkeys").at(0).as_string(), key);
+
+  // A write of a role keeps what it does not name.
+  boost::json::object binding{{"role_type", "jwt"},
+                              {"user_claim", "sub"},
+                              {"bound_audiences", boost::json::array{"own", "more"}}};
+  const auto rebound = co_await put(0, "auth/jwt-operator/role/operator", std::move(binding));
+  EXPECT_EQ(rebound / 100, 2);
+  const Sensitive<std::string> both(issuer.issue(
+      {"a", "operator"}, "uid-1", {"bao", "own"}, world->clock().wall_now(), seconds{600}));
+  const auto login = co_await client().login_jwt(at(0), "jwt-operator", "operator", both);
+  CO_ASSERT_OK(login);
+  EXPECT_EQ(std::ranges::count(login->policies, "operator"), 1);
+  const auto earlier =
+      co_await client().login_jwt(at(0), "jwt-operator", "operator", jwt("operator", "bao"));
+  EXPECT_TRUE(earlier.is(ErrorKind::Invalid));
+  const auto other =
+      co_await client().login_jwt(at(0), "jwt-operator", "operator", jwt("other", "own"));
+  EXPECT_TRUE(other.is(ErrorKind::Invalid));
+}
+
 CONTRACT_STORY(BaoServer, LetsInWhoeverFitsTheRole) {
   const bool ready = co_await initialize_first();
   CO_ASSERT_TRUE(ready);

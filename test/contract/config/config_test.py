@@ -128,7 +128,7 @@ class ConfigTest(unittest.TestCase):
                 subject = "openbao-operator-system:openbao-operator-controller"
                 jwt = key.token(
                     "https://kubernetes.default.svc",
-                    "openbao-internal",
+                    "urn:baokeeper:operator:team:demo",
                     "system:serviceaccount:" + subject,
                 )
                 status, body = self.until_login(server, {"role": "openbao-operator", "jwt": jwt})

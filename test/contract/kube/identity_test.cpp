@@ -51,6 +51,16 @@ CONTRACT(TheTokenOfAPodIsGoodForAYear) {
   }
 }
 
+CONTRACT(ARequestWithoutAudiencesIsAnsweredWithThoseOfTheApiServer) {
+  const Ref account{kube::kServiceAccounts, {world.ns, "sa"}};
+  co_await must_create(world, account, {});
+  Object asked{{"spec", json::object{{"audiences", json::array{}}, {"expirationSeconds", 600}}}};
+  const auto made = co_await world.api.post(account, "token", asked);
+  CO_ASSERT_OK(made);
+  EXPECT_EQ(kube::array_at(*made, {"spec", "audiences"}),
+            json::array{"https://kubernetes.default.svc.cluster.local"});
+}
+
 CONTRACT(AShortTokenIsInvalid) {
   const Ref account{kube::kServiceAccounts, {world.ns, "sa"}};
   co_await must_create(world, account, {});

@@ -272,11 +272,12 @@ class Installations(Story):
         self.assertIn("reach db.shop.svc port 5432 for database/.", message)
         self.assertNotIn("hunter2", message)
 
-        # The operator's own login may read the same.
+        # The operator's own login may read the auth mounts, but no database connection.
         self.must(vault, "auth/token/revoke-self", {})
         vault.change(network=None)
         says = lambda: vault.condition("Degraded")["message"]
-        until("all three to be named", lambda: all(word in says() for word in (f"{PROVIDER} port 443", "203.0.113.8 port 636", "db.shop.svc")), 60, last=says)
+        until("both to be named", lambda: all(word in says() for word in (f"{PROVIDER} port 443", "203.0.113.8 port 636")), 60, last=says)
+        until("the database to be left out", lambda: "db.shop.svc" not in says(), 60, last=says)
         vault.change(network={"policy": "IngressOnly"})
         vault.wait_condition("Degraded", "Reconciling", "False")
 

@@ -158,7 +158,7 @@ class Configurations(StoreStory):
                 *own, "auth/jwt-operator/config", "auth/jwt-operator/role/x", "sys/policies/acl/openbao-operator",
                 "sys/policy/openbao-operator", "sys/auth/jwt-operator/tune", "sys/mounts/auth/jwt-operator/tune", "sys/remount", "sys/seal",
             ],
-            self.login("jwt-operator", "openbao-operator", "openbao-internal"): [
+            self.login("jwt-operator", "openbao-operator", f"urn:baokeeper:operator:{self.namespace}:vault"): [
                 *own, f"auth/{mount}/config", "auth/jwt-operator-discovery/role/openbao-configuration", "auth/jwt-apps/config",
             ],
         }

@@ -19,7 +19,7 @@ initialize "operator-bootstrap" {
     operation = "update"
     path      = "sys/policies/acl/openbao-operator"
     data {
-      policy = "path \"sys/health\" { capabilities = [\"read\"] }\npath \"sys/step-down\" { capabilities = [\"sudo\", \"update\"] }\npath \"sys/storage/raft/autopilot/configuration\" { capabilities = [\"read\", \"update\"] }\npath \"sys/storage/raft/autopilot/state\" { capabilities = [\"read\"] }\npath \"sys/storage/raft/configuration\" { capabilities = [\"read\"] }\npath \"sys/storage/raft/remove-peer\" { capabilities = [\"update\"] }\npath \"sys/storage/raft/promote\" { capabilities = [\"update\"] }\npath \"sys/storage/raft/demote\" { capabilities = [\"update\"] }\npath \"auth/jwt-operator/config\" { capabilities = [\"update\"] }\npath \"auth/jwt-operator/role/*\" { capabilities = [\"update\"] allowed_parameters = { \"role_type\" = [\"jwt\"], \"user_claim\" = [\"sub\"], \"bound_audiences\" = [], \"bound_subject\" = [], \"bound_claims\" = [] } }\npath \"auth/jwt-operator-discovery/role/openbao-operator\" { capabilities = [\"update\"] allowed_parameters = { \"role_type\" = [\"jwt\"], \"user_claim\" = [\"sub\"], \"bound_audiences\" = [], \"bound_subject\" = [], \"bound_claims\" = [] } }\npath \"sys/version-history\" { capabilities = [\"list\"] }\npath \"sys/plugins/catalog\" { capabilities = [\"read\"] }\npath \"sys/namespaces\" { capabilities = [\"scan\"] }\npath \"sys/mounts\" { capabilities = [\"read\"] }\npath \"+/sys/mounts\" { capabilities = [\"read\"] }\npath \"+/+/sys/mounts\" { capabilities = [\"read\"] }\npath \"+/+/+/sys/mounts\" { capabilities = [\"read\"] }\npath \"sys/auth\" { capabilities = [\"read\"] }\npath \"+/sys/auth\" { capabilities = [\"read\"] }\npath \"+/+/sys/auth\" { capabilities = [\"read\"] }\npath \"+/+/+/sys/auth\" { capabilities = [\"read\"] }\npath \"auth/+/config\" { capabilities = [\"read\"] }\npath \"database/config/*\" { capabilities = [\"read\", \"list\"] }"
+      policy = "path \"sys/health\" { capabilities = [\"read\"] }\npath \"sys/metrics\" { capabilities = [\"read\"] }\npath \"sys/step-down\" { capabilities = [\"sudo\", \"update\"] }\npath \"sys/storage/raft/autopilot/configuration\" { capabilities = [\"read\", \"update\"] }\npath \"sys/storage/raft/autopilot/state\" { capabilities = [\"read\"] }\npath \"sys/storage/raft/configuration\" { capabilities = [\"read\"] }\npath \"sys/storage/raft/remove-peer\" { capabilities = [\"update\"] }\npath \"sys/storage/raft/promote\" { capabilities = [\"update\"] }\npath \"sys/storage/raft/demote\" { capabilities = [\"update\"] }\npath \"auth/jwt-operator/config\" { capabilities = [\"read\", \"update\"] }\npath \"auth/jwt-operator/role/*\" { capabilities = [\"read\", \"update\"] allowed_parameters = { \"role_type\" = [\"jwt\"], \"user_claim\" = [\"sub\"], \"bound_audiences\" = [], \"bound_subject\" = [], \"bound_claims\" = [] } }\npath \"auth/jwt-operator-discovery/role/openbao-operator\" { capabilities = [\"read\", \"update\"] allowed_parameters = { \"role_type\" = [\"jwt\"], \"user_claim\" = [\"sub\"], \"bound_audiences\" = [], \"bound_subject\" = [], \"bound_claims\" = [] } }\npath \"sys/policies/acl/openbao-operator-backup\" { capabilities = [\"read\"] }\npath \"sys/version-history\" { capabilities = [\"list\"] }\npath \"sys/plugins/catalog\" { capabilities = [\"read\"] }\npath \"sys/namespaces\" { capabilities = [\"scan\"] }\npath \"sys/mounts\" { capabilities = [\"read\"] }\npath \"+/sys/mounts\" { capabilities = [\"read\"] }\npath \"+/+/sys/mounts\" { capabilities = [\"read\"] }\npath \"+/+/+/sys/mounts\" { capabilities = [\"read\"] }\npath \"sys/auth\" { capabilities = [\"read\"] }\npath \"+/sys/auth\" { capabilities = [\"read\"] }\npath \"+/+/sys/auth\" { capabilities = [\"read\"] }\npath \"+/+/+/sys/auth\" { capabilities = [\"read\"] }\npath \"auth/+/config\" { capabilities = [\"read\"] }"
     }
   }
   request "create-operator-role" {
@@ -28,7 +28,7 @@ initialize "operator-bootstrap" {
     data {
       role_type       = "jwt"
       user_claim      = "sub"
-      bound_audiences = ["bao.example.com"]
+      bound_audiences = ["urn:baokeeper:operator:team:demo"]
       bound_subject   = "system:serviceaccount:openbao-operator-system:openbao-operator-controller"
       token_policies  = ["openbao-operator"]
       policies        = ["openbao-operator"]
@@ -39,7 +39,7 @@ initialize "operator-bootstrap" {
     operation = "update"
     path      = "sys/policies/acl/openbao-operator-backup"
     data {
-      policy = "path \"sys/storage/raft/snapshot\" { capabilities = [\"read\"] }"
+      policy = "path \"sys/storage/raft/snapshot\" { capabilities = [\"read\"] }\npath \"auth/jwt-operator/config\" { capabilities = [\"read\"] }\npath \"auth/jwt-site-*\" { capabilities = [\"read\"] }"
     }
   }
   request "create-backup-jwt-role" {
@@ -119,7 +119,7 @@ initialize "operator-bootstrap" {
     data {
       role_type       = "jwt"
       user_claim      = "sub"
-      bound_audiences = ["bao.example.com"]
+      bound_audiences = ["urn:baokeeper:operator:team:demo"]
       bound_subject   = "system:serviceaccount:openbao-operator-system:openbao-operator-controller"
       token_policies  = ["openbao-operator"]
       policies        = ["openbao-operator"]

@@ -4,11 +4,13 @@
 #include "scenario/stage.hpp"
 
 #include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/text.hpp"
 #include "baokeeper/pki/issue.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <fstream>
 #include <map>
 
 namespace baokeeper::scenario {
@@ -56,6 +58,33 @@ std::string bao_list(World& world, std::istringstream& arguments) {
     text += prefix + key + "\n";
   }
   return text;
+}
+
+/// earlier-logins CLUSTER: the operator's role and the policies are as an earlier release wrote
+/// them.
+std::string earlier_logins(World& world, std::istringstream& arguments) {
+  std::string cluster;
+  arguments >> cluster;
+  const auto* leader = leader_of(world, cluster);
+  if (leader == nullptr) {
+    return "nobody leads\n";
+  }
+  std::string trace;
+  for (const std::string name : {"openbao-operator", "openbao-operator-backup"}) {
+    std::ifstream file("test/golden/earlier_policies/" + name + ".hcl");
+    const std::string text(std::istreambuf_iterator<char>(file), {});
+    trace += text.empty() ? "no file has policy " + name + "\n" : "";
+    trace += put_in_data(
+        world, cluster, "sys/policies/acl/" + name, kube::Object{{"policy", trimmed(text)}});
+  }
+  for (const std::string mount : {"jwt-operator", "jwt-operator-discovery"}) {
+    const std::string path = "auth/" + mount + "/role/openbao-operator";
+    const sim::DataDirectory& data = leader->data();
+    kube::Object role = data.group->storage().get(path, data.applied_index).value().as_object();
+    role["bound_audiences"].emplace_array().emplace_back("openbao-internal");
+    trace += put_in_data(world, cluster, path, std::move(role));
+  }
+  return trace;
 }
 
 /// revoke-root CLUSTER: a person revokes the root token, and leaves its Secret.
@@ -186,6 +215,7 @@ std::optional<std::string> perform_access(World& world,
                                           std::istringstream& arguments) {
   static const std::map<std::string, std::string (*)(World&, std::istringstream&)> kAccess = {
       {"bao-write", bao_write},
+      {"earlier-logins", earlier_logins},
       {"bao-list", bao_list},
       {"revoke-root", revoke_root},
       {"login-token", login_token},

@@ -2166,6 +2166,8 @@ struct WorkloadStatus : Block {
   List keptFields;
   Text autopilotHash;
   WorkloadStatusLogin login;
+  Text loginAudience;
+  List uncheckedLogins;
   Text loginMount;
   Integer highestIndex;
   Text recoveryLogin;
