@@ -54,7 +54,7 @@ reasons:
     means: The operator corrected the pod label by which Services find the leader.
   ServersJoining:
     under: [Reconciling=True]
-    means: New servers are joining.
+    means: New servers are joining, or wait for their votes.
   JoinPending:
     under: [Degraded=True]
     means: &JoinPending A server cannot reach a leader.
@@ -72,6 +72,29 @@ reasons:
       A running server was removed from Raft, by hand or by autopilot, and serves stale reads. This is noticed within seven minutes of
       the next write.
     do: Delete PVC `data-POD` and the pod; it rejoins empty.
+  CheckingVotes:
+    under: [Ready=False, Reconciling=True]
+    means: The servers have changed, and the operator has not read the Raft configuration since.
+  VotersMissing:
+    under: [Ready=False, Reconciling=True, Degraded=True, Stalled=True, Event]
+    blocks_ready: true
+    means: >-
+      A server of `spec.replicas` does not vote, or is about to lose its vote. The operator
+      [promotes it](../operations/votes.md) once it has caught up.
+    do: Nothing, unless the message has a command, or names a server that does not catch up.
+  UnexpectedVoter:
+    under: [Ready=False, Reconciling=True, Degraded=True, Stalled=True, Event]
+    blocks_ready: true
+    means: >-
+      A standby's server, a read replica or an unknown server votes, or is about to. The operator
+      [demotes it](../operations/votes.md) when the quorum holds without it.
+    do: Nothing, unless the message has a command, or says that servers have to come back first.
+  ServerPromoted:
+    under: [Event]
+    means: The operator took one of the cluster's servers off OpenBao's list of non-voters.
+  ServerDemoted:
+    under: [Event]
+    means: The operator put a server that must not vote on OpenBao's list of non-voters.
   ServersLeaving:
     under: [Reconciling=True, Upgrading=False, Degraded=True]
     means: More servers run than `spec.replicas` asks for. They leave one by one, before any upgrade.
@@ -129,5 +152,5 @@ reasons:
   ReadReplicasBlocked:
     under: [Degraded=True, Stalled=True, Event]
     blocks_ready: true
-    means: A read replica has a vote, or another cluster's data.
+    means: The PVC of a read replica may hold another cluster's data.
     do: Follow the message.

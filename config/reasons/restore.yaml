@@ -236,8 +236,8 @@ reasons:
     do: Check the data, then run `kubectl annotate openbaocluster NAME openbao.org/restore-hold-`.
   MembershipChanged:
     under: [OpenBaoRestore]
-    means: A server is no voter after the restore.
-    do: Check `bao operator raft list-peers`. Delete PVC `data-POD` and the pod, which rejoins.
+    means: A server is not in the Raft configuration after the restore. One that only lacks its vote is [promoted](../operations/votes.md).
+    do: Delete PVC `data-POD` and the pod, which rejoins.
   OperatorAccessUnavailable:
     under: [OpenBaoRestore, Event]
     means: The cluster serves, but the restored data lacks the operator's login.

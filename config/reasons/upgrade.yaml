@@ -123,9 +123,9 @@ reasons:
     means: A server is sealed, unresponsive, uninitialized, no voter, or of another version.
     do: Check `bao status`, the seal key, certificates and network.
   NotFollowing:
-    under: [Upgrading=False, Degraded=True]
+    under: [Upgrading=False, Degraded=True, Ready=False, Event]
     recovery: docs/recovery/green-does-not-follow.md
-    means: A server, old or new, receives no commits or is over 100 entries behind.
+    means: A server receives no commits, or in an upgrade is over 100 entries behind.
     do: Check port 8201, its log and the leader's.
   NotConverged:
     under: [Upgrading=False, Degraded=True]

@@ -95,7 +95,21 @@ api::Problem work_of(const Facts& facts) {
   if (!facts.read_replicas.work.empty()) {
     return {"ReadReplicasChanging", facts.read_replicas.work};
   }
-  return {};
+  // While a server or the leader is away, condition Available says more.
+  const bool available = facts.ready >= facts.replicas && facts.active.size() == 1;
+  return available && facts.unserved.empty() && !facts.votes.wrong.needs_person ? facts.votes.wrong
+                                                                                : api::Problem{};
+}
+
+/// It says so where the votes could not be checked.
+std::string ready_message(const Facts& facts, const std::vector<Condition>& list) {
+  const Condition* before = api::find(list, condition::kReady);
+  if (facts.votes.inherited && before != nullptr && before->status == ConditionStatus::True) {
+    return before->message;
+  }
+  const std::string& doubt = facts.votes.unreadable;
+  return "The cluster is as its spec says, and every server is ready." +
+         (doubt.empty() ? doubt : " " + doubt);
 }
 
 }  // namespace
@@ -151,14 +165,11 @@ void set_readiness(const api::Cluster& cluster,
                                  : !work.reason.empty()                      ? work
                                  : available.status != ConditionStatus::True ? said_by(available)
                                  : lacks_replicas                            ? said_by(*replicas)
-                                                                             : api::Problem{};
+                                                                             : facts.votes.wrong;
   if (!not_ready.reason.empty()) {
     set(condition::kReady, ConditionStatus::False, not_ready.reason, not_ready.message);
   } else {
-    set(condition::kReady,
-        ConditionStatus::True,
-        "AsSpecified",
-        "The cluster is as its spec says, and every server is ready.");
+    set(condition::kReady, ConditionStatus::True, "AsSpecified", ready_message(facts, list));
   }
 }
 

@@ -45,6 +45,7 @@ struct Pass {
   SealResult seal;
   ObjectsResult objects;
   BootstrapResult bootstrap;
+  SharedLogin login;
   RaftResult raft;
   RolloutResult rollout;
   ReadReplicasResult read_replicas;

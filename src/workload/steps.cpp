@@ -81,6 +81,9 @@ constexpr Step kReconcileSteps[] = {
     {.run = step_token_review},
     {.run = step_clients_admitted},
     {.run = step_mounts, .primary_only = true},
+    {.run = step_votes, .during_restore = true},
+    {.run = step_end_shared_login},
+    {.run = step_replication},
     {.run = step_connection_copies},
 };
 

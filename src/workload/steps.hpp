@@ -118,6 +118,12 @@ async::Task<Next> step_token_review(Pass& pass);
 async::Task<Next> step_clients_admitted(Pass& pass);
 /// Reports mounts that cannot reach their identity provider or database, or review tokens.
 async::Task<Next> step_mounts(Pass& pass);
+/// Promotes and demotes, so that exactly the servers of spec.replicas vote.
+async::Task<Next> step_votes(Pass& pass);
+/// Revokes the login with which mounts and votes were read.
+async::Task<Next> step_end_shared_login(Pass& pass);
+/// Reports servers that run and receive no writes.
+async::Task<Next> step_replication(Pass& pass);
 /// Copies the ConfigMap with the CA into the namespaces of clients.
 async::Task<Next> step_connection_copies(Pass& pass);
 /// Applies the ServiceMonitor.
@@ -142,5 +148,7 @@ async::Task<bool> check_images(Pass& pass);
 /// False: an edit of the plugins does not fit the catalog or the mounts, or that is not known yet.
 async::Task<bool> check_plugins(Pass& pass);
 async::Task<void> check_seal_credentials(Pass& pass);
+/// What condition Ready has to know of the votes, also where step_votes did not run.
+void note_votes(Pass& pass);
 
 }  // namespace baokeeper::workload

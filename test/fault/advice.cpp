@@ -221,6 +221,16 @@ bool Advice::follow_reason(const std::string& reason) {
               message.starts_with(fmt::format("Secret {}-tls-server ", desk_.name())))) {
     desk_.perform("delete " + message.substr(0, message.find(' ', message.find(' ') + 1)));
     desk_.perform("run 6m");
+  } else if ((reason == "VotersMissing" || reason == "UnexpectedVoter") &&
+             message.find("bao operator raft ") != std::string::npos) {
+    std::istringstream words(message.substr(message.find("bao operator raft ")));
+    for (std::string word, pod; words >> word;) {
+      if ((word == "promote" || word == "demote") && words >> pod) {
+        desk_.perform(
+            fmt::format("vote {}{}", pod.substr(0, pod.find(';')), word == "demote" ? " no" : ""));
+      }
+    }
+    desk_.perform("run 6m");
   } else if (reason == "ServerNotInCluster") {
     desk_.perform("wipe " + message.substr(0, message.find(' ')));
     desk_.perform(kTimeToTakeEffect);

@@ -94,3 +94,7 @@ baokeeper_label(needs=kubernetes live_newest_copy)  # the same
 foreach(story distroless sick_pods backup restore blue_green blue_green_rollback)
   baokeeper_label(covered_by=e2e_${story} live_${story})
 endforeach()
+
+add_test(NAME live_votes COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/votes_test.py)
+set_tests_properties(live_votes PROPERTIES
+  LABELS live TIMEOUT 1800 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})

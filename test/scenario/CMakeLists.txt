@@ -3,6 +3,7 @@ add_library(scenario STATIC script.cpp world.cpp reading.cpp stage.cpp stage_dam
 target_sources(scenario PRIVATE commands/people_commands.cpp commands/velero.cpp)
 target_sources(scenario PRIVATE commands/setup_commands.cpp commands/management_commands.cpp)
 target_sources(scenario PRIVATE commands/change_commands.cpp commands/access_commands.cpp commands/worst_day_commands.cpp)
+target_sources(scenario PRIVATE witness.cpp)
 target_include_directories(scenario PUBLIC ${CMAKE_SOURCE_DIR}/test)
 target_link_libraries(scenario PUBLIC baokeeper_app sim_bao sim_kube sim_objectstore)
 
@@ -48,6 +49,7 @@ baokeeper_stories(stories_of_restores restore_killed_before restore_killed_after
                   restore_comes_back restore_from_git_again restore_fresh_other_policy restore_fresh_cloud_seal)
 baokeeper_stories(stories_of_manifests two_manifests access_stays_in_prefix access_deleted login_of_its_own rotated_password
                   mount_deleted_after_snapshot compared_after_restore)
+baokeeper_stories(stories_of_votes votes_demoted_by_hand votes_after_switch_over votes_before_standby votes_from_bucket)
 baokeeper_stories(stories_of_one_secret one_secret one_secret_unknown)
 # The same stories, where every pod gets a sidecar that never ends.
 baokeeper_stories(stories_with_sidecars restore_well upgrade_distroless)

@@ -3,6 +3,7 @@
 #include "scenario/known_calls.hpp"
 #include "scenario/script.hpp"
 #include "scenario/stage.hpp"
+#include "scenario/witness.hpp"
 
 #include <gtest/gtest.h>
 
@@ -24,6 +25,7 @@ TEST_P(Scenario, Trace) {
   const std::string differences = run_script(
       load_script(GetParam()), [&](const std::string& line) { return stage.perform(line); });
   EXPECT_EQ(differences, "") << "Read the differences; BAOKEEPER_REWRITE=1 writes them";
+  witness_end(stage);
   EXPECT_TRUE(stage.world().fleet.monitor().violations().empty())
       << stage.world().fleet.monitor().violations().front();
   const auto known = calls_under_contract();

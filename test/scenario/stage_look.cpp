@@ -1,6 +1,7 @@
 // What a story shows of its world.
 #include "scenario/reading.hpp"
 #include "scenario/stage.hpp"
+#include "scenario/witness.hpp"
 
 #include "baokeeper/api/conditions.hpp"
 
@@ -99,6 +100,9 @@ std::string Stage::quiet(Arguments& arguments) {
   const std::size_t questions = world_.life().bao.journal().size();
   const async::TimePoint end = world_.clock.now() + duration_of(duration);
   wait([&] { return world_.clock.now() >= end; }, duration_of(duration));
+  if (duration_of(duration) >= std::chrono::minutes{10}) {
+    witness_settled(world_);
+  }
   const auto now = world_.writes();
   std::string text = fmt::format("writes {}\nrequests {}\nquestions {}\n",
                                  now.size() - before,

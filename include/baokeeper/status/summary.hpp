@@ -103,6 +103,15 @@ struct ReadReplicas {
   bool operator==(const ReadReplicas&) const = default;
 };
 
+/// Who votes in Raft, as the operator read it last.
+struct Votes {
+  api::Problem wrong;      // why that keeps the cluster from being Ready; no reason: it does not
+  std::string unreadable;  // a sentence where the operator cannot read it
+  bool inherited = false;  // this process has not read it yet, so what status says stands
+
+  bool operator==(const Votes&) const = default;
+};
+
 struct Facts {
   bool refused = false;  // spec cannot work: nothing was rendered
   bool paused = false;
@@ -147,6 +156,7 @@ struct Facts {
   Standby standby;
   Images images;
   ReadReplicas read_replicas;
+  Votes votes;
   Ingress ingress = Ingress::Unwanted;
 
   bool operator==(const Facts&) const = default;

@@ -27,6 +27,27 @@ Step decide_sealed(const Observation& seen, const Server& server, bool restarts)
   return report("VoterHealthUnavailable", fmt::format("{} is sealed.", server.name));
 }
 
+/// Only after the hold is over, because the workload pass promotes and lets servers join. A resumed
+/// restore keeps its hold to the end, so it leaves the votes to the cluster's condition Ready.
+Step decide_membership(const Observation& seen) {
+  for (const auto& server : seen.servers) {
+    if (!server.in_raft) {
+      return report("MembershipChanged",
+                    fmt::format("{0} is not in Raft. If that lasts, delete PersistentVolumeClaim "
+                                "data-{0} and the pod: the server joins the others again.",
+                                server.name));
+    }
+    if (server.voter == false) {
+      return report("VoterHealthUnavailable",
+                    fmt::format("{0} does not vote, because the snapshot lists it as a non-voter. "
+                                "The operator promotes it. If the cluster's condition Degraded "
+                                "says that it may not, run: bao operator raft promote {0}",
+                                server.name));
+    }
+  }
+  return {};
+}
+
 }  // namespace
 
 std::ptrdiff_t leaders(const Observation& seen) {
@@ -116,13 +137,6 @@ Step decide_servers(const Observation& seen, bool restarts) {
       return report("VoterHealthUnavailable",
                     fmt::format("{} does not follow the leader yet.", server.name));
     }
-    if (server.voter == false) {
-      return report("MembershipChanged",
-                    fmt::format("{0} does not vote in Raft. If that lasts, delete "
-                                "PersistentVolumeClaim data-{0} and the pod: the server joins the "
-                                "others again.",
-                                server.name));
-    }
   }
   return {};
 }
@@ -144,6 +158,9 @@ Step decide_recovery(const api::Restore& restore, const Observation& seen) {
     return *restarting;
   }
   Step servers = decide_servers(seen, true);
+  if (servers.change == Change::None) {
+    servers = decide_membership(seen);
+  }
   if (servers.change != Change::None) {
     return servers;
   }

@@ -290,6 +290,7 @@ void observe_servers(const kube::Store& store,
     if (answers.raft) {
       const auto* peer = servers::find_peer(answers.raft->peers, server.name);
       server.voter = peer != nullptr && peer->voter;
+      server.in_raft = peer != nullptr;
     }
     server.following = pod != pods.end() && follows(server, answers, memory, now);
     note_sealed(server, memory, now);

@@ -3,7 +3,8 @@
 //
 // - Only a person's request makes a standby take votes, and only the site that takes them moves
 //   them: promote ours, demote theirs, as in a move (job/peer_action.hpp).
-// - A site whose server leads changes no votes otherwise. One that follows gives up its own.
+// - A site that follows gives up its own votes. One whose server leads takes the peer's away only
+//   after a restore, or when they have stopped moving (workload/raft/change_votes.cpp).
 // - A lost link looks like a lost site, so no standby promotes itself. That is a recovery
 //   (operations/recovery), and so is the way in which a site begins again with empty volumes.
 // - A site that may have writes that the other lacks gives them up only on a person's word. That is

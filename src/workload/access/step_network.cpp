@@ -6,6 +6,7 @@
 // login serves to check whom the operator's own mounts trust.
 #include "../health/active_server.hpp"
 #include "../login/check_logins.hpp"
+#include "../login/shared_login.hpp"
 #include "../objects/live_set.hpp"
 #include "../steps.hpp"
 
@@ -52,7 +53,7 @@ async::Task<bool> read_mounts(Pass& pass, bao::Endpoint at) {
       !is_login_check_due(pass)) {
     co_return true;
   }
-  const auto login = co_await operator_login(pass, at);
+  const auto login = co_await shared_login(pass, at, leader->applied_index);
   Result<servers::MountNeeds> needs = servers::MountNeeds();
   if (login) {
     async::Clock& clock = pass.services.clock;
@@ -61,13 +62,6 @@ async::Task<bool> read_mounts(Pass& pass, bao::Endpoint at) {
         clock, clock.now() + kMountsTimeout, std::move(asking));
   }
   const bool checked = co_await check_logins(pass, at, login);
-  if (login && login->lease.count() > 0) {
-    // The login was a write, and so is its end. Neither is to make the next resync read again.
-    const auto revoked = co_await pass.services.bao.write_at(
-        at, login->token, "auth/token/revoke-self", kube::Object());
-    const auto after = co_await pass.services.bao.leader(at);
-    leader->applied_index = after && !revoked.is(ErrorKind::Unknown) ? after->applied_index : 0;
-  }
   if (!checked || (!login && is_transient(login.error().kind)) ||
       (!needs && is_transient(needs.error().kind))) {
     co_return false;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "baokeeper/async/clock.hpp"
+#include "baokeeper/servers/operator_login.hpp"
 
 #include <map>
 #include <optional>
@@ -23,6 +24,15 @@ struct LoginMemory {
   std::optional<async::TimePoint> check_at;             // besides the resync
   std::map<std::string, async::TimePoint> counts_from;  // by mount that trusts a stranger
   std::string recovery_key;  // the element of the mount's keys that was recognised last
+
+  std::optional<servers::OperatorLogin> shared;  // see shared_login.hpp
+};
+
+/// How this pass has used the login of shared_login.hpp.
+struct SharedLogin {
+  std::optional<std::uint64_t> index_before;  // the leader's; nothing: no step has asked for it
+  std::optional<Error> failure;
+  bool keep = false;  // the next pass needs it, too
 };
 
 }  // namespace baokeeper::workload

@@ -85,6 +85,16 @@ async::Task<void> compare_indexes(Pass& pass) {
 
 }  // namespace
 
+void report_outsider(Pass& pass, const std::string& name) {
+  std::string message = fmt::format(
+      "{0} runs, but it was removed from Raft, so it answers reads with old data. Delete "
+      "PersistentVolumeClaim data-{0} and pod {0}: the server comes back empty and joins again.",
+      name);
+  if (std::ranges::count(pass.problems.current(), message, &api::Problem::message) == 0) {
+    pass.problem(kNotInCluster, std::move(message));
+  }
+}
+
 async::Task<void> look_for_outsiders(Pass& pass) {
   co_await check_unjudged_servers(pass);
   if (pass.full || pass.raft.compares_indexes) {
@@ -97,11 +107,7 @@ async::Task<void> look_for_outsiders(Pass& pass) {
   for (const auto& [ordinal, server] : pass.memory.health.servers) {
     const auto pod = seen.pods.find(ordinal);
     if (server.outsider == true && pod != seen.pods.end()) {
-      pass.problem(kNotInCluster,
-                   fmt::format("{0} runs, but it was removed from Raft, so it answers reads with "
-                               "old data. Delete PersistentVolumeClaim data-{0} and pod {0}: the "
-                               "server comes back empty and joins again.",
-                               pod->second.name));
+      report_outsider(pass, pod->second.name);
     }
   }
 }

@@ -9,4 +9,7 @@ namespace baokeeper::workload {
 /// REQUIRES: step_servers ran, and no votes are moving.
 async::Task<void> look_for_outsiders(Pass& pass);
 
+/// Reports one such server, once in a pass.
+void report_outsider(Pass& pass, const std::string& name);
+
 }  // namespace baokeeper::workload

@@ -207,7 +207,7 @@ int running_replicas(const ReadReplicas& seen) {
 ReadReplicaStep decide_read_replicas(const ReadReplicas& seen) {
   const int running = running_replicas(seen);
   if (one_that_votes(seen) != nullptr) {
-    return {};
+    return {};  // until step_votes has demoted it
   }
   if (!seen.stopped_for.empty()) {
     const std::string why = fmt::format("The read replicas are stopped {}.", seen.stopped_for);
@@ -257,12 +257,6 @@ std::vector<api::Problem> read_replica_problems(const ReadReplicas& seen) {
   const auto blocked = [&found](std::string message) {
     found.push_back({"ReadReplicasBlocked", std::move(message), true});
   };
-  if (const servers::Peer* voter = one_that_votes(seen)) {
-    blocked(
-        fmt::format("Read replica {0} has a vote in Raft, so the operator stops and restarts "
-                    "no read replica. Take the vote away: bao operator raft demote {0}",
-                    voter->name));
-  }
   const int running = running_replicas(seen);
   if (running < seen.wanted && seen.claims.contains(running) && !seen.claims.at(running).deleting &&
       (!seen.peers.empty() || seen.without_peers) && !may_remove(seen, running)) {

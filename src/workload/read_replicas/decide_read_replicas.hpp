@@ -6,7 +6,8 @@
 // - None starts again on the volume of one that was stopped: it gets an empty one.
 // - One that was removed from Raft would answer with old data for ever, so it gets an empty volume.
 // - For another template they restart one by one, each when all others are Ready.
-// - One that somebody gave a vote is not touched, and neither are the others.
+// - One that somebody gave a vote is not touched, and neither are the others, until it is
+//   demoted (raft/decide_votes.hpp).
 //
 // All of them stop for a restore. OpenBao keeps its list of non-voters in the data, so after a
 // restore it would give them votes. They also stop while the seal changes, because each server

@@ -65,6 +65,10 @@ async::Task<void> learn_peers(Pass& pass, ReadReplicas& seen) {
   for (const servers::Peer& peer : seen.peers) {
     if (api::is_read_replica(pass.cluster, peer.name)) {
       memory.in_raft.insert(peer.name);
+      if (peer.voter) {
+        memory.in_doubt = true;
+        pass.memory.raft.votes.basis = 0;  // step_votes reads them at once
+      }
     }
   }
   for (const auto& [ordinal, server] : seen.servers) {

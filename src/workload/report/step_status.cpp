@@ -431,6 +431,7 @@ async::Task<Next> step_status(Pass& pass) {
     note_memory_kill(pass);
   }
   note_login_risks(pass);
+  note_votes(pass);
   remember_error(pass);
   pass.memory.report.troubled = !pass.problems.current().empty() || pass.error.has_value();
   const bool undecided = pass.facts.images.asking && pass.as_accepted;

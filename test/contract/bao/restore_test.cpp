@@ -124,6 +124,59 @@ CONTRACT_STORY(BaoRestore, BringsBackWhatWasThereAndEndsYoungerLogins) {
   EXPECT_EQ(third, 429);
 }
 
+/// The servers that autopilot lists as non-voters, such as "c-0 c-1 ".
+async::Task<std::string> non_voters(bao::Client& client, bao::Endpoint at, bao::Token token) {
+  const auto state = co_await client.autopilot_state(at, token);
+  if (!state.ok()) {
+    co_return state.error().message;
+  }
+  std::string names;
+  for (const auto& server : state->servers) {
+    names += server.wanted == "voter" ? "" : server.id + " ";
+  }
+  co_return names;
+}
+
+CONTRACT_STORY(BaoRestore, BringsBackTheListOfNonVoters) {
+  const bool ready = co_await make_group();
+  CO_ASSERT_TRUE(ready);
+  const auto of_leader = co_await client().demote(at(0), root, "c-0");
+  const auto of_standby = co_await client().demote(at(0), root, "c-1");
+  CO_ASSERT_TRUE(of_leader.ok() && of_standby.ok());
+  const auto bytes = co_await snapshot_of(client(), at(0), root);
+  CO_ASSERT_OK(bytes);
+  const auto first = co_await client().promote(at(0), root, "c-0");
+  const auto second = co_await client().promote(at(0), root, "c-1");
+  const auto third = co_await client().demote(at(0), root, "c-2");
+  CO_ASSERT_TRUE(first.ok() && second.ok() && third.ok());
+  const bool changed = co_await configured(0, "c-0* c-1 c-2- ", seconds{15});
+  CO_ASSERT_TRUE(changed);
+
+  const auto done = co_await restore(client(), at(0), root, *bytes, false);
+  CO_ASSERT_OK(done);
+  const bool as_then = co_await configured(0, "c-0* c-1- c-2 ", seconds{30});
+  EXPECT_TRUE(as_then) << "who is listed loses its vote, and who is not gets one";
+  const auto listed = co_await non_voters(client(), at(0), root);
+  EXPECT_EQ(listed, "c-0 c-1 ") << "the leader is listed too, and votes while it leads";
+
+  const auto removed = co_await client().remove_peer(at(0), root, "c-1");
+  CO_ASSERT_OK(removed);
+  world->kill(1);
+  const bool ended = co_await exits(1, seconds{5});
+  CO_ASSERT_TRUE(ended);
+  world->wipe(1);
+  world->start(1, {});
+  const bool joined = co_await answers(1, 429, seconds{30});
+  CO_ASSERT_TRUE(joined);
+  co_await wait(seconds{15});
+  const auto rejoined = co_await configuration(0);
+  EXPECT_EQ(rejoined, "c-0* c-2 c-1- ") << "a new volume does not take a name off the list";
+  const auto promoted = co_await client().promote(at(0), root, "c-1");
+  EXPECT_TRUE(promoted.ok());
+  const bool votes = co_await configured(0, "c-0* c-2 c-1 ", seconds{15});
+  EXPECT_TRUE(votes);
+}
+
 CONTRACT_STORY(BaoRestore, ToAStandbyIsAcceptedAndSealsIt) {
   const bool ready = co_await make_group();
   CO_ASSERT_TRUE(ready);

@@ -1,5 +1,6 @@
 // Autopilot's part of RaftGroup: the voter flag follows the wished one at the leader's next tick,
-// counted from when it began to lead.
+// counted from when it began to lead. The wish is a list of non-voters in the data, so it is in
+// every snapshot, and it outlives remove-peer (test/contract/bao/restore_test.cpp).
 #include "sim/bao/raft_group.hpp"
 
 #include "baokeeper/base/duration.hpp"
@@ -10,10 +11,35 @@ namespace baokeeper::sim {
 namespace {
 
 constexpr std::string_view kConfiguration = "sys/storage/raft/autopilot/configuration";
+constexpr std::string_view kNonVoters = "autopilot/non-voters";
 // A joined server counts as healthy only after its first heartbeat echo (every 5 s).
 constexpr auto kFirstEcho = std::chrono::seconds{3};
 
 }  // namespace
+
+bool RaftGroup::is_non_voter(const std::string& node_id) const {
+  const auto stored = storage_.get(kNonVoters, leader_ ? leader_->data().last_index : committed_);
+  return stored && stored->get_object().contains(node_id);
+}
+
+void RaftGroup::store_non_voter(const std::string& node_id, bool listed) {
+  append([&](Storage& storage, Index index) {
+    auto list = storage.get(kNonVoters, index).value_or(boost::json::object());
+    if (listed) {
+      list.get_object()[node_id] = true;
+    } else {
+      list.get_object().erase(node_id);
+    }
+    storage.put(std::string(kNonVoters), std::move(list), index);
+  });
+  read_non_voters();
+}
+
+void RaftGroup::read_non_voters() {
+  for (auto& entry : members_) {
+    entry.wished_voter = !is_non_voter(entry.node_id);
+  }
+}
 
 async::Duration RaftGroup::stabilization_time() const {
   const auto stored = storage_.get(kConfiguration, committed_);
@@ -105,6 +131,9 @@ void RaftGroup::tick() {
     auto* entry = member(node_id);
     if (entry->down_since) {
       std::erase_if(members_, [&](const Member& m) { return m.node_id == node_id; });
+      if (is_non_voter(node_id)) {
+        store_non_voter(node_id, false);
+      }
       continue;
     }
     const bool had_quorum = has_quorum();

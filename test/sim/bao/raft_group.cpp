@@ -119,9 +119,12 @@ void RaftGroup::disconnect(Server& server, Loss why) {
 void RaftGroup::list(Server& server) {
   auto* entry = member(server.node_id());
   if (!entry) {
+    if (server.config.retry_join_as_non_voter && !server.mistaken_for_voter) {
+      store_non_voter(server.node_id(), true);
+    }
     Member joined;
     joined.node_id = server.node_id();
-    joined.wished_voter = !server.config.retry_join_as_non_voter || server.mistaken_for_voter;
+    joined.wished_voter = !is_non_voter(server.node_id());
     joined.listed_at = context_.timeline.now();
     members_.push_back(joined);
     entry = &members_.back();
@@ -377,6 +380,7 @@ void RaftGroup::elect() {
 void RaftGroup::activate(Server& winner) {
   truncate_to(winner);
   leader_ = &winner;
+  read_non_voters();
   winner.error_as_leader.clear();
   winner.stale_cache = false;
   excluded_ = nullptr;
@@ -448,6 +452,7 @@ bool RaftGroup::replace(const std::map<std::string, boost::json::value>& values,
   });
   cluster_id_ = std::move(cluster_id);
   traffic_keys_ = cluster_id_;
+  read_non_voters();
   if (!can_activate(*leader_)) {
     return false;
   }
@@ -456,6 +461,7 @@ bool RaftGroup::replace(const std::map<std::string, boost::json::value>& values,
     return true;
   }
   note_version();
+  schedule_tick();
   return true;
 }
 
@@ -481,26 +487,25 @@ PeerAnswer RaftGroup::promote(const std::string& node_id, bool names_unknown) {
   if (!entry && names_unknown) {
     return {500, fmt::format("server {} not found in raft configuration", node_id)};
   }
-  const bool latent = entry && leader_ && leader_->spec.key == entry->server_key;
-  if (!entry || (entry->voter && (entry->wished_voter || !latent))) {
+  if (!leader_ || !is_non_voter(node_id)) {
     return {500, "server is not a non-voter"};
   }
-  entry->wished_voter = entry->asked = true;
+  if (entry) {
+    entry->asked = true;
+  }
+  store_non_voter(node_id, false);
   schedule_tick();
   return {};
 }
 
 PeerAnswer RaftGroup::demote(const std::string& node_id, bool names_unknown) {
-  auto* entry = member(node_id);
-  if (!entry) {
-    return names_unknown
-               ? PeerAnswer{500, fmt::format("server {} not found in raft configuration", node_id)}
-               : PeerAnswer{};
+  if (!member(node_id) && names_unknown) {
+    return {500, fmt::format("server {} not found in raft configuration", node_id)};
   }
-  if (!entry->voter) {
+  if (!leader_ || is_non_voter(node_id)) {
     return {500, "server is already a non-voter"};
   }
-  entry->wished_voter = false;
+  store_non_voter(node_id, true);
   schedule_tick();
   return {};
 }

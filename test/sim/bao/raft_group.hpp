@@ -23,7 +23,7 @@ namespace baokeeper::sim {
 struct Member : Peer {
   std::string server_key;     // who holds this entry
   std::string dialled;        // the address the leader last reached it at
-  bool wished_voter = false;  // node_type: the voter flag follows it at a tick
+  bool wished_voter = false;  // node_type: not on the list of non-voters; `voter` follows at a tick
   bool asked = false;         // by promote, not by joining
   async::TimePoint listed_at{};
   async::TimePoint flipped_at{};  // when `voter` last changed; autopilot's view follows later
@@ -130,6 +130,9 @@ class RaftGroup {
   void report_lost_quorum(const std::string& call);
 
   // Autopilot (autopilot.cpp).
+  bool is_non_voter(const std::string& node_id) const;
+  void store_non_voter(const std::string& node_id, bool listed);
+  void read_non_voters();
   void schedule_tick();
   void tick();
   std::optional<async::TimePoint> due(const Member& member) const;

@@ -56,6 +56,10 @@ TEST_F(RestoreRecovery, EveryServerHasToFollowAndVote) {
   EXPECT_EQ(decided().reason, "VoterHealthUnavailable");
   seen.servers[1].following = true;
   seen.servers[1].voter = false;
+  EXPECT_EQ(decided().reason, "VoterHealthUnavailable");
+  EXPECT_TRUE(decided().message.ends_with("bao operator raft promote " + seen.servers[1].name))
+      << "a new volume would not bring the vote back";
+  seen.servers[1].in_raft = false;
   EXPECT_EQ(go().reason, "MembershipChanged");
   EXPECT_EQ(reason_of(api::condition::kRecoveryReleased), "MembershipChanged");
   EXPECT_FALSE(passes("MembershipChanged")) << "a person has to look";

@@ -1,0 +1,147 @@
+#include "decide_votes.hpp"
+
+#include "baokeeper/servers/judge.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+namespace baokeeper::workload {
+namespace {
+
+using VoteRole = Vote::Role;
+
+bool needs_promotion(const Vote& vote) {
+  return vote.role == VoteRole::Voter && vote.in_raft && vote.barred;
+}
+
+bool needs_demotion(const Vote& vote) { return vote.role == VoteRole::NonVoter && !vote.barred; }
+
+/// Autopilot is about to change its vote, and with it the size of the quorum.
+bool is_changing(const Vote& vote) {
+  return vote.in_raft && !vote.leads && vote.votes == vote.barred && (vote.votes || vote.caught_up);
+}
+
+/// Whether the voters of which `counts` is true would have a quorum among themselves.
+bool have_quorum(const std::vector<Vote>& votes, const auto& counts) {
+  int voters = 0;
+  int caught_up = 0;
+  for (const Vote& vote : votes) {
+    if (vote.votes && counts(vote)) {
+      ++voters;
+      caught_up += vote.caught_up || vote.leads ? 1 : 0;
+    }
+  }
+  return servers::is_majority(caught_up, voters);
+}
+
+/// The voter that can be demoted now; null if none can.
+const Vote* next_to_demote(const std::vector<Vote>& votes) {
+  const Vote* next = nullptr;
+  for (const Vote& vote : votes) {
+    if (needs_demotion(vote) && vote.votes && (next == nullptr || !vote.caught_up)) {
+      next = &vote;
+    }
+  }
+  if (next == nullptr || std::ranges::any_of(votes, is_changing)) {
+    return nullptr;
+  }
+  const auto stays = [next](const Vote& vote) { return &vote != next; };
+  const auto is_ours = [](const Vote& vote) { return vote.role != VoteRole::NonVoter; };
+  const bool holds = have_quorum(votes, stays) && (!next->caught_up || have_quorum(votes, is_ours));
+  return holds ? next : nullptr;
+}
+
+std::vector<std::string> names_where(const std::vector<Vote>& votes, const auto& matches) {
+  std::vector<std::string> names;
+  for (const Vote& vote : votes) {
+    if (vote.is_wrong() && matches(vote)) {
+      names.push_back(vote.name);
+    }
+  }
+  return names;
+}
+
+std::string vote_commands(const std::vector<Vote>& votes) {
+  std::vector<std::string> commands;
+  for (const std::string& name : names_where(votes, needs_promotion)) {
+    commands.push_back("bao operator raft promote " + name);
+  }
+  for (const std::string& name : names_where(votes, needs_demotion)) {
+    commands.push_back("bao operator raft demote " + name);
+  }
+  return fmt::format("{}", fmt::join(commands, "; "));
+}
+
+}  // namespace
+
+bool Vote::is_wrong() const {
+  return role == Role::Voter ? !votes || barred : role == Role::NonVoter && (votes || !barred);
+}
+
+std::vector<VoteChange> decide_votes(const std::vector<Vote>& votes) {
+  std::vector<VoteChange> changes;
+  for (const Vote& vote : votes) {
+    if (needs_promotion(vote) && (vote.votes || vote.caught_up)) {
+      changes.push_back({vote.name, true});
+    } else if (needs_demotion(vote) && !vote.votes) {
+      changes.push_back({vote.name, false});
+    }
+  }
+  if (const Vote* next = changes.empty() ? next_to_demote(votes) : nullptr) {
+    changes.push_back({next->name, false});
+  }
+  return changes;
+}
+
+std::set<std::string> wrong_votes(const std::vector<Vote>& votes) {
+  const auto names = names_where(votes, [](const Vote&) { return true; });
+  return {names.begin(), names.end()};
+}
+
+api::Problem describe_votes(const std::vector<Vote>& votes, VoteObstacle obstacle) {
+  std::vector<std::string> parts;
+  const auto add = [&](const auto& matches, std::string_view state, std::string_view next = {}) {
+    const auto names = names_where(votes, matches);
+    if (!names.empty()) {
+      parts.push_back(fmt::format("{}: {}.", state, fmt::join(names, ", ")));
+    }
+    if (!names.empty() && !next.empty() && obstacle == VoteObstacle::None) {
+      parts.emplace_back(next);
+    }
+  };
+  add([](const Vote& vote) { return !vote.in_raft; }, "These servers are not in Raft");
+  add([](const Vote& vote) { return vote.role == VoteRole::Voter && vote.in_raft && !vote.barred; },
+      "These servers do not vote yet",
+      "Autopilot promotes each once it is healthy.");
+  add(needs_promotion,
+      "These servers should vote, but OpenBao lists them as non-voters",
+      "The operator promotes each once it has caught up with the leader.");
+  const bool missing = !parts.empty();
+  add([](const Vote& vote) { return vote.role == VoteRole::NonVoter; },
+      "These servers must not vote, but they do or are about to",
+      "The operator demotes each when the quorum holds without it.");
+  if (parts.empty()) {
+    return {};
+  }
+  if (obstacle == VoteObstacle::SwitchOver) {
+    parts.emplace_back(
+        "The standby may be switching over, so the operator takes the votes back only after they "
+        "have not changed for two minutes.");
+  }
+  const std::string commands = obstacle == VoteObstacle::Forbidden ? vote_commands(votes) : "";
+  if (!commands.empty()) {
+    parts.push_back(
+        "The operator may not change votes. Give policy openbao-operator the capability update on "
+        "sys/storage/raft/promote and sys/storage/raft/demote, or run these with a token of your "
+        "own, one at a time and while the servers are up: " +
+        commands);
+  }
+  return {missing ? Reason("VotersMissing") : Reason("UnexpectedVoter"),
+          fmt::format("{}", fmt::join(parts, " ")),
+          !commands.empty(),
+          {}};
+}
+
+}  // namespace baokeeper::workload

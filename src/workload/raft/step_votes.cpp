@@ -1,0 +1,248 @@
+// Keeps the votes as spec says (decide_votes.hpp), and keeps the cluster from being Ready while
+// they are not.
+//
+// Votes are read before a cluster becomes Ready after a server has started or an operation has
+// ended, during a restore, and again and again while they are wrong. Otherwise they are read at a
+// resync, with the login that reads the mounts, and only if the leader's index has moved: every
+// change of a vote is a Raft write. So an idle cluster costs nothing.
+#include "../health/active_server.hpp"
+#include "../health/decide_trouble.hpp"
+#include "../login/recovery_login.hpp"
+#include "../login/shared_login.hpp"
+#include "../rollout/decide_rollout.hpp"
+#include "../steps.hpp"
+#include "change_votes.hpp"
+#include "outsiders.hpp"
+#include "read_votes.hpp"
+
+#include "baokeeper/api/conditions.hpp"
+#include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/restore.hpp"
+#include "baokeeper/async/deadline.hpp"
+#include "baokeeper/base/hash.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace baokeeper::workload {
+namespace {
+
+constexpr Reason kCheckingVotes = "CheckingVotes";
+constexpr std::chrono::seconds kVotesTimeout{10};
+/// Autopilot waits for serverStabilizationTime, and a new server has to copy the data first.
+constexpr std::chrono::minutes kTimeToGetVote{5};
+
+/// Changes with everything after which the votes are in doubt, or can be read again. Never 0.
+std::uint64_t vote_basis(const Pass& pass, const Observation& seen) {
+  std::uint64_t hash = fnv1a(pass.workload.login_keys, 1 + wanted_voters(seen));
+  for (const auto& [ordinal, pod] : seen.pods) {
+    hash = fnv1a(pod.started_at, fnv1a(pod.uid, hash));
+  }
+  return hash | 1U;
+}
+
+bool is_locked_by(const api::Cluster& cluster, std::string_view operation) {
+  const auto lock = api::operation_lock(cluster);
+  return lock && lock->operation == operation;
+}
+
+api::Condition stored_readiness(const Pass& pass) {
+  return api::read_condition(pass.cluster.status, api::condition::kReady)
+      .value_or(api::Condition{});
+}
+
+/// A new process goes on from status, so that a start of the operator logs in nowhere.
+void inherit_votes(Pass& pass, const Observation& seen) {
+  VoteMemory& memory = pass.memory.raft.votes;
+  for (const Reason& reason : {Reason("VotersMissing"), Reason("UnexpectedVoter")}) {
+    if (const api::Problem* stored = pass.problems.reported(reason, "")) {
+      memory.problem = *stored;
+    }
+  }
+  if (stored_readiness(pass).status == api::ConditionStatus::True) {
+    memory.basis = vote_basis(pass, seen);
+  }
+}
+
+/// Whether only the votes may stand between the cluster and Ready.
+bool is_otherwise_settled(const Pass& pass, const Observation& seen) {
+  for (int ordinal = 0; ordinal < api::serving_colour(pass.cluster).replicas; ++ordinal) {
+    if (!runs_server(seen, ordinal)) {
+      return false;
+    }
+  }
+  const bool restarts = rollout_pending(seen) || is_locked_by(pass.cluster, api::kUpgradeOperation);
+  return !restarts || stored_readiness(pass).reason == kCheckingVotes;
+}
+
+void note_unreadable_votes(Pass& pass, const Error& error, std::uint64_t basis) {
+  VoteMemory& memory = pass.memory.raft.votes;
+  const bool lasting = error.kind == ErrorKind::NotFound || error.kind == ErrorKind::Forbidden ||
+                       error.kind == ErrorKind::Invalid;
+  if (lasting) {
+    pass.memory.timers.reset("VotesUnread");
+  } else {
+    pass.poll_after(std::chrono::seconds{1});
+    if (!pass.timed_out("VotesUnread", "unread", kTroublePatience)) {
+      return;
+    }
+  }
+  memory.was_read = true;
+  memory.basis = is_locked_by(pass.cluster, api::kRestoreOperation) ? 0 : basis;
+  memory.unreadable = fmt::format(
+      "The operator cannot see who votes in Raft, because {}. Check that with bao operator raft "
+      "list-peers, and correct it with bao operator raft promote or demote.",
+      error.kind == ErrorKind::NotFound ? "it has no login"
+      : lasting                         ? "OpenBao refuses its login or its request"
+                                        : "its requests fail");
+  if (!memory.problem.reason.empty()) {
+    pass.poll_after(std::chrono::minutes{1});  // for the login that shows that it is over
+  }
+}
+
+/// It is down or still starts, which the pod tells, and will get its vote by itself.
+bool is_only_away(const Vote& vote) {
+  return vote.role == Vote::Role::Voter && !vote.running && !vote.barred;
+}
+
+void note_read_votes(Pass& pass, const std::vector<Vote>& votes, VoteObstacle obstacle) {
+  VoteMemory& memory = pass.memory.raft.votes;
+  memory.wrong = wrong_votes(votes);
+  memory.outsiders.clear();
+  bool matters = false;
+  memory.only_joining = true;
+  for (const Vote& vote : votes) {
+    if (!vote.is_wrong() || is_only_away(vote)) {
+      continue;
+    }
+    matters = true;
+    memory.only_joining =
+        memory.only_joining && vote.role == Vote::Role::Voter && vote.in_raft && !vote.barred;
+    if (!vote.in_raft) {
+      memory.outsiders.push_back(vote.name);
+    }
+  }
+  memory.problem = matters ? describe_votes(votes, obstacle) : api::Problem{};
+}
+
+async::Task<void> check_votes(Pass& pass, PodView leader, std::uint64_t index) {
+  VoteMemory& memory = pass.memory.raft.votes;
+  const std::uint64_t basis = vote_basis(pass, pass.observe());
+  const auto login = co_await shared_login(pass, pass.endpoint(leader), index);
+  Result<std::vector<Vote>> votes = std::vector<Vote>();
+  if (login) {
+    async::Clock& clock = pass.services.clock;
+    auto reading = read_votes(pass, leader, login->token);
+    votes = co_await async::with_deadline<std::vector<Vote>>(
+        clock, clock.now() + kVotesTimeout, std::move(reading));
+  } else {
+    votes = login.error();
+  }
+  // A step before this one may have logged in, and so have moved the index.
+  memory.index = std::max(index, pass.login.index_before.value_or(0));
+  if (!votes) {
+    note_unreadable_votes(pass, votes.error(), basis);
+    co_return;
+  }
+  pass.memory.timers.reset("VotesUnread");
+  memory.was_read = true;
+  memory.unreadable.clear();
+  const VoteObstacle obstacle = co_await change_votes(pass, leader, login->token, *votes);
+  note_read_votes(pass, *votes, obstacle);
+  const bool restoring = is_locked_by(pass.cluster, api::kRestoreOperation);
+  memory.basis = memory.wrong.empty() && !restoring ? basis : 0;
+  if (memory.problem.reason.empty() && !restoring) {
+    memory.restored = false;
+    co_return;
+  }
+  pass.login.keep = true;
+  pass.poll_after(obstacle == VoteObstacle::Forbidden ? std::chrono::seconds{30}
+                                                      : std::chrono::seconds{1});
+}
+
+void report_wrong_votes(Pass& pass) {
+  const VoteMemory& memory = pass.memory.raft.votes;
+  const api::Problem& problem = memory.problem;
+  const bool lasts =
+      pass.debounce(problem.reason.empty() ? Reason("VotersMissing") : problem.reason,
+                    problem.reason.empty() ? ""
+                    : memory.only_joining  ? "joining"
+                                           : "wrong",
+                    memory.only_joining ? async::Duration(kTimeToGetVote) : kTroublePatience,
+                    "Votes");
+  if (lasts) {
+    for (const std::string& name : memory.outsiders) {
+      report_outsider(pass, name);
+    }
+  }
+  const bool only_outsiders =
+      !memory.outsiders.empty() && memory.outsiders.size() == memory.wrong.size();
+  if (problem.needs_person || (lasts && !only_outsiders)) {
+    const std::string doubt =
+        memory.unreadable.empty()
+            ? ""
+            : "The operator cannot read the votes any more, and reports this until it has a login "
+              "again. ";
+    pass.problem(problem.reason, doubt + problem.message, problem.needs_person);
+  }
+}
+
+}  // namespace
+
+async::Task<Next> step_votes(Pass& pass) {
+  VoteMemory& memory = pass.memory.raft.votes;
+  const Observation& seen = pass.observe();
+  const bool first = !std::exchange(memory.begun, true);
+  if (pass.held || !pass.workload.initialized || !keeps_votes(pass.cluster)) {
+    memory = {.begun = true, .restored = pass.held && keeps_votes(pass.cluster)};
+    pass.memory.timers.reset("Votes");
+    pass.memory.timers.reset("VotesUnread");
+    co_return Next::Continue;
+  }
+  if (first) {
+    inherit_votes(pass, seen);
+  }
+  memory.restored = memory.restored || is_locked_by(pass.cluster, api::kRestoreOperation);
+  const auto leader = active_pod(seen);
+  const auto answer = leader ? seen.servers.find(leader->ordinal) : seen.servers.end();
+  if (answer != seen.servers.end() && answer->second.active && !awaits_rebinding(pass)) {
+    const std::uint64_t index = answer->second.applied_index;
+    const bool in_doubt = memory.basis != vote_basis(pass, seen);
+    if (!memory.problem.reason.empty() || pass.memory.timers.is_running("VotesUnread") ||
+        (in_doubt && (memory.restored || is_otherwise_settled(pass, seen))) ||
+        (pass.full && !first && (index != memory.index || pass.login.index_before))) {
+      co_await check_votes(pass, *leader, index);
+    }
+  }
+  report_wrong_votes(pass);
+  co_return Next::Continue;
+}
+
+void note_votes(Pass& pass) {
+  VoteMemory& memory = pass.memory.raft.votes;
+  if (!pass.workload.initialized || !keeps_votes(pass.cluster)) {
+    return;
+  }
+  if (pass.facts.paused) {
+    memory.basis = 0;  // people pause a cluster to work on it by hand
+  }
+  status::Votes& facts = pass.facts.votes;
+  facts.unreadable = memory.unreadable;
+  facts.inherited = !memory.was_read;
+  if (!memory.problem.reason.empty()) {
+    facts.wrong = memory.problem;
+    facts.wrong.needs_person = facts.wrong.needs_person || !memory.outsiders.empty();
+    if (memory.only_joining) {
+      facts.wrong.reason = "ServersJoining";
+    }
+  }
+  // A cluster that is Ready stays so until a read shows otherwise.
+  if (facts.wrong.reason.empty() && memory.basis != vote_basis(pass, pass.observe()) &&
+      stored_readiness(pass).status != api::ConditionStatus::True) {
+    facts.wrong = {kCheckingVotes, "The operator is reading who votes in Raft.", false, {}};
+  }
+}
+
+}  // namespace baokeeper::workload
