@@ -207,7 +207,9 @@ async::Task<Next> step_votes(Pass& pass) {
   memory.restored = memory.restored || is_locked_by(pass.cluster, api::kRestoreOperation);
   const auto leader = active_pod(seen);
   const auto answer = leader ? seen.servers.find(leader->ordinal) : seen.servers.end();
-  if (answer != seen.servers.end() && answer->second.active && !awaits_rebinding(pass)) {
+  const bool login_comes =
+      awaits_rebinding(pass) && !pass.problems.is_reported("RestoredLoginMissing");
+  if (answer != seen.servers.end() && answer->second.active && !login_comes) {
     const std::uint64_t index = answer->second.applied_index;
     const bool in_doubt = memory.basis != vote_basis(pass, seen);
     if (!memory.problem.reason.empty() || pass.memory.timers.is_running("VotesUnread") ||
@@ -241,7 +243,12 @@ void note_votes(Pass& pass) {
   // A cluster that is Ready stays so until a read shows otherwise.
   if (facts.wrong.reason.empty() && memory.basis != vote_basis(pass, pass.observe()) &&
       stored_readiness(pass).status != api::ConditionStatus::True) {
-    facts.wrong = {kCheckingVotes, "The operator is reading who votes in Raft.", false, {}};
+    facts.wrong = {kCheckingVotes,
+                   is_locked_by(pass.cluster, api::kRestoreOperation)
+                       ? "A restore has not ended, and may still change who votes in Raft."
+                       : "The operator is reading who votes in Raft.",
+                   false,
+                   {}};
   }
 }
 
