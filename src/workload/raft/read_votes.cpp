@@ -16,7 +16,7 @@ namespace {
 
 /// A server that takes longer to apply a commit would slow every write down.
 constexpr std::chrono::seconds kTimeToCatchUp{3};
-constexpr std::chrono::milliseconds kBetweenIndexReads{100};
+constexpr std::chrono::milliseconds kBetweenCatchUpReads{100};
 
 Vote::Role role_of(const Observation& seen, const std::string& name) {
   if (const auto ordinal = servers::ordinal_of(name, seen.name)) {
@@ -83,7 +83,7 @@ async::Task<bool> reaches_index(Pass& pass,
     if (answer.applied_index >= index || clock.now() >= deadline) {
       co_return answer.applied_index >= index;
     }
-    co_await clock.sleep_for(kBetweenIndexReads);
+    co_await clock.sleep_for(kBetweenCatchUpReads);
   }
 }
 
