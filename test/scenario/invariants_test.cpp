@@ -1,6 +1,7 @@
 // The invariants themselves: what an operator must never do is done here, by nobody's hand, and
 // each is noticed.
 #include "scenario/stage.hpp"
+#include "scenario/witness.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -37,6 +38,39 @@ TEST_F(Noticed, TwoServersDown) {
   EXPECT_THAT(violations(),
               ElementsAre(EndsWith("c-1 was taken down, and 1 of 3 voters are left"),
                           EndsWith("c-1 was taken down before c-2 was back")));
+}
+
+/// A new operator has not read the votes or the indexes yet, so its status is wrong for a moment.
+class ReadyIsUntrue : public Noticed {
+ protected:
+  void witness_after(const std::string& command) {
+    stage.perform(command);
+    run("5s");
+    stage.perform("restart-operator");
+    witness_settled(world);
+  }
+};
+
+TEST_F(ReadyIsUntrue, WithoutAVote) {
+  witness_after("vote c-1 no");
+  EXPECT_THAT(violations(), ElementsAre(EndsWith("ns/c is Ready, and these vote: c-0 c-2")));
+}
+
+TEST_F(ReadyIsUntrue, WithALeaderOnTheListOfNonVoters) {
+  witness_after("vote c-0 no");
+  EXPECT_THAT(violations(), ElementsAre(EndsWith("the vote of c-0 is about to change")));
+}
+
+TEST_F(ReadyIsUntrue, WithAServerThatReceivesNothing) {
+  witness_after("cut-off c-2");
+  EXPECT_THAT(violations(), ElementsAre(EndsWith("c-2 receives no writes")));
+}
+
+TEST_F(ReadyIsUntrue, WithALeaderThatHangs) {
+  world.fleet.find("ns/c-0")->hang = sim::Server::Hang::Disk;
+  stage.perform("restart-operator");
+  witness_settled(world);
+  EXPECT_THAT(violations(), ElementsAre(EndsWith("which has a leader that hangs")));
 }
 
 TEST_F(Noticed, NotOneServerAfterTheOther) {

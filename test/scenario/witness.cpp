@@ -70,6 +70,9 @@ std::string why_write_fails(const sim::Server* server) {
   if (!group.has_quorum() || !server->reaches(*group.leader())) {
     return "has no leader with a quorum";
   }
+  if (group.leader()->hang != sim::Server::Hang::None) {
+    return "has a leader that hangs";
+  }
   return group.leader()->data().free_percent == 0 ? "has a leader whose volume is full" : "";
 }
 
