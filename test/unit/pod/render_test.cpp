@@ -169,8 +169,8 @@ TEST_F(PermissionTest, AWaitingServerGoesWhenToldTo) {
 
 TEST(RenderReport, WordsOfOtherProgramsProveNothing) {
   EXPECT_EQ((RenderReport{true, false, "ab12"}.text()),
-            "data-directory=empty config=ab12 volume=told");
-  EXPECT_EQ(RenderReport{}.text(), "data-directory=used volume=told");
+            "data-directory=empty config=ab12 volume=told serving=told");
+  EXPECT_EQ(RenderReport{}.text(), "data-directory=used volume=told serving=told");
   EXPECT_TRUE(parse_render_report("data-directory=used volume=told").tells_room);
   EXPECT_FALSE(parse_render_report("data-directory=used").tells_room) << "of an earlier release";
   for (const char* words : {"", " ", "data-directory=emptyish", "no data-directory", "config="}) {
