@@ -5,13 +5,7 @@
 namespace baokeeper::pod {
 namespace {
 
-constexpr std::uint64_t kBoltMagic = 0xED0CDAED;
-constexpr std::size_t kPageHeader = 16;  // id, flags, count, overflow
-constexpr std::size_t kElement = 16;
-constexpr std::size_t kBucketHeader = 16;  // root page, sequence
-constexpr std::size_t kSummedBytes = 56;   // of a meta page; its checksum follows
-constexpr std::uint64_t kBranchPage = 1;
-constexpr std::uint64_t kLeafPage = 2;
+constexpr std::size_t kSummedBytes = 56;  // of a meta page; its checksum follows
 constexpr int kDeepestTree = 64;
 
 Error damaged_bolt() {
@@ -30,14 +24,6 @@ std::uint64_t little_endian(std::string_view bytes, std::size_t offset, std::siz
     value = value << 8U | static_cast<unsigned char>(*byte);
   }
   return value;
-}
-
-std::uint64_t fnv_1a(std::string_view bytes) {
-  std::uint64_t sum = 0xcbf29ce484222325;
-  for (const char byte : bytes) {
-    sum = (sum ^ static_cast<unsigned char>(byte)) * 0x100000001b3;
-  }
-  return sum;
 }
 
 struct BoltMeta {
@@ -140,6 +126,14 @@ class BoltTree {
 };
 
 }  // namespace
+
+std::uint64_t fnv_1a(std::string_view bytes) {
+  std::uint64_t sum = 0xcbf29ce484222325;
+  for (const char byte : bytes) {
+    sum = (sum ^ static_cast<unsigned char>(byte)) * 0x100000001b3;
+  }
+  return sum;
+}
 
 Result<std::string_view> find_in_bolt(std::string_view file,
                                       std::string_view bucket,

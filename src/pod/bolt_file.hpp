@@ -5,10 +5,23 @@
 
 #include "baokeeper/base/result.hpp"
 
+#include <cstdint>
 #include <optional>
 #include <string_view>
 
 namespace baokeeper::pod {
+
+inline constexpr std::uint64_t kBoltMagic = 0xED0CDAED;
+inline constexpr std::size_t kPageHeader = 16;  // id, flags, count, overflow
+inline constexpr std::size_t kElement = 16;
+inline constexpr std::size_t kBucketHeader = 16;  // root page, sequence
+inline constexpr std::uint64_t kBranchPage = 1;
+inline constexpr std::uint64_t kLeafPage = 2;
+inline constexpr std::uint64_t kMetaPage = 4;
+inline constexpr std::uint64_t kFreelistPage = 16;
+
+/// The checksum of a meta page.
+std::uint64_t fnv_1a(std::string_view bytes);
 
 /// The value of `key` in a top-level bucket, or of its last key where `key` is nothing. Empty where
 /// there is no such bucket or key. Malformed: the file is damaged.

@@ -97,21 +97,31 @@ Result<VolumeReport> open_volume(const SurveyOptions& options, Databases& files)
   return read_raft_position(files[0].bytes(), files[1].bytes());
 }
 
-/// Synced piece by piece, because unwritten pages count towards the pod's memory limit.
-Result<Done> write_synced(const std::string& path, std::string_view bytes) {
-  constexpr std::size_t kPiece = std::size_t{32} << 20U;
+/// Synced every few megabytes, because unwritten pages count towards the pod's memory limit.
+Result<Done> write_synced(const std::string& path, const Pieces& pieces) {
+  constexpr std::size_t kMostUnsynced = std::size_t{32} << 20U;
   const Descriptor file(::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
   if (file.get() < 0) {
     return system_error("cannot create " + path);
   }
-  while (!bytes.empty()) {
-    const auto written = ::write(file.get(), bytes.data(), std::min(bytes.size(), kPiece));
-    if (written < 0 || ::fdatasync(file.get()) != 0) {
-      return system_error("cannot write " + path);
+  std::size_t unsynced = 0;
+  for (const Piece& piece : pieces) {
+    for (std::string_view bytes : {std::string_view(piece.own), piece.borrowed}) {
+      while (!bytes.empty()) {
+        const auto written =
+            ::write(file.get(), bytes.data(), std::min(bytes.size(), kMostUnsynced - unsynced));
+        if (written < 0) {
+          return system_error("cannot write " + path);
+        }
+        bytes.remove_prefix(static_cast<std::size_t>(written));
+        unsynced = (unsynced + static_cast<std::size_t>(written)) % kMostUnsynced;
+        if (unsynced == 0 && ::fdatasync(file.get()) != 0) {
+          return system_error("cannot write " + path);
+        }
+      }
     }
-    bytes.remove_prefix(static_cast<std::size_t>(written));
   }
-  return Done{};
+  return ::fdatasync(file.get()) == 0 ? Result<Done>(Done{}) : system_error("cannot write " + path);
 }
 
 Result<Done> sync_directory(const std::string& path) {
@@ -138,7 +148,9 @@ Result<VolumeReport> copy_volume(const SaveOptions& options) {
   if (!report || report->index == 0) {
     return report;
   }
-  auto done = write_synced(unfinished, start + report->text());
+  const auto log = replayable_log(files[0].bytes(), files[1].bytes());
+  RETURN_IF_ERROR(log);
+  auto done = write_synced(unfinished, {{start + report->text(), {}}});
   RETURN_IF_ERROR(done);
   done = sync_directory(options.target);
   RETURN_IF_ERROR(done);
@@ -146,13 +158,13 @@ Result<VolumeReport> copy_volume(const SaveOptions& options) {
   if (::mkdir(raft.c_str(), 0700) != 0 && errno != EEXIST) {
     return system_error("cannot create " + raft);
   }
-  for (std::size_t index = 0; index < files.size(); ++index) {
-    done = write_synced(options.target + kDatabases.at(index), files.at(index).bytes());
-    RETURN_IF_ERROR(done);
-  }
+  done = write_synced(options.target + kDatabases[0], *log);
+  RETURN_IF_ERROR(done);
+  done = write_synced(options.target + kDatabases[1], {{{}, files[1].bytes()}});
+  RETURN_IF_ERROR(done);
   const boost::json::object alone{
       {"id", options.server}, {"address", options.address}, {"non_voter", false}};
-  done = write_synced(raft + "/peers.json", "[" + boost::json::serialize(alone) + "]");
+  done = write_synced(raft + "/peers.json", {{"[" + boost::json::serialize(alone) + "]", {}}});
   RETURN_IF_ERROR(done);
   done = sync_directory(raft);
   RETURN_IF_ERROR(done);

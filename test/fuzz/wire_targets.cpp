@@ -128,6 +128,7 @@ void raft_files(std::string_view bytes) {
   static const std::string whole = pod::bolt_pages::raft_db(3, 90);
   (void)pod::read_raft_position(bytes, bytes);
   (void)pod::read_raft_position(whole, bytes);
+  (void)pod::replayable_log(bytes, pod::bolt_pages::vault_db(3, 89));
 }
 
 Seeds databases() { return {pod::bolt_pages::raft_db(3, 90), pod::bolt_pages::vault_db(3, 80)}; }
