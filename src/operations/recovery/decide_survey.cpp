@@ -33,6 +33,14 @@ resources::VolumeTask task_for(const api::RecoveryStatus& status, const Volume& 
   return task;
 }
 
+std::string node_for_copy(const api::RecoveryStatus& status,
+                          const Volume& survivor,
+                          std::string_view storage_class) {
+  const SurveyedVolume* surveyed = status.volume(survivor.server);
+  const bool same_class = storage_class.empty() || storage_class == survivor.claim.storage_class;
+  return surveyed != nullptr && survivor.placed_blindly && same_class ? surveyed->node : "";
+}
+
 bool needs_reader(const Volume& volume) { return !volume.known_empty && !volume.claim.deleting; }
 
 std::optional<SurveyedVolume> judge_volume(const Volume& volume, WallTime now) {
@@ -49,6 +57,7 @@ std::optional<SurveyedVolume> judge_volume(const Volume& volume, WallTime now) {
     return std::nullopt;
   } else if (const auto& report = volume.reader->report) {
     found.state = report->index > 0 ? VolumeState::Data : VolumeState::Empty;
+    found.node = volume.node.empty() && volume.placed_blindly ? volume.reader->node : volume.node;
     found.term = report->term;
     found.index = report->index;
     found.last_write = report->last_write;

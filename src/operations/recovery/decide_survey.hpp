@@ -27,4 +27,12 @@ bool is_survey_outdated(const api::RecoveryStatus& status, const Observation& se
 /// A sentence: which writes may be missing on `volume`.
 std::string loss_of(const api::RecoveryStatus& status, const api::SurveyedVolume& volume);
 
+/// The node that the copy's PVC is provisioned for, or "". With binding mode Immediate its zone
+/// would follow from its name, and one pod has to mount both volumes. Other PVCs get none: the
+/// scheduler places them, and would not bind one that names a node to a volume that exists already.
+/// `storage_class`: the copy's; "" is the default.
+std::string node_for_copy(const api::RecoveryStatus& status,
+                          const Volume& survivor,
+                          std::string_view storage_class);
+
 }  // namespace baokeeper::operations::recovery

@@ -26,6 +26,7 @@ struct Target {
 struct VolumePod {
   Target pod;
   WallTime created_at{};
+  std::string node;
   bool ended = false;
   std::optional<VolumeReport> report;  // where it ended well
   std::string trouble;                 // else why not, or why it does not start
@@ -36,7 +37,8 @@ struct Volume {
   std::string server;
   servers::ClaimView claim;
   bool set_aside = false;
-  bool known_empty = false;  // no pod has to look
+  bool known_empty = false;     // no pod has to look
+  bool placed_blindly = false;  // a provisioner made it, and perhaps without asking the scheduler
   std::string node;
   std::optional<WallTime> running_since;
   std::optional<VolumePod> reader;

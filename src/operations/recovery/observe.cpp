@@ -40,6 +40,18 @@ std::set<std::string> present_sets(const api::Cluster& cluster) {
   return names;
 }
 
+/// The operator may not read StorageClasses, but a PVC shows how it was bound. The node on the copy
+/// of an earlier recovery may be our own choice.
+bool is_placed_blindly(const kube::Object& claim) {
+  const auto has = [&claim](std::string_view name) {
+    return !kube::annotation_of(claim, name).empty();
+  };
+  const bool provisioned = has("volume.kubernetes.io/storage-provisioner") ||
+                           has("volume.beta.kubernetes.io/storage-provisioner");
+  return provisioned &&
+         (!has(resources::kSelectedNodeAnnotation) || has(api::kUpgradeOperationAnnotation));
+}
+
 std::optional<Volume> volume_of(const kube::Store& store,
                                 const api::Cluster& cluster,
                                 const kube::Cached& claim) {
@@ -50,11 +62,13 @@ std::optional<Volume> volume_of(const kube::Store& store,
   Volume volume;
   volume.server = name.substr(kDataPrefix.size());
   const std::string set = volume.server.substr(0, volume.server.rfind('-'));
-  auto view = servers::view_claim(kube::Store::parse(claim), set);
+  const kube::Object object = kube::Store::parse(claim);
+  auto view = servers::view_claim(object, set);
   if (!view) {
     return std::nullopt;
   }
   volume.claim = std::move(view->second);
+  volume.placed_blindly = is_placed_blindly(object);
   volume.set_aside = !present_sets(cluster).contains(set);
   volume.known_empty = volume.claim.never_bound && !volume.claim.is_filled;
   const auto* cached = store.find(kube::kPods, {cluster.key.namespace_, volume.server});
@@ -78,6 +92,7 @@ VolumePod read_volume_pod(const api::Cluster& cluster, const kube::Cached& cache
   if (const auto created = parse_rfc3339(kube::text_at(pod, {"metadata", "creationTimestamp"}))) {
     found.created_at = *created;
   }
+  found.node = kube::text_at(pod, {"spec", "nodeName"});
   found.ended = work_has_ended(pod);
   const kube::Object& end = termination_of(pod);
   const std::string_view words = kube::text_at(end, {"message"});

@@ -5,6 +5,7 @@
 #include "../phased/progress.hpp"
 #include "../upgrade/turns.hpp"
 #include "decide.hpp"
+#include "decide_survey.hpp"
 #include "next_status.hpp"
 #include "observe.hpp"
 
@@ -114,10 +115,14 @@ async::Task<Result<Done>> RecoveryTurn::look() {
 async::Task<Outcome> RecoveryTurn::create_copy() {
   const api::RecoveryStatus status = recovery_of(record_);
   const Volume* survivor = seen_.volume(status.survivor);
+  const auto storage_class = text_at(cluster_->spec, schema::kSpec.storage.storageClassName);
+  const std::string node =
+      survivor == nullptr ? "" : node_for_copy(status, *survivor, storage_class);
   auto claim = resources::first_claim(*cluster_,
                                       status.next_generation,
                                       status.operation_id,
-                                      survivor == nullptr ? "" : survivor->claim.request);
+                                      survivor == nullptr ? "" : survivor->claim.request,
+                                      node);
   const std::string name = claim.ref.key.name;
   const auto made = co_await make_once(services_, std::move(claim), memory_.created);
   if (!made) {

@@ -29,8 +29,8 @@ Object claim_volume(std::string_view name, const std::string& server, bool read_
 }
 
 /// A survey shares the volume with a server that runs, so it goes to that node whatever the
-/// scheduler thinks. A copy needs the scheduler, which also places the new volume: where a server
-/// may run, and if possible where the old volume is attached already.
+/// scheduler thinks. A copy needs the scheduler, which may also place the new volume: where a
+/// server may run, and if possible where the old volume is attached already.
 void place_volume_pod(Object& pod, const api::Cluster& cluster, const VolumeTask& task) {
   if (task.generation == 0 && !task.node.empty()) {
     pod["nodeName"] = task.node;
@@ -111,7 +111,8 @@ Desired volume_pod(const Inputs& inputs, const VolumeTask& task) {
 Desired first_claim(const api::Cluster& cluster,
                     int generation,
                     std::string_view operation,
-                    std::string_view least_size) {
+                    std::string_view least_size,
+                    std::string_view node) {
   const std::string revision = api::revision_of_generation(generation);
   Object claim = data_claim_template(cluster);
   claim["apiVersion"] = "v1";
@@ -121,6 +122,9 @@ Desired first_claim(const api::Cluster& cluster,
   metadata["namespace"] = cluster.key.namespace_;
   kube::make_at(metadata, {"labels"})[api::kRevisionLabel] = revision;
   kube::make_at(metadata, {"annotations"})[api::kUpgradeOperationAnnotation] = operation;
+  if (!node.empty()) {
+    kube::make_at(metadata, {"annotations"})[kSelectedNodeAnnotation] = node;
+  }
   auto& size = kube::make_at(claim, {"spec", "resources", "requests"})["storage"];
   const auto wanted = parse_quantity(size.as_string());
   if (const auto least = parse_quantity(least_size); wanted && least && *least > *wanted) {
