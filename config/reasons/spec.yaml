@@ -23,8 +23,8 @@ reasons:
     means: A field breaks a rule that is new in this release. The rule applies once you change the field.
   SettingWithoutEffect:
     under: [Event]
-    means: &SettingWithoutEffect The named field has no effect.
-    do: &SettingWithoutEffect-do Remove it.
+    means: &SettingWithoutEffect The named field has no effect, or none in the case that the message names.
+    do: &SettingWithoutEffect-do Remove it, or do what the message says.
   TokenSecretUnused:
     under: [Event]
     means: *SettingWithoutEffect

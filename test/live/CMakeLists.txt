@@ -80,7 +80,7 @@ foreach(story hung_leader next_start)
     LABELS live TIMEOUT 1500 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 endforeach()
 
-foreach(story can_lead logins stale_cache witness)
+foreach(story can_lead logins stale_cache witness large_write forwarded_limits)
   add_test(NAME live_${story}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
   set_tests_properties(live_${story} PROPERTIES

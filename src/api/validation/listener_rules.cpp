@@ -9,7 +9,9 @@
 #include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/base/text.hpp"
+#include "baokeeper/base/version.hpp"
 
 #include <fmt/format.h>
 
@@ -152,6 +154,36 @@ void check_lowest_values(const Cluster& cluster, Problems& problems) {
   }
 }
 
+/// Before 2.7.3 the leader checks a forwarded request against the default limits.
+void notice_forwarded_limits(const Cluster& cluster, Problems& notices) {
+  constexpr std::int64_t kDefaultSize = std::int64_t{32} << 20;
+  constexpr std::int64_t kDefaultMemory = kDefaultSize + (std::int64_t{512} << 10);
+  const bool has_standbys = cluster.replicas() + read_replicas(cluster) > 1;
+  if (!has_standbys || !cluster.public_service_wanted() || service_targets_leader(cluster) ||
+      !is_newer("2.7.3", text_at(cluster.spec, schema::kSpec.version))) {
+    return;
+  }
+  const auto& listener = schema::kSpec.configuration.listener;
+  const std::pair<const schema::Integer*, std::int64_t> defaults[] = {
+      {&listener.maxRequestSize, kDefaultSize},
+      {&listener.maxRequestJSONMemory, kDefaultMemory},
+      {&listener.maxRequestJSONStrings, 1000}};
+  for (const auto& [field, usual] : defaults) {
+    if (number_at(cluster.spec, *field, usual) > usual) {
+      const std::string path = "spec." + path_of(*field);
+      notices.push_back(
+          {path,
+           "SettingWithoutEffect",
+           fmt::format("{} has no effect on requests that a standby server forwards: before "
+                       "OpenBao 2.7.3 the leader applies the default of {} to them. Set "
+                       "spec.service.target: Active, so that Service {} leads only to the leader.",
+                       path,
+                       usual,
+                       public_service_name(cluster))});
+    }
+  }
+}
+
 }  // namespace
 
 void add_listener_rules(FieldTable& table) {
@@ -192,6 +224,7 @@ void check_more_listeners(const Cluster& cluster, Problems& problems) {
 }
 
 void notice_listeners(const Cluster& cluster, Problems& notices) {
+  notice_forwarded_limits(cluster, notices);
   std::size_t index = 0;
   for (const ExtraListener& listener : extra_listeners(cluster)) {
     const std::string path = fmt::format("spec.configuration.extraListeners[{}].from", index++);
