@@ -80,6 +80,7 @@ int run(World& world, const Result<Request>& request) {
                                                               {"restart", run_restart},
                                                               {"exec", run_exec},
                                                               {"create-login", run_create_login},
+                                                              {"generate-root", run_generate_root},
                                                               {"access", run_access},
                                                               {"export", run_export},
                                                               {"takeover", run_takeover},

@@ -24,6 +24,7 @@ int run_recover(World& world, const Request& request);
 int run_switch_over(World& world, const Request& request);
 int run_rejoin(World& world, const Request& request);
 int run_create_login(World& world, const Request& request);
+int run_generate_root(World& world, const Request& request);
 int run_access(World& world, const Request& request);
 int run_export(World& world, const Request& request);
 int run_takeover(World& world, const Request& request);

@@ -46,6 +46,11 @@ class Person:
     def export(self, *words: str) -> subprocess.CompletedProcess[str]:
         return self._run([str(plugin.PROGRAM), "export", self._cluster.name, f"--namespace={self._cluster.namespace}", *words])
 
+    def shell(self, script: str) -> subprocess.CompletedProcess[str]:
+        """Commands as the manual prints them, in the cluster's namespace. The first that fails ends them."""
+        kubectl = f'kubectl() {{ [ "$1" = baokeeper ]; shift; "{plugin.PROGRAM}" --namespace={self._cluster.namespace} "$@"; }}'
+        return self._run(["bash", "-e", "-c", f"{kubectl}\n{script}"])
+
     def _run(self, command: list[str]) -> subprocess.CompletedProcess[str]:
         with self._started() as environment:
             return subprocess.run(command, env=environment, stdin=subprocess.DEVNULL,

@@ -5,7 +5,7 @@
 #include "kv_client.hpp"
 
 #include "baokeeper/api/one_secret/copy.hpp"
-#include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/root_token.hpp"
 #include "baokeeper/kube/object.hpp"
 
 #include <fmt/format.h>
@@ -40,19 +40,6 @@ async::Task<Result<kube::Object>> tell_copy(SendRequest send,
   co_return body_of(*answer);
 }
 
-/// The server gives the token XOR a one-time password, in base64 without padding.
-Result<bao::Token> decoded_root_token(std::string encoded, std::string_view password) {
-  encoded.append((4 - encoded.size() % 4) % 4, '=');
-  auto token = base64_decode(encoded);
-  if (!token.ok() || token->empty() || token->size() != password.size()) {
-    return make_error(ErrorKind::Malformed, "its root token cannot be decoded");
-  }
-  for (std::size_t at = 0; at < password.size(); ++at) {
-    (*token)[at] = static_cast<char>((*token)[at] ^ password[at]);
-  }
-  return bao::Token(std::move(token).value());
-}
-
 async::Task<Result<bao::Token>> generate_root(SendRequest send, ReaderInputs inputs) {
   // A request that was cut off may have left an attempt open.
   const auto cleared = co_await tell_copy(send, inputs.copy, "DELETE", "sys/generate-root/attempt");
@@ -66,8 +53,8 @@ async::Task<Result<bao::Token>> generate_root(SendRequest send, ReaderInputs inp
   const auto ended = co_await tell_copy(
       send, inputs.copy, "PUT", "sys/generate-root/update", kube::json::serialize(share));
   CO_RETURN_IF_ERROR(ended);
-  co_return decoded_root_token(std::string(kube::text_at(*ended, {"encoded_token"})),
-                               kube::text_at(*begun, {"otp"}));
+  co_return decode_root_token(std::string(kube::text_at(*ended, {"encoded_token"})),
+                              kube::text_at(*begun, {"otp"}));
 }
 
 Result<Servers> servers_of(const ServerFlags& flags) {

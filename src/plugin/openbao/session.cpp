@@ -51,12 +51,12 @@ bool has_our_tools(World& world, const PodName& pod) {
   return world.kubectl.run(std::move(words)).ok();
 }
 
-std::vector<std::string> loopback_variables(bool tls, const std::string& server_name) {
+std::vector<std::string> loopback_variables(bool tls, const std::string& server_name, int port) {
+  const std::string address = "://127.0.0.1:" + std::to_string(port);
   if (!tls) {
-    return {"BAO_ADDR=http://127.0.0.1:8200"};
+    return {"BAO_ADDR=http" + address};
   }
-  std::vector<std::string> variables{"BAO_ADDR=https://127.0.0.1:8200",
-                                     "BAO_CACERT=/etc/bao/tls/ca.crt"};
+  std::vector<std::string> variables{"BAO_ADDR=https" + address, "BAO_CACERT=/etc/bao/tls/ca.crt"};
   if (!server_name.empty()) {
     variables.push_back("BAO_TLS_SERVER_NAME=" + server_name);
   }
@@ -135,6 +135,11 @@ BaoReply BaoSession::read(const std::string& path, BaoQuery::Kind kind) {
 BaoReply BaoSession::post(const std::string& path, const kube::Object& body) {
   const std::vector<Call> calls{
       call({"write", "-format=json", "-force", "--", path, "-"}, kube::json::serialize(body))};
+  return bao_reply(kubectl_.run(calls).front());
+}
+
+BaoReply BaoSession::remove(const std::string& path) {
+  const std::vector<Call> calls{call({"delete", "--", path}, {})};
   return bao_reply(kubectl_.run(calls).front());
 }
 

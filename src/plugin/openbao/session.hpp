@@ -6,6 +6,7 @@
 #include "../world.hpp"
 #include "reply.hpp"
 
+#include "baokeeper/api/names.hpp"
 #include "baokeeper/base/sensitive.hpp"
 
 #include <string>
@@ -32,7 +33,9 @@ bool has_our_tools(World& world, const PodName& pod);
 
 /// NAME=VALUE with which `bao` in a server's pod finds that server. `server_name` is for
 /// certificates that do not name the loopback address.
-std::vector<std::string> loopback_variables(bool tls, const std::string& server_name = {});
+std::vector<std::string> loopback_variables(bool tls,
+                                            const std::string& server_name = {},
+                                            int port = api::kApiPort);
 
 /// What stands before a command, so that it has these variables, and BAO_TOKEN from the first line
 /// of its input.
@@ -60,6 +63,7 @@ class BaoSession {
   std::vector<BaoReply> read(const std::vector<BaoQuery>& queries);
   BaoReply read(const std::string& path, BaoQuery::Kind kind = BaoQuery::Read);
   BaoReply post(const std::string& path, const kube::Object& body);
+  BaoReply remove(const std::string& path);
 
  private:
   Call call(const std::vector<std::string>& words, const std::string& body) const;

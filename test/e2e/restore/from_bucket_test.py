@@ -13,18 +13,20 @@ import tempfile
 import time
 import uuid
 
+import yaml
+
 from dev import ROOT
 from dev.sandbox import world
 from dev.stage.cases.restore_story import OLD, RestoreStory
 from dev.stage.cases.story import main
-from dev.stage.clients import api, backing_up, plugin, self_init
-from dev.stage.clients.cluster import NEWER_VERSION, manifest, secret_value
-from dev.stage.clients.openbao import Endpoint
+from dev.stage.clients import api, backing_up, one_secret, plugin, self_init
+from dev.stage.clients.cluster import NEWER_VERSION, manifest
 from dev.stage.services import key_store
 from dev.stage.waiting import until
+from test.docs import pages
 
 AUDIT = [{"path": "file", "type": "file", "fileOptions": {"filePath": "/var/log/openbao/audit.log"}}]
-RECOVERY_PORT = 8210
+MANUAL = "docs/operations/from-a-bucket.md"
 
 
 class FromBucket(RestoreStory):
@@ -180,22 +182,10 @@ class FromBucket(RestoreStory):
             self.wait_data(vault)
             self.check_whole(vault, 1)
 
-    def generate_root(self, vault, recovery_key):
-        listener = Endpoint(vault.server(0).address, vault.ca(), vault.server(0).server_name, RECOVERY_PORT)
-        self.assertEqual(vault.leader_endpoint().call("PUT", "sys/generate-root/attempt", {})[0], 405)
-        _status, attempt = listener.call("PUT", "sys/generate-root/attempt", {})
-        _status, done = listener.call("PUT", "sys/generate-root/update", {"key": recovery_key, "nonce": attempt["nonce"]})
-        encoded = base64.b64decode(done["encoded_token"] + "==")
-        return bytes(a ^ b for a, b in zip(encoded, attempt["otp"].encode())).decode()
-
     def test_nothing_but_the_recovery_key(self):
-        """As with a snapshot of an earlier release. The listener is open to the network only because the test cannot
-        run a command in the pod."""
+        """As with a snapshot of an earlier release. The listener and the commands are the manual's."""
         body = manifest(self.namespace, "vault", 1, backup={"schedule": backing_up.NIGHTLY, "target": self.store.target()})
         body["metadata"]["annotations"] = {"openbao.org/recovery-login": "false"}
-        anybody = [{"ipBlock": {"cidr": "0.0.0.0/0"}}]
-        listener = {"name": "recovery", "port": RECOVERY_PORT, "allowGenerateRoot": True, "from": anybody}
-        body["spec"]["configuration"] = {"extraListeners": [listener]}
         vault = self.cluster()
         api.create(body)
         token = self.prepare(vault)
@@ -209,8 +199,22 @@ class FromBucket(RestoreStory):
         found = vault.wait_condition("Degraded", "RestoredLoginMissing", "True", 180)
         self.assertIn("create-login", found["message"])
         self.assertEqual(vault.read(vault.leader_endpoint(), "kept"), OLD)
-        root = self.generate_root(vault, secret_value(vault.secret("-root-token"), "recovery-key").decode())
-        self.plugin("create-login", "vault", BAO_TOKEN=root)
+
+        [listener] = [block for block in pages.yaml_blocks(MANUAL) if "allowGenerateRoot" in block]
+        before = vault.pod(0)
+        vault.change(**yaml.safe_load(listener)["spec"])
+        vault.wait_restarted(before)
+        until("the leader's label", lambda: vault.pod(0)["metadata"]["labels"].get("openbao-active") == "true")
+        person = one_secret.Person(vault, "")
+        wrong = person.shell("echo AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA= | kubectl baokeeper generate-root vault --shares")
+        self.assertEqual((wrong.returncode, wrong.stdout), (1, ""), wrong.stderr)
+        self.assertIn("did not accept the recovery key", wrong.stderr)
+        [commands] = [block for block in pages.text(MANUAL).split("\n\n") if "baokeeper generate-root" in block]
+        done = person.shell(commands + '\necho "$BAO_TOKEN"')
+        self.assertEqual(done.returncode, 0, done.stderr)
+        root = done.stdout.split()[-1]
+        self.assertEqual(vault.leader_endpoint().call("GET", "auth/token/lookup-self", token=root)[0], 403)
+        self.secrets.hear("the plugin and kubectl's arguments", done.stderr + person.calls)
         self.check_whole(vault, 1)
 
 
