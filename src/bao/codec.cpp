@@ -1,5 +1,6 @@
 #include "codec.hpp"
 
+#include "baokeeper/base/approval.hpp"
 #include "baokeeper/base/bounded_seconds.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/json.hpp"
@@ -30,7 +31,13 @@ Result<json::object> parse(const Answer& answer) {
   return std::move(value.get_object());
 }
 
-bool succeeded(const Answer& answer) { return answer.status >= 200 && answer.status < 300; }
+bool is_held_back(const Answer& answer) {
+  return answer.status == 200 && awaits_approval(answer.body.reveal());
+}
+
+bool succeeded(const Answer& answer) {
+  return answer.status >= 200 && answer.status < 300 && !is_held_back(answer);
+}
 
 std::string text(const json::object& from, std::string_view name) {
   return std::string(json_members::text_at(from, {name}));
@@ -120,6 +127,9 @@ Result<T> decode_body(const Answer& answer, Decode decode) {
 }  // namespace
 
 Error error_from_answer(const Answer& answer) {
+  if (is_held_back(answer)) {
+    return make_error(ErrorKind::Forbidden, fmt::format("OpenBao refused: {}", kAwaitsApproval));
+  }
   const auto said = error_text(answer);
   auto error =
       make_error(kind_of(answer.status),

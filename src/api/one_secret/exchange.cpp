@@ -77,6 +77,8 @@ Sensitive<std::string> to_text(const SecretRequest& request) {
   object["namespace"] = request.ns;
   object["path"] = request.path;
   object["action"] = enum_name(request.action);
+  object["inParts"] = request.in_parts;
+  object["from"] = request.from;
   kube::Object& agreed = object["agreed"].emplace_object();
   for (const auto& [path, stamp] : request.agreed) {
     agreed[path] = stamp;
@@ -88,6 +90,7 @@ Sensitive<std::string> to_text(const SecretAnswer& answer) {
   kube::Object object;
   object["error"] = answer.error;
   object["unnamed"] = answer.unnamed;
+  object["more"] = answer.more;
   kube::json::array& secrets = object["secrets"].emplace_array();
   for (const auto& secret : answer.secrets) {
     secrets.emplace_back(outcome_object(secret));
@@ -107,6 +110,8 @@ Result<SecretRequest> parse_secret_request(std::string_view text) {
   request.token = Sensitive<std::string>(exchanged_text(*object, "token"));
   request.ns = exchanged_text(*object, "namespace");
   request.path = exchanged_text(*object, "path");
+  request.in_parts = kube::flag_at(*object, {"inParts"});
+  request.from = exchanged_text(*object, "from");
   // Both become headers.
   if (request.token.empty() || has_control_letter(request.token.reveal()) ||
       has_control_letter(request.ns)) {
@@ -136,6 +141,7 @@ Result<SecretAnswer> parse_secret_answer(std::string_view text) {
   SecretAnswer answer;
   answer.error = exchanged_text(*object, "error");
   answer.unnamed = kube::number_at(*object, {"unnamed"});
+  answer.more = kube::flag_at(*object, {"more"});
   for (const auto& element : kube::array_at(*object, {"secrets"})) {
     const kube::Object* one = element.if_object();
     SecretOutcome& secret = answer.secrets.emplace_back();

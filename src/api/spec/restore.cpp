@@ -5,12 +5,14 @@
 
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/one_secret/copy.hpp"
 #include "baokeeper/api/program_image.hpp"
 #include "baokeeper/api/raft/other_site.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/base/duration.hpp"
 
 #include <algorithm>
+#include <charconv>
 
 namespace baokeeper::api {
 namespace {
@@ -78,8 +80,14 @@ bool Restore::disposable() const {
 }
 
 std::chrono::seconds Restore::cleanup_after() const {
-  return std::chrono::seconds{
-      std::max<std::int64_t>(0, count(spec, schema::kRestoreSpec.cleanupAfterSeconds))};
+  constexpr std::int64_t kLongestKeep = 86400;  // as for the field
+  std::int64_t kept = 0;
+  const auto asked = annotations.find(std::string(kKeepCopyAnnotation));
+  if (asked != annotations.end() && !secrets_for(*this).empty()) {
+    std::from_chars(asked->second.data(), asked->second.data() + asked->second.size(), kept);
+  }
+  return std::chrono::seconds{std::max(std::clamp<std::int64_t>(kept, 0, kLongestKeep),
+                                       count(spec, schema::kRestoreSpec.cleanupAfterSeconds))};
 }
 
 std::string Restore::given_account() const {

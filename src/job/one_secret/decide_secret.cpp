@@ -37,6 +37,7 @@ api::SecretOutcome compare_secret(std::string path, const KvReading& old, const 
   secret.path = std::move(path);
   if (now.kind == Kind::Denied) {
     secret.state = api::SecretState::Forbidden;
+    secret.obstacle = now.needs_approval ? kReadNeedsApproval : "";
     return secret;
   }
   if (old.kind != Kind::Present) {

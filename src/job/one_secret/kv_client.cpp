@@ -2,6 +2,7 @@
 
 #include "raw_json.hpp"
 
+#include "baokeeper/base/approval.hpp"
 #include "baokeeper/base/text.hpp"
 #include "baokeeper/kube/object.hpp"
 
@@ -18,6 +19,10 @@ constexpr int kHttpOk = 200;
 constexpr int kHttpNoContent = 204;
 constexpr int kHttpForbidden = 403;
 constexpr int kHttpNotFound = 404;
+/// An answer may have 4 MiB, so this many names may have 800 bytes each.
+constexpr std::size_t kNamesInPage = 5000;
+/// KV 2 decrypts all names of a folder for each page.
+constexpr std::chrono::seconds kKvTimeout{60};
 
 /// As policies name it. `kind`: "data" or "metadata".
 std::string kv_path(const KvMount& mount, std::string_view kind, const std::string& path) {
@@ -37,6 +42,19 @@ bool lacks_mount(const bao::Answer& answer) {
 
 bool lacks_entry(const bao::Answer& answer) {
   return answer.status == kHttpNotFound && errors_of(answer).empty();
+}
+
+bool is_held_back(const bao::Answer& answer) {
+  return answer.status == kHttpOk && awaits_approval(answer.body.reveal());
+}
+
+/// A control group without a ttl holds a request back too, and its answer is just empty.
+bool has_data(const bao::Answer& answer) {
+  return answer.status == kHttpOk && raw_member(answer.body.reveal(), "data").starts_with('{');
+}
+
+bool answers_list(const bao::Answer& answer) {
+  return has_data(answer) || lacks_entry(answer) || lacks_mount(answer);
 }
 
 KvReading reading_of(const KvMount& mount, const bao::Answer& answer) {
@@ -97,6 +115,7 @@ async::Task<Result<bao::Answer>> KvClient::ask(std::string path,
   request.token = token_;
   request.body = std::move(body);
   request.ns = ns_;
+  request.timeout = kKvTimeout;
   auto answer = co_await send_(std::move(request));
   if (!answer.ok()) {
     const ErrorKind kind = answer.error().kind;
@@ -106,6 +125,15 @@ async::Task<Result<bao::Answer>> KvClient::ask(std::string path,
 }
 
 Error KvClient::unexpected(const bao::Answer& answer) const {
+  if (is_held_back(answer)) {
+    return make_error(ErrorKind::Invalid, fmt::format("{} refused: {}.", who_, kAwaitsApproval));
+  }
+  if (answer.status == kHttpOk || answer.status == kHttpNoContent) {
+    return make_error(ErrorKind::Invalid,
+                      who_ +
+                          " did not confirm the request. A policy may demand another person's "
+                          "approval (control_group).");
+  }
   return make_error(answer.status == kHttpForbidden ? ErrorKind::Forbidden : ErrorKind::ServerError,
                     fmt::format("{} answered {}: {}.", who_, answer.status, errors_of(answer)));
 }
@@ -134,36 +162,51 @@ async::Task<Result<KvReading>> KvClient::read(KvMount mount,
   const std::string query = version > 0 ? fmt::format("?version={}", version) : "";
   const auto answer = co_await ask(kv_url(mount, "data", path) + query);
   CO_RETURN_IF_ERROR(answer);
-  if (answer->status == kHttpOk || lacks_entry(*answer)) {
+  if (has_data(*answer) || lacks_entry(*answer)) {
     co_return reading_of(mount, *answer);
   }
   KvReading reading;
   if (lacks_mount(*answer)) {
     reading.kind = KvReading::Kind::NoMount;
+  } else if (is_held_back(*answer)) {
+    reading.needs_approval = true;
   } else if (answer->status != kHttpForbidden) {
     co_return unexpected(*answer);
   }
   co_return reading;
 }
 
-async::Task<Result<std::optional<std::vector<std::string>>>> KvClient::list(
-    KvMount mount, std::string folder) const {
-  const auto answer = co_await ask(kv_url(mount, "metadata", folder) + "?list=true");
-  CO_RETURN_IF_ERROR(answer);
-  if (answer->status == kHttpForbidden) {
-    co_return std::optional<std::vector<std::string>>();
-  }
-  if (answer->status != kHttpOk && !lacks_entry(*answer) && !lacks_mount(*answer)) {
-    co_return unexpected(*answer);
-  }
-  const kube::Object body = body_of(*answer);
+async::Task<Result<std::vector<std::string>>> KvClient::list(KvMount mount,
+                                                             std::string folder) const {
   std::vector<std::string> names;
-  for (const auto& name : kube::array_at(body, {"data", "keys"})) {
-    if (name.is_string()) {
-      names.emplace_back(name.get_string());
+  for (;;) {
+    std::string url = fmt::format("{}?list=true", kv_url(mount, "metadata", folder));
+    if (mount.versioned) {  // KV 1 has no pages
+      url += fmt::format("&limit={}", kNamesInPage);
+      url += names.empty() ? std::string() : "&after=" + percent_encoded(names.back(), "");
+    }
+    const auto answer = co_await ask(std::move(url));
+    CO_RETURN_IF_ERROR(answer);
+    if (!answers_list(*answer)) {
+      co_return unexpected(*answer);
+    }
+    const std::size_t known = names.size();
+    const kube::Object body = body_of(*answer);
+    for (const auto& name : kube::array_at(body, {"data", "keys"})) {
+      if (name.is_string() && (known == 0 || name.get_string() > names[known - 1])) {
+        names.emplace_back(name.get_string());
+      }
+    }
+    if (!mount.versioned || names.size() - known < kNamesInPage) {
+      co_return names;
     }
   }
-  co_return std::optional(std::move(names));
+}
+
+async::Task<bool> KvClient::may_list(KvMount mount, std::string folder) const {
+  const std::string query = mount.versioned ? "?list=true&limit=1" : "?list=true";
+  const auto answer = co_await ask(kv_url(mount, "metadata", folder) + query);
+  co_return answer.ok() && answers_list(*answer);
 }
 
 async::Task<bool> KvClient::may_write(KvMount mount, std::string path, bool exists) const {
@@ -171,7 +214,7 @@ async::Task<bool> KvClient::may_write(KvMount mount, std::string path, bool exis
   question["paths"].emplace_array().emplace_back(kv_path(mount, "data", path));
   const auto answer = co_await ask("sys/capabilities-self",
                                    Sensitive<std::string>(kube::json::serialize(question)));
-  if (!answer.ok() || answer->status != kHttpOk) {
+  if (!answer.ok() || answer->status != kHttpOk || is_held_back(*answer)) {
     co_return true;
   }
   const kube::Object body = body_of(*answer);
@@ -192,8 +235,12 @@ async::Task<Result<std::int64_t>> KvClient::write(KvMount mount,
   }
   const auto answer = co_await ask(kv_url(mount, "data", path), std::move(data));
   CO_RETURN_IF_ERROR(answer);
-  if (answer->status == kHttpOk || answer->status == kHttpNoContent) {
-    co_return kube::number_at(body_of(*answer), {"data", "version"});
+  const std::int64_t version = kube::number_at(body_of(*answer), {"data", "version"});
+  if (mount.versioned && answer->status == kHttpOk && version > 0) {
+    co_return version;
+  }
+  if (!mount.versioned && answer->status == kHttpNoContent) {
+    co_return 0;
   }
   Error error = unexpected(*answer);
   if (error.message.find("check-and-set parameter did not match") != std::string::npos) {
@@ -208,7 +255,7 @@ async::Task<Result<std::string>> KvClient::read_settings(KvMount mount, std::str
   if (lacks_entry(*answer)) {
     co_return make_error(ErrorKind::NotFound, who_ + " has no such secret.");
   }
-  if (answer->status != kHttpOk) {
+  if (!has_data(*answer)) {
     co_return unexpected(*answer);
   }
   const std::string_view all = raw_member(answer->body.reveal(), "data");
@@ -229,7 +276,10 @@ async::Task<Result<Done>> KvClient::write_settings(KvMount mount,
   const auto answer =
       co_await ask(kv_url(mount, "metadata", path), Sensitive<std::string>(std::move(body)));
   CO_RETURN_IF_ERROR(answer);
-  if (answer->status != kHttpOk && answer->status != kHttpNoContent) {
+  // Success has a body only with warnings, and a request that is held back always has one.
+  const bool warns = answer->status == kHttpOk && !is_held_back(*answer) &&
+                     !kube::array_at(body_of(*answer), {"warnings"}).empty();
+  if (answer->status != kHttpNoContent && !warns) {
     co_return unexpected(*answer);
   }
   co_return Done{};

@@ -33,12 +33,13 @@ class KvClient {
   async::Task<Result<KvReading>> read(KvMount mount,
                                       std::string path,
                                       std::int64_t version = 0) const;
-  /// Names in `folder`; those of folders end with a slash. Nothing: denied.
-  async::Task<Result<std::optional<std::vector<std::string>>>> list(KvMount mount,
-                                                                    std::string folder) const;
+  /// Names in `folder`; those of folders end with a slash.
+  async::Task<Result<std::vector<std::string>>> list(KvMount mount, std::string folder) const;
+  async::Task<bool> may_list(KvMount mount, std::string folder) const;
   /// False only where the server says so: a token need not have the right to ask.
   async::Task<bool> may_write(KvMount mount, std::string path, bool exists) const;
   /// Gives the new version. Forbidden; Conflict: the newest version is not `expected` (KV 2).
+  /// Invalid: the server has held the write back for an approval.
   async::Task<Result<std::int64_t>> write(KvMount mount,
                                           std::string path,
                                           Sensitive<std::string> data,

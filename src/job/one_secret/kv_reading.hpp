@@ -17,6 +17,7 @@ struct KvReading {
     Present,
   };
   Kind kind = Kind::Denied;
+  bool needs_approval = false;  // Denied: unless another person approves
   Sensitive<std::string> data;  // JSON text
   std::int64_t version = 0;
   bool destroyed = false;

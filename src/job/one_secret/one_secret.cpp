@@ -3,9 +3,11 @@
 #include "copy_login.hpp"
 #include "decide_secret.hpp"
 #include "kv_client.hpp"
+#include "rate_limit.hpp"
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -17,11 +19,17 @@ using api::SecretState;
 constexpr const char* kMayNotWrite = "Your token may not write it. --print shows its old values.";
 constexpr const char* kChangedMeanwhile =
     "Somebody has changed it since it was compared. Run the command again.";
+/// A part ends long before the copy does, and fits into the reader's memory.
+constexpr std::chrono::minutes kLongestPart{3};
+constexpr std::size_t kSecretsInPart = 5000;
 
 class SecretWork {
  public:
-  SecretWork(KvClient copy, KvClient live, api::SecretRequest request)
-      : copy_(std::move(copy)), live_(std::move(live)), request_(std::move(request)) {}
+  SecretWork(async::Clock& clock, KvClient copy, KvClient live, api::SecretRequest request)
+      : clock_(clock),
+        copy_(std::move(copy)),
+        live_(std::move(live)),
+        request_(std::move(request)) {}
 
   async::Task<Result<api::SecretAnswer>> run();
 
@@ -49,6 +57,14 @@ class SecretWork {
            request_.path.size() > live_mount_.path.size();
   }
 
+  /// With two secrets at least, because the next part repeats the last one.
+  bool is_part_full(const api::SecretAnswer& answer) const {
+    return request_.in_parts && answer.secrets.size() > 1 &&
+           (answer.secrets.size() >= kSecretsInPart || clock_.now() - begun_ >= kLongestPart);
+  }
+
+  async::Clock& clock_;
+  decltype(clock_.now()) begun_ = clock_.now();
   KvClient copy_;
   KvClient live_;
   api::SecretRequest request_;
@@ -104,7 +120,7 @@ async::Task<Result<std::vector<std::string>>> SecretWork::find_paths() {
     const std::string parent = folders[next];
     const auto names = co_await copy_.list(old_mount_, parent);
     CO_RETURN_IF_ERROR(names);
-    for (const auto& name : names->value_or(std::vector<std::string>())) {
+    for (const auto& name : *names) {
       // A server would clean an odd name to another path than its policies were asked about.
       if (api::secret_path_problem(parent + name).empty() && !name.empty()) {
         (name.ends_with('/') ? folders : paths).push_back(parent + name);
@@ -163,8 +179,8 @@ async::Task<api::SecretOutcome> SecretWork::with_warnings(Compared compared) {
 
 async::Task<bool> SecretWork::may_list(std::string folder) {
   if (!listable_.contains(folder)) {
-    const auto names = co_await live_.list(live_mount_, folder);
-    listable_[folder] = names.ok() && names->has_value();
+    const bool allowed = co_await live_.may_list(live_mount_, folder);
+    listable_[folder] = allowed;
   }
   co_return listable_[folder];
 }
@@ -174,6 +190,11 @@ async::Task<Error> SecretWork::nothing_to_show() {
   bool may_know = false;
   if (may_be_a_secret()) {
     const auto now = co_await live_.read(live_mount_, request_.path);
+    if (now.ok() && now->needs_approval) {
+      co_return make_error(
+          ErrorKind::Forbidden,
+          fmt::format("You get nothing of {}. {}", request_.path, kReadNeedsApproval));
+    }
     may_know = now.ok() && now->kind != KvReading::Kind::Denied;
   } else {
     may_know = co_await may_list(folder());
@@ -189,7 +210,10 @@ async::Task<Result<api::SecretAnswer>> SecretWork::show() {
   const auto paths = co_await find_paths();
   CO_RETURN_IF_ERROR(paths);
   api::SecretAnswer answer;
-  for (const std::string& path : *paths) {
+  // The copy does not change, so each part finds the same paths in the same order.
+  auto next = request_.from.empty() ? paths->begin() : std::ranges::find(*paths, request_.from);
+  while (next != paths->end() && !answer.more) {
+    const std::string& path = *next++;
     auto compared = co_await compare(path);
     CO_RETURN_IF_ERROR(compared);
     // That a forbidden secret exists is told only to those who may list its folder.
@@ -200,6 +224,9 @@ async::Task<Result<api::SecretAnswer>> SecretWork::show() {
     if (named) {
       auto secret = co_await with_warnings(std::move(compared).value());
       answer.secrets.push_back(std::move(secret));
+      answer.more = next != paths->end() && is_part_full(answer);
+    } else if (path == request_.from) {
+      break;  // the same answer as for a name that the snapshot lacks
     } else {
       ++answer.unnamed;
     }
@@ -279,6 +306,10 @@ async::Task<Result<api::SecretAnswer>> SecretWork::run() {
   }
   api::SecretAnswer answer;
   for (const auto& agreed : request_.agreed) {
+    if (is_part_full(answer)) {
+      answer.more = true;
+      break;
+    }
     const std::string& path = agreed.first;
     const bool below = path.starts_with(folder()) && !path.ends_with('/');
     if (below || (path == request_.path && may_be_a_secret())) {
@@ -301,8 +332,13 @@ async::Task<api::SecretAnswer> answer_secret_request(async::Clock& clock,
     failed.error = root.error().message;
     co_return failed;
   }
-  SecretWork work(KvClient(send, "The copy", inputs.copy, *root, request.ns),
-                  KvClient(send, "The live cluster", inputs.live, request.token, request.ns),
+  SecretWork work(clock,
+                  KvClient(send, "The copy", inputs.copy, *root, request.ns),
+                  KvClient(within_rate_limits(clock, send),
+                           "The live cluster",
+                           inputs.live,
+                           request.token,
+                           request.ns),
                   request);
   auto answer = co_await work.run();
   co_await leave_copy(send, inputs.copy, *root);

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <istream>
+#include <iterator>
 #include <optional>
 #include <ostream>
 
@@ -43,7 +44,11 @@ class SecretSession {
   std::optional<int> look_at_reader();
   void tell_progress(const std::string& words);
   std::optional<api::SecretAnswer> ask(api::SecretAction action,
-                                       std::map<std::string, std::string> agreed = {});
+                                       std::map<std::string, std::string> agreed,
+                                       std::string from);
+  std::optional<api::SecretAnswer> read_all(api::SecretAction action);
+  std::size_t write_all(std::map<std::string, std::string> agreed);
+  void keep_copy();
   int print();
   int put_back();
 
@@ -55,6 +60,7 @@ class SecretSession {
   bool may_retry_;
   std::string told_;
   std::string missing_key_;
+  bool may_keep_copy_ = true;
 };
 
 void SecretSession::tell_progress(const std::string& words) {
@@ -152,12 +158,15 @@ std::optional<int> SecretSession::look_at_reader() {
 /// Nothing after a failure, which was told. Token and path go through standard input: the words of
 /// a command are in the API server's audit log.
 std::optional<api::SecretAnswer> SecretSession::ask(api::SecretAction action,
-                                                    std::map<std::string, std::string> agreed) {
+                                                    std::map<std::string, std::string> agreed,
+                                                    std::string from) {
   const api::SecretRequest question{Sensitive<std::string>(world_.variable("BAO_TOKEN")),
                                     world_.variable("BAO_NAMESPACE"),
                                     request_.flag("path"),
                                     action,
-                                    std::move(agreed)};
+                                    std::move(agreed),
+                                    true,
+                                    std::move(from)};
   const auto called = world_.kubectl.run({"exec",
                                           api::reader_name(copy_),
                                           "--container=" + std::string(api::kReaderContainer),
@@ -183,8 +192,74 @@ std::optional<api::SecretAnswer> SecretSession::ask(api::SecretAction action,
   return std::move(answer).value();
 }
 
+/// For its usual time from now on. The operator counts from the end of the restore, which was after
+/// the start of this command, so the two clocks need not agree.
+void SecretSession::keep_copy() {
+  if (!may_keep_copy_) {
+    return;
+  }
+  const auto seconds =
+      std::chrono::ceil<std::chrono::seconds>(world_.now() - begun_ + kCopyLifetime);
+  kube::Object patch;
+  kube::make_at(patch, {"metadata", "annotations"})[api::kKeepCopyAnnotation] =
+      std::to_string(seconds.count());
+  const auto answer = world_.kubectl.run({"patch",
+                                          full_name(kube::kOpenBaoRestores),
+                                          copy_,
+                                          "--type=merge",
+                                          "--patch=" + kube::json::serialize(patch)});
+  if (!answer.ok()) {
+    may_keep_copy_ = missing_right(answer).empty();
+    tell_progress(explain(answer, "keep the copy for longer than " + span(kCopyLifetime), flags_));
+  }
+}
+
+/// Part by part. Each begins with the last secret of the one before.
+std::optional<api::SecretAnswer> SecretSession::read_all(api::SecretAction action) {
+  auto all = ask(action, {}, {});
+  while (all && all->more && !all->secrets.empty()) {
+    keep_copy();
+    tell_progress("Read so far: " + counted(std::ssize(all->secrets), "secret") + ".");
+    auto part = ask(action, {}, all->secrets.back().path);
+    if (!part) {
+      return std::nullopt;
+    }
+    all->secrets.pop_back();
+    std::ranges::move(part->secrets, std::back_inserter(all->secrets));
+    all->unnamed += part->unnamed;
+    all->more = part->more;
+    if (!all->more) {
+      keep_copy();  // the person still has to answer
+    }
+  }
+  return all;
+}
+
+/// Shows each part as it ends, and gives how many secrets are back.
+std::size_t SecretSession::write_all(std::map<std::string, std::string> agreed) {
+  constexpr std::size_t kPathsInRequest = 5000;
+  std::size_t back = 0;
+  while (!agreed.empty()) {
+    const auto end = std::next(
+        agreed.begin(), static_cast<std::ptrdiff_t>(std::min(agreed.size(), kPathsInRequest)));
+    const auto part = ask(api::SecretAction::Write, {agreed.begin(), end}, {});
+    if (!part) {
+      break;
+    }
+    world_.out << secrets_page(*part) << std::flush;
+    back += static_cast<std::size_t>(
+        std::ranges::count(part->secrets, api::SecretState::Written, &api::SecretOutcome::state));
+    const bool stopped = part->more && !part->secrets.empty();
+    agreed.erase(agreed.begin(), stopped ? agreed.upper_bound(part->secrets.back().path) : end);
+    if (!agreed.empty()) {
+      keep_copy();
+    }
+  }
+  return back;
+}
+
 int SecretSession::print() {
-  const auto answer = ask(api::SecretAction::Print);
+  const auto answer = read_all(api::SecretAction::Print);
   if (!answer) {
     return kNotDone;
   }
@@ -195,7 +270,7 @@ int SecretSession::print() {
 }
 
 int SecretSession::put_back() {
-  const auto compared = ask(api::SecretAction::Compare);
+  const auto compared = read_all(api::SecretAction::Compare);
   if (!compared) {
     return kNotDone;
   }
@@ -224,14 +299,8 @@ int SecretSession::put_back() {
     }
   }
   const std::size_t wanted = agreed.size();
-  const auto written = ask(api::SecretAction::Write, std::move(agreed));
-  if (!written) {
-    return kNotDone;
-  }
-  world_.out << "\n" << secrets_page(*written);
-  const auto back =
-      std::ranges::count(written->secrets, api::SecretState::Written, &api::SecretOutcome::state);
-  return static_cast<std::size_t>(back) == wanted && !hindered ? kDone : kNotDone;
+  world_.out << "\n";
+  return write_all(std::move(agreed)) == wanted && !hindered ? kDone : kNotDone;
 }
 
 int SecretSession::run() {

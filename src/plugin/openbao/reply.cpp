@@ -2,6 +2,7 @@
 
 #include "../world.hpp"
 
+#include "baokeeper/base/approval.hpp"
 #include "baokeeper/base/text.hpp"
 
 #include <algorithm>
@@ -30,6 +31,11 @@ std::string as_one_line(std::string_view text) {
 
 BaoReply bao_reply(const Answer& answer) {
   BaoReply reply;
+  if (answer.ok() && awaits_approval(answer.out)) {
+    reply.status = 202;
+    reply.error = kAwaitsApproval;
+    return reply;
+  }
   if (answer.ok()) {
     auto parsed = kube::parse_or_null(answer.out);
     if (parsed.is_object()) {

@@ -10,7 +10,9 @@
 namespace baokeeper::plugin {
 
 struct BaoReply {
-  int status = 0;     // of HTTP, with 200 for every success; 0 where OpenBao did not answer
+  /// Of HTTP, with 200 for every success and 202 for a request that awaits an approval; 0 where
+  /// OpenBao did not answer.
+  int status = 0;
   kube::Object body;  // may hold secrets
   std::string error;  // one printable line, by OpenBao, bao or kubectl
   std::string right;  // that Kubernetes missed, such as "create pods/exec"

@@ -4,6 +4,7 @@ The clusters have neither a root token nor a recovery key, except where a key is
 ends with a search for the values and tokens in logs, Events, status, pods and kubectl's arguments.
 """
 
+import concurrent.futures
 import json
 import os
 import time
@@ -13,6 +14,7 @@ from dev.stage.cases.store_story import StoreStory
 from dev.stage.cases.story import main
 from dev.stage.clients import api, backing_up, one_secret, plugin
 from dev.stage.clients.cluster import NEWER_VERSION, Cluster
+from dev.stage.clients.openbao import send
 from dev.stage.services.key_store import KeyStore, wait_key
 from dev.stage.waiting import until
 
@@ -146,6 +148,70 @@ class OneSecret(StoreStory):
         metadata = self.ask("GET", "secret/metadata/shop/gone")
         self.assertEqual((metadata["custom_metadata"], metadata["max_versions"]), ({"owner": "shop"}, 4))
         self.assertEqual(self.ask("GET", "secret/metadata/shop/same")["current_version"], 1)
+        self.wait_nothing_left()
+
+    def test_a_policy_that_demands_an_approval(self):
+        self.create(version=NEWER_VERSION)
+        self.mount("flat", 1)
+        names = ("free", "read", "write", "silent")
+        old = {name: self.put(f"secret/shop/{name}") for name in names}
+        self.ask("POST", "flat/write", {"password": self.value()})
+        self.back_up()
+        now = {name: self.put(f"secret/shop/{name}") for name in names}
+        self.ask("POST", "flat/write", flat := {"password": self.value()})
+
+        def rule(path, operation=None, ttl='ttl = "1h"'):
+            factor = f'controlled_capabilities = ["{operation}"]\nidentity {{\ngroup_names = ["boss"]\napprovals = 1\n}}'
+            group = f'control_group {{\n{ttl}\nfactor "boss" {{\n{factor}\n}}\n}}' if operation else ""
+            return f'path "{path}" {{\ncapabilities = {json.dumps(EVERYTHING)}\n{group}\n}}\n'
+
+        rules = [rule("secret/*"), rule("secret/data/shop/read", "read"), rule("secret/data/shop/write", "update"),
+                 rule("secret/data/shop/silent", "update", ttl=""), rule("flat/write", "update")]
+        self.ask("PUT", "sys/policies/acl/guarded", {"policy": "".join(rules)})
+        # Only somebody with an identity can ask for an approval.
+        self.ask("POST", "sys/auth/userpass", {"type": "userpass"})
+        self.ask("POST", "auth/userpass/users/alice", {"password": "alice", "token_policies": ["guarded"]})
+        token = self.ask("POST", "auth/userpass/login/alice", {"password": "alice"})["auth"]["client_token"]
+        self.people.append(alice := one_secret.Person(self.vault, token))
+
+        shown = " ".join(self.restore(alice, "--path", "secret/shop", "--yes", code=1).stdout.split())
+        self.assertRegex(shown, "shop/read is left out[^/]*approval")
+        for name in ("write", "silent"):
+            self.assertRegex(shown, f"shop/{name} is not back[^/]*approval")
+        self.assertEqual({name: self.get(f"secret/shop/{name}") for name in names}, {**now, "free": old["free"]})
+        refused = self.restore(alice, "--path", "secret/shop/read", "--print", code=1)
+        self.assertEqual(refused.stdout, "")
+        self.assertIn("approval", refused.stderr)
+        self.assertIn("approval", self.restore(alice, "--path", "flat/write", "--yes", code=1).stdout)
+        self.assertEqual(self.ask("GET", "flat/write"), flat)
+        self.wait_nothing_left()
+
+    def test_a_large_subtree_under_a_rate_limit(self):
+        """More than one page of names and one part of the answer."""
+        self.create()
+        leader, token, writers = self.vault.leader_endpoint(), self.vault.token(), 16
+
+        def fill(first):
+            connection = leader.connect(60)
+            for number in range(first, 5010, writers):
+                self.assertEqual(send(connection, "POST", f"secret/data/many/{number:04}", {"data": {"n": number}}, token)[0], 200)
+
+        with concurrent.futures.ThreadPoolExecutor(writers) as pool:
+            list(pool.map(fill, range(writers)))
+        api.disconnect()  # the API server may have closed it meanwhile
+        self.back_up()
+        changed = (0, 4999, 5000, 5009)
+        for number in changed:
+            self.put(f"secret/many/{number:04}")
+        dave = self.person({"secret/*": EVERYTHING})
+        self.ask("POST", "sys/quotas/rate-limit/slow", {"path": "secret/", "rate": 100})
+
+        done = self.restore(dave, "--path", "secret/many", "--yes")
+        self.ask("DELETE", "sys/quotas/rate-limit/slow")
+        self.assertIn("Unchanged: 5006 secrets.", done.stdout)
+        self.assertEqual([self.get(f"secret/many/{number:04}")["n"] for number in changed], list(changed))
+        self.assertIn("openbao.org/keep-seconds", dave.calls)
+        self.assertNotIn("keep the copy", done.stderr)
         self.wait_nothing_left()
 
     def check_the_copy(self, person, token, old_token):

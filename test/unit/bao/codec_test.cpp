@@ -130,6 +130,24 @@ CORO_TEST_F(CodecTest, AnEmpty200ConfirmsNoWrite) {
   EXPECT_TRUE(answer.is(ErrorKind::Unknown));
 }
 
+CORO_TEST_F(CodecTest, ARequestThatAwaitsAnApprovalIsNeitherDoneNorRead) {
+  for (int count = 0; count < 3; ++count) {
+    transport.answer(200, R"({"data":null,"wrap_info":{"token":"s.wrapped","ttl":60}})");
+  }
+  const auto written = co_await client.step_down(at, token);
+  const auto read = co_await client.read_at(at, token, "sys/policies/acl/a", "");
+  const auto mounts = co_await client.auth_mounts(at, token, "");
+  EXPECT_TRUE(read.is(ErrorKind::Forbidden));
+  EXPECT_TRUE(mounts.is(ErrorKind::Forbidden));
+  EXPECT_TRUE(written.is(ErrorKind::Forbidden));
+  EXPECT_NE(written.error().message.find("approval"), std::string::npos);
+  EXPECT_EQ(written.error().message.find("s.wrapped"), std::string::npos);
+
+  transport.answer(200, R"({"data":{"wrap_info":{"is":"a value"}},"wrap_info": null})");
+  const auto plain = co_await client.read_at(at, token, "kv/a", "");
+  EXPECT_TRUE(plain.ok());
+}
+
 CORO_TEST_F(CodecTest, ErrorsCarryOpenBaosTextOnOneLineAndBounded) {
   transport.answer(400, "{\"errors\":[\"1 error occurred:\\n\\t* no\\n\",\"second\"]}");
   const auto two = co_await client.promote(at, token, "c-1");

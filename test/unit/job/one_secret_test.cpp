@@ -29,6 +29,10 @@ struct TwoServers {
     const std::string call = request.at.address + " " + request.verb + " " + request.path;
     tokens[request.at.address] += request.token.reveal() + " ";
     bodies[call] = request.body.reveal();
+    if (request.at.address == "live" && throttled > 0) {
+      --throttled;
+      co_return bao::Answer{429, Sensitive<std::string>(std::string("{}"))};
+    }
     const auto found = answers.find(call);
     const auto answer = found == answers.end() ? std::pair(403, std::string("{}")) : found->second;
     if (answer.first == 0) {
@@ -40,11 +44,15 @@ struct TwoServers {
   async::Task<api::SecretAnswer> ask(async::Clock& clock,
                                      SecretAction action,
                                      const std::string& stamp = {}) {
+    api::SecretRequest request{Sensitive<std::string>("mine"), "", "kv/a", action, {}};
+    request.agreed = {{"kv/a", stamp}, {"kv/another", stamp}};
+    return ask(clock, std::move(request));
+  }
+
+  async::Task<api::SecretAnswer> ask(async::Clock& clock, api::SecretRequest request) {
     ReaderInputs inputs;
     inputs.live.address = "live";
     inputs.copy.address = "copy";
-    api::SecretRequest request{Sensitive<std::string>("mine"), "", "kv/a", action, {}};
-    request.agreed = {{"kv/a", stamp}, {"kv/another", stamp}};
     return answer_secret_request(
         clock, [this](bao::Request one) { return send(std::move(one)); }, inputs, request);
   }
@@ -58,6 +66,7 @@ struct TwoServers {
       {"copy GET kv/data/a", {200, kOld}},
       {"live GET sys/internal/ui/mounts/kv/a", {200, kMount}},
       {"live GET kv/data/a", {200, kNew}}};
+  int throttled = 0;  // so many requests to the live cluster get 429
   std::map<std::string, std::string> tokens;
   std::map<std::string, std::string> bodies;
 };
@@ -101,6 +110,93 @@ CORO_TEST(OneSecret, AWriteChecksTheVersionAndALostAnswerIsTold) {
             R"({"options":{"cas":2},"data":{"key":"old-value"}})");
   EXPECT_EQ(answer.secrets.size(), 1U) << "kv/another is not below the path";
   EXPECT_THAT(answer.secrets.at(0).obstacle, HasSubstr("may have been written"));
+}
+
+constexpr const char* kWrapped = R"({"data":null,"wrap_info":{"token":"s.wrapped"}})";
+constexpr const char* kEmpty = R"({"data":null,"wrap_info":null})";
+
+CORO_TEST(OneSecret, AReadThatAwaitsAnApprovalGivesNoValue) {
+  for (const char* body : {kWrapped, kEmpty}) {
+    TwoServers servers;
+    servers.answers["live GET kv/data/a"] = std::pair(200, std::string(body));
+    const auto answer = co_await servers.ask(clock, SecretAction::Print);
+    EXPECT_THAT(answer.error, HasSubstr("approval"));
+    EXPECT_THAT(api::to_text(answer).reveal(), Not(testing::ContainsRegex("old-value|s.wrapped")));
+  }
+}
+
+CORO_TEST(OneSecret, AWriteCountsOnlyWithAVersion) {
+  for (const char* body : {kWrapped, kEmpty}) {
+    TwoServers servers;
+    servers.answers["live POST kv/data/a"] = std::pair(200, std::string(body));
+    const auto compared = co_await servers.ask(clock, SecretAction::Compare);
+    const auto answer =
+        co_await servers.ask(clock, SecretAction::Write, compared.secrets.at(0).stamp);
+    EXPECT_EQ(answer.secrets.at(0).state, api::SecretState::NotWritten);
+    EXPECT_THAT(answer.secrets.at(0).obstacle, HasSubstr("approval"));
+  }
+}
+
+CORO_TEST(OneSecret, WaitsForARateLimitButNotForEver) {
+  TwoServers servers;
+  servers.throttled = 20;
+  const auto answer = co_await servers.ask(clock, SecretAction::Compare);
+  EXPECT_EQ(answer.secrets.size(), 1U) << answer.error;
+  servers.throttled = 1000;
+  const auto given_up = co_await servers.ask(clock, SecretAction::Compare);
+  EXPECT_THAT(given_up.error, HasSubstr("429"));
+}
+
+/// Folder kv/ with the secrets 10000 to 15001, which are two pages.
+void add_large_folder(TwoServers& servers) {
+  std::string keys;
+  for (int name = 10000; name <= 15001; ++name) {
+    keys += "\"" + std::to_string(name) + "\",";
+    servers.answers["copy GET kv/data/" + std::to_string(name)] = {200, kOld};
+    servers.answers["live GET kv/data/" + std::to_string(name)] = {200, kOld};
+    if (name == 14999 || name == 15001) {
+      keys.pop_back();
+      servers.answers[std::string("copy GET kv/metadata/?list=true&limit=5000") +
+                      (name == 14999 ? "" : "&after=14999")] = {
+          200, R"({"data":{"keys":[)" + std::exchange(keys, "") + "]}}"};
+    }
+  }
+  servers.answers["copy GET sys/internal/ui/mounts/kv/"] = {200, kMount};
+  servers.answers["live GET sys/internal/ui/mounts/kv/"] = {200, kMount};
+}
+
+CORO_TEST(OneSecret, ALargeFolderIsListedInPagesAndAnsweredInParts) {
+  TwoServers servers;
+  add_large_folder(servers);
+  api::SecretRequest request{Sensitive<std::string>("mine"), "", "kv/", SecretAction::Compare, {}};
+  const auto whole = co_await servers.ask(clock, request);
+  EXPECT_EQ(whole.secrets.size(), 5002U) << "an earlier plugin knows no parts";
+
+  request.in_parts = true;
+  const auto first = co_await servers.ask(clock, request);
+  EXPECT_TRUE(first.more);
+  request.from = first.secrets.at(4999).path;
+  const auto second = co_await servers.ask(clock, request);
+  EXPECT_FALSE(second.more);
+  EXPECT_EQ(second.secrets.size(), 3U);
+
+  // Where a part begins tells nothing of a secret that the token may not read.
+  servers.answers.erase("live GET kv/data/14999");
+  const auto forbidden = co_await servers.ask(clock, request);
+  request.from = "kv/none";
+  const auto absent = co_await servers.ask(clock, request);
+  EXPECT_EQ(api::to_text(forbidden).reveal(), api::to_text(absent).reveal());
+}
+
+CORO_TEST(OneSecret, ASlowPartEndsAfterThreeMinutes) {
+  TwoServers servers;
+  add_large_folder(servers);
+  servers.throttled = 50;
+  api::SecretRequest request{Sensitive<std::string>("mine"), "", "kv/", SecretAction::Compare, {}};
+  request.in_parts = true;
+  const auto part = co_await servers.ask(clock, request);
+  EXPECT_TRUE(part.more);
+  EXPECT_EQ(part.secrets.size(), 2U);
 }
 
 TEST(RawJson, KeepsTheTextOfValues) {

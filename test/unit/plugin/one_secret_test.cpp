@@ -98,8 +98,10 @@ TEST_F(PluginOneSecret, ShowsKeysAsksAndWritesOnlyWhatWasShown) {
             "Left out: 2 secrets that your token may neither read nor list.\n"
             "\nPut back 1 secret? [y/N] \n"
             "secret/shop/db is back\n");
-  EXPECT_THAT(stage.kubectl.inputs,
-              HasSubstr(R"("action":"Write","agreed":{"secret/shop/db":"stamp"})"));
+  EXPECT_THAT(
+      stage.kubectl.inputs,
+      HasSubstr(
+          R"("action":"Write","inParts":true,"from":"","agreed":{"secret/shop/db":"stamp"})"));
   EXPECT_THAT(kube::json::serialize(created()), Not(HasSubstr("secret/shop")));
   EXPECT_TRUE(deleted_last());
 }
@@ -111,6 +113,41 @@ TEST_F(PluginOneSecret, ASecondCopyGetsTheEarlierKeyThatTheSnapshotNames) {
   EXPECT_EQ(run({"--path", "secret/a", "--yes"}), kDone) << stage.err.str();
   EXPECT_THAT(stage.kubectl.inputs, HasSubstr(R"("previousKeyID":"first")"));
   EXPECT_TRUE(deleted_last());
+}
+
+TEST_F(PluginOneSecret, KeepsTheCopyWhileTheReaderAnswersInParts) {
+  const auto part = [this](SecretState state, const std::string& names, bool more) {
+    api::SecretAnswer answer;
+    for (const char name : names) {
+      answer.secrets.push_back(outcome(std::string("secret/") + name, state));
+    }
+    answer.more = more;
+    stage.kubectl.answer("exec ", Answer{0, api::to_text(answer).reveal(), ""});
+  };
+  part(SecretState::Missing, "ab", true);
+  part(SecretState::Missing, "bc", false);
+  part(SecretState::Written, "ab", true);
+  part(SecretState::Written, "c", false);
+  stage.kubectl.answer("patch ", Answer{});
+  stage.world.now = [this] { return stage.time += std::chrono::minutes(1); };
+  EXPECT_EQ(run({"--path", "secret/", "--yes"}), kDone);
+  EXPECT_EQ(stage.out.str(),
+            "secret/a is gone\nsecret/b is gone\nsecret/c is gone\n\n"
+            "secret/a is back\nsecret/b is back\nsecret/c is back\n");
+  EXPECT_THAT(stage.kubectl.inputs, HasSubstr(R"("from":"secret/b")"));
+  EXPECT_THAT(stage.kubectl.inputs, HasSubstr(R"("agreed":{"secret/c":"stamp"})"));
+
+  // The operator honours what the plugin has patched, up to a day.
+  const std::string patch = stage.kubectl.asked("patch openbaorestores");
+  kube::Object kept = created();
+  kube::Object& annotations = kube::make_at(kept, {"metadata", "annotations"});
+  const kube::Object patched = parsed(patch.substr(patch.find('{')));
+  annotations = kube::object_at(patched, {"metadata", "annotations"});
+  EXPECT_GT(api::parse_restore(kept)->cleanup_after(), std::chrono::minutes(15));
+  annotations["openbao.org/keep-seconds"] = "999999999";
+  EXPECT_EQ(api::parse_restore(kept)->cleanup_after(), std::chrono::hours(24));
+  annotations["openbao.org/keep-seconds"] = "soon";
+  EXPECT_EQ(api::parse_restore(kept)->cleanup_after(), std::chrono::minutes(15));
 }
 
 TEST_F(PluginOneSecret, WritesNothingWithoutAYes) {

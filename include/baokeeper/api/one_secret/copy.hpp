@@ -18,6 +18,9 @@ inline constexpr std::string_view kReaderContainer = "reader";
 /// On a copy whose pod runs as the live cluster's ServiceAccount, because a KMS trusts that name.
 /// The copy neither writes that account nor its Role.
 inline constexpr std::string_view kBorrowedAccountAnnotation = "openbao.org/borrowed-account";
+/// On a restore with spec.secretsFor, whose spec cannot change: a longer cleanupAfterSeconds. The
+/// plugin raises it while the reader works on a large subtree.
+inline constexpr std::string_view kKeepCopyAnnotation = "openbao.org/keep-seconds";
 
 /// spec.secretsFor: the live cluster whose policies decide. "" for every other restore.
 std::string secrets_for(const Restore& restore);

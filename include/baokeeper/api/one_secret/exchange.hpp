@@ -26,6 +26,10 @@ struct SecretRequest {
   std::string path;              // with the mount; a slash at the end means only the subtree
   SecretAction action = SecretAction::Compare;
   std::map<std::string, std::string> agreed;  // Write: each path, and the stamp that Compare gave
+  /// The reader may stop early and set SecretAnswer::more. Plugins of earlier releases do not ask.
+  bool in_parts = false;
+  /// Compare and Print: begin with this secret, the last of the part before.
+  std::string from{};
 };
 
 BOOST_DEFINE_ENUM_CLASS(SecretState,
@@ -58,6 +62,7 @@ struct SecretAnswer {
   std::string error;  // a sentence; nothing else counts then
   std::vector<SecretOutcome> secrets;
   std::int64_t unnamed = 0;  // further Forbidden ones, in folders that the person may not list
+  bool more = false;         // the reader has stopped after the last of `secrets`
 };
 
 /// Why `path` cannot name a secret or a subtree; "" where it can.
