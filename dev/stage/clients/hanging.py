@@ -43,6 +43,18 @@ def frozen_disk(cluster: Cluster, pod: str) -> Iterator[None]:
         subprocess.run(["fsfreeze", "--unfreeze", volume], check=True)
 
 
+def _reopen_files(cluster: Cluster, pod: str) -> None:
+    os.kill(node.server_process(api.get("Pod", cluster.namespace, pod)), signal.SIGHUP)
+
+
+def break_audit_file(cluster: Cluster, pod: str) -> None:
+    """From now on its AUDIT_DEVICE can be opened, and every write to it fails."""
+    file = volume_of(cluster, pod) / "audit.log"
+    file.unlink()
+    file.symlink_to("/dev/full")
+    _reopen_files(cluster, pod)
+
+
 class Collector:
     """Reads the audit log of one server from a FIFO, from __enter__ to __exit__. The cluster has AUDIT_DEVICE.
 
@@ -56,11 +68,6 @@ class Collector:
         self._ending = threading.Event()
         self._thread = threading.Thread(target=self._read, daemon=True)
 
-    def _reopen(self) -> None:
-        pod = api.get("Pod", self._cluster.namespace, self._pod)
-        with contextlib.suppress(AssertionError, KeyError, OSError, StopIteration):  # it restarts just now
-            os.kill(node.server_process(pod), signal.SIGHUP)
-
     def __enter__(self) -> "Collector":
         fifo = self._file.with_suffix(".fifo")
         os.mkfifo(fifo)
@@ -70,7 +77,7 @@ class Collector:
         self._pipe = os.open(fifo, os.O_RDWR | os.O_NONBLOCK)
         fifo.replace(self._file)
         self._thread.start()
-        self._reopen()
+        _reopen_files(self._cluster, self._pod)
         return self
 
     def _read(self) -> None:

@@ -66,7 +66,8 @@ class Subject:
         if not address:
             return 0, None
         with self._site():
-            server = _Unverified(address, f"openbao-cluster-{self.cluster.name}.local")
+            host = f"openbao-cluster-{self.cluster.name}.local"
+            server = _Unverified(address, host) if self.spec("tls", "enabled") else Endpoint(address, None, host)
             answer: Answer = server.call("GET", path, timeout=REQUEST_SECONDS)
             return answer
 
@@ -81,6 +82,8 @@ class Subject:
         if not address:
             return None
         mode, host = self.spec("tls", "mode"), f"{name}-active.{namespace}.svc"
+        if not self.spec("tls", "enabled"):
+            return Endpoint(address, None, host)
         if mode == "ACME":
             named = self.spec("tls", "acme", "domains", 0) or self.spec("tls", "acme", "domain")
             return _Unverified(address, named or f"{name}-acme.{namespace}.svc")

@@ -20,7 +20,7 @@ namespace {
 constexpr std::chrono::seconds kTimeToLabel{2};
 
 /// The leader first, so that the Service never has fewer pods than before. A server that gave no
-/// answer keeps its label.
+/// answer keeps its label, unless its pod says that it does not serve.
 std::vector<PodView> mislabelled_pods(const Observation& seen, const PodView& leader) {
   std::vector<PodView> wrong;
   if (!leader.labelled_active) {
@@ -31,7 +31,8 @@ std::vector<PodView> mislabelled_pods(const Observation& seen, const PodView& le
     for (const auto& [ordinal, pod] : set->pods) {
       const auto server = set->servers.find(ordinal);
       const bool answered = server != set->servers.end() && server->second.answered;
-      if (pod.labelled_active && answered && !pod.deleting && pod.name != leader.name) {
+      const bool is_known = answered || !pod.not_serving.empty();
+      if (pod.labelled_active && is_known && !pod.deleting && pod.name != leader.name) {
         wrong.push_back(pod);
       }
     }

@@ -43,9 +43,12 @@ async::Task<Commit> make_commit(Pass& pass, PodView leader) {
   co_return Commit{status ? status->applied_index : 0, true};
 }
 
+/// One whose audit device fails is not Ready, and replicates all the same.
+bool may_follow(const PodView& pod) { return pod.ready || !pod.not_serving.empty(); }
+
 bool awaits_commit(const Observation& seen, int ordinal, const ServerMemory& server) {
   const auto pod = seen.pods.find(ordinal);
-  return pod != seen.pods.end() && pod->second.ready && !server.view.following &&
+  return pod != seen.pods.end() && may_follow(pod->second) && !server.view.following &&
          !server.view.commit_after_start;
 }
 
@@ -61,7 +64,7 @@ async::Task<void> confirm_following(Pass& pass) {
   bool commit_needed = false;
   for (auto& [ordinal, server] : pass.memory.health.servers) {
     const auto pod = seen.pods.find(ordinal);
-    const bool ready = pod != seen.pods.end() && pod->second.ready;
+    const bool ready = pod != seen.pods.end() && may_follow(pod->second);
     server.ready_since = ready ? std::optional(server.ready_since.value_or(now)) : std::nullopt;
     const auto& commit = server.view.commit_after_start;
     const bool reached = commit && server.view.applied_index >= *commit;

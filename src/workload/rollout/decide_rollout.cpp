@@ -32,6 +32,32 @@ bool is_back(const Observation& seen, const PodView& pod, bool must_follow) {
          !server->second.sealed && (!must_follow || server->second.following);
 }
 
+bool leader_serves(const Observation& seen) {
+  return std::ranges::any_of(seen.servers, [&seen](const auto& entry) {
+    return entry.second.active && seen.pods.contains(entry.first) &&
+           seen.pods.at(entry.first).ready;
+  });
+}
+
+/// Its audit device fails. It still votes, and a restart may bring the cure.
+bool runs_without_serving(const Observation& seen, const PodView& pod) {
+  const auto server = seen.servers.find(pod.ordinal);
+  return !pod.not_serving.empty() && server != seen.servers.end() && server->second.answered &&
+         !server->second.sealed;
+}
+
+/// ... and the leader commits with its vote.
+bool votes_without_serving(const Observation& seen, const PodView& pod) {
+  return runs_without_serving(seen, pod) && seen.servers.at(pod.ordinal).following &&
+         leader_serves(seen);
+}
+
+/// ... and so does the leader's. Only a leader takes on a changed device, so no server is back
+/// before the last one has restarted.
+bool fails_with_leader(const Observation& seen, const PodView& pod) {
+  return runs_without_serving(seen, pod) && !leader_serves(seen);
+}
+
 /// When all servers start at once, they elect a leader some seconds before their pods are Ready.
 bool votes_before_ready(const Observation& seen, const PodView& pod) {
   const auto server = seen.servers.find(pod.ordinal);
@@ -41,20 +67,9 @@ bool votes_before_ready(const Observation& seen, const PodView& pod) {
   const auto ready = std::ranges::count_if(seen.pods, is_ready);
   const bool starts_with_another =
       ready < replicas - 1 && seen.now - pod.created_at < kTimeToBecomeReady;
-  return replicas > 2 && server != seen.servers.end() && server->second.answered &&
-         !servers::cannot_lead(seen, pod.ordinal) && std::ranges::any_of(seen.servers, leads) &&
-         (2 * ready <= replicas || starts_with_another);
-}
-
-/// Its audit device fails, and the leader commits with its vote. The restart may bring the cure.
-bool votes_without_serving(const Observation& seen, const PodView& pod) {
-  const auto server = seen.servers.find(pod.ordinal);
-  const auto leads_and_serves = [&seen](const auto& entry) {
-    return entry.second.active && seen.pods.contains(entry.first) &&
-           seen.pods.at(entry.first).ready;
-  };
-  return !pod.not_serving.empty() && server != seen.servers.end() && server->second.following &&
-         std::ranges::any_of(seen.servers, leads_and_serves);
+  return replicas > 2 && !fails_with_leader(seen, pod) && server != seen.servers.end() &&
+         server->second.answered && !servers::cannot_lead(seen, pod.ordinal) &&
+         std::ranges::any_of(seen.servers, leads) && (2 * ready <= replicas || starts_with_another);
 }
 
 /// Whether a restart costs nothing. One question without an answer does not show that: the server
@@ -96,7 +111,9 @@ std::optional<RolloutDecision> reason_to_wait(const Observation& seen, int next)
     if (ordinal > next && pod.revision != set.update_revision) {
       return wait("RestartingPods", fmt::format("{} is being replaced.", pod.name));
     }
-    if (!is_back(seen, pod, in_quorum) && !(ordinal < next && votes_without_serving(seen, pod))) {
+    const bool awaits_cure = (ordinal < next && votes_without_serving(seen, pod)) ||
+                             (is_down && fails_with_leader(seen, pod));
+    if (!is_back(seen, pod, in_quorum) && !awaits_cure) {
       return wait("ServerNotBack",
                   fmt::format("The next one waits until {} follows the leader again.", pod.name));
     }

@@ -39,7 +39,6 @@ std::string seal_access_hash(const api::Cluster& cluster) {
   const kube::Object fields{
       {"unseal", api::without_credentials(object_at(cluster.spec, spec.unseal))},
       {"serviceAccount", at(cluster.spec, spec.serviceAccount)},
-      {"podMetadata", at(cluster.spec, spec.podMetadata)},
       {"trust", at(cluster.spec, spec.trust)},
       {"env", at(cluster.spec, spec.env)},
       {"volumes", at(cluster.spec, spec.volumes)},

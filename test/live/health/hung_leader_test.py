@@ -125,6 +125,15 @@ class HungLeader(LiveStory):
         self.assertEqual(writer.lost(), [])
         self.assertEqual((self.vault.identities(), self.kills()), (self.before, []))
 
+    def test_an_edit_repairs_a_device_that_fails_for_all(self):
+        self.create()
+        for pod in self.before:
+            hanging.break_audit_file(self.vault, pod)
+        self.wait_message("too few of the other voters pass the same checks")
+        self.vault.change(audit=[{**hanging.AUDIT_DEVICE, "fileOptions": {"filePath": "stdout"}}])
+        self.vault.wait_condition("Ready", "AsSpecified", seconds=400)
+        self.assertEqual(self.kills(), [])
+
     @contextlib.contextmanager
     def clients(self, count, method, body=None):
         """Each asks again as soon as it has an answer."""
