@@ -53,6 +53,7 @@ std::uint64_t standing(const Observation& seen, const status::Facts& facts) {
                         server.following);
   }
   text += fmt::format("\n{} {}", facts.read_replicas.ready, facts.read_replicas.work);
+  text += "\n" + facts.votes.wrong.message;  // it names the servers whose votes are wrong
   for (const auto& problem : facts.problems) {
     text += "\n" + problem.reason;
   }

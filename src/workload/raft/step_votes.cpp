@@ -212,9 +212,10 @@ async::Task<Next> step_votes(Pass& pass) {
   if (answer != seen.servers.end() && answer->second.active && !login_comes) {
     const std::uint64_t index = answer->second.applied_index;
     const bool in_doubt = memory.basis != vote_basis(pass, seen);
+    const bool retries = pass.asked && !memory.unreadable.empty();  // there may be a login now
     if (!memory.problem.reason.empty() || pass.memory.timers.is_running("VotesUnread") ||
         (in_doubt && (memory.restored || is_otherwise_settled(pass, seen))) ||
-        (pass.full && !first && (index != memory.index || pass.login.index_before))) {
+        (pass.full && !first && (index != memory.index || pass.login.index_before || retries))) {
       co_await check_votes(pass, *leader, index);
     }
   }
