@@ -21,8 +21,6 @@ namespace {
 
 constexpr std::chrono::seconds kRoleTimeout{2};
 constexpr std::chrono::seconds kSealTimeout{10};
-/// The verdict is what the watchdog makes of the wait, so the request is never given up.
-constexpr std::chrono::hours kRequestTimeout{24};
 constexpr std::chrono::milliseconds kBetweenPipeLooks{200};
 
 /// It has no name, so that nothing is left of it, and a volume never seems to have data.
@@ -157,8 +155,8 @@ std::string measure_audit_file(const std::string& file) {
   return std::string(kPassed);
 }
 
-std::string measure_request(const Target& server) {
-  const auto answer = audited_request(server, kRequestTimeout);
+std::string measure_request(const Target& server, std::chrono::milliseconds timeout) {
+  const auto answer = audited_request(server, timeout);
   if (!answer) {
     return {};
   }

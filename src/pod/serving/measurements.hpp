@@ -28,7 +28,7 @@ std::string list_voters(const std::string& directory);
 std::string measure_audit_file(const std::string& file);
 
 /// A request without a token, which leaves an entry at every audit device and nothing in Raft.
-std::string measure_request(const Target& server);
+std::string measure_request(const Target& server, std::chrono::milliseconds timeout);
 
 /// Asks the leader for a join challenge, which it encrypts with its seal and does not store.
 std::string measure_seal(const Target& server);

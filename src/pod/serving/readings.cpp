@@ -15,6 +15,10 @@ constexpr std::chrono::seconds kSuspect{2};
 /// sent at once only when a file is suspect.
 constexpr std::chrono::seconds kBetweenRequests{60};
 constexpr std::chrono::seconds kBetweenNetworkRequests{10};
+/// The first request keeps its place in a long queue. Others follow it, because it may only have
+/// been unlucky, with a lost packet to a collector for example.
+constexpr std::chrono::hours kFirstRequestTimeout{1};
+constexpr std::chrono::seconds kSecondRequestTimeout{5};
 constexpr std::chrono::seconds kBetweenSealChecks{60};
 constexpr std::chrono::seconds kBetweenFailedSealChecks{10};
 
@@ -91,6 +95,9 @@ void Readings::collect(Elapsed now) {
     request_passed_ = result->starts_with(kPassed);
     request_failing_since_ = failing_since(*result, request_failing_since_, now);
   }
+  if (second_request_.collect(now).value_or("").starts_with(kPassed)) {
+    second_answered_at_ = now;
+  }
   const std::string seal = seal_check_.collect(now).value_or("");
   if (seal.starts_with(kFailed) && seal_failures_++ == 0) {
     seal_error_ = seal.substr(kFailed.size());
@@ -121,7 +128,12 @@ void Readings::start_checks(Elapsed now, bool asked, bool ending) {
   }
   const Elapsed at_rest = config_.audits_over_network ? kBetweenNetworkRequests : kBetweenRequests;
   const Elapsed between_requests = asked ? kInTrouble : suspect ? kSuspect : at_rest;
-  request_check_.repeat(now, between_requests, [&server] { return measure_request(server); });
+  request_check_.repeat(
+      now, between_requests, [&server] { return measure_request(server, kFirstRequestTimeout); });
+  if (request_check_.waiting(now) >= kSuspect) {
+    second_request_.repeat(
+        now, kSuspect, [&server] { return measure_request(server, kSecondRequestTimeout); });
+  }
   if (leads_) {
     voter_check_.repeat(now, period, [this] { return list_voters(places_.front().path); });
   }
@@ -141,7 +153,7 @@ ServingState Readings::serving_state(Elapsed now) const {
     state.places.back().failing = since(place.failing_since, now);
     state.places.back().disk_busy = is_within(place.device_wrote_at, now, kTimeToFail);
   }
-  state.request_waiting = request_check_.waiting(now);
+  state.request_waiting = std::min(request_check_.waiting(now), now - second_answered_at_);
   state.request_failing = unsealed_ ? since(request_failing_since_, now) : Elapsed{};
   state.answers = answers_;
   state.applies = is_within(applied_at_, now, kTimeToFail);

@@ -48,11 +48,12 @@ class Readings {
 
   WatchedConfig config_;
   std::vector<Place> places_;  // the data volume is the first
-  Check role_check_, request_check_, seal_check_, voter_check_;
+  Check role_check_, request_check_, second_request_, seal_check_, voter_check_;
   bool answers_ = false, unsealed_ = false, leads_ = false;
   std::string index_;
   Elapsed applied_at_{};
   bool request_passed_ = false;
+  Elapsed second_answered_at_{};
   Elapsed request_failing_since_{};
   int seal_failures_ = 0;  // in a row
   std::string seal_error_;

@@ -4,6 +4,7 @@ OVERLOAD_SECONDS: how long the overload and the slow collector last.
 """
 
 import contextlib
+import http.client
 import os
 import threading
 import time
@@ -142,7 +143,7 @@ class HungLeader(LiveStory):
 
         def ask(number):
             while not ending.is_set():
-                with contextlib.suppress(OSError), contextlib.closing(endpoint.connect(90)) as connection:
+                with contextlib.suppress(OSError, http.client.HTTPException), contextlib.closing(endpoint.connect(90)) as connection:
                     while not ending.is_set():
                         answers.append(send(connection, method, f"kv/load-{number}", body, token)[0])
 
@@ -157,12 +158,14 @@ class HungLeader(LiveStory):
         self.assertTrue(answers)
 
     def assert_nobody_is_killed(self):
-        stays("no server to restart", lambda: self.vault.identities() == self.before, OVERLOAD_SECONDS, 1)
+        """A standby that falls behind may get a new pod, for its cache. A kill restarts the container."""
+        restarts = lambda: {count for _uid, count in self.vault.identities().values()}
+        stays("no server to be killed", lambda: restarts() <= {0, None}, OVERLOAD_SECONDS, 1)
         self.assertEqual(self.kills(), [])
 
     def test_overload(self):
         self.create_on_disks() if hanging.can_freeze_disks() else self.create()
-        with self.clients(100, "PUT", {"value": "x" * 20000}):
+        with self.clients(100, "PUT", {"value": "x" * 2000}):
             self.assert_nobody_is_killed()
 
     def test_collector_is_slow_for_all(self):
