@@ -1,9 +1,9 @@
 #include "baokeeper/pod/raft_files.hpp"
 
 #include "bolt_file.hpp"
-#include "bolt_writer.hpp"
-#include "raft_chunks.hpp"
-#include "raft_entry.hpp"
+#include "raft_log/bolt_writer.hpp"
+#include "raft_log/raft_chunks.hpp"
+#include "raft_log/raft_entry.hpp"
 
 #include <cstdint>
 #include <utility>

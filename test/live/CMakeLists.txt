@@ -1,12 +1,12 @@
 # Stories with real OpenBao servers in the sandbox: as an ordinary user, without Kubernetes.
-foreach(story create readiness acme audit copied end lease volume volume_full upgrade keys renamed return transit transit_changes changes recovery_keys plugins awskms pkcs11 cloud_seals take_over taken_over group move_in other_network standby newest_copy)
+foreach(story create readiness acme audit copied end lease volume volume_full upgrade keys renamed return transit transit_changes changes recovery_keys plugins awskms pkcs11 cloud_seals take_over taken_over group move_in other_network standby)
   add_test(NAME live_${story}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
   set_tests_properties(live_${story} PROPERTIES
     LABELS live TIMEOUT 900 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 endforeach()
 
-set_tests_properties(live_transit_changes live_move_in live_standby live_newest_copy PROPERTIES TIMEOUT 1500)
+set_tests_properties(live_transit_changes live_move_in live_standby PROPERTIES TIMEOUT 1500)
 
 # The same as `create`, in the API's other group.
 add_test(NAME live_create_kubebao COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/create_test.py)
@@ -74,13 +74,14 @@ add_test(NAME live_edits_table COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_
 set_tests_properties(live_edits_table PROPERTIES LABELS live TIMEOUT 60)
 baokeeper_in_gate(baokeeper live_edits_table)
 
-foreach(story hung_leader next_start)
-  add_test(NAME live_${story} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/health/${story}_test.py)
+foreach(path health/hung_leader health/next_start login/logins raft/forwarded_limits raft/large_write snapshots/newest_copy)
+  get_filename_component(story ${path} NAME)
+  add_test(NAME live_${story} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${path}_test.py)
   set_tests_properties(live_${story} PROPERTIES
     LABELS live TIMEOUT 1500 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 endforeach()
 
-foreach(story can_lead logins stale_cache witness large_write forwarded_limits)
+foreach(story can_lead stale_cache witness)
   add_test(NAME live_${story}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
   set_tests_properties(live_${story} PROPERTIES
@@ -95,6 +96,6 @@ foreach(story distroless sick_pods backup restore blue_green blue_green_rollback
   baokeeper_label(covered_by=e2e_${story} live_${story})
 endforeach()
 
-add_test(NAME live_votes COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/votes_test.py)
+add_test(NAME live_votes COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/raft/votes_test.py)
 set_tests_properties(live_votes PROPERTIES
   LABELS live TIMEOUT 1800 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})

@@ -1,4 +1,4 @@
-#include "baokeeper/api/snapshot_key.hpp"
+#include "baokeeper/api/restore_from/snapshot_key.hpp"
 
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/names.hpp"

@@ -3,7 +3,7 @@
 // become stored beside a claim, and a Job cannot claim after that was stored.
 #include "decide_parts.hpp"
 
-#include "baokeeper/api/snapshot_key.hpp"
+#include "baokeeper/api/restore_from/snapshot_key.hpp"
 #include "baokeeper/base/sentences.hpp"
 #include "baokeeper/resources/restore_job.hpp"
 

@@ -3,7 +3,7 @@
 #include "../job/make_once.hpp"
 #include "../snapshot/find_seal_key.hpp"
 
-#include "baokeeper/api/snapshot_key.hpp"
+#include "baokeeper/api/restore_from/snapshot_key.hpp"
 #include "baokeeper/resources/restore_test.hpp"
 #include "baokeeper/status/workload_status.hpp"
 

@@ -1,6 +1,6 @@
 #include "find_seal_key.hpp"
 
-#include "baokeeper/api/snapshot_key.hpp"
+#include "baokeeper/api/restore_from/snapshot_key.hpp"
 #include "baokeeper/base/manual.hpp"
 
 #include <fmt/format.h>

@@ -1,5 +1,6 @@
 // Reads the static seal key that opens a snapshot from whichever Secret of the cluster still has
-// it (api/snapshot_key.hpp). Lifetime: the client outlives the call. Reactor thread only.
+// it (api/restore_from/snapshot_key.hpp). Lifetime: the client outlives the call. Reactor thread
+// only.
 #pragma once
 
 #include "baokeeper/api/cluster.hpp"

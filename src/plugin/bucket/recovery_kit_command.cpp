@@ -8,7 +8,7 @@
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/raft/other_site.hpp"
-#include "baokeeper/api/snapshot_key.hpp"
+#include "baokeeper/api/restore_from/snapshot_key.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/yaml.hpp"

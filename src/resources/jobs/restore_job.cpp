@@ -13,7 +13,7 @@
 #include "baokeeper/api/one_secret/copy.hpp"
 #include "baokeeper/api/raft/other_site.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
-#include "baokeeper/api/snapshot_key.hpp"
+#include "baokeeper/api/restore_from/snapshot_key.hpp"
 #include "baokeeper/base/audit_files.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"

@@ -6,7 +6,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/restore_from/recovery_login.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
-#include "baokeeper/api/snapshot_key.hpp"
+#include "baokeeper/api/restore_from/snapshot_key.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/resources/unowned.hpp"
 

@@ -316,19 +316,6 @@ status::Ingress ingress_facts(const Pass& pass) {
   return is_ready ? status::Ingress::Ready : status::Ingress::Awaited;
 }
 
-/// An upgrade to a version that has the seal only as a plugin waits for this.
-void note_seal_plugin(Pass& pass) {
-  if (api::seal_plugin(pass.cluster) == nullptr) {
-    pass.workload.seal_plugin.clear();
-    return;
-  }
-  const Observation& seen = pass.observe();
-  if (pass.objects.as_spec_says && seen.stateful_set && seen.stateful_set->status_is_current &&
-      !rollout_pending(seen)) {
-    pass.workload.seal_plugin = api::seal_name(pass.cluster);
-  }
-}
-
 /// A rolling upgrade waits for this. Only a leader opens a new device, and a 2.7 that fails there
 /// has already changed the data so that 2.6 cannot lead.
 void note_audit_devices(Pass& pass) {

@@ -15,8 +15,8 @@
 #include "own_restore.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_from/snapshot_key.hpp"
 #include "baokeeper/api/seal.hpp"
-#include "baokeeper/api/snapshot_key.hpp"
 #include "baokeeper/base/manual.hpp"
 #include "baokeeper/resources/restore_from.hpp"
 #include "baokeeper/telemetry/log.hpp"

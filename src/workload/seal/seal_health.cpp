@@ -170,6 +170,18 @@ async::Task<bool> restart_waits_for_seal(Pass& pass, PodView pod) {
   co_return false;
 }
 
+void note_seal_plugin(Pass& pass) {
+  if (api::seal_plugin(pass.cluster) == nullptr) {
+    pass.workload.seal_plugin.clear();
+    return;
+  }
+  const Observation& seen = pass.observe();
+  if (pass.objects.as_spec_says && seen.stateful_set && seen.stateful_set->status_is_current &&
+      !rollout_pending(seen)) {
+    pass.workload.seal_plugin = api::seal_name(pass.cluster);
+  }
+}
+
 void note_seal_access(Pass& pass) {
   if (api::has_static_seal(pass.cluster)) {
     pass.workload.seal_access.clear();

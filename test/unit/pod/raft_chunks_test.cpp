@@ -1,8 +1,8 @@
-// Large writes at the unapplied end of a survivor's log. test/live/large_write_test.py has real
-// servers replay such a copy.
+// Large writes at the unapplied end of a survivor's log. test/live/raft/large_write_test.py has
+// real servers replay such a copy.
 #include "../../../src/pod/bolt_file.hpp"
-#include "../../../src/pod/bolt_writer.hpp"
-#include "../../../src/pod/raft_entry.hpp"
+#include "../../../src/pod/raft_log/bolt_writer.hpp"
+#include "../../../src/pod/raft_log/raft_entry.hpp"
 #include "unit/pod/bolt_pages.hpp"
 
 #include "baokeeper/pod/raft_files.hpp"

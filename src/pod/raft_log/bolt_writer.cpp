@@ -1,6 +1,6 @@
 #include "bolt_writer.hpp"
 
-#include "bolt_file.hpp"
+#include "../bolt_file.hpp"
 
 #include <cstdint>
 

@@ -1,6 +1,6 @@
 #include "raft_chunks.hpp"
 
-#include "bolt_file.hpp"
+#include "../bolt_file.hpp"
 
 #include <algorithm>
 #include <utility>
