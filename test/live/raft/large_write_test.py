@@ -1,5 +1,7 @@
 """A recovery from a volume whose log ends with a write of several Raft entries that it has not applied."""
 
+import contextlib
+import http.client
 import os
 import signal
 import threading
@@ -7,17 +9,24 @@ import threading
 from dev.stage import node
 from dev.stage.clients import api, recovering
 from dev.stage.clients.cluster import NEWER_VERSION, VERSION
+from dev.stage.clients.openbao import send
 from dev.stage.waiting import until
 from test.live.live_story import LiveStory, main
 
 SELECTED_NODE = "volume.kubernetes.io/selected-node"
 
 
+def put_unanswered(connection, body, token):
+    with contextlib.suppress(OSError, http.client.HTTPException), contextlib.closing(connection):
+        send(connection, "PUT", "kv/large", body, token)
+
+
 class LargeWrite(LiveStory):
     def recover_from_a_leader_with_an_open_write(self, version, annotations):
         """`annotations`: what Kubernetes would have put on the survivor's PVC. Gives those of the copy."""
         vault, large = self.vault, os.urandom(350_000).hex()
-        vault.create(3, version=version).wait_running().wait_voters(3)
+        slower = {"raft": {"performanceMultiplier": 4}}  # alone, the leader then keeps its lead for two seconds
+        vault.create(3, version=version, configuration=slower).wait_running().wait_voters(3)
         self.assertTrue(vault.write(vault.leader_endpoint(), "kept", "yes"))
         vault.wait_following()
         name, leader, token = vault.leader(), vault.leader_endpoint(), vault.token()
@@ -25,9 +34,10 @@ class LargeWrite(LiveStory):
         others = [pod for pod in vault.pods() if pod["metadata"]["name"] != name]
         last_index = lambda: api.at(leader.call("GET", "sys/leader")[1], "raft_committed_index", default=0)
         before = last_index()
+        connection = leader.connect(30)
         for process in [node.server_process(pod) for pod in others]:
             os.kill(process, signal.SIGSTOP)
-        writer = threading.Thread(target=leader.call, args=("PUT", "kv/large", {"value": large}, token, 30))
+        writer = threading.Thread(target=put_unanswered, args=(connection, {"value": large}, token))
         writer.start()
         until("both chunks to be in the leader's log", lambda: last_index() >= before + 2, 30, last=last_index)
         recovering.lose_volumes(vault, *[pod["metadata"]["name"] for pod in others])
