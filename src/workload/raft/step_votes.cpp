@@ -195,7 +195,10 @@ async::Task<Next> step_votes(Pass& pass) {
   VoteMemory& memory = pass.memory.raft.votes;
   const Observation& seen = pass.observe();
   const bool first = !std::exchange(memory.begun, true);
-  if (pass.held || !pass.workload.initialized || !keeps_votes(pass.cluster)) {
+  // A restore sends nothing while a read replica runs, and none is stopped while one votes.
+  const bool held =
+      pass.held && !(pass.read_replicas.reconciled && pass.memory.read_replicas.one_votes);
+  if (held || !pass.workload.initialized || !keeps_votes(pass.cluster)) {
     memory = {.begun = true, .restored = pass.held && keeps_votes(pass.cluster)};
     pass.memory.timers.reset("Votes");
     pass.memory.timers.reset("VotesUnread");

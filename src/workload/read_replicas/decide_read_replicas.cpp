@@ -209,6 +209,11 @@ ReadReplicaStep decide_read_replicas(const ReadReplicas& seen) {
   if (one_that_votes(seen) != nullptr) {
     return {};  // until step_votes has demoted it
   }
+  if (seen.restoring && running > 0 &&
+      (!seen.leader || (seen.peers.empty() && !seen.without_peers))) {
+    // The next election may need one of them, and no restore works without a leader anyway.
+    return waiting("They stop for the restore when a leader has confirmed that none votes.", true);
+  }
   if (!seen.stopped_for.empty()) {
     const std::string why = fmt::format("The read replicas are stopped {}.", seen.stopped_for);
     return running > 0 ? ReadReplicaStep{ReadKind::Scale, 0, why, true}

@@ -9,9 +9,9 @@
 // - One that somebody gave a vote is not touched, and neither are the others, until it is
 //   demoted (raft/decide_votes.hpp).
 //
-// All of them stop for a restore. OpenBao keeps its list of non-voters in the data, so after a
-// restore it would give them votes. They also stop while the seal changes, because each server
-// would have to take part in every round of that.
+// All of them stop for a restore, once a leader has said that none votes. OpenBao keeps its list of
+// non-voters in the data, so after a restore it would give them votes. They also stop while the
+// seal changes, because each server would have to take part in every round of that.
 #pragma once
 
 #include "baokeeper/status/summary.hpp"
@@ -34,6 +34,7 @@ struct ReadReplicas : ServerSet {
   WallTime now{};
   int wanted = 0;
   std::string stopped_for;  // why none may run now, as the end of a sentence; "" = they may
+  bool restoring = false;   // that is why
   bool frozen = false;      // a blue-green upgrade is under way: what runs stays as it is
   std::optional<ServerView> leader;
   std::vector<servers::Peer> peers;  // empty: not read in this pass

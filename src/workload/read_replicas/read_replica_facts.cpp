@@ -46,6 +46,7 @@ ReadReplicas see_read_replicas(const Pass& pass) {
   seen.now = pass.services.clock.wall_now();
   seen.wanted = api::follows_peer(pass.cluster) ? 0 : api::read_replicas(pass.cluster);
   seen.stopped_for = why_stopped(pass);
+  seen.restoring = pass.held;
   seen.frozen = is_frozen(pass.cluster);
   return seen;
 }

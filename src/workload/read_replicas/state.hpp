@@ -11,6 +11,7 @@ struct ReadReplicaMemory {
   std::set<std::string> checked;  // PodView::start() of those that answered and were listed
   bool asked = false;             // a leader has answered this operator
   bool unlisted = false;          // the operator cannot read the Raft configuration
+  bool one_votes = false;         // somebody gave it a vote, and it runs
   bool in_doubt = false;          // the next pass asks them and the leader again
 };
 

@@ -62,11 +62,13 @@ async::Task<void> learn_peers(Pass& pass, ReadReplicas& seen) {
   memory.asked = true;
   memory.unlisted = seen.without_peers;
   memory.in_raft.clear();
+  memory.one_votes = false;
   for (const servers::Peer& peer : seen.peers) {
     if (api::is_read_replica(pass.cluster, peer.name)) {
       memory.in_raft.insert(peer.name);
       if (peer.voter) {
         memory.in_doubt = true;
+        memory.one_votes = running_replicas(seen) > 0;
         pass.memory.raft.votes.basis = 0;  // step_votes reads them at once
       }
     }
