@@ -61,10 +61,7 @@ Reason reason_of(const job::RestoreReport& report) {
 }
 
 /// A new cluster had nothing to lose, and tells by its identity what came of it.
-Step decide_unverified(const api::Restore& restore, const job::RestoreReport& report) {
-  if (report.reason == "ServersSealed" || report.reason == "TargetSealed") {
-    return target_of_another_seal(restore, true);
-  }
+Step decide_unverified(const job::RestoreReport& report) {
   Step made = change(Change::Observe, report.reason, as_told(report.message));
   made.result = api::ExecutionResult::Succeeded;
   return made;
@@ -102,7 +99,7 @@ Step decide_report(const api::Restore& restore, const job::RestoreReport& report
           as_told(report.message) + " The data is as it was." + key_advice(restore, report));
     case job::Submission::Accepted:
       if (restore.fresh() && report.failure == job::RestoreFailure::Unverified) {
-        return decide_unverified(restore, report);
+        return decide_unverified(report);
       }
       if (report.succeeded() || report.failure == job::RestoreFailure::NotRestored) {
         return observed(report);
@@ -197,6 +194,19 @@ std::optional<Step> decide_too_late(const api::Restore& restore, const Observati
   return std::nullopt;
 }
 
+/// The restored data would not say that they have no vote, and OpenBao would give them one.
+Step await_read_replicas(const api::Restore& restore, const Observation& seen) {
+  constexpr std::chrono::minutes kTimeToStop{1};
+  const bool lasts =
+      seen.now >= restore.status.execution->prepared_at.value_or(seen.now) + kTimeToStop;
+  const std::string why =
+      "The read replicas stop before the data is replaced. That waits until a server leads and "
+      "none of them votes.";
+  Step waiting = lasts ? report("WaitingForPod", why) : wait("WaitingForPod", why);
+  waiting.until = seen.now + std::chrono::seconds{2};
+  return waiting;
+}
+
 /// A Job may exist. Where there is none, because its creation failed or the operator was
 /// interrupted, it is made: none of this stage can have claimed, and of several only one could.
 Step decide_committed(const api::Restore& restore, const Observation& seen) {
@@ -225,10 +235,7 @@ Step decide_execution(const api::Restore& restore, const Observation& seen) {
         return *over;
       }
       if (holds(restore, seen) && seen.read_replicas_run) {
-        // The restored data would not say that they have no vote, and OpenBao would give them one.
-        Step waiting = wait("WaitingForPod", "The read replicas stop before the data is replaced.");
-        waiting.until = seen.now + std::chrono::seconds{2};
-        return waiting;
+        return await_read_replicas(restore, seen);
       }
       return holds(restore, seen) ? act(Act::GrantAccess, Change::Commit) : act(Act::Hold);
     case ExecutionStage::Committed:

@@ -111,6 +111,25 @@ Step target_gone() {
                 "The new cluster was deleted before the snapshot was restored into it.");
 }
 
+bool took_the_snapshot(const api::Restore& restore, const Server& server) {
+  const auto& claim = restore.status.submission_claim;
+  return claim && !server.uid.empty() && server.uid == claim->target_pod_uid;
+}
+
+/// OpenBao seals itself whenever it cannot set up the restored data, as when an audit file does
+/// not open at the first try, and never unseals again. So the key is blamed only after a restart.
+Step decide_sealed(const api::Restore& restore, const Server& server) {
+  const bool is_first = took_the_snapshot(restore, server);
+  if (server.sealed_for < (is_first ? kSealedPatience : kSealedForGood)) {
+    return report("VoterHealthUnavailable", fmt::format("{} is sealed.", server.name));
+  }
+  return is_first ? restart(server,
+                            "Restarting",
+                            fmt::format("{} stays sealed after the restore, so it is restarted.",
+                                        server.name))
+                  : target_of_another_seal(restore, true);
+}
+
 /// The server, as long as it is not what was restored. Nothing: it is.
 Step decide_restored_server(const api::Restore& restore, const Observation& seen) {
   if (seen.servers.size() != 1) {
@@ -121,9 +140,7 @@ Step decide_restored_server(const api::Restore& restore, const Observation& seen
     return report("WaitingForPod", fmt::format("{} does not answer.", server.name));
   }
   if (server.sealed) {
-    return server.sealed_for >= kSealedForGood
-               ? target_of_another_seal(restore, true)
-               : report("VoterHealthUnavailable", fmt::format("{} is sealed.", server.name));
+    return decide_sealed(restore, server);
   }
   if (const auto why = servers::why_it_cannot_lead(server, server);
       !server.setup_error.empty() && !why.empty()) {
@@ -151,16 +168,6 @@ Step decide_restored_server(const api::Restore& restore, const Observation& seen
                               source.expected_version));
   }
   return {};
-}
-
-/// The server that the snapshot was sent to may go on with the keys that the empty cluster had for
-/// the traffic between servers: OpenBao takes those of the snapshot only where their term is
-/// another one, and two clusters in their first day have the same. A server that joins gets the
-/// snapshot's, and the two refuse each other ("tls: unrecognized name") for up to a day. A restart
-/// reads them.
-bool has_old_keys(const api::Restore& restore, const Server& server) {
-  const auto& claim = restore.status.submission_claim;
-  return claim && !server.uid.empty() && server.uid == claim->target_pod_uid;
 }
 
 }  // namespace
@@ -218,7 +225,12 @@ Step decide_arrival(const api::Restore& restore, const Observation& seen) {
   if (server.change != Change::None) {
     return server;
   }
-  if (!restore.disposable() && has_old_keys(restore, seen.servers.front())) {
+  // The server that the snapshot was sent to may go on with the keys that the empty cluster had for
+  // the traffic between servers: OpenBao takes those of the snapshot only where their term is
+  // another one, and two clusters in their first day have the same. A server that joins gets the
+  // snapshot's, and the two refuse each other ("tls: unrecognized name") for up to a day. A restart
+  // reads them.
+  if (!restore.disposable() && took_the_snapshot(restore, seen.servers.front())) {
     return restart(seen.servers.front(),
                    "Restarting",
                    fmt::format("{} serves the restored data, and is restarted once, so that other "

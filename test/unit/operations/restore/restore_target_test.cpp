@@ -219,10 +219,13 @@ TEST_F(RestoreTarget, ThatItServesWhatWasRestoredIsSeenByItsIdentity) {
   EXPECT_EQ(target().cleanup, "Pending");
 }
 
-TEST_F(RestoreTarget, OneThatStaysSealedHasAnotherKey) {
+TEST_F(RestoreTarget, OneThatStaysSealedAfterARestartHasAnotherKey) {
   restored();
+  restore.status.submission_claim->target_pod_uid = seen.servers[0].uid;
   seen.servers[0].sealed = true;
   seen.servers[0].sealed_for = kSealedForGood;
+  EXPECT_EQ(decided().act, Act::RestartServer);
+  seen.servers[0].uid = "new-0";
   EXPECT_EQ(go().reason, "TargetSealed");
   EXPECT_THAT(restore.status.message, HasSubstr("Secret c-unseal-key"));
 }
@@ -241,7 +244,7 @@ TEST_F(RestoreTarget, WhatTheJobCouldNotVerifyIsVerifiedByTheCluster) {
   job_ends(RestoreFailure::Unverified);
   EXPECT_EQ(decided().change, Change::Observe);
   seen.report->reason = "ServersSealed";
-  EXPECT_EQ(decided().reason, "TargetSealed");
+  EXPECT_EQ(decided().change, Change::Observe) << "a restart may unseal it";
   job_ends(RestoreFailure::Unknown);
   EXPECT_EQ(decided().change, Change::Doubt) << "it may still be on its way";
   job_ends(RestoreFailure::Refused);
