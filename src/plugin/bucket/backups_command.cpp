@@ -121,6 +121,9 @@ int run_backups(World& world, const Request& request) {
   if (request.has("output") && request.flag("output") != "json") {
     return fail(world, "--output takes only json", kMistyped);
   }
+  if (request.has("former") && request.has("own")) {
+    return fail(world, "--former and --own exclude each other", kMistyped);
+  }
   const auto object = read_cluster(world, request, name);
   const auto cluster = api::parse_cluster(object.value_or(kube::Object()));
   if (!cluster) {
@@ -128,8 +131,9 @@ int run_backups(World& world, const Request& request) {
   }
   const bool has_backup = at(cluster->spec, schema::kSpec.backup).is_object();
   const bool has_former = api::restore_from(*cluster).has_value();
+  const bool chosen = request.has("former") || request.has("own");
   const bool former =
-      request.has("former") || (has_former && (!has_backup || !cluster->initialized()));
+      chosen ? request.has("former") : has_former && (!has_backup || !cluster->initialized());
   if (former ? !has_former : !has_backup) {
     return fail(world,
                 fmt::format("{} has no {}, so there is no store to list; see {}.",
@@ -166,6 +170,12 @@ int run_backups(World& world, const Request& request) {
             "The store denies access below {}, so the other site's snapshots are not listed.",
             printable(prefix.is_string() ? std::string_view(prefix.get_string()) : "")),
         0);
+  }
+  if (former && has_backup && !chosen) {
+    world.err << paragraph("",
+                           "These are the snapshots of spec.restoreFrom. If the cluster has run "
+                           "before, its own may be newer; --own lists them.",
+                           0);
   }
   if (request.has("output")) {
     world.out << kube::json::serialize(listing.snapshots) << "\n";

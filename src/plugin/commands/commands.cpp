@@ -111,6 +111,7 @@ const std::vector<Command>& commands() {
        "waits for the data of spec.restoreFrom, it lists the former cluster's snapshots.",
        "backups vault",
        {{"former", "", "those of the cluster that spec.restoreFrom names"},
+        {"own", "", "its own, also while it waits for data"},
         {"output", "json", "for scripts", 'o'},
         {"timeout", "DURATION", "give up waiting after this time (default 3m)"}},
        1},

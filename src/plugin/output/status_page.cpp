@@ -130,6 +130,9 @@ std::string site_text(const api::StandbyStatus& role, Time now) {
   if (role.phase == api::StandbyPhase::Leading) {
     return "primary; " + peer + " follows with " + counted(std::ssize(role.peer_servers), "server");
   }
+  if (role.waiting_reason == "SitesDiverged") {
+    return "standby of " + peer + ", but does not follow it";
+  }
   return "standby of " + peer +
          (role.behind_since  ? ", " + span(now - *role.behind_since) + " behind"
           : role.measured_at ? ", at most " + std::to_string(role.lag_milliseconds) + " ms behind"

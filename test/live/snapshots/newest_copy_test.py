@@ -105,6 +105,7 @@ class TwoSites(BucketStory):
         until("the standby to ask", waits, PATIENCE, last=self.west.describe)
         stays("the standby keeps its data", waits, 15)
         self.assertIn(self.promote, self.west.wait_condition("Ready", "SitesDiverged", "False")["message"])
+        self.assertIn("but does not follow it", self.plugin(self.west, "status"))
 
     def test_primary_comes_back_from_its_bucket(self):
         self.pair(restoreFrom={"cluster": "east"})
@@ -205,6 +206,8 @@ class OneSite(BucketStory):
         message = self.wait_stopped(new)
         self.assertIn(f"spec.restoreFrom.ignoreNewer to {newest}", message)
         self.assertIn("set spec.restoreFrom to {cluster: new}", findings)
+        self.assertIn("--own lists them", self.plugin(new, "backups"))
+        self.assertIn(newest, self.plugin(new, "backups", "--own"))
         new.change(restoreFrom={"cluster": "new"})
         new.wait_running(PATIENCE)
         self.assertEqual(new.read(new.leader_endpoint(), "kept"), "newest")
