@@ -42,7 +42,7 @@ std::optional<Fault> audit_error(const ServingState& state) {
   return after_short_wait(
       state.request_failing,
       failing == state.places.end()
-          ? "every request fails, because no audit device takes its entry"
+          ? "every request fails, because no audit device of spec.audit takes its entry"
           : "every request fails, because " + failing->name + " fails: " + failing->error,
       false);
 }

@@ -56,19 +56,21 @@ api::Problem dead_leader(const Observation& seen, const PodView& leader) {
       room == VolumeRoom::Full
           ? fmt::format("Its volume {} is full, so it can write no audit log.", claim_of(leader))
           : fmt::format(
-                "It can probably write no audit log: look whether its volume {} is full "
-                "(kubectl logs {} -c openbao).",
-                claim_of(leader),
-                leader.name);
+                "It can probably write no audit log (kubectl logs {} -c openbao). Check the "
+                "devices of spec.audit, and whether its volume {} is full.",
+                leader.name,
+                claim_of(leader));
   const std::string way_out =
       others ? fmt::format("Let another server lead: {}. ", away_from(seen, leader))
              : std::string();
-  return {"LeaderCannotServe",
-          fmt::format("{} leads and answers every request with an error. {} {}{}",
-                      leader.name,
-                      cause,
-                      way_out,
-                      kMakeRoom)};
+  return {
+      "LeaderCannotServe",
+      fmt::format("{} leads and answers every request with an error. {} {}{}",
+                  leader.name,
+                  cause,
+                  way_out,
+                  room == VolumeRoom::Full ? kMakeRoom
+                                           : "If the volume is full, raise spec.storage.size.")};
 }
 
 }  // namespace
