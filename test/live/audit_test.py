@@ -6,6 +6,7 @@ this one differs from what the data has, or cannot be opened.
 
 import json
 import sys
+import time
 
 from test.live.live_story import LiveStory, main
 
@@ -110,7 +111,12 @@ class OneServer(LiveStory):
         self.store.path(key + ".json").unlink()  # with the checksum that the store keeps on it
         self.store.path(key + ".json").write_text(json.dumps(manifest))
         new = self.new_cluster("new")
-        restoring.create_fresh(new, "fresh", self.store, key, "Retain")
+        with self.store.held():
+            restoring.create_fresh(new, "fresh", self.store, key, "Retain")
+            until("the empty server to lead", lambda: new.pods() and new.leader(), 120)
+            # The file does not open at the first try, so the server seals itself. Only during its
+            # first five seconds would it unseal again without a restart.
+            time.sleep(8)
         restoring.wait_over(new, "fresh", seconds=300)
         self.assertEqual(new.read(new.leader_endpoint(), "kept"), "yes")
 
