@@ -11,17 +11,7 @@ constexpr std::uint64_t kLargestEntry = 256U << 20U;
 constexpr std::size_t kLongestVarint = 9;
 constexpr char kKeyTag = 0x0a;
 
-std::optional<std::string_view> key_of_entry(std::string_view message) {
-  if (!message.starts_with(kKeyTag)) {
-    return std::nullopt;
-  }
-  message.remove_prefix(1);
-  const auto size = take_varint(message);
-  return size && *size <= message.size() ? std::optional(message.substr(0, *size)) : std::nullopt;
-}
-
-}  // namespace
-
+/// Takes it from the front. Nothing: it is not whole.
 std::optional<std::uint64_t> take_varint(std::string_view& bytes) {
   std::uint64_t number = 0;
   for (std::size_t at = 0; at < bytes.size() && at < kLongestVarint; ++at) {
@@ -34,6 +24,17 @@ std::optional<std::uint64_t> take_varint(std::string_view& bytes) {
   }
   return std::nullopt;
 }
+
+std::optional<std::string_view> key_of_entry(std::string_view message) {
+  if (!message.starts_with(kKeyTag)) {
+    return std::nullopt;
+  }
+  message.remove_prefix(1);
+  const auto size = take_varint(message);
+  return size && *size <= message.size() ? std::optional(message.substr(0, *size)) : std::nullopt;
+}
+
+}  // namespace
 
 Finding EntryReader::feed(std::string_view bytes) {
   return inflater_.feed(bytes,

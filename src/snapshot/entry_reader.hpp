@@ -7,14 +7,10 @@
 
 #include <functional>
 #include <map>
-#include <optional>
 #include <string>
 #include <string_view>
 
 namespace baokeeper::snapshot {
-
-/// Takes a number of a protocol buffer from the front. Nothing: it is not whole.
-std::optional<std::uint64_t> take_varint(std::string_view& bytes);
 
 class EntryReader final : private TarVisitor {
  public:

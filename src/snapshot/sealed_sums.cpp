@@ -1,7 +1,6 @@
 #include "sealed_sums.hpp"
 
-#include "entry_reader.hpp"
-
+#include "baokeeper/base/protobuf.hpp"
 #include "baokeeper/snapshot/manifest.hpp"
 
 namespace baokeeper::snapshot {
@@ -9,26 +8,11 @@ namespace {
 
 constexpr std::uint64_t kKeyInfoField = 5;
 constexpr std::uint64_t kKeyIdField = 3;
-constexpr std::uint64_t kWireVarint = 0;
-constexpr std::uint64_t kWireBytes = 2;
 
-/// Empty if the message has no such field. Neither message has fields of other wire types.
+/// Empty if the message has no such field.
 std::string_view bytes_field(std::string_view message, std::uint64_t field) {
-  while (const auto tag = take_varint(message)) {
-    const std::uint64_t type = *tag & 7U;
-    const auto number = take_varint(message);
-    if (number && type == kWireVarint) {
-      continue;
-    }
-    if (!number || type != kWireBytes || *number > message.size()) {
-      break;
-    }
-    if (*tag >> 3U == field) {
-      return message.substr(0, *number);
-    }
-    message.remove_prefix(*number);
-  }
-  return {};
+  const auto found = protobuf_bytes(message, field);
+  return found.empty() ? std::string_view() : found.front();
 }
 
 }  // namespace

@@ -1,5 +1,7 @@
 #include "raft_entry.hpp"
 
+#include "baokeeper/base/protobuf.hpp"
+
 namespace baokeeper::pod {
 namespace {
 
@@ -125,24 +127,16 @@ std::string log_entry_start(const LogEntry& entry, std::uint64_t type, std::uint
 }
 
 std::optional<ProtoNumbers> parse_proto_numbers(std::string_view message) {
-  constexpr unsigned kBits = 64;
+  const auto fields = protobuf_fields(message);
+  if (!fields) {
+    return std::nullopt;
+  }
   ProtoNumbers numbers{};
-  while (!message.empty()) {
-    const auto tag = static_cast<unsigned char>(message.front());
-    message.remove_prefix(1);
-    std::uint64_t number = 0;
-    bool more = true;
-    for (unsigned shift = 0; more && shift < kBits && !message.empty(); shift += 7) {
-      const auto byte = static_cast<unsigned char>(message.front());
-      message.remove_prefix(1);
-      number |= std::uint64_t{byte & 0x7fU} << shift;
-      more = byte > 0x7f;
-    }
-    const std::size_t field = tag / 8U;
-    if (more || tag % 8U != 0 || field == 0 || field > numbers.size()) {
+  for (const ProtobufField& field : *fields) {
+    if (field.bytes || field.number == 0 || field.number > numbers.size()) {
       return std::nullopt;
     }
-    numbers.at(field - 1) = number;
+    numbers.at(field.number - 1) = field.value;
   }
   return numbers;
 }

@@ -2,8 +2,9 @@
 
 #include "../bolt_file.hpp"
 
+#include "baokeeper/base/protobuf.hpp"
+
 #include <algorithm>
-#include <cstdint>
 #include <optional>
 
 namespace baokeeper::pod {
@@ -26,55 +27,22 @@ std::string_view first_word(std::string_view line) {
   return line.substr(0, line.find(' '));
 }
 
-struct ProtobufField {
-  std::uint64_t number = 0;
-  std::uint64_t value = 0;
-  std::string_view bytes{};
-};
-
-std::optional<std::uint64_t> take_varint(std::string_view& rest) {
-  constexpr unsigned kBits = 64;
-  std::uint64_t number = 0;
-  for (unsigned shift = 0; shift < kBits && !rest.empty(); shift += 7) {
-    const auto byte = static_cast<unsigned char>(rest.front());
-    rest.remove_prefix(1);
-    number |= std::uint64_t{byte & 0x7fU} << shift;
-    if (byte <= 0x7f) {
-      return number;
-    }
-  }
-  return std::nullopt;
-}
-
-/// Of a message that has only numbers and bytes. Empty where it is damaged.
-std::vector<ProtobufField> fields_of(std::string_view message) {
-  constexpr std::uint64_t kNumber = 0;
-  constexpr std::uint64_t kBytes = 2;
-  std::vector<ProtobufField> fields;
-  while (!message.empty()) {
-    const auto tag = take_varint(message);
-    const auto value = take_varint(message);
-    const bool has_bytes = tag && *tag % 8 == kBytes;
-    if (!tag || !value || (has_bytes ? *value > message.size() : *tag % 8 != kNumber)) {
-      return {};
-    }
-    fields.push_back({*tag / 8, *value, message.substr(0, has_bytes ? *value : 0)});
-    message.remove_prefix(fields.back().bytes.size());
-  }
-  return fields;
-}
-
 /// A server has its suffrage, which is zero and left out for a voter, its ID and its address.
 std::optional<Voter> voter_in(std::string_view server) {
+  const auto fields = protobuf_fields(server);
+  if (!fields) {
+    return std::nullopt;
+  }
   Voter voter;
-  for (const ProtobufField& field : fields_of(server)) {
+  for (const ProtobufField& field : *fields) {
+    const std::string_view text = field.bytes.value_or("");
     if (field.number == 1 && field.value != 0) {
       return std::nullopt;
     }
     if (field.number == 2) {
-      voter.name = field.bytes;
+      voter.name = text;
     } else if (field.number == 3) {
-      voter.host = field.bytes.substr(0, field.bytes.rfind(':'));
+      voter.host = text.substr(0, text.rfind(':'));
     }
   }
   return voter;
@@ -95,19 +63,19 @@ WatchedConfig read_watched_config(std::string_view config) {
   WatchedConfig found;
   found.server.host = "127.0.0.1";
   found.server.tls = false;
-  std::string_view block;  // the first line of the outermost one
+  found.server.verify = false;  // a check sends no secret, and must outlast any certificate
+  std::string_view block;       // the first line of the outermost one
+  int listeners = 0;            // the first is for the API
   for (const std::string_view line : lines_of(config)) {
     const std::string_view word = first_word(line);
     const std::string_view value = quoted_part(line, 0);
     if (!line.starts_with(' ')) {
       block = line;
+      listeners += word == "listener" ? 1 : 0;
       found.audits_over_network |= word == "audit" && value != "file";
       found.has_remote_seal |= word == "seal" && value != "static";
-    } else if (block.starts_with("storage ") && word == "leader_tls_servername") {
+    } else if (block.starts_with("listener ") && listeners == 1 && word == "tls_cert_file") {
       found.server.tls = true;
-      found.server.server_name = value;
-    } else if (block.starts_with("storage ") && word == "leader_ca_cert_file") {
-      found.server.ca_file = value;
     } else if (block.starts_with("audit \"file\"") && word == "file_path" &&
                (value.starts_with('/') || value == "stdout")) {
       found.audit_files.push_back({std::string(quoted_part(block, 1)), std::string(value)});
