@@ -259,6 +259,18 @@ async::Task<bool> may_go_as_it_is(Pass& pass) {
   co_return found&& kube::is_deleting(found.value());
 }
 
+/// The cache may still have a cluster that an earlier pass has let go. Secrets and volumes of its
+/// name may be the next cluster's by now.
+async::Task<bool> still_exists(Pass& pass) {
+  const auto live =
+      co_await pass.services.api.get(pass.ref(kube::kOpenBaoClusters, pass.cluster.key.name));
+  if (!live && !live.is(ErrorKind::NotFound) && !live.is(ErrorKind::Forbidden)) {
+    pass.failed(live.error(), "The cluster could not be read");
+  }
+  // Without rights nothing can be deleted, either.
+  co_return live ? kube::uid_of(*live) == pass.cluster.uid : live.is(ErrorKind::Forbidden);
+}
+
 async::Task<void> drop_finalizer(Pass& pass) {
   kube::json::array kept;
   for (const auto& finalizer : pass.cluster.finalizers) {
@@ -287,6 +299,10 @@ async::Task<Next> step_deletion(Pass& pass) {
     co_return Next::Continue;  // somebody else's finalizer holds it
   }
   if (waits_for_move(pass)) {
+    co_return Next::Continue;
+  }
+  const bool exists = co_await still_exists(pass);
+  if (!exists) {
     co_return Next::Continue;
   }
   bool done = false;

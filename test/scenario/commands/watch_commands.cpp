@@ -14,6 +14,7 @@ std::optional<std::string> WatchCommands::perform(const std::string& name,
   using Command = std::string (WatchCommands::*)(Arguments&);
   static const std::map<std::string, Command> commands = {
       {"watch", &WatchCommands::watch},
+      {"late-watches", &WatchCommands::late_watches},
       {"create-in", &WatchCommands::create_in},
       {"clusters", &WatchCommands::clusters},
   };
@@ -33,6 +34,18 @@ std::string WatchCommands::watch(Arguments& arguments) {
     options.watch_namespaces.push_back(ns);
   }
   return stage_.perform("restart-operator");
+}
+
+/// late-watches CLUSTERS OTHERS: this operator learns of changes so many seconds later.
+std::string WatchCommands::late_watches(Arguments& arguments) {
+  int clusters = 0;
+  int others = 0;
+  arguments >> clusters >> others;
+  stage_.world().life().api.latency.event = [clusters, others](const kube::Resource& resource) {
+    return async::Duration(
+        std::chrono::seconds{resource == kube::kOpenBaoClusters ? clusters : others});
+  };
+  return {};
 }
 
 /// create-in NAMESPACE NAME: a cluster of one server there; the namespace is made where it is

@@ -23,6 +23,7 @@ class WatchCommands {
   using Arguments = std::istringstream;
 
   std::string watch(Arguments& arguments);
+  std::string late_watches(Arguments& arguments);
   std::string create_in(Arguments& arguments);
   std::string clusters(Arguments& arguments);
 
