@@ -153,7 +153,7 @@ async::Task<Next> step_serving(Pass& pass) {
       }
     }
   }
-  if (leader && !leader->watches && pass.workload.initialized) {
+  if (leader && !leader->watches && pass.workload.initialized && !pass.held) {
     co_await watch_earlier_leader(pass, *leader);
   }
   co_return Next::Continue;
