@@ -87,8 +87,10 @@ array peer_site_rules(const api::Cluster& cluster, std::string_view direction) {
   if (peers.empty()) {
     peers = old_peers({{.host = peer->domain()}});
   }
-  return {Object{{direction, std::move(peers)},
-                 {"ports", tcp_ports({api::kApiPort, api::kClusterPort})}}};
+  array ports = tcp_ports({api::kApiPort, api::kClusterPort});
+  // In a switch-over both sites vote, so a leader that hangs has to ask the other one, too.
+  ports.push_back(Object{{"port", api::kClusterPort}, {"protocol", "UDP"}});
+  return {Object{{direction, std::move(peers)}, {"ports", std::move(ports)}}};
 }
 
 }  // namespace
