@@ -80,13 +80,13 @@ Result<Done> Stream::secure(const Target& target) {
   context_.reset(SSL_CTX_new(TLS_client_method()));
   SSL_CTX* context = context_.get();
   SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION);
-  SSL_CTX_set_verify(context, SSL_VERIFY_PEER, nullptr);
+  SSL_CTX_set_verify(context, target.verify ? SSL_VERIFY_PEER : SSL_VERIFY_NONE, nullptr);
   if (!target.ca_file.empty()) {
     if (SSL_CTX_load_verify_file(context, target.ca_file.c_str()) != 1) {
       return make_error(ErrorKind::Misconfigured,
                         "cannot read CA certificates from " + target.ca_file);
     }
-  } else {
+  } else if (target.verify) {
     SSL_CTX_set_default_verify_paths(context);
     for (const char* file : kSystemRoots) {
       if (SSL_CTX_load_verify_file(context, file) == 1) {

@@ -18,6 +18,7 @@ struct Target {
   std::uint16_t port = 8200;
   std::string server_name;  // to verify
   std::string ca_file;      // "" = system roots
+  bool verify = true;
 };
 
 struct Request {

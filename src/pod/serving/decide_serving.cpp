@@ -27,7 +27,9 @@ std::optional<Fault> hang_of(const PlaceState& place, const ServingState& state)
                              : std::min(place.waiting, state.request_waiting);
   std::string cause = "a write to " + place.name + " does not return";
   const bool locked = !state.answers && !state.ending;
-  if (!locked && !place.disk_busy) {
+  // A restore locks the server, and may keep a disk busy that we cannot see. So does a step-down
+  // that waits for the disk.
+  if (!place.disk_busy && (!locked || place.disk_seen)) {
     return after_short_wait(lasted, std::move(cause), true);
   }
   if ((locked && place.disk_busy) || lasted < kTimeToKillInDoubt) {

@@ -30,6 +30,7 @@ struct PlaceState {
   Elapsed failing{};       // since our writes end with `error`
   std::string error{};     // of the operating system
   bool disk_busy = false;  // its block device completes other writes
+  bool disk_seen = false;  // there is a block device that would show them
 };
 
 struct ServingState {

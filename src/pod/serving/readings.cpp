@@ -152,6 +152,7 @@ ServingState Readings::serving_state(Elapsed now) const {
     state.places.back().waiting = place.check.waiting(now);
     state.places.back().failing = since(place.failing_since, now);
     state.places.back().disk_busy = is_within(place.device_wrote_at, now, kTimeToFail);
+    state.places.back().disk_seen = !place.device_writes.empty();
   }
   state.request_waiting = std::min(request_check_.waiting(now), now - second_answered_at_);
   state.request_failing = unsealed_ ? since(request_failing_since_, now) : Elapsed{};

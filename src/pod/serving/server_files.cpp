@@ -87,8 +87,8 @@ WatchedConfig read_watched_config(std::string_view config) {
 std::vector<Voter> read_voters(std::string_view vault_db) {
   std::vector<Voter> voters;
   const auto configuration = find_in_bolt(vault_db, "config", "latest_config");
-  for (const ProtobufField& field : fields_of(configuration ? *configuration : "")) {
-    if (auto voter = field.number == 2 ? voter_in(field.bytes) : std::nullopt) {
+  for (const std::string_view server : protobuf_bytes(configuration ? *configuration : "", 2)) {
+    if (auto voter = voter_in(server)) {
       voters.push_back(std::move(*voter));
     }
   }

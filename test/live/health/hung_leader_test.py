@@ -10,8 +10,8 @@ import threading
 import time
 
 from dev.sandbox import world
-from dev.stage.clients import api, hanging
-from dev.stage.clients.cluster import NEWER_VERSION, VERSION
+from dev.stage.clients import api, hanging, two_sites
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION, Cluster
 from dev.stage.clients.openbao import send
 from dev.stage.clients.writer import Writer
 from dev.stage.waiting import stays, until
@@ -113,6 +113,36 @@ class HungLeader(LiveStory):
             self.wait_ready()
         self.assertEqual(writer.lost(), [])
         self.assertNotIn("QuorumLost", [event["reason"] for event in self.vault.events()])
+
+    def test_a_step_down_meets_the_hung_disk(self):
+        """It locks the server, which then does not even say who leads."""
+        leader = self.create_on_disks(audit=[])
+        endpoint, token = self.vault.leader_endpoint(), self.vault.token()
+        with self.writing() as writer:
+            began = time.monotonic()
+            with hanging.frozen_disk(self.vault, leader):
+                endpoint.call("PUT", "sys/step-down", None, token)
+                self.wait_replaced(leader, writer, began)
+            self.wait_ready()
+        self.assertEqual(writer.lost(), [])
+
+    def test_at_a_site_that_began_as_the_standby(self):
+        """Its servers have another configuration, with which they join the other site."""
+        self.create()
+        east, west = self.vault, Cluster(f"{self.namespace}-west", "west")
+        self.addCleanup(east.delete)
+        two_sites.add_standby(east, west, audit=[hanging.AUDIT_DEVICE])
+        two_sites.ask(west, "switch-over")
+        two_sites.wait_role(west, "Leading")
+        self.vault = west
+        self.wait_ready()
+        leader = west.leader()
+        with self.writing() as writer:
+            began = time.monotonic()
+            with hanging.Collector(west, leader, 0):
+                self.wait_replaced(leader, writer, began)
+            self.wait_ready()
+        self.assertEqual(writer.lost(), [])
 
     def test_every_disk_hangs(self):
         self.create_on_disks()

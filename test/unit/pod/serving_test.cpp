@@ -54,6 +54,14 @@ TEST(Serving, ARestoreThatLocksTheServerAndKeepsTheDiskBusyIsNoHang) {
   EXPECT_EQ(verdict(state), "");
 }
 
+TEST(Serving, AStepDownThatLocksTheServerOnAnIdleDiskIsAHang) {
+  ServingState state = disk_waits(seconds{12});
+  state.answers = false;
+  EXPECT_EQ(verdict(state), "") << "a restore may be writing to a network file system";
+  state.places[0].disk_seen = true;
+  EXPECT_EQ(verdict(state), "confirmed");
+}
+
 TEST(Serving, AServerThatWasToldToEndNeedNotAnswer) {
   ServingState state = pipe_waits(seconds{9}, {});
   state.answers = false;
@@ -112,11 +120,8 @@ TEST(Serving, TheConfigurationNamesTheServerAndItsAuditFiles) {
   const WatchedConfig found = read_watched_config(R"(seal "transit" {
   file_path = "/not/of/a/device"
 }
-storage "raft" {
-  retry_join {
-    leader_tls_servername = "openbao-cluster-c.local"
-    leader_ca_cert_file   = "/etc/bao/tls/ca.crt"
-  }
+listener "tcp" {
+  tls_cert_file = "/etc/bao/tls/tls.crt"
 }
 audit "file" "kept" {
   options = {
@@ -132,10 +137,15 @@ audit "http" "collector" {
 }
 )");
   EXPECT_TRUE(found.server.tls && found.audits_over_network && found.has_remote_seal);
-  EXPECT_EQ(found.server.server_name, "openbao-cluster-c.local");
-  EXPECT_EQ(found.server.ca_file, "/etc/bao/tls/ca.crt");
   EXPECT_THAT(found.audit_files, ElementsAre(AuditFile{"kept", "/bao/data/audit.log"}));
-  const WatchedConfig plain = read_watched_config("seal \"static\" {\n}\n");
+  const WatchedConfig plain = read_watched_config(R"(seal "static" {
+}
+listener "tcp" {
+}
+listener "tcp" {
+  tls_cert_file = "/of/the/metrics/listener"
+}
+)");
   EXPECT_FALSE(plain.server.tls || plain.audits_over_network || plain.has_remote_seal);
 }
 
