@@ -43,7 +43,7 @@ def can_make_disks():
     return tools and os.access("/dev/loop-control", os.W_OK)
 
 
-def _mount_disk(path):
+def mount_disk(path):
     """The image has no name left, and the loop device goes with the mount."""
     with tempfile.NamedTemporaryFile(dir="/var/tmp") as image:
         image.truncate(DISK_BYTES)
@@ -55,7 +55,7 @@ def _mount_disk(path):
 def _limit(path, namespace):
     notes = (api.get("Namespace", None, namespace) or {}).get("metadata", {}).get("annotations", {})
     if DISK_ANNOTATION in notes:
-        _mount_disk(path)
+        mount_disk(path)
     elif SIZE_ANNOTATION in notes:
         options = f"size={notes[SIZE_ANNOTATION]},mode=0777"
         subprocess.run(["mount", "-t", "tmpfs", "-o", options, "none", path], check=True)

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from dev.sandbox import volumes, world
-from dev.stage import node
+from dev.stage import CLUSTER_DIR, node
 from dev.stage.clients import api
 from dev.stage.clients.cluster import Cluster
 
@@ -31,8 +31,31 @@ def use_disks(namespace: str) -> None:
 
 
 @contextlib.contextmanager
+def disks_on_node(cluster: Cluster, servers: int) -> Iterator[str]:
+    """Prepares such a volume for each server on the node, and gives their storage class."""
+    with contextlib.ExitStack() as mounts:
+        for ordinal in range(servers):
+            claim = {"namespace": cluster.namespace, "name": f"data-{cluster.name}-{ordinal}"}
+            path = Path(CLUSTER_DIR) / "disks" / f"{cluster.namespace}-{ordinal}"
+            path.mkdir(parents=True)
+            volumes.mount_disk(path)
+            mounts.callback(subprocess.run, ["umount", "--lazy", path], check=True)
+            anywhere = {"matchExpressions": [{"key": "kubernetes.io/os", "operator": "Exists"}]}
+            spec = {
+                "capacity": {"storage": "1Gi"},
+                "accessModes": ["ReadWriteOnce"],
+                "storageClassName": "disk",
+                "local": {"path": str(path)},
+                "claimRef": claim,
+                "nodeAffinity": {"required": {"nodeSelectorTerms": [anywhere]}},
+            }
+            api.create({"kind": "PersistentVolume", "metadata": {"name": path.name}, "spec": spec})
+        yield "disk"
+
+
+@contextlib.contextmanager
 def frozen_disk(cluster: Cluster, pod: str) -> Iterator[None]:
-    """No write to its data volume returns meanwhile. REQUIRES: use_disks() came before the cluster."""
+    """No write to its data volume returns meanwhile. REQUIRES: use_disks() or disks_on_node() came first."""
     volume = volume_of(cluster, pod)
     if not volume.is_mount():
         raise AssertionError(f"{volume} is no file system of its own")

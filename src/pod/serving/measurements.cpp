@@ -143,12 +143,14 @@ std::string list_voters(const std::string& directory) {
   return result;
 }
 
-std::string measure_audit_file(const std::string& file) {
+std::string measure_audit_file(const std::string& file, bool was_on_disk) {
   struct stat found{};
   if (file == "stdout" || file == "/dev/stdout") {
     await_room(STDOUT_FILENO);
   } else if (::stat(file.c_str(), &found) == 0 && S_ISFIFO(found.st_mode)) {
-    await_reader(file);
+    if (!was_on_disk) {
+      await_reader(file);
+    }
   } else if (!file.starts_with("/dev/")) {
     return measure_disk(file.substr(0, file.rfind('/') + 1));
   }

@@ -24,8 +24,9 @@ std::string measure_data_volume(const std::string& directory);
 std::string list_voters(const std::string& directory);
 
 /// Of a regular file, as measure_disk() beside it. Of a pipe, it returns once that has room, or its
-/// reader has taken anything.
-std::string measure_audit_file(const std::string& file);
+/// reader has taken anything. `was_on_disk`: at the last check. A pipe in its place passes at once,
+/// so that the wait that follows is not put down to that disk.
+std::string measure_audit_file(const std::string& file, bool was_on_disk);
 
 /// A request without a token, which leaves an entry at every audit device and nothing in Raft.
 std::string measure_request(const Target& server, std::chrono::milliseconds timeout);

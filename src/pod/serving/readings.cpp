@@ -61,6 +61,9 @@ void Readings::collect_place(Place& place, Elapsed now) {
   place.passed = result->starts_with(kPassed);
   place.failing_since = failing_since(*result, place.failing_since, now);
   place.state.error = result->starts_with(kFailed) ? lines[0].substr(kFailed.size()) : "";
+  if (!place.device.empty() && lines.size() < 2) {
+    place.check = Check();  // it has become a pipe, which is measured at once
+  }
   place.device = lines.size() > 1 ? lines[1] : "";
   place.device_writes.clear();
 }
@@ -118,7 +121,8 @@ void Readings::start_checks(Elapsed now, bool asked, bool ending) {
     if (place.state.is_data) {
       place.check.repeat(now, period, [&place] { return measure_data_volume(place.path); });
     } else if (unsealed_) {
-      place.check.repeat(now, period, [&place] { return measure_audit_file(place.path); });
+      place.check.repeat(
+          now, period, [&place] { return measure_audit_file(place.path, !place.device.empty()); });
     }
   }
   const Target& server = config_.server;
