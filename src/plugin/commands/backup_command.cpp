@@ -5,6 +5,7 @@
 #include "follow.hpp"
 
 #include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/base/manual.hpp"
@@ -102,6 +103,10 @@ int run_backup(World& world, const Request& request) {
                 name + " has no spec.backup, so there is no place for a backup. Set it first; " +
                     manual_page("docs/operations/backup.md") +
                     " has an example for each object store.");
+  }
+  if (const auto parsed = api::parse_cluster(*cluster); parsed && api::follows_peer(*parsed)) {
+    return fail(world,
+                name + " is the standby, and only the primary takes backups. Ask for one there.");
   }
   const std::string asked = world.token();
   if (const auto answer = annotate(world, name, api::kTriggerBackupAnnotation, asked);
