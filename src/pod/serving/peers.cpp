@@ -1,5 +1,7 @@
 #include "peers.hpp"
 
+#include "check.hpp"
+
 #include <fmt/format.h>
 
 #include <array>
@@ -16,7 +18,8 @@ constexpr std::uint16_t kPeerPort = 8201;
 /// No shorter than an answer, so that the port amplifies nothing.
 constexpr std::string_view kQuestion = "baokeeper 1: can you lead instead of me?";
 constexpr std::string_view kKillNotice = "baokeeper 1: the leader is killed";
-constexpr std::chrono::milliseconds kAnswerTime{700};
+constexpr std::chrono::milliseconds kAnswerTime{900};
+constexpr std::chrono::milliseconds kBetweenAnswerReads{20};
 constexpr int kDatagram = SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC;
 
 struct PeerSocket {
@@ -47,6 +50,20 @@ PeerSocket send_to_peer(const std::string& host, std::string_view text, int flag
     return {};
   }
   return {std::move(socket), address.data()};
+}
+
+/// Its address and its answer on one line, or "".
+std::string ask_peer(const std::string& host) {
+  const PeerSocket peer = send_to_peer(host, kQuestion, 0);
+  std::array<char, 64> buffer{};
+  const auto size = peer.socket && Countdown(kAnswerTime).wait(peer.socket.get(), POLLIN)
+                        ? ::recv(peer.socket.get(), buffer.data(), buffer.size(), 0)
+                        : 0;
+  if (size <= 0) {
+    return {};
+  }
+  const std::string_view answer(buffer.data(), static_cast<std::size_t>(size));
+  return fmt::format("{} {}\n", peer.address, answer.substr(0, answer.find('\n')));
 }
 
 template <class Address>
@@ -96,21 +113,20 @@ PeerPort::News PeerPort::receive(const PeerAnswer& own) const {
 }
 
 std::string ask_peers(const std::vector<std::string>& hosts) {
-  std::vector<PeerSocket> peers;
-  peers.reserve(hosts.size());
-  for (const std::string& host : hosts) {
-    peers.push_back(send_to_peer(host, kQuestion, 0));
+  // A child for each: DNS may take many seconds to say that a pod is gone.
+  std::vector<Check> questions(hosts.size());
+  for (std::size_t at = 0; at < hosts.size(); ++at) {
+    questions[at].repeat({}, {}, [&host = hosts[at]] { return ask_peer(host); });
   }
   const Countdown time(kAnswerTime);
   std::string answers;
-  for (const PeerSocket& peer : peers) {
-    std::array<char, 64> buffer{};
-    const auto size = peer.socket && time.wait(peer.socket.get(), POLLIN)
-                          ? ::recv(peer.socket.get(), buffer.data(), buffer.size(), 0)
-                          : 0;
-    if (size > 0) {
-      const std::string_view answer(buffer.data(), static_cast<std::size_t>(size));
-      answers += fmt::format("{} {}\n", peer.address, answer.substr(0, answer.find('\n')));
+  for (std::size_t ended = 0; ended < questions.size() && !time.over();) {
+    Countdown(kBetweenAnswerReads).wait(-1, 0);
+    for (Check& question : questions) {
+      if (const auto answer = question.collect({})) {
+        answers += *answer;
+        ++ended;
+      }
     }
   }
   return answers;

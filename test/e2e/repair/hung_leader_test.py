@@ -3,6 +3,7 @@
 The sandbox has no seccomp profile, no network policy and no cluster DNS, and the pods' checks meet all three.
 """
 
+import functools
 import time
 
 from dev.sandbox import volumes
@@ -41,7 +42,7 @@ class HungLeader(Story):
 
     def test_audit_file_hangs(self):
         vault = self.cluster().create(3, audit=[hanging.AUDIT_DEVICE])
-        self.check_replaced(vault, lambda *server: hanging.Collector(*server, 0), "audit", "audit device log")
+        self.check_replaced(vault, functools.partial(hanging.Collector, bytes_per_second=0), "audit", "audit device log")
 
     def test_disk_hangs(self):
         if not volumes.can_make_disks():
