@@ -86,6 +86,17 @@ std::string unsound(const Observation& seen, const Servers& servers) {
   return {};
 }
 
+bool one_that_stays_is_down(const Observation& seen, const Servers& servers) {
+  for (int ordinal = 0; ordinal < std::min(servers.wanted(), seen.stateful_set->replicas);
+       ++ordinal) {
+    const auto pod = seen.pods.find(ordinal);
+    if (!servers.goes(ordinal) && (pod == seen.pods.end() || !pod->second.ready)) {
+      return true;
+    }
+  }
+  return false;
+}
+
 /// The voters besides `id` that acknowledge writes are a majority of those left without it.
 bool holds_without(const Observation& seen, const Servers& servers, const std::string& id) {
   std::size_t voters = 0, up = 0;
@@ -190,7 +201,10 @@ ShrinkDecision decide_shrink(const Observation& seen) {
   }
   const Servers servers(seen);
   for (const auto& [ordinal, pod] : seen.pods) {
-    if (pod.labelled_leaving && !pod.deleting && !servers.goes(ordinal)) {
+    // Outside the Services it has no name in DNS, and the next election may need its vote.
+    const bool is_needed = servers.peer(ordinal) != nullptr && servers.peer(ordinal)->voter &&
+                           one_that_stays_is_down(seen, servers);
+    if (pod.labelled_leaving && !pod.deleting && (!servers.goes(ordinal) || is_needed)) {
       return {Kind::Stay, ordinal, {}};
     }
   }
@@ -203,6 +217,11 @@ ShrinkDecision decide_shrink(const Observation& seen) {
     const bool ours = there && (ordinal < running || seen.cluster.has_uid(claim->second.owner_uid));
     if (ours && servers.goes(ordinal) && servers.peer(ordinal) == nullptr) {
       std::string why = unsound(seen, servers);
+      const auto pod = seen.pods.find(ordinal);
+      if (!why.empty() && pod != seen.pods.end() && pod->second.ready &&
+          !servers.is_leaving(ordinal)) {
+        return {Kind::Leave, ordinal, {}};  // it would answer with old data meanwhile
+      }
       return {why.empty() ? Kind::RemoveVolume : Kind::Wait, ordinal, std::move(why)};
     }
   }

@@ -16,7 +16,7 @@ struct ShrinkDecision {
     Settled,       // nothing to do, or a restart goes first
     ReadPeers,     // the leader's Raft configuration decides
     Wait,          // not safe, or not known yet; `message` says what it waits for
-    Stay,          // server `ordinal` is wanted after all: back into the Services
+    Stay,          // server `ordinal` is wanted or needed after all: back into the Services
     StepDown,      // server `ordinal` leads and is to leave
     Leave,         // out of the Services
     RemovePeer,    // out of Raft

@@ -118,11 +118,26 @@ async::Task<Next> perform(Pass& pass, ShrinkDecision decision) {
                                      name));
   } else if (pod != seen.pods.end()) {
     const bool leaves = decision.kind == Kind::Leave;
+    pass.memory.raft.left_services.erase(name);
     co_await label(
         pass, pod->second, std::string(leaves ? api::kLeavingComponent : api::kServerComponent));
     pass.poll_after(std::chrono::seconds{1});
   }
   co_return Next::Continue;
+}
+
+/// A leader that hangs removes nobody, and may not even say that it leads. Its pod can replace it
+/// only if the server that was about to leave has its name in DNS again.
+std::optional<int> stranded_by_hung_leader(const Pass& pass, const Observation& seen) {
+  const bool one_hangs = std::ranges::any_of(seen.pods, [](const auto& entry) {
+    return !entry.second.not_serving.empty() && !entry.second.labelled_leaving;
+  });
+  for (const auto& [ordinal, pod] : seen.pods) {
+    if (one_hangs && pod.labelled_leaving && pass.memory.raft.left_services.contains(pod.name)) {
+      return ordinal;
+    }
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -135,6 +150,10 @@ async::Task<Next> step_shrink(Pass& pass) {
     pass.memory.raft.left_services.clear();
     pass.memory.timers.reset("ShrinkBlocked");
     co_return Next::Continue;
+  }
+  if (const auto ordinal = stranded_by_hung_leader(pass, seen)) {
+    ShrinkDecision stay{Kind::Stay, *ordinal, {}};
+    co_return co_await perform(pass, std::move(stay));
   }
   co_await confirm_following(pass);
   pass.memory.raft.peers.clear();

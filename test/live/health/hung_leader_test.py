@@ -23,8 +23,8 @@ LONGER_THAN_A_KILL = 25
 
 
 class HungLeader(LiveStory):
-    def create(self, **spec):
-        self.vault.create(3, **{"audit": [hanging.AUDIT_DEVICE], **spec}).wait_running().wait_voters(3)
+    def create(self, servers=3, **spec):
+        self.vault.create(servers, **{"audit": [hanging.AUDIT_DEVICE], **spec}).wait_running().wait_voters(servers)
         self.vault.wait_following()
         self.before = self.vault.identities()
         return self.vault.leader()
@@ -122,6 +122,18 @@ class HungLeader(LiveStory):
             began = time.monotonic()
             with hanging.frozen_disk(self.vault, leader):
                 endpoint.call("PUT", "sys/step-down", None, token)
+                self.wait_replaced(leader, writer, began)
+            self.wait_ready()
+        self.assertEqual(writer.lost(), [])
+
+    def test_during_a_shrink(self):
+        """The next server to leave still votes, but has lost its name in DNS."""
+        leader = self.create_on_disks(servers=5, audit=[])
+        with self.writing() as writer:
+            self.vault.change(replicas=3)
+            until("a server to leave", lambda: len(self.vault.peers(leader)) == 4, 120, 0.01)
+            began = time.monotonic()
+            with hanging.frozen_disk(self.vault, leader):
                 self.wait_replaced(leader, writer, began)
             self.wait_ready()
         self.assertEqual(writer.lost(), [])

@@ -126,9 +126,22 @@ TEST(Shrink, OneThatIsHalfOutBelowOthersIsMadeAnew) {
   expect(seen, Kind::Replace, 1);
 }
 
+TEST(Shrink, WhoStillVotesReturnsToTheServicesWhileOneThatStaysIsDown) {
+  Observation seen = wanting(1);
+  lead(seen, 1);
+  seen.pods.at(2).labelled_leaving = true;
+  seen.pods.at(0).ready = false;
+  expect(seen, Kind::Stay, 2);
+  seen.pods.at(2).labelled_leaving = false;
+  expect(seen, Kind::Wait, 2);
+  seen.peers.pop_back();  // a removal that got no answer has worked after all
+  expect(seen, Kind::Leave, 2);
+}
+
 TEST(Shrink, NoVolumeGoesWhileOneThatStaysDoesNotFollow) {
   Observation seen = wanting(1);
   lead(seen, 1);
+  seen.pods.at(2).labelled_leaving = true;
   seen.peers.pop_back();
   seen.servers.at(0).following = false;
   expect(seen, Kind::Wait, 2);
