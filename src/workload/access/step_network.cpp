@@ -49,6 +49,7 @@ async::Task<bool> read_mounts(Pass& pass, bao::Endpoint at) {
   if (!leader) {
     co_return false;
   }
+  skip_keyring_write(pass, leader->applied_index);
   if (memory.mounts != nullptr && leader->applied_index == memory.mounts_index &&
       !is_login_check_due(pass)) {
     co_return true;

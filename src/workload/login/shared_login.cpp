@@ -42,6 +42,23 @@ async::Task<Result<servers::OperatorLogin>> shared_login(Pass& pass,
   co_return pass.login.failure.value_or(Error{});
 }
 
+void skip_keyring_write(Pass& pass, std::uint64_t index) {
+  constexpr std::uint64_t kKeyringEntries = 3;  // the keyring, the root key, and a legacy key's end
+  // Three entries that come sooner than a resync may well be a person's. If they are mistaken
+  // later, the keyring still follows, and moves the index again.
+  constexpr std::chrono::minutes kShortestResync{4};
+  LoginMemory& memory = pass.memory.login;
+  if (pass.asked || memory.index_after_shared == 0 ||
+      index != memory.index_after_shared + kKeyringEntries ||
+      pass.services.clock.now() - memory.shared_ended_at < kShortestResync) {
+    return;
+  }
+  const std::uint64_t before = std::exchange(memory.index_after_shared, 0);
+  for (std::uint64_t* read_at : {&pass.memory.access.mounts_index, &pass.memory.raft.votes.index}) {
+    *read_at = *read_at == before ? index : *read_at;
+  }
+}
+
 async::Task<Next> step_end_shared_login(Pass& pass) {
   const SharedLogin used = std::exchange(pass.login, {});
   LoginMemory& memory = pass.memory.login;
@@ -61,6 +78,8 @@ async::Task<Next> step_end_shared_login(Pass& pass) {
   if (!after || revoked.is(ErrorKind::Unknown) || !used.index_before) {
     co_return Next::Continue;
   }
+  memory.index_after_shared = after->applied_index;
+  memory.shared_ended_at = pass.services.clock.now();
   // Also for a step that had no reason to read, or the two would wake each other for ever.
   for (std::uint64_t* read_at : {&pass.memory.access.mounts_index, &pass.memory.raft.votes.index}) {
     if (*read_at >= *used.index_before) {

@@ -14,4 +14,8 @@ async::Task<Result<servers::OperatorLogin>> shared_login(Pass& pass,
                                                          bao::Endpoint leader,
                                                          std::uint64_t index);
 
+/// Within five minutes of any write, OpenBao stores its count of encryptions in the keyring. After
+/// the operator's own login that is no news either. Call it before `index` is compared.
+void skip_keyring_write(Pass& pass, std::uint64_t index);
+
 }  // namespace baokeeper::workload

@@ -26,6 +26,8 @@ struct LoginMemory {
   std::string recovery_key;  // the element of the mount's keys that was recognised last
 
   std::optional<servers::OperatorLogin> shared;  // see shared_login.hpp
+  std::uint64_t index_after_shared = 0;          // the leader's; 0 once its keyring was written
+  async::TimePoint shared_ended_at{};
 };
 
 /// How this pass has used the login of shared_login.hpp.

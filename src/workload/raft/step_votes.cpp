@@ -214,6 +214,7 @@ async::Task<Next> step_votes(Pass& pass) {
       awaits_rebinding(pass) && !pass.problems.is_reported("RestoredLoginMissing");
   if (answer != seen.servers.end() && answer->second.active && !login_comes) {
     const std::uint64_t index = answer->second.applied_index;
+    skip_keyring_write(pass, index);
     const bool in_doubt = memory.basis != vote_basis(pass, seen);
     const bool retries = pass.asked && !memory.unreadable.empty();  // there may be a login now
     if (!memory.problem.reason.empty() || pass.memory.timers.is_running("VotesUnread") ||
