@@ -176,6 +176,17 @@ std::vector<std::string> stateful_sets(const Pass& pass) {
   return names;
 }
 
+/// The cache may still have a cluster that an earlier pass has let go. Secrets and volumes of its
+/// name may be the next cluster's by now.
+async::Task<bool> still_exists(Pass& pass) {
+  const auto live =
+      co_await pass.services.api.get(pass.ref(kube::kOpenBaoClusters, pass.cluster.key.name));
+  if (!live && !live.is(ErrorKind::NotFound)) {
+    pass.failed(live.error(), "The cluster could not be read");
+  }
+  co_return live.ok() && kube::uid_of(*live) == pass.cluster.uid;
+}
+
 /// StatefulSet first, then its pods have to be gone, then the volumes. False: not done yet, an
 /// event will tell.
 async::Task<bool> delete_volumes(Pass& pass, Whose whose) {
@@ -214,6 +225,10 @@ async::Task<bool> delete_volumes(Pass& pass, Whose whose) {
   gone = gone.value_or(now);
   if (now - *gone < kControllerLag) {
     pass.requeue_after(*gone + kControllerLag - now);
+    co_return false;
+  }
+  const bool exists = co_await still_exists(pass);
+  if (!exists) {
     co_return false;
   }
   co_return co_await delete_claims(pass, whose);
@@ -259,18 +274,6 @@ async::Task<bool> may_go_as_it_is(Pass& pass) {
   co_return found&& kube::is_deleting(found.value());
 }
 
-/// The cache may still have a cluster that an earlier pass has let go. Secrets and volumes of its
-/// name may be the next cluster's by now.
-async::Task<bool> still_exists(Pass& pass) {
-  const auto live =
-      co_await pass.services.api.get(pass.ref(kube::kOpenBaoClusters, pass.cluster.key.name));
-  if (!live && !live.is(ErrorKind::NotFound) && !live.is(ErrorKind::Forbidden)) {
-    pass.failed(live.error(), "The cluster could not be read");
-  }
-  // Without rights nothing can be deleted, either.
-  co_return live ? kube::uid_of(*live) == pass.cluster.uid : live.is(ErrorKind::Forbidden);
-}
-
 async::Task<void> drop_finalizer(Pass& pass) {
   kube::json::array kept;
   for (const auto& finalizer : pass.cluster.finalizers) {
@@ -299,10 +302,6 @@ async::Task<Next> step_deletion(Pass& pass) {
     co_return Next::Continue;  // somebody else's finalizer holds it
   }
   if (waits_for_move(pass)) {
-    co_return Next::Continue;
-  }
-  const bool exists = co_await still_exists(pass);
-  if (!exists) {
     co_return Next::Continue;
   }
   bool done = false;
