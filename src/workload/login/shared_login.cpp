@@ -44,13 +44,14 @@ async::Task<Result<servers::OperatorLogin>> shared_login(Pass& pass,
 
 void skip_keyring_write(Pass& pass, std::uint64_t index) {
   constexpr std::uint64_t kKeyringEntries = 3;  // the keyring, the root key, and a legacy key's end
-  // Three entries that come sooner than a resync may well be a person's. If they are mistaken
-  // later, the keyring still follows, and moves the index again.
-  constexpr std::chrono::minutes kShortestResync{4};
+  // The next two resyncs see it. Three entries at another time are somebody else's. If those are
+  // mistaken for it even so, the keyring still follows, and moves the index again.
+  constexpr std::chrono::minutes kEarliest{4};
+  constexpr std::chrono::minutes kLatest{11};
   LoginMemory& memory = pass.memory.login;
-  if (pass.asked || memory.index_after_shared == 0 ||
-      index != memory.index_after_shared + kKeyringEntries ||
-      pass.services.clock.now() - memory.shared_ended_at < kShortestResync) {
+  const async::Duration passed = pass.services.clock.now() - memory.shared_ended_at;
+  if (pass.asked || memory.index_after_shared == 0 || passed < kEarliest || passed > kLatest ||
+      index != memory.index_after_shared + kKeyringEntries) {
     return;
   }
   const std::uint64_t before = std::exchange(memory.index_after_shared, 0);
