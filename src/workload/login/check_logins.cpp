@@ -238,7 +238,8 @@ async::Task<bool> check_logins(Pass& pass,
   if (compared) {
     co_return true;
   }
-  if (is_transient(compared.error().kind)) {
+  // An answer that cannot be read is no refusal, so the next resync asks again.
+  if (is_transient(compared.error().kind) || compared.is(ErrorKind::Malformed)) {
     co_return false;
   }
   record_unread(pass, {operator_mount(pass)});
