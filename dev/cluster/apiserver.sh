@@ -7,7 +7,7 @@ start_api_server() {
   mapfile -t keys <"$CLUSTER_DIR/signing"
   for key in "${keys[@]}"; do args+=("--service-account-key-file=pki/$key"); done
   # shellcheck disable=SC2046 # apiserver.args is a list
-  start apiserver "$CLUSTER_DIR/programs/kube" kube-apiserver --etcd-servers=http://127.0.0.1:2379 \
+  start apiserver "$CLUSTER_DIR/programs/kube-apiserver" --etcd-servers=http://127.0.0.1:2379 \
     --secure-port=6443 --tls-cert-file=pki/api.crt \
     --tls-private-key-file=pki/api.key --token-auth-file=tokens.csv --authorization-mode=Node,RBAC \
     --service-account-signing-key-file="pki/${keys[0]}" \

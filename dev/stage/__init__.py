@@ -14,9 +14,12 @@ CLUSTER_CACHE = pathlib.Path(
     os.environ.get("CLUSTER_CACHE", os.path.expanduser("~/.cache/cluster"))
 )
 KUBERNETES = os.environ.get("CLUSTER_KUBERNETES", "1.34")
-# Holds kube and kubectl of that version, as in dev/cluster/kubernetes.sh.
+# Holds kubectl and the components of that version, as in dev/cluster/kubernetes.sh.
 KUBE_DIRECTORY = CLUSTER_CACHE if KUBERNETES == "1.34" else CLUSTER_CACHE / f"kube-{KUBERNETES}"
 STATE = ROOT / "build" / "stage"
+# The static program in the operator's image. One that the caller names is not built.
+GIVEN_IMAGE_BINARY = os.environ.get("BAOKEEPER_IMAGE_BINARY")
+IMAGE_BINARY = pathlib.Path(GIVEN_IMAGE_BINARY or ROOT / "build" / "release" / "baokeeper").resolve()
 IP_FAMILIES = os.environ.get("CLUSTER_IP_FAMILIES", "IPv4").split(",")
 DOMAIN = os.environ.get("CLUSTER_DOMAIN", "cluster.local")
 # In the cluster's network; pods reach it.

@@ -9,7 +9,7 @@ import json
 import pathlib
 
 from dev import ROOT
-from dev.stage import CLUSTER_DIR, STATE, background, phase
+from dev.stage import CLUSTER_DIR, GIVEN_IMAGE_BINARY, IMAGE_BINARY, STATE, background, phase
 from dev.stage.clients.cluster import NEWER_VERSION, OLDER_VERSION, VERSION
 
 REPOSITORY = "docker.io/baokeeper/baokeeper"
@@ -70,7 +70,8 @@ def up():
     before = _born() if is_up() else None
     parts = None if before else background.node_parts(STATE)
     try:
-        _step("build the operator", "dev/build", "--preset", "release", "baokeeper")
+        if not GIVEN_IMAGE_BINARY:
+            _step("build the operator", "dev/build", "--preset", "release", "baokeeper")
         if parts:
             print("== wait for the parts of the cluster", flush=True)
             if not parts.wait():
@@ -87,14 +88,13 @@ def up():
 
 
 def _load_image(born):
-    binary = ROOT / "build" / "release" / "baokeeper"
-    digest = hashlib.sha256(binary.read_bytes()).hexdigest()[:12]
+    digest = hashlib.sha256(IMAGE_BINARY.read_bytes()).hexdigest()[:12]
     # The tag changes with the content, so that a new build always reaches the pods.
     image = f"{REPOSITORY}:stage-{digest}"
     if _state().get("image") == image and _state().get("image_cluster") == born:
         return
     archive = STATE / "baokeeper.tar"
-    _step("make the image", "dev/image", "--binary", binary, "--tag", image, archive)
+    _step("make the image", "dev/image", "--binary", IMAGE_BINARY, "--tag", image, archive)
     _step("load the image", "dev/cluster/load", archive)
     _remember(image=image, image_cluster=born)
 

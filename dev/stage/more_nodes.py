@@ -22,11 +22,6 @@ def _ctr(directory: Path, *words: str | Path) -> subprocess.CompletedProcess[str
     return subprocess.run(command, capture_output=True, text=True, check=False)
 
 
-def _kube() -> Path:
-    """The program that the first kubelet runs."""
-    return Path(f"/proc/{(CLUSTER_DIR / 'kubelet.pid').read_text().strip()}/exe").resolve()
-
-
 def _configure(directory: Path) -> None:
     runtime = (CLUSTER_DIR / "containerd.toml").read_text()
     (directory / "containerd.toml").write_text(runtime.replace(f"{CLUSTER_DIR}/containerd", f"{directory}/containerd"))
@@ -80,7 +75,7 @@ def another_node(name: str, labels: dict[str, str], images: Sequence[str]) -> It
         # The first kubelet's token is good for its own Node only.
         flags = [f"--config={directory}/kubelet.yaml", "--kubeconfig=admin.kubeconfig", f"--hostname-override={name}"]
         flags += [f"--node-ip={NODE_ADDRESS}", f"--root-dir={directory}/kubelet", f"--cert-dir={directory}/pki"]
-        stack.enter_context(_running(directory, "kubelet", _kube(), "kubelet", *flags))
+        stack.enter_context(_running(directory, "kubelet", CLUSTER_DIR / "programs" / "kubelet", *flags))
 
         def log() -> str:
             return (directory / "kubelet.log").read_text()[-3000:]

@@ -7,7 +7,7 @@ import os
 import subprocess
 import sys
 
-from test.contract.admission.api_server import KUBE, ApiServer, missing
+from test.contract.admission.api_server import KUBECTL, ApiServer, missing
 
 SKIPPED = 77
 
@@ -17,7 +17,7 @@ def main():
         print(f"SKIPPED: {reason}")
         return SKIPPED
     with ApiServer() as server:
-        environment = {**os.environ, "KUBECONFIG": str(server.file("kubeconfig")), "KUBECTL": str(KUBE.with_name("kubectl"))}
+        environment = {**os.environ, "KUBECONFIG": str(server.file("kubeconfig")), "KUBECTL": str(KUBECTL)}
         return subprocess.run([sys.executable, *sys.argv[1:]], env=environment, check=False).returncode
 
 

@@ -17,7 +17,8 @@ from pathlib import Path
 
 CACHE = Path(os.environ.get("CLUSTER_CACHE", Path.home() / ".cache/cluster"))
 KUBERNETES = os.environ.get("CLUSTER_KUBERNETES", "1.34")
-KUBE = CACHE / "kube" if KUBERNETES == "1.34" else CACHE / f"kube-{KUBERNETES}" / "kube"
+PROGRAMS = CACHE if KUBERNETES == "1.34" else CACHE / f"kube-{KUBERNETES}"
+API_SERVER, KUBECTL = PROGRAMS / "kube-apiserver", PROGRAMS / "kubectl"
 ETCD = Path("/usr/bin/etcd")
 ENDS_WITH_US = ["setpriv", "--pdeathsig", "KILL"]
 READY_SECONDS = 300
@@ -28,7 +29,7 @@ PATCHES = {"merge": "application/merge-patch+json", "json": "application/json-pa
 
 def missing():
     """What this machine lacks, in a sentence; or nothing."""
-    for program, maker in ((KUBE, "dev/cluster/build kube"), (ETCD, "dev/setup")):
+    for program, maker in ((API_SERVER, "dev/cluster/build kube"), (ETCD, "dev/setup")):
         if not program.exists():
             return f"{program} is not there: run {maker}"
     return ""
@@ -90,7 +91,7 @@ class ApiServer:
         self.file("tokens.csv").write_text(f"admin-token,admin,admin,{ADMINISTRATORS}\n")
         self.start(
             "kube-apiserver",
-            [KUBE, "kube-apiserver", f"--etcd-servers={store}", "--bind-address=127.0.0.1", f"--secure-port={self.port}"]
+            [API_SERVER, f"--etcd-servers={store}", "--bind-address=127.0.0.1", f"--secure-port={self.port}"]
             + ["--cert-dir=pki", "--token-auth-file=tokens.csv", "--authorization-mode=RBAC"]
             + ["--service-account-issuer=https://kubernetes.default.svc.cluster.local"]
             + ["--service-account-key-file=accounts.key", "--service-account-signing-key-file=accounts.key"]
@@ -152,6 +153,6 @@ class ApiServer:
 
     def kubectl(self, *arguments, stdin=None):
         """One call of the real program: exit code, and all that it says."""
-        command = [KUBE, "kubectl", f"--kubeconfig={self.file('kubeconfig')}", *arguments]
+        command = [KUBECTL, f"--kubeconfig={self.file('kubeconfig')}", *arguments]
         done = subprocess.run(command, input=stdin, capture_output=True, text=True, check=False, timeout=120)
         return done.returncode, done.stdout + done.stderr

@@ -22,14 +22,14 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr auto kEtcd = "/usr/bin/etcd";
-constexpr auto kNewest = "1.34";
+constexpr auto kDefaultVersion = "1.34";
 
-std::string kube_binary() {
+std::string api_server_program() {
   const auto cache = std::getenv("CLUSTER_CACHE");
   const auto home = std::getenv("HOME");
   const auto all = cache ? std::string(cache) : std::string(home ? home : "") + "/.cache/cluster";
   const auto version = kubernetes_version();
-  return all + (version == kNewest ? "" : "/kube-" + version) + "/kube";
+  return all + (version == kDefaultVersion ? "" : "/kube-" + version) + "/kube-apiserver";
 }
 
 std::string end_of(const std::string& file) {
@@ -63,11 +63,11 @@ async::Task<void> ask_until_ready(async::Clock& clock,
 
 std::string kubernetes_version() {
   const auto* chosen = std::getenv("CLUSTER_KUBERNETES");
-  return chosen != nullptr && *chosen != '\0' ? chosen : kNewest;
+  return chosen != nullptr && *chosen != '\0' ? chosen : kDefaultVersion;
 }
 
 std::string RealServer::missing() {
-  for (const auto& program : {kube_binary(), std::string(kEtcd)}) {
+  for (const auto& program : {api_server_program(), std::string(kEtcd)}) {
     if (!fs::exists(program)) {
       return program +
              " is not there (dev/cluster/build makes the one, dev/setup installs the other)";
@@ -119,8 +119,7 @@ void RealServer::start_apiserver() {
   const auto etcd_url = fmt::format("http://127.0.0.1:{}", etcd_port_);
   write("sa.key", sim::kTestRsaKey);
   write("tokens.csv", "admin-token,admin,admin,system:masters\n");
-  apiserver_.start({kube_binary(),
-                    "kube-apiserver",
+  apiserver_.start({api_server_program(),
                     "--etcd-servers=" + etcd_url,
                     "--bind-address=127.0.0.1",
                     fmt::format("--secure-port={}", port_),

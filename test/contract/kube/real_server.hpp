@@ -10,7 +10,7 @@
 
 namespace baokeeper::contract {
 
-/// What CLUSTER_KUBERNETES chooses, as for dev/cluster: "1.34" or "1.30".
+/// What CLUSTER_KUBERNETES chooses, as for dev/cluster: "1.30", "1.34" or "1.37".
 std::string kubernetes_version();
 
 class RealServer {

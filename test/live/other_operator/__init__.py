@@ -11,7 +11,7 @@ import yaml
 
 from dev import ROOT
 from dev.sandbox import images
-from dev.stage import CLUSTER_CACHE
+from dev.stage import CLUSTER_CACHE, IMAGE_BINARY
 from dev.stage.clients import api
 from dev.stage.clients.cluster import Cluster
 from dev.stage.services import certificates
@@ -55,7 +55,7 @@ def bring_images(version):
 def load_images(_version):
     """The same for a node, and an image of their operator in which nothing happens."""
     init = [f"{HERE / 'bao-wrapper'}=/bao-wrapper", f"{HERE / 'bao-probe'}=/bao-probe"]
-    init += [f"{HERE / 'bao-config-init'}=/bao-init-config", f"{ROOT / 'build/release/baokeeper'}=/baokeeper"]
+    init += [f"{HERE / 'bao-config-init'}=/bao-init-config", f"{IMAGE_BINARY}=/baokeeper"]
     init += [f"{shutil.which('busybox')}=/bin/sh"]
     made = {INIT_IMAGE + INIT_TAG: init, OPERATOR_IMAGE: [f"{CLUSTER_CACHE / 'pause'}=/manager"]}
     with tempfile.TemporaryDirectory() as directory:
