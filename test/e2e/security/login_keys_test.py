@@ -14,11 +14,17 @@ EARLIER_POLICY = """path "sys/storage/raft/autopilot/configuration" { capabiliti
 path "sys/storage/raft/configuration" { capabilities = ["read"] }"""
 
 
+def autopilot(trailing):
+    return {"raft": {"autopilot": {"maxTrailingLogs": trailing}}}
+
+
 class LoginKeys(Story):
     def setUp(self):
         super().setUp()
         self_init.make_account(self.namespace)
-        self.vault = self.cluster().create(1, selfInit=self_init.spec(self.namespace))
+        # With spec.configuration from the start. Adding it later brings its defaults, which restart the server, and a pod
+        # cannot come back while the API server restarts with another key.
+        self.vault = self.cluster().create(1, selfInit=self_init.spec(self.namespace), configuration=autopilot(2000))
         wanted = self_init.spec(self.namespace)
         wanted["requests"] += [
             {
@@ -37,6 +43,7 @@ class LoginKeys(Story):
         self.earlier = self.cluster("earlier").create(1, selfInit=wanted)
         for cluster in self.clusters:
             cluster.wait_running()
+        self.template = self.vault.stateful_set()["spec"]["template"]
         self.administrator = self.earlier.token()
 
     def known_keys(self):
@@ -51,7 +58,7 @@ class LoginKeys(Story):
 
     def check_login(self, trailing):
         """The operator changes a setting of the servers, which needs a login of now."""
-        self.vault.change(configuration={"raft": {"autopilot": {"maxTrailingLogs": trailing}}})
+        self.vault.change(configuration=autopilot(trailing))
         where = "sys/storage/raft/autopilot/configuration"
 
         def sent():
@@ -61,9 +68,8 @@ class LoginKeys(Story):
 
         until("the operator to send a setting", sent, 60)
         self.assertEqual(self.vault.condition("Degraded")["status"], "False")
-        # Its pod could not come back while the API server restarts with another key.
-        restarted = lambda: self.vault.is_running() and self.vault.condition("Restarting")["status"] == "False"
-        until("the server to have restarted with it", restarted, 120, last=self.vault.describe)
+        self.vault.wait_running()
+        self.assertEqual(self.vault.stateful_set()["spec"]["template"], self.template, "the setting restarts the server")
 
     def run_advice(self, message):
         """What an administrator does: the command of the message, as it stands there."""
