@@ -7,29 +7,36 @@ description offers, or to any value of its type. The cluster is Ready with it, o
 what is wrong with which field. Then the edit is taken back: the cluster is Ready again, with the
 same objects as before. Meanwhile a neighbour notices nothing, and afterwards all is quiet.
 
-OPERATIONS: how many (default 2000). SEED: of the choice; the test prints it.
+OPERATIONS: how many (default 2000). SEED: of the choice, by default BAOKEEPER_FAULT_SEED, so that
+dev/test repeats a failure; the test prints it. A failure keeps the logs in build/test-logs/crd-operations/.
 """
 
 import collections
+import contextlib
 import copy
 import os
 import pathlib
 import queue
 import random
 import re
+import shutil
 import sys
 import tempfile
 import threading
 import time
 import unittest
 
+from dev import ROOT
 from dev.stage.clients import api
 from dev.stage.services import sandbox
 from dev.stage.waiting import TimedOut, until
 from test.crd import explained, fields_test
 
 PROGRAMS = pathlib.Path("build/dev")
+KEPT_LOGS = ROOT / "build/test-logs/crd-operations"
 CLUSTERS = 12
+# No new edit begins while one has waited for so long.
+SLOW_SECONDS = 15
 # Nobody can take these back: data moved, a volume grew, or they are read once.
 FOR_GOOD = (
     "version",
@@ -156,8 +163,31 @@ class Subject:
         return "; ".join(f"{one.get('reason')}: {one.get('message')}" for one in listed)
 
 
+class Traffic:
+    """Lets a slow edit have the operator to itself.
+
+    The clusters keep the operator and the API server busy all the time, so each reconcile queues behind those of all
+    other clusters. An edit that needs many in a row, as a shrink does, would otherwise take longer the slower the machine is,
+    twelve times over.
+    """
+
+    def __init__(self):
+        self._since = {}
+
+    @contextlib.contextmanager
+    def edit(self, name):
+        while any(time.monotonic() - since > SLOW_SECONDS for since in list(self._since.values())):
+            time.sleep(0.2)
+        self._since[name] = time.monotonic()
+        try:
+            yield
+        finally:
+            del self._since[name]
+
+
 class Campaign:
     def __init__(self, wanted):
+        self.traffic = Traffic()
         self.left, self.wrong, self.answers = queue.Queue(), [], collections.Counter()
         for one in wanted:
             self.left.put(one)
@@ -170,10 +200,12 @@ class Campaign:
             except queue.Empty:
                 break
             try:
-                self.answers[self.perform(subject, patch, before)] += 1
+                with self.traffic.edit(subject.name):
+                    answer = self.perform(subject, patch, before)
+                self.answers[answer] += 1
             except (TimedOut, AssertionError) as problem:
                 self.answers["WRONG"] += 1
-                self.wrong.append(f"{words}: {problem}")
+                self.wrong.append(f"{subject.name}, {words}: {problem}")
                 subject = Subject(subject.name + "-x")  # the old one is of no use any more
                 subject.create()
                 until(f"{subject.name} to run", subject.ready, 180, 0.5, subject.words)
@@ -203,7 +235,7 @@ class Operations(unittest.TestCase):
     maxDiff = None
 
     def test_every_edit_ends_well(self):
-        seed = int(os.environ.get("SEED", time.time_ns() % 1_000_000))
+        seed = int(os.environ.get("SEED") or os.environ.get("BAOKEEPER_FAULT_SEED") or time.time_ns() % 1_000_000)
         count = int(os.environ.get("OPERATIONS", "2000"))
         print(f"SEED={seed} OPERATIONS={count}", flush=True)
         began = time.monotonic()
@@ -229,6 +261,8 @@ class Operations(unittest.TestCase):
                         worker.join()
                     afterwards = neighbour.objects(), neighbour.servers()
             api.disconnect()
+            if campaign.wrong:
+                shutil.copytree(directory, KEPT_LOGS, dirs_exist_ok=True)
         for answer, times in campaign.answers.most_common():
             print(f"{times:6} {answer}")
         print(f"{time.monotonic() - began:.0f} s")
