@@ -29,6 +29,7 @@ class Job:
     slots: dict[str, int]  # how many of each pool it holds while it runs
     needs: list[str] = field(default_factory=list)  # jobs that must have passed
     low_priority: bool = False
+    after: list[str] = field(default_factory=list)  # jobs that must have ended in any way, if the run has them
 
 
 class Status(enum.StrEnum):

@@ -4,6 +4,8 @@ Besides its tier, an entry can have these labels:
 
   covered_by=TEST  that test proves the same, so a run that has both leaves this one out
   sampled          a run plays only a part of these entries; the seed chooses which
+  for_release      it runs only together with the release tier, or when a filter names it
+  own_node         it starts and stops a node itself, before the common one starts
   needs=STEP       it starts after that step of steps.py
   real_time        it has deadlines on the real clock, so it keeps the normal priority
   quiet            no other test with real servers runs beside it
@@ -17,12 +19,13 @@ from dataclasses import dataclass, field
 
 from dev.testing.ctest import Entry
 from dev.testing.jobs import Command, Job
-from dev.testing.steps import steps
+from dev.testing.steps import NODE_PARTS, steps
 
 FAST = ["unit", "scenario", "fault"]
 DEEP = [*FAST, "style", "toolchain", "sanitizer", "fuzz", "seeded"]
 WAITING = ["live", "contract", "e2e"]  # their tests mostly wait for servers
 TIERS = [*DEEP, *WAITING, "release"]
+ALL = [tier for tier in TIERS if tier != "release"]  # that one compiles the product four more times
 # Long tests start early. The many short ones of the fault tier fill the cores at the end.
 ORDER = ["e2e", "live", "contract", "unit", "scenario", "release", "seeded", "fuzz", "style", "sanitizer", "toolchain", "fault"]
 NEEDS = {
@@ -54,7 +57,7 @@ class Samples:
 
 # The fault tier's one_in shares no factor with the stride, so that every point has its day.
 SMALL = Samples(
-    {"fault": 3, "sanitizer": 16, "scenario": 4},
+    {"fault": 3, "sanitizer": 16, "scenario": 4, "live": 4, "e2e": 4},
     600,
     {
         "BAOKEEPER_FAULT_STRIDE": "800",
@@ -91,7 +94,7 @@ class Plan:
 
 def make(request: Request, entries: list[Entry], sanitized: list[Entry]) -> Plan:
     """`entries` are those of the preset deep, `sanitized` those of the preset sanitizer."""
-    plan = Plan(steps(request.sanitize_all))
+    plan = Plan(steps(request.sanitize_all, [entry.name for entry in entries if "own_node" in entry.labels]))
     tiers = set(request.tiers)
     if omitted := [tier for tier in TIERS if tier not in tiers]:
         plan.left_out.append(f"{', '.join(omitted)} (not asked for)")
@@ -107,9 +110,13 @@ def make(request: Request, entries: list[Entry], sanitized: list[Entry]) -> Plan
             sanitized = [entry for entry in sanitized if "pure" not in entry.labels]
             plan.left_out.append("under sanitizers the unit tests of code without state (BAOKEEPER_SANITIZE_ALL=1)")
         tests += [("sanitizer", entry) for entry in _select(request, sanitized, set(FAST))]
-    if not request.pattern:
-        tests = _sample(request, tests, plan)
+    # Before sampling, which takes every nth test, so that the long ones are spread over the days.
     tests.sort(key=lambda test: _rank(*test))
+    if not request.pattern:
+        if "release" not in tiers:
+            plan.left_out += [f"{entry.name} (only for a release)" for _, entry in tests if "for_release" in entry.labels]
+            tests = [(tier, entry) for tier, entry in tests if "for_release" not in entry.labels]
+        tests = _sample(request, tests, plan)
     plan.jobs += [_job(request, tier, entry) for tier, entry in tests]
     return plan
 
@@ -153,7 +160,7 @@ def _slots(request: Request, tier: str, entry: Entry) -> dict[str, int]:
 
 
 def _job(request: Request, tier: str, entry: Entry) -> Job:
-    needs = {*NEEDS.get(tier, []), *entry.values("needs")}
+    needs = {*(NODE_PARTS if "own_node" in entry.labels else NEEDS.get(tier, [])), *entry.values("needs")}
     if request.lacking:
         needs -= NEED_ROOT
     if tier == "fuzz" and "sanitizer" in request.tiers:

@@ -51,7 +51,8 @@ def run(jobs: list[Job], pools: dict[str, int], executor: Executor) -> Iterator[
                 causes[job.name] = next(causes[need] for need in job.needs if need in causes)
                 del pending[job.name]
                 yield Outcome(job.name, job.tier, Status.BLOCKED, f"{causes[job.name]} failed")
-        ready = [job for job in pending.values() if passed.issuperset(job.needs)]
+        unfinished = pending.keys() | running.keys()
+        ready = [job for job in pending.values() if passed.issuperset(job.needs) and unfinished.isdisjoint(job.after)]
         for job in startable(ready, running.values(), pools):
             running[job.name] = pending.pop(job.name)
             executor.start(job)

@@ -3,13 +3,18 @@
 from dev.stage import background
 from dev.testing.jobs import PREPARE, Command, Job
 
+NODE_PARTS = ["kubernetes", "static_binary", "openbao", "versitygw"]
+
 
 def _step(name: str, script: str, *needs: str) -> Job:
     return Job(name, PREPARE, lambda: Command(["bash", "-ec", script]), {"cpu": 1}, list(needs), low_priority=True)
 
 
-def steps(sanitize_all: bool) -> list[Job]:
-    """The node's steps come first, because its stories are the longest chain of a run."""
+def steps(sanitize_all: bool, with_own_node: list[str]) -> list[Job]:
+    """The node's steps come first, because its stories are the longest chain of a run.
+
+    A machine has room for one node, so the common one starts after the tests `with_own_node`.
+    """
     # The node's daemons inherit the priority of this step.
     node = Command(["dev/python", "dev/stage", "up"], timeout=2400)
     return [
@@ -17,8 +22,9 @@ def steps(sanitize_all: bool) -> list[Job]:
         _step("static_binary", "dev/build --preset release baokeeper"),
         _step("openbao", background.FETCH_OPENBAO),
         _step("versitygw", background.BUILD_STORE),
-        Job("node", PREPARE, lambda: node, {}, ["kubernetes", "static_binary", "openbao", "versitygw"]),
-        _step("programs", "dev/build --preset deep baokeeper baokeeper-sandbox"),
+        _step("newest_kubernetes", "CLUSTER_KUBERNETES=1.37 dev/cluster/build kube", "kubernetes"),
+        Job("node", PREPARE, lambda: node, {}, NODE_PARTS, after=with_own_node),
+        _step("programs", "dev/build --preset deep baokeeper baokeeper-sandbox kubectl-baokeeper"),
         # If a store cannot be fetched, its test is skipped and says why.
         _step("object_stores", "dev/objectstore/build || [ $? = 77 ]", "versitygw"),
         _step("fault_program", "dev/build --preset deep fault_test", "programs"),

@@ -15,6 +15,9 @@ Only with --all or --tier (dev/test --live: the first two):
   live       real OpenBao servers in the sandbox: no root, no Kubernetes
   contract   the in-memory world against a real kube-apiserver and real OpenBao servers; manifests
   e2e        stories on a real Kubernetes node, with the Helm chart and real OpenBao
+
+Only with --release or --tier:
+
   release    what dev/release makes, built twice and compared, and for arm64
 
 Tests that wait for servers run side by side; builds and other tests get the CPU that they leave.
@@ -54,9 +57,10 @@ def arguments() -> argparse.Namespace:
         description=__doc__,
         formatter_class=argparse.RawDescriptionHelpFormatter,
     )
-    parser.add_argument("--all", action="store_true", help="every tier, with small samples; continues an earlier run")
+    parser.add_argument("--all", action="store_true", help="every tier but release, with small samples; continues an earlier run")
+    parser.add_argument("--release", action="store_true", help="--all --large-samples, and the release tier")
     parser.add_argument("--fresh", action="store_true", help="with --all: forget the results of this commit")
-    parser.add_argument("--large-samples", action="store_true", help="with --all: the samples of --deep")
+    parser.add_argument("--large-samples", action="store_true", help="with --all: the samples of --deep, and every live and e2e story")
     parser.add_argument("--fast", action="store_true", help=f"only {', '.join(plan.FAST)}")
     parser.add_argument("--tier", action="append", choices=plan.TIERS, metavar="NAME", help="only this tier; repeatable")
     parser.add_argument("--filter", metavar="REGEX", default="", help="only tests whose name matches")
@@ -70,7 +74,10 @@ def arguments() -> argparse.Namespace:
         re.compile(wanted.filter)
     except re.error as why:
         parser.error(f"--filter is no regular expression: {why}")
-    wanted.tiers = wanted.tier or (plan.FAST if wanted.fast else plan.TIERS if wanted.all else plan.DEEP)
+    if wanted.release:
+        wanted.all = wanted.large_samples = True
+    every_tier = plan.TIERS if wanted.release else plan.ALL
+    wanted.tiers = wanted.tier or (plan.FAST if wanted.fast else every_tier if wanted.all else plan.DEEP)
     return wanted
 
 
@@ -83,6 +90,8 @@ def settle(wanted: argparse.Namespace) -> plan.Request:
     # A run that continues on another day has to play the same sample.
     moment = subprocess.check_output(["git", "log", "-1", "--format=%ct"]) if wanted.all else time.time()
     prebuilt = "BAOKEEPER_PROGRAMS" in os.environ
+    if os.environ.pop("BAOKEEPER_IMAGE_BINARY", None) is not None:
+        print("BAOKEEPER_IMAGE_BINARY is not passed on: dev/test builds the operator's image from this tree")
     defaults = {
         **samples.environment,
         "BAOKEEPER_FAULT_SEED": str(int(moment) // (24 * 60 * 60)),

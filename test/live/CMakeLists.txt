@@ -92,10 +92,24 @@ baokeeper_label(needs=kubernetes live_take_over)  # for Helm
 baokeeper_label(needs=kubernetes live_one_secret)  # for kubectl
 baokeeper_label(needs=kubernetes live_newest_copy)  # the same
 # Of the stories that both tiers have, a run with both plays these on the node, and the others here.
-foreach(story distroless sick_pods backup restore blue_green blue_green_rollback)
+foreach(story distroless sick_pods backup restore blue_green blue_green_rollback one_secret)
   baokeeper_label(covered_by=e2e_${story} live_${story})
 endforeach()
 
 add_test(NAME live_votes COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/raft/votes_test.py)
 set_tests_properties(live_votes PROPERTIES
   LABELS live TIMEOUT 1800 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+
+# `dev/test --all` plays a sample of the stories that take more than two minutes. COST is in seconds: long stories start
+# first, and each day's sample gets its share of them.
+function(sampled_live_stories seconds)
+  list(TRANSFORM ARGN PREPEND live_ OUTPUT_VARIABLE tests)
+  baokeeper_label(sampled ${tests})
+  set_tests_properties(${tests} PROPERTIES COST ${seconds})
+endfunction()
+sampled_live_stories(900 move_in votes one_secret transit_changes can_lead)
+sampled_live_stories(600 taken_over hung_leader return newest_copy)
+sampled_live_stories(400 stale_cache readiness keys audit standby restore quorum_lost pkcs11 edits_seals blue_green_trouble awskms)
+sampled_live_stories(250 logins next_start edits_audit blue_green_rollback transit volume acme edits_settings edits_newer edits_plugins
+  from_bucket blue_green sick_pods cloud_seals)
+sampled_live_stories(150 plugins read_replicas backup large_write configuration drill volume_full)

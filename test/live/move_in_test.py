@@ -20,9 +20,6 @@ class MoveIn(LiveStory, move_story.MoveStory):
     def test_static_key_without_tls(self):
         self.move("static", tls=False)
 
-    def test_people_unseal_the_old_servers(self):
-        self.move("shamir")
-
     def test_people_unseal_the_old_servers_and_the_operator_is_killed(self):
         self.kill_in_each_phase("shamir")
 

@@ -8,7 +8,7 @@ from pathlib import Path
 
 from dev import ROOT
 from dev.testing import ctest, plan, scheduler
-from dev.testing.jobs import PREPARE
+from dev.testing.jobs import PREPARE, Status
 from dev.testing.stories import stories
 from test.runner.simulated import Simulated
 
@@ -50,6 +50,28 @@ class Plan(unittest.TestCase):
             self.assertEqual({played[entry.name] for entry in ENTRIES if {"sampled", tier} <= set(entry.labels)}, {1})
             self.assertEqual(played["people_in_restore"], len(seeds))
 
+    def test_successive_seeds_play_every_story_with_real_servers(self):
+        for tier in ("live", "e2e"):
+            seeds = range(plan.SMALL.one_in[tier])
+            days = [planned(tiers=plan.ALL, samples=plan.SMALL, seed=seed) for seed in seeds]
+            played = Counter(name for day in days for name, job in day.items() if job.tier == tier)
+            self.assertEqual(set(played), {name for name, job in planned(tiers=plan.ALL).items() if job.tier == tier})
+            self.assertEqual(set(played.values()), {1, len(seeds)})
+            costs = [sum(entry.cost for entry in ENTRIES if entry.name in day and tier in entry.labels) for day in days]
+            self.assertLess(max(costs), 1.5 * min(costs), "one day has most of the long stories")
+
+    def test_only_a_release_builds_the_files_of_a_release(self):
+        for_release = {"shipped_files", "e2e_release_files", "release_made_twice"}
+        self.assertFalse(for_release & planned(tiers=plan.ALL).keys())
+        self.assertIn("e2e_release_files (only for a release)", plan.make(request(plan.ALL), ENTRIES, []).left_out)
+        self.assertIn("e2e_release_files", planned(tiers=plan.ALL, pattern="release_files"))
+        self.assertLessEqual(for_release, planned().keys())
+
+    def test_the_newest_kubernetes_is_gone_before_the_common_node_starts(self):
+        executor = Simulated({"e2e_newest_kubernetes": 100}, {"e2e_newest_kubernetes": Status.FAILED})
+        list(scheduler.run(list(planned(tiers=["e2e"], samples=plan.SMALL).values()), request().pools(), executor))
+        self.assertEqual(executor.started["node"], executor.started["e2e_newest_kubernetes"] + 100)
+
     def test_a_sanitized_test_has_its_own_name_and_build(self):
         jobs = plan.make(request(pattern="^base_test$"), ENTRIES, ENTRIES).jobs
         needs = {job.name: job.needs for job in jobs if job.tier != PREPARE}
@@ -62,8 +84,8 @@ class Plan(unittest.TestCase):
 
     def test_every_story_runs_and_those_that_disturb_have_the_node_alone(self):
         executor = Simulated()
-        list(scheduler.run(list(planned(tiers=["e2e", "contract"]).values()), request().pools(), executor))
-        began = {name: executor.started[f"e2e_{name}"] for name in stories()}
+        list(scheduler.run(list(planned(tiers=["e2e", "contract", "release"]).values()), request().pools(), executor))
+        began = {name: executor.started[f"e2e_{name}"] for name in stories().keys() - {"every_operation"}}  # see newest_kubernetes
         together = Counter(began.values())
         self.assertEqual(max(together.values()), request().servers)
         disturbing = [name for name, file in stories().items() if DISTURBS.search(file.read_text())]

@@ -35,6 +35,13 @@ class Scheduler(unittest.TestCase):
         self.assertEqual(set(executor.started), {"build", "other"})
         self.assertEqual((outcomes["story"].status, outcomes["story"].why), (Status.BLOCKED, "build failed"))
 
+    def test_a_job_comes_after_another_whatever_becomes_of_that(self):
+        later = job("later")
+        later.after = ["fails", "blocked", "not in this run"]
+        executor = Simulated({"fails": 5}, {"fails": Status.FAILED})
+        list(scheduler.run([later, job("fails"), job("blocked", "fails")], POOLS, executor))
+        self.assertEqual(executor.started, {"fails": 0, "later": 5})
+
     def test_a_job_that_can_never_start_is_an_error(self):
         for jobs in ([job("a", cpu=3)], [job("a", "b"), job("b", "a")]):
             with self.assertRaisesRegex(ValueError, "never start: a"):
