@@ -5,6 +5,7 @@
 
 #include "baokeeper/async/backoff.hpp"
 #include "baokeeper/base/json.hpp"
+#include "baokeeper/base/url.hpp"
 #include "baokeeper/net/text_file.hpp"
 #include "baokeeper/net/tls_context.hpp"
 #include "baokeeper/objectstore/proxies.hpp"
@@ -28,10 +29,8 @@ net::HttpClientLimits limits() {
 }
 
 std::string host_of(const std::string& url) {
-  const std::size_t begin = url.find("://");
-  return begin == std::string::npos
-             ? "?"
-             : url.substr(begin + 3, url.find_first_of("/?", begin + 3) - begin - 3);
+  const Url parts = split_url(url);
+  return parts.has_scheme ? std::string(parts.authority) : "?";
 }
 
 /// What counts for these services too: not the store's credentials.
@@ -98,13 +97,10 @@ Error CredentialService::refusal(const std::string& url,
 
 Result<net::Origin> CredentialService::origin(const Question& question, std::string& path) const {
   // The path may be escaped and have a query, which endpoints may not.
-  const std::size_t scheme = question.url.find("://");
-  const std::size_t end = scheme == std::string::npos
-                              ? std::string::npos
-                              : question.url.find_first_of("/?", scheme + 3);
-  const Result<Endpoint> endpoint = parse_endpoint(question.url.substr(0, end), question.rules);
+  const Url url = split_url(question.url);
+  const Result<Endpoint> endpoint = parse_endpoint(std::string(url.origin), question.rules);
   RETURN_IF_ERROR(endpoint);
-  path = end == std::string::npos ? "/" : question.url.substr(end);
+  path = url.target.empty() ? "/" : std::string(url.target);
   net::Origin origin;
   origin.address = endpoint->host;
   origin.port = endpoint->port;

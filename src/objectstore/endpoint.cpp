@@ -2,6 +2,7 @@
 
 #include "baokeeper/base/digits.hpp"
 #include "baokeeper/base/text.hpp"
+#include "baokeeper/base/url.hpp"
 #include "baokeeper/objectstore/problem.hpp"
 #include "baokeeper/objectstore/store.hpp"
 
@@ -129,9 +130,9 @@ bool may_reach(const ip::address& address, EndpointRules rules) {
 }
 
 Result<Endpoint> parse_endpoint(const std::string& url, EndpointRules rules) {
-  const std::size_t scheme_end = url.find("://");
-  const std::string scheme = lower(url.substr(0, std::min(scheme_end, url.size())));
-  if (scheme_end == std::string::npos || (scheme != "https" && scheme != "http")) {
+  const Url parts = split_url(url);
+  const std::string scheme = lower(std::string(parts.scheme));
+  if (scheme != "https" && scheme != "http") {
     return refused("must begin with https://");
   }
   if (scheme == "http" && !rules.plain_http) {
@@ -140,22 +141,20 @@ Result<Endpoint> parse_endpoint(const std::string& url, EndpointRules rules) {
   }
   const bool printable =
       std::all_of(url.begin(), url.end(), [](char c) { return c > 0x20 && c < 0x7f; });
-  if (!printable || url.find_first_of("?#\\\"<>%", scheme_end) != std::string::npos) {
+  if (!printable || parts.rest.find_first_of("?#\\\"<>%") != std::string::npos) {
     return refused("may consist of a host, a port and a path only");
   }
   Endpoint endpoint;
   endpoint.tls = scheme == "https";
   endpoint.port = endpoint.tls ? 443 : 80;
-  std::string rest = url.substr(scheme_end + 3);
-  const std::size_t path = std::min(rest.find('/'), rest.size());
-  endpoint.path = rest.substr(path);
+  endpoint.path = parts.target;
   while (!endpoint.path.empty() && endpoint.path.back() == '/') {
     endpoint.path.pop_back();
   }
   if (!endpoint.path.empty() && !is_key(endpoint.path.substr(1))) {
     return refused("has a path with empty parts, dots at an end or unusual characters");
   }
-  rest.resize(path);
+  const std::string rest(parts.authority);
   if (rest.find('@') != std::string::npos) {
     return refused("contains a user name or password; those belong into the credentials Secret");
   }

@@ -2,6 +2,7 @@
 
 #include "uri.hpp"
 
+#include "baokeeper/base/url.hpp"
 #include "baokeeper/objectstore/problem.hpp"
 
 #include <boost/algorithm/string/case_conv.hpp>
@@ -88,12 +89,10 @@ Result<std::shared_ptr<const net::Tunnel>> tunnel_for(const Target& target,
   }
   std::string url = target.https_proxy.reveal();
   net::Tunnel tunnel;
-  const std::size_t scheme = url.find("://");
-  const std::size_t at = url.rfind('@');
-  if (scheme != std::string::npos && at != std::string::npos && at > scheme) {
-    tunnel.credentials =
-        Sensitive<std::string>(unescape(std::string_view(url).substr(scheme + 3, at - scheme - 3)));
-    url.erase(scheme + 3, at - scheme - 2);
+  const Url parts = split_url(url);
+  if (const std::size_t at = parts.rest.rfind('@'); parts.has_scheme && at != std::string::npos) {
+    tunnel.credentials = Sensitive<std::string>(unescape(parts.rest.substr(0, at)));
+    url.erase(url.size() - parts.rest.size(), at + 1);
   }
   // A proxy may be anywhere, also beside this process.
   const Result<Endpoint> proxy = parse_endpoint(url, {.plain_http = true, .local_address = true});

@@ -1,6 +1,7 @@
 #include "baokeeper/registry/login.hpp"
 
 #include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/url.hpp"
 
 #include <boost/json.hpp>
 
@@ -46,11 +47,9 @@ bool path_fits(std::string_view pattern, std::string_view repository) {
 
 /// `entry`: "registry.example.com/team", also with a scheme, as older tools write it.
 bool is_for(std::string_view entry, const ImageName& image) {
-  if (const auto scheme = entry.find("://"); scheme != std::string_view::npos) {
-    entry.remove_prefix(scheme + 3);
-  }
-  const std::string_view host = entry.substr(0, entry.find('/'));
-  std::string_view path = entry.substr(host.size());
+  const Url url = split_url(entry, "/");
+  const std::string_view host = url.authority;
+  std::string_view path = url.target;
   path.remove_prefix(path.empty() ? 0 : 1);
   if (host == "index.docker.io" || host == "docker.io" || host == "registry-1.docker.io") {
     const bool versioned = path.starts_with("v1") || path.starts_with("v2");

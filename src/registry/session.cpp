@@ -4,6 +4,7 @@
 
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/base/hash.hpp"
+#include "baokeeper/base/url.hpp"
 #include "baokeeper/objectstore/proxies.hpp"
 
 #include <boost/json.hpp>
@@ -72,15 +73,13 @@ Session::Session(net::HttpClient& http,
 /// Where a URL leads. A registry, and whoever it sends us to, is named by people who may not know
 /// this network: only https, and no address of this machine.
 Result<net::Origin> Session::origin_of(std::string_view url, std::string& target) const {
-  const auto scheme = url.find("://");
-  const auto end =
-      scheme == std::string_view::npos ? url.npos : url.find_first_of("/?", scheme + 3);
+  const Url parts = split_url(url);
   const objectstore::EndpointRules rules{false, options_.local_address};
-  const auto endpoint = objectstore::parse_endpoint(std::string(url.substr(0, end)), rules);
+  const auto endpoint = objectstore::parse_endpoint(std::string(parts.origin), rules);
   if (!endpoint || !endpoint->tls) {
     return broken(image_.registry, "it leads to an address that the operator does not ask");
   }
-  target = end == url.npos ? "/" : std::string(url.substr(end));
+  target = parts.target.empty() ? "/" : std::string(parts.target);
   objectstore::Target proxies;
   proxies.https_proxy = options_.https_proxy;
   proxies.no_proxy = options_.no_proxy;
@@ -132,9 +131,8 @@ async::Task<Result<net::HttpResponse>> Session::follow(std::string url, net::Hea
       co_return answer;
     }
     const std::string to(answer->headers.get("Location"));
-    const auto host_end = url.find('/', url.find("://") + 3);
     const bool same_host = to.starts_with('/') && !to.starts_with("//");
-    url = same_host ? url.substr(0, host_end) + to : to;
+    url = same_host ? std::string(split_url(url, "/").origin) + to : to;
     if (!same_host) {
       headers = {};  // the login is the registry's alone
     }

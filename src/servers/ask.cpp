@@ -5,6 +5,7 @@
 #include "baokeeper/async/deadline.hpp"
 #include "baokeeper/bao/between_seals.hpp"
 #include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/url.hpp"
 #include "baokeeper/base/version.hpp"
 
 #include <algorithm>
@@ -74,8 +75,7 @@ std::optional<bool> wish_for(const Peer& peer,
 }  // namespace
 
 std::string host_in_raft(std::string_view address) {
-  const auto scheme = address.find("://");
-  address.remove_prefix(scheme == std::string_view::npos ? 0 : scheme + 3);
+  address = split_url(address).rest;
   return std::string(address.substr(0, address.rfind(':')));
 }
 

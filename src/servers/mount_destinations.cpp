@@ -1,5 +1,6 @@
 // Finds hosts and ports in the configurations of mounts. A connection string may hold a password,
 // so only what looks like a host leaves this file. Pure.
+#include "baokeeper/base/url.hpp"
 #include "baokeeper/servers/mount_needs.hpp"
 
 #include <algorithm>
@@ -71,14 +72,14 @@ void add_hosts(MountNeeds& needs, std::string_view hosts, const api::Destination
 }
 
 void add_url(MountNeeds& needs, std::string_view url, api::Destination to) {
-  if (const auto mark = url.find("://"); mark != std::string_view::npos) {
-    const std::string_view scheme = url.substr(0, mark);
+  if (const Url parts = split_url(url); parts.has_scheme) {
+    const std::string_view scheme = parts.scheme;
     if (scheme.ends_with("+srv")) {
       return;  // DNS names its hosts and ports
     }
     to.port = usual_port(scheme);
     to.https = scheme == "https";
-    url.remove_prefix(mark + 3);
+    url = parts.rest;
   }
   if (const auto user = url.rfind('@'); user != std::string_view::npos) {
     if (url.find_first_of("?;") < user) {
@@ -110,7 +111,7 @@ void add_database(MountNeeds& needs, const kube::Object& config, api::Destinatio
   if (const auto begin = url.rfind(kTcp); begin != std::string_view::npos) {
     const std::string_view address = url.substr(begin + kTcp.size());
     add_hosts(needs, address.substr(0, address.find(')')), to);
-  } else if (url.find("://") != std::string_view::npos) {
+  } else if (split_url(url).has_scheme) {
     add_url(needs, url, to);
   } else {
     add_keywords(needs, url, to);

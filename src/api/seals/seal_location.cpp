@@ -1,6 +1,7 @@
 #include "baokeeper/api/seal_location.hpp"
 
 #include "baokeeper/api/seal.hpp"
+#include "baokeeper/base/url.hpp"
 
 #include <algorithm>
 #include <array>
@@ -43,11 +44,11 @@ std::string location_setting(const Cluster& cluster, std::string_view key) {
 }
 
 std::string without_user_info(std::string url) {
-  const auto scheme = url.find("://");
-  if (scheme == std::string::npos) {
+  const Url parts = split_url(url);
+  if (!parts.has_scheme) {
     return url;
   }
-  const auto host = scheme + 3;
+  const auto host = url.size() - parts.rest.size();
   const auto at = url.rfind('@');
   return at == std::string::npos || at < host ? url : url.erase(host, at + 1 - host);
 }

@@ -3,6 +3,7 @@
 #include "kinds.hpp"
 
 #include "baokeeper/api/store_target.hpp"
+#include "baokeeper/base/url.hpp"
 
 namespace baokeeper::api::seals {
 namespace {
@@ -31,13 +32,7 @@ constexpr SealCredential kTransitCredentials[] = {
 };
 
 std::string host_of(std::string_view url) {
-  const auto scheme = url.find("://");
-  url.remove_prefix(scheme == std::string_view::npos ? 0 : scheme + 3);
-  url = url.substr(0, url.find('/'));
-  if (url.starts_with('[')) {
-    return std::string(url.substr(1, url.find(']') - 1));
-  }
-  return std::string(url.substr(0, url.rfind(':')));
+  return std::string(split_host_and_port(split_url(url, "/").authority).host);
 }
 
 std::vector<SealPeer> transit_peers(const Cluster&, const Object& unseal) {

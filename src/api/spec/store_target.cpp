@@ -3,10 +3,10 @@
 #include "../member_codec.hpp"
 
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/url.hpp"
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 namespace baokeeper::api {
 namespace {
@@ -74,20 +74,8 @@ StoreTarget store_target(const Object& target) {
 }
 
 int store_port(std::string_view endpoint) {
-  constexpr std::string_view kScheme = "://";
-  const int usual = endpoint.starts_with("http://") ? 80 : 443;
-  const auto begin = endpoint.find(kScheme);
-  endpoint.remove_prefix(begin == std::string_view::npos ? 0 : begin + kScheme.size());
-  endpoint = endpoint.substr(0, endpoint.find('/'));
-  const auto colon = endpoint.rfind(':');
-  const auto bracket = endpoint.rfind(']');  // of an IPv6 address, which has colons of its own
-  if (colon == std::string_view::npos || (bracket != std::string_view::npos && colon < bracket)) {
-    return usual;
-  }
-  int port = 0;
-  const auto digits = endpoint.substr(colon + 1);
-  const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), port);
-  return read.ec == std::errc() && port > 0 && port <= 65535 ? port : usual;
+  const Url url = split_url(endpoint, "/");
+  return split_host_and_port(url.authority).port.value_or(url.scheme == "http" ? 80 : 443);
 }
 
 }  // namespace baokeeper::api

@@ -1,5 +1,6 @@
 #include "connection_string.hpp"
 
+#include "baokeeper/base/url.hpp"
 #include "baokeeper/objectstore/problem.hpp"
 
 #include <algorithm>
@@ -35,13 +36,13 @@ std::string or_else(std::string text, const char* otherwise) {
 /// "https://ACCOUNT.blob.core.windows.net", or "https://azurite.svc:10000/ACCOUNT". Behind a domain
 /// of one's own the account cannot be seen, and nobody needs it.
 std::string account_of(std::string_view endpoint) {
-  endpoint.remove_prefix(std::min(endpoint.size(), endpoint.find("://") + 3));
-  const std::string_view host = endpoint.substr(0, endpoint.find('/'));
+  const Url url = split_url(endpoint, "/");
+  const std::string_view host = url.authority;
   const std::size_t service = host.find(".blob.");
   if (service != std::string_view::npos) {
     return std::string(host.substr(0, host.find('.')));
   }
-  std::string_view path = endpoint.substr(host.size());
+  std::string_view path = url.target;
   while (path.ends_with('/')) {
     path.remove_suffix(1);
   }

@@ -1,6 +1,7 @@
 #include "gcs_upload.hpp"
 
 #include "baokeeper/async/grace.hpp"
+#include "baokeeper/base/url.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
 #include <boost/asio/cancellation_state.hpp>
@@ -140,15 +141,12 @@ async::Task<Result<Done>> GcsUpload::begin() {
     const bool missing = problem_of(outcome.answer.error()) == Problem::ObjectMissing;
     co_return missing ? caller_.error(Problem::BucketMissing, start) : outcome.answer.error();
   }
-  const std::string_view location = outcome.answer->headers.get("Location");
-  const std::size_t scheme = location.find("://");
-  const std::size_t path =
-      scheme == std::string_view::npos ? scheme : location.find('/', scheme + 3);
-  if (path == std::string_view::npos) {
+  const Url location = split_url(outcome.answer->headers.get("Location"), "/");
+  if (!location.has_scheme || location.target.empty()) {
     co_return caller_.error(Problem::AnswerMalformed, start, "an upload has no place");
   }
   // Whatever host it names, it is the one that was asked.
-  session_ = Sensitive<std::string>(std::string(location.substr(path)));
+  session_ = Sensitive<std::string>(std::string(location.target));
   co_return Done{};
 }
 

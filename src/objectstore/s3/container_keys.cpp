@@ -1,6 +1,8 @@
 // The agent beside a container (ECS) or on a node (EKS pod identity).
 #include "s3/key_fetchers.hpp"
 
+#include "baokeeper/base/url.hpp"
+
 #include <algorithm>
 #include <array>
 
@@ -30,9 +32,8 @@ class ContainerKeys final : public Fetcher<AccessKey> {
     CredentialService::Question question;
     question.url = role_.uri;
     question.rules = kCloudRules;
-    const std::size_t path =
-        role_.uri.find_first_of("/?", std::min(role_.uri.size(), role_.uri.find("://") + 3));
-    const Result<Endpoint> endpoint = parse_endpoint(role_.uri.substr(0, path), kCloudRules);
+    const Result<Endpoint> endpoint =
+        parse_endpoint(std::string(split_url(role_.uri).origin), kCloudRules);
     CO_RETURN_IF_ERROR(endpoint);
     if (!is_agent(*endpoint)) {
       co_return CredentialService::error(Problem::EndpointRefused, role_.uri);

@@ -5,16 +5,16 @@
 #include "uri.hpp"
 #include "xml.hpp"
 
+#include "baokeeper/base/url.hpp"
+
 namespace baokeeper::objectstore {
 namespace {
 
 /// AWS's own for AWS's stores and for roles of an AWS account, whose number has 12 digits. MinIO,
 /// Ceph and others answer to STS where they answer to S3.
 std::string usual_endpoint(const Target& target, const std::string& role) {
-  const std::size_t host = target.endpoint.find("://") + 3;
-  const bool is_aws =
-      target.endpoint.empty() ||
-      is_aws_host(target.endpoint.substr(host, target.endpoint.find_first_of(":/", host) - host));
+  const std::string host(split_url(target.endpoint, ":/").authority);
+  const bool is_aws = target.endpoint.empty() || is_aws_host(host);
   return is_aws || names_aws_account(role)
              ? "https://sts." + target.region + "." + aws_domain(target.region)
              : target.endpoint;

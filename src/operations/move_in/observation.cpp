@@ -1,7 +1,8 @@
 #include "observation.hpp"
 
+#include "baokeeper/base/url.hpp"
+
 #include <algorithm>
-#include <charconv>
 
 namespace baokeeper::operations::move_in {
 namespace {
@@ -12,20 +13,9 @@ struct HostPort {
 };
 
 /// "host:8201" or "[::1]:8201".
-HostPort parse_peer_address(std::string address) {
-  if (const auto scheme = address.find("://"); scheme != std::string::npos) {
-    address.erase(0, scheme + 3);
-  }
-  HostPort found;
-  const auto colon = address.rfind(':');
-  found.host = address.substr(0, colon);
-  if (found.host.starts_with('[') && found.host.ends_with(']')) {
-    found.host = found.host.substr(1, found.host.size() - 2);
-  }
-  if (colon != std::string::npos) {
-    std::from_chars(address.data() + colon + 1, address.data() + address.size(), found.port);
-  }
-  return found;
+HostPort parse_peer_address(std::string_view address) {
+  const HostAndPort found = split_host_and_port(split_url(address).rest);
+  return {std::string(found.host), found.port.value_or(0)};
 }
 
 bool is_same_host(const std::string& listed, const std::string& dialled) {

@@ -10,6 +10,7 @@
 #include "baokeeper/api/management/management.hpp"
 #include "baokeeper/base/sentences.hpp"
 #include "baokeeper/base/text.hpp"
+#include "baokeeper/base/url.hpp"
 
 #include <ostream>
 
@@ -19,9 +20,7 @@ namespace {
 constexpr std::chrono::seconds kUsualPodWait{120};
 
 std::string host_in(std::string_view address) {
-  const auto scheme = address.find("://");
-  address.remove_prefix(scheme == std::string_view::npos ? 0 : scheme + 3);
-  return std::string(address.substr(0, address.find_first_of(":/")));
+  return std::string(split_url(address, ":/").authority);
 }
 
 /// The way out after a login that did not work.

@@ -3,6 +3,7 @@
 #include "../report/redact.hpp"
 
 #include "baokeeper/base/text.hpp"
+#include "baokeeper/base/url.hpp"
 
 #include <algorithm>
 
@@ -34,9 +35,7 @@ bool has_inline_password(std::string_view address) {
   if (end == kNowhere) {
     return false;
   }
-  const auto scheme = text.find("://");
-  const auto start = scheme < end ? scheme + 3 : 0;
-  const auto login = std::string_view(text).substr(start, end - start);
+  const auto login = split_url(std::string_view(text).substr(0, end)).rest;
   const auto separator = login.find_first_of(":/");  // Oracle writes user/password
   return separator != kNowhere && login.substr(separator + 1) != "{{password}}";
 }

@@ -3,6 +3,7 @@
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/base/url.hpp"
 
 namespace baokeeper::plugin::chart {
 namespace {
@@ -20,8 +21,7 @@ std::string raft_host(const Node& pod) {
     }
   }
   std::string host;
-  Cursor in{address};
-  in.at = has_text(address, "://") ? address.find("://") + 3 : 0;
+  Cursor in{split_url(address).rest};
   while (host += in.until("$:/"), in.take("$(")) {
     const auto variable = in.until(")");
     in.take(")");

@@ -2,6 +2,7 @@
 #include "draft.hpp"
 
 #include "baokeeper/base/text.hpp"
+#include "baokeeper/base/url.hpp"
 
 namespace baokeeper::plugin::chart {
 namespace {
@@ -138,8 +139,7 @@ void carry_logging(Draft& draft) {
 
 /// An address of a pod or of the release's Services means nothing to the new servers.
 bool is_inner_address(const Draft& draft, const std::string& address) {
-  const auto rest = address.substr(has_text(address, "://") ? address.find("://") + 3 : 0);
-  const auto host = rest.substr(0, rest.find_first_of(":/"));
+  const std::string host(split_url(address, ":/").authority);
   const auto first = host.substr(0, host.find('.'));
   return has_text(address, "$(") || has_text(address, "POD_IP") || has_text(address, "HOSTNAME") ||
          has_text(address, "POD_NAME") || has_text(host, ".svc") || has_text(host, "-internal") ||

@@ -2,6 +2,7 @@
 #include "draft.hpp"
 
 #include "baokeeper/base/text.hpp"
+#include "baokeeper/base/url.hpp"
 
 namespace baokeeper::plugin::chart {
 namespace {
@@ -109,7 +110,7 @@ bool is_made_of_variables(std::string_view text) {
   for (Cursor in{text}; rest += in.until("$"), in.take("$("); in.take(")")) {
     in.until(")");
   }
-  const auto plain = rest.substr(has_text(rest, "://") ? rest.find("://") : 0);
+  const auto plain = rest.substr(split_url(rest).scheme.size());
   return has_text(text, "$(") && !has_text(text, "$(HOST_IP)") && rest.size() < 16 &&
          std::ranges::count(text, '$') == std::ranges::count(text, '(') &&
          (plain == rest || rest.starts_with("http")) &&

@@ -6,6 +6,7 @@
 #include "readers/template.hpp"
 
 #include "baokeeper/base/text.hpp"
+#include "baokeeper/base/url.hpp"
 
 namespace baokeeper::plugin::chart {
 namespace {
@@ -31,7 +32,7 @@ bool is_url_with_secret(std::string_view url) {
 bool has_url_with_secret(std::string_view text) {
   for (Cursor in{text}; !in.ended(); ++in.at) {
     const auto word = in.until(" \t\n\"'");
-    if (has_text(word, "://") && is_url_with_secret(word.substr(word.find("://") + 3))) {
+    if (const Url url = split_url(word); url.has_scheme && is_url_with_secret(url.rest)) {
       return true;
     }
   }
