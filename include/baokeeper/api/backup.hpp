@@ -123,9 +123,4 @@ std::string backup_image(const Cluster& cluster, std::string_view operator_image
 /// The value of the annotation that asks for a backup, where it was not acted on yet; else "".
 std::string manual_trigger(const Cluster& cluster);
 
-/// What in spec.backup cannot work, in the order of the object. Empty also where there is none.
-std::vector<FieldProblem> validate_backup(const Cluster& cluster);
-/// What in spec.backup works, and not as its author may think.
-std::vector<FieldProblem> backup_notices(const Cluster& cluster);
-
 }  // namespace baokeeper::api

@@ -112,23 +112,4 @@ void notice_backup(const Cluster& cluster, Problems& notices) {
   notice_replaced_image("spec.backup.image", text_at(backup, schema::kBackup.image), notices);
 }
 
-std::vector<FieldProblem> validate_backup(const Cluster& cluster) {
-  Problems problems;
-  kube::Object looked_at;
-  for (const auto name : {name_of(kSpec.backup), name_of(kSpec.restore)}) {
-    if (const auto* block = cluster.spec.if_contains(name)) {
-      looked_at[name] = *block;
-    }
-  }
-  walk_fields(spec_fields(), looked_at, "spec", problems);
-  check_backup(cluster, problems);
-  return problems;
-}
-
-std::vector<FieldProblem> backup_notices(const Cluster& cluster) {
-  Problems found;
-  notice_backup(cluster, found);
-  return found;
-}
-
 }  // namespace baokeeper::api

@@ -6,6 +6,7 @@
 #include "sim/kube/schema/custom_schemas.hpp"
 
 #include "baokeeper/api/store_target.hpp"
+#include "baokeeper/api/supported.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -22,6 +23,23 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 
 Object json_of(const std::string& text) { return kube::parse_or_null(text).as_object(); }
+
+/// Leaves out what is about other parts of the spec, which these clusters do not fill in.
+std::vector<FieldProblem> about_backups(std::vector<FieldProblem> found) {
+  std::erase_if(found, [](const FieldProblem& problem) {
+    return !problem.path.starts_with("spec.backup") && !problem.path.starts_with("spec.restore") &&
+           problem.path != "spec.network.egressRules";
+  });
+  return found;
+}
+
+std::vector<FieldProblem> problems_of(const Cluster& cluster) {
+  return about_backups(validate(cluster));
+}
+
+std::vector<FieldProblem> notices_of(const Cluster& cluster) {
+  return about_backups(notices(cluster));
+}
 
 constexpr auto kWorking = R"(
 version: 2.7.2
@@ -138,12 +156,12 @@ TEST(BackupSpec, TheBlockOfS3WinsOverTheFieldsBesideIt) {
 
 TEST(BackupSpec, NoBlockIsNoBackup) {
   EXPECT_EQ(backup_spec(cluster_of("version: 2.7.2")), std::nullopt);
-  EXPECT_THAT(validate_backup(cluster_of("version: 2.7.2")), IsEmpty());
+  EXPECT_THAT(problems_of(cluster_of("version: 2.7.2")), IsEmpty());
   EXPECT_EQ(backup_spec(cluster_of("backup: 5")), std::nullopt);
 }
 
 TEST(BackupSpec, WhatWorksIsAccepted) {
-  EXPECT_THAT(words(validate_backup(cluster_of(kWorking))), IsEmpty());
+  EXPECT_THAT(words(problems_of(cluster_of(kWorking))), IsEmpty());
   for (const auto* change :
        {"schedule: TZ=Europe/Berlin */15 * * * *",
         "retention: {maxCount: 0, maxAge: ''}",
@@ -169,7 +187,7 @@ TEST(BackupSpec, WhatWorksIsAccepted) {
         "projects/1/locations/global/workloadIdentityPools/p/providers/k}}",
         "target: {provider: azure, azure: {storageAccount: a, clientID: c, tenantID: t}}",
         "target: {roleArn: 'arn:aws:iam::123456789012:role/x'}"}) {
-    EXPECT_THAT(words(validate_backup(changed(change))), IsEmpty()) << change;
+    EXPECT_THAT(words(problems_of(changed(change))), IsEmpty()) << change;
   }
 }
 
@@ -184,7 +202,7 @@ void PrintTo(const Refusal& refusal, std::ostream* out) { *out << refusal.change
 class RefusedBackup : public testing::TestWithParam<Refusal> {};
 
 TEST_P(RefusedBackup, NamesTheFieldAndSaysWhatToChange) {
-  const auto problems = validate_backup(changed(GetParam().change));
+  const auto problems = problems_of(changed(GetParam().change));
   ASSERT_EQ(problems.size(), 1U) << testing::PrintToString(words(problems));
   EXPECT_EQ(problems[0].path, GetParam().path);
   EXPECT_THAT(problems[0].message, HasSubstr(GetParam().words));
@@ -328,28 +346,27 @@ TEST(BackupSpec, EveryFieldOfTheSchemaIsKnown) {
       rest = rest.substr(dot + 1);
     }
     (*at)[rest] = kube::json::array{1};
-    for (const auto& problem : validate_backup(cluster)) {
+    for (const auto& problem : problems_of(cluster)) {
       EXPECT_THAT(problem.message, testing::Not(HasSubstr("does not know the field"))) << path;
     }
-    EXPECT_THAT(validate_backup(cluster), testing::Not(IsEmpty())) << path << " of a wrong type";
+    EXPECT_THAT(problems_of(cluster), testing::Not(IsEmpty())) << path << " of a wrong type";
   }
   EXPECT_GT(seen, 30);
 }
 
 TEST(BackupNotices, TellWhatIsNotAsItLooks) {
-  EXPECT_THAT(words(backup_notices(cluster_of(kWorking))), IsEmpty());
-  EXPECT_THAT(words(backup_notices(changed("schedule: '*/30 * * * *'"))),
+  EXPECT_THAT(words(notices_of(cluster_of(kWorking))), IsEmpty());
+  EXPECT_THAT(words(notices_of(changed("schedule: '*/30 * * * *'"))),
               ElementsAre(HasSubstr("more often than every hour")));
-  EXPECT_THAT(words(backup_notices(changed("target: {insecureSkipVerify: true}"))),
+  EXPECT_THAT(words(notices_of(changed("target: {insecureSkipVerify: true}"))),
               ElementsAre(HasSubstr("whoever answers")));
-  EXPECT_THAT(words(backup_notices(changed("target: {endpoint: 'http://minio'}"))),
+  EXPECT_THAT(words(notices_of(changed("target: {endpoint: 'http://minio'}"))),
               ElementsAre(HasSubstr("can read what is sent")));
-  EXPECT_THAT(
-      words(backup_notices(changed("target: {roleArn: a, credentialsSecretRef: {name: b}}"))),
-      ElementsAre(HasSubstr("remove one of them")));
-  EXPECT_THAT(words(backup_notices(changed("tokenSecretRef: {name: token}"))),
+  EXPECT_THAT(words(notices_of(changed("target: {roleArn: a, credentialsSecretRef: {name: b}}"))),
+              ElementsAre(HasSubstr("remove one of them")));
+  EXPECT_THAT(words(notices_of(changed("tokenSecretRef: {name: token}"))),
               ElementsAre(HasSubstr("JWT role backup")));
-  EXPECT_THAT(words(backup_notices(changed("image: ghcr.io/dc-tec/openbao-backup:1.0"))),
+  EXPECT_THAT(words(notices_of(changed("image: ghcr.io/dc-tec/openbao-backup:1.0"))),
               ElementsAre(HasSubstr("another operator")));
 }
 

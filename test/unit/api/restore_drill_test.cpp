@@ -4,6 +4,7 @@
 #include "sim/kube/schema/custom_schemas.hpp"
 
 #include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/supported.hpp"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -36,6 +37,9 @@ Cluster changed(const std::string& change) {
   cluster.spec = yaml(R"(
 version: 2.7.2
 profile: Development
+replicas: 3
+storage: {size: 1Gi}
+tls: {enabled: true}
 backup:
   schedule: "0 3 * * *"
   jwtAuthRole: backup
@@ -90,7 +94,7 @@ TEST(RestoreTestSpec, WhatWorksIsAccepted) {
         "{schedule: null, everySuccessfulBackups: 7}",
         "{cleanupAfterSeconds: 86400, credentialsSecretRef: {name: ro}}",
         "template: {version: v2.7.2, tls: {enabled: true, mode: OperatorManaged}}"}) {
-    for (const auto& problem : validate_backup(changed(change))) {
+    for (const auto& problem : validate(changed(change))) {
       ADD_FAILURE() << change << ": " << problem.message;
     }
   }
@@ -107,7 +111,7 @@ void PrintTo(const Refusal& refusal, std::ostream* out) { *out << refusal.change
 class RefusedRestoreTest : public testing::TestWithParam<Refusal> {};
 
 TEST_P(RefusedRestoreTest, NamesTheFieldAndSaysWhatToChange) {
-  const auto problems = validate_backup(changed(GetParam().change));
+  const auto problems = validate(changed(GetParam().change));
   ASSERT_FALSE(problems.empty());
   EXPECT_EQ(problems[0].path, "spec.backup.restoreTest." + std::string(GetParam().path));
   EXPECT_THAT(problems[0].message, HasSubstr(GetParam().words));
