@@ -189,15 +189,14 @@ Result<Request> parse_command_line(const std::vector<std::string>& words) {
   if (count > command.most_names) {
     return wrong("\"" + read->names[command.most_names] + "\" is one word too many. " + usage);
   }
-  if (!read->rest.empty() && command.name != "exec") {
+  if (!read->rest.empty() && !command.has(kTakesRest)) {
     return wrong("Nothing may follow \"--\" here. " + usage);
   }
-  if (read->everywhere && (count > 0 || (command.name != "status" && command.name != "doctor"))) {
+  if (read->everywhere && (count > 0 || !command.has(kAllNamespaces))) {
     return wrong("-A asks for all namespaces, and " + std::string(command.name) +
                  " works on one cluster. Name its namespace with -n.");
   }
-  if ((command.name == "status" || command.name == "takeover") && read->has("output") &&
-      read->flag("output") != "json") {
+  if (command.has(kOnlyJson) && read->has("output") && read->flag("output") != "json") {
     return wrong("-o takes json. For YAML of the object: kubectl get openbaocluster -o yaml");
   }
   return read;

@@ -1,5 +1,5 @@
 // What was typed, as a value: the command, its names and flags, and the flags that belong to
-// kubectl. One table has all commands; help, errors and completion are made from it. Pure.
+// kubectl. One table has all commands; dispatch, help, errors and completion use it. Pure.
 #pragma once
 
 #include "baokeeper/base/result.hpp"
@@ -18,8 +18,23 @@ struct Flag {
   char letter = 0;
 };
 
+struct Request;
+struct World;
+
+/// What sets a command apart. A row of the table combines them with `|`.
+enum Trait : unsigned {
+  kUsual = 0,
+  kPrintsData = 1U << 0U,     // other programs read its output, so nothing is added to it
+  kOffline = 1U << 1U,        // it does not talk to Kubernetes
+  kAllNamespaces = 1U << 2U,  // it takes -A
+  kTakesRest = 1U << 3U,      // it takes words after "--"
+  kOnlyJson = 1U << 4U,       // its -o refuses every value but json
+};
+
 struct Command {
   std::string_view name;
+  int (*run)(World&, const Request&);  // returns the exit code
+  unsigned traits;
   std::string_view usage;    // what follows the name
   std::string_view summary;  // one line
   std::string_view help;     // what a person has to know before the first try
@@ -27,6 +42,8 @@ struct Command {
   std::vector<Flag> flags;
   std::size_t least_names = 0;
   std::size_t most_names = 1;
+
+  bool has(Trait trait) const { return (traits & trait) != 0; }
 };
 
 /// In the order in which help lists them.

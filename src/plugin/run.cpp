@@ -9,17 +9,14 @@
 namespace baokeeper::plugin {
 namespace {
 
-using Runner = int (*)(World&, const Request&);
-
-int ask_kubernetes(World& world, const Request& request, Runner runner) {
+int ask_kubernetes(World& world, const Request& request, const Command& command) {
   if (!take_named_group(world, request)) {
     return kMistyped;
   }
   const auto repeated = repeated_by(request, world.variable(kube::kApiGroupVariable));
   GroupFinder kubectl(world.kubectl, !repeated.group.empty());
   // What other programs read stays as it is.
-  const bool data = request.command == "convert" || request.command == "import" ||
-                    request.command == "export" || request.flag("output") == "json";
+  const bool data = command.has(kPrintsData) || request.flag("output") == "json";
   PastedText out(world.out, data ? Repeated() : repeated);
   PastedText err(world.err, repeated);
   std::ostream said(&out);
@@ -35,7 +32,7 @@ int ask_kubernetes(World& world, const Request& request, Runner runner) {
               world.token,
               world.variable};
   try {
-    return runner(inner, request);
+    return command.run(inner, request);
   } catch (const BothGroups& undecided) {
     return fail(inner, undecided.words, kMistyped);
   }
@@ -57,43 +54,17 @@ int run(World& world, const Result<Request>& request) {
     return kDone;
   }
   const Command* command = find_command(request->command);
+  if (command == nullptr) {
+    return kMistyped;  // parse_command_line() lets no other name through
+  }
   const bool always_waits =
-      request->has("path") ||
-      (command != nullptr && std::ranges::count(command->flags, "wait", &Flag::name) == 0);
+      request->has("path") || std::ranges::count(command->flags, "wait", &Flag::name) == 0;
   if (const auto limit = request->flag("timeout");
       !limit.empty() && !request->has("wait") && !always_waits) {
     return fail(world, "--timeout limits --wait: add that, or leave both out", kMistyped);
   }
-  constexpr std::pair<std::string_view, Runner> kRunners[] = {{"status", run_status},
-                                                              {"doctor", run_doctor},
-                                                              {"upgrade", run_upgrade},
-                                                              {"backup", run_backup},
-                                                              {"restore", run_restore},
-                                                              {"recover", run_recover},
-                                                              {"switch-over", run_switch_over},
-                                                              {"rejoin", run_rejoin},
-                                                              {"backups", run_backups},
-                                                              {"recovery-kit", run_recovery_kit},
-                                                              {"report", run_report},
-                                                              {"pause", run_pause},
-                                                              {"resume", run_resume},
-                                                              {"restart", run_restart},
-                                                              {"exec", run_exec},
-                                                              {"create-login", run_create_login},
-                                                              {"generate-root", run_generate_root},
-                                                              {"access", run_access},
-                                                              {"export", run_export},
-                                                              {"takeover", run_takeover},
-                                                              {"import", run_import},
-                                                              {"convert", run_convert},
-                                                              {"completion", run_completion}};
-  for (const auto& [name, runner] : kRunners) {
-    if (name == request->command) {
-      return name == "completion" ? runner(world, *request)
-                                  : ask_kubernetes(world, *request, runner);
-    }
-  }
-  return kMistyped;  // the table of commands has no others
+  return command->has(kOffline) ? command->run(world, *request)
+                                : ask_kubernetes(world, *request, *command);
 }
 
 }  // namespace baokeeper::plugin

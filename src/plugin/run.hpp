@@ -32,7 +32,7 @@ int run_import(World& world, const Request& request);
 int run_convert(World& world, const Request& request);
 int run_completion(World& world, const Request& request);
 
-/// Chooses among them. Wrong words are told with the way out.
+/// Runs the command's row of commands/commands.cpp. Wrong words are told with the way out.
 int run(World& world, const Result<Request>& request);
 
 /// What a shell may put in the place of the last word, one a line, as kubectl asks its plugins for.

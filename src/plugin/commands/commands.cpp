@@ -1,5 +1,6 @@
 // The table of commands. Each takes -n, --context and the other flags of kubectl besides its own.
 #include "../command_line.hpp"
+#include "../run.hpp"
 
 namespace baokeeper::plugin {
 namespace {
@@ -14,6 +15,8 @@ constexpr Flag kYes{"yes", "", "do not ask", 'y'};
 const std::vector<Command>& commands() {
   static const std::vector<Command> table = {
       {"status",
+       run_status,
+       kAllNamespaces | kOnlyJson,
        "[NAME]",
        "how clusters stand, and what to do next",
        "Without NAME: one line for each cluster. With NAME: its servers, what goes on, backups, "
@@ -24,12 +27,16 @@ const std::vector<Command>& commands() {
         kTimeout,
         {"output", "json", "for scripts", 'o'}}},
       {"doctor",
+       run_doctor,
+       kAllNamespaces,
        "[NAME]",
        "look for what is broken, from the operator to the backups",
        "Each finding says what to do. The exit code is 1 when something is broken.",
        "doctor",
        {}},
       {"upgrade",
+       run_upgrade,
+       kUsual,
        "NAME VERSION, or: upgrade retry|promote|rollback|ack NAME",
        "bring a cluster to another version of OpenBao",
        "The operator checks first, and changes nothing where a check fails. While it goes on, or "
@@ -49,6 +56,8 @@ const std::vector<Command>& commands() {
        2,
        2},
       {"backup",
+       run_backup,
+       kUsual,
        "NAME",
        "take a backup now",
        "It goes to the object store of spec.backup and is checked on its way.",
@@ -56,6 +65,8 @@ const std::vector<Command>& commands() {
        {kWait, kTimeout},
        1},
       {"restore",
+       run_restore,
+       kUsual,
        "NAME",
        "bring back all data of a cluster, or one secret, from a snapshot",
        "Says what will be overwritten, and asks. Without --key or --at it takes the newest good "
@@ -78,6 +89,8 @@ const std::vector<Command>& commands() {
         kTimeout},
        1},
       {"recover",
+       run_recover,
+       kUsual,
        "NAME",
        "go on from a surviving volume when the quorum is lost",
        "Reads every volume, proposes the one with the newest data, says from when writes may be "
@@ -91,6 +104,8 @@ const std::vector<Command>& commands() {
         kTimeout},
        1},
       {"switch-over",
+       run_switch_over,
+       kUsual,
        "NAME",
        "make a standby the primary, without loss",
        "NAME is the standby. Both sites have to run; the old primary becomes the standby.",
@@ -98,6 +113,8 @@ const std::vector<Command>& commands() {
        {kTimeout},
        1},
       {"rejoin",
+       run_rejoin,
+       kUsual,
        "NAME",
        "make an old primary the standby of the promoted site",
        "Its servers stop, their volumes are kept aside, and new ones get the peer's data.",
@@ -105,6 +122,8 @@ const std::vector<Command>& commands() {
        {kYes, kTimeout},
        1},
       {"backups",
+       run_backups,
+       kUsual,
        "NAME",
        "list the snapshots in the object store",
        "A Job reads the store of spec.backup, so you need no credentials for it. While the cluster "
@@ -116,6 +135,8 @@ const std::vector<Command>& commands() {
         {"timeout", "DURATION", "give up waiting after this time (default 3m)"}},
        1},
       {"recovery-kit",
+       run_recovery_kit,
+       kUsual,
        "NAME",
        "write what brings the cluster back from its bucket",
        "The file has the seal key, the credentials and the cluster's manifest with "
@@ -126,6 +147,8 @@ const std::vector<Command>& commands() {
         {"name", "NAME", "of the cluster that the kit creates (default: the same)"}},
        1},
       {"report",
+       run_report,
+       kUsual,
        "NAME",
        "one file about an incident, without secrets",
        "It holds the cluster's objects, Events, logs and status. Secrets are named and their "
@@ -136,14 +159,26 @@ const std::vector<Command>& commands() {
         {"output", "FILE", "where it goes (default NAME-report-TIME.tar.gz)", 'o'}},
        1},
       {"pause",
+       run_pause,
+       kUsual,
        "NAME",
        "keep the operator's hands off a cluster",
        "Servers go on running. Nothing is repaired, restarted or backed up until you resume.",
        "pause vault",
        {kForce},
        1},
-      {"resume", "NAME", "let the operator go on", "", "resume vault", {kForce}, 1},
+      {"resume",
+       run_resume,
+       kUsual,
+       "NAME",
+       "let the operator go on",
+       "",
+       "resume vault",
+       {kForce},
+       1},
       {"restart",
+       run_restart,
+       kUsual,
        "NAME",
        "restart the servers one by one",
        "Each one waits until the others follow the leader, so that clients keep being served.",
@@ -151,6 +186,8 @@ const std::vector<Command>& commands() {
        {kWait, kTimeout, kForce},
        1},
       {"exec",
+       run_exec,
+       kTakesRest,
        "NAME -- bao ...",
        "run bao at the server that leads",
        "BAO_ADDR and BAO_CACERT are set there. BAO_TOKEN of your own environment goes with it, "
@@ -159,6 +196,8 @@ const std::vector<Command>& commands() {
        {},
        1},
       {"create-login",
+       run_create_login,
+       kUsual,
        "NAME",
        "give the operator and its Jobs logins of their own",
        "Then spec.backup needs no token, and the root token may be revoked. The operator uses the "
@@ -168,6 +207,8 @@ const std::vector<Command>& commands() {
        {kTimeout},
        1},
       {"generate-root",
+       run_generate_root,
+       kUsual,
        "NAME",
        "make a root token from the recovery key, when nobody can log in",
        "It needs a listener with allowGenerateRoot in spec.configuration.extraListeners. It takes "
@@ -176,6 +217,8 @@ const std::vector<Command>& commands() {
        {{"shares", "", "do not use the Secret: read the shares from standard input, one a line"}},
        1},
       {"access",
+       run_access,
+       kUsual,
        "test NAME [PATH]",
        "log in as the application of an OpenBaoAccess, and try its paths",
        "It gets a token of the ServiceAccount with your rights, logs in, reads, and revokes its "
@@ -192,6 +235,8 @@ const std::vector<Command>& commands() {
        2,
        3},
       {"export",
+       run_export,
+       kPrintsData,
        "NAME",
        "print policies, mounts and roles as an OpenBaoConfiguration",
        "It reads them with BAO_TOKEN of your environment, which should be an administrator's. "
@@ -204,6 +249,8 @@ const std::vector<Command>& commands() {
          "the namespace of OpenBao (default: BAO_NAMESPACE, or the root)"}},
        1},
       {"takeover",
+       run_takeover,
+       kOnlyJson,
        "[-o json]",
        "see what becomes of clusters that the Go operator looks after",
        "Looks at its clusters, Helm values, roles and admission policies, and changes nothing. "
@@ -214,6 +261,8 @@ const std::vector<Command>& commands() {
        0,
        0},
       {"import",
+       run_import,
+       kPrintsData,
        "RELEASE, or: import -f FILE",
        "print the OpenBaoCluster for a release of the OpenBao or Vault chart",
        "It reads the values with the HCL in them, and changes nothing. The manifest goes to "
@@ -229,6 +278,8 @@ const std::vector<Command>& commands() {
         {"name", "NAME", "of the new cluster (default: the release's full name and -cluster)"},
         {"into", "NAMESPACE", "of the new cluster (default: that of the release)"}}},
       {"convert",
+       run_convert,
+       kPrintsData,
        "NAME",
        "print a cluster for the API's other group",
        "openbao.org becomes kubebao.org, and the other way round. Created there, the cluster goes "
@@ -240,6 +291,8 @@ const std::vector<Command>& commands() {
        1,
        1},
       {"completion",
+       run_completion,
+       kOffline,
        "bash | zsh | fish",
        "let the shell complete commands and names of clusters",
        "The first lines of what it prints say where it goes.",

@@ -40,6 +40,14 @@ TEST(PluginCommandLine, SaysWhichWordIsWrongAndTheWayOut) {
             std::string::npos);
 }
 
+TEST(PluginCommandLine, EachCommandHasANameAndAFunctionOfItsOwn) {
+  for (const auto& command : commands()) {
+    EXPECT_NE(command.run, nullptr) << command.name;
+    EXPECT_EQ(std::ranges::count(commands(), command.name, &Command::name), 1) << command.name;
+    EXPECT_EQ(std::ranges::count(commands(), command.run, &Command::run), 1) << command.name;
+  }
+}
+
 TEST(PluginCommandLine, HasHelpWithAnExampleForEachCommand) {
   for (const auto& command : commands()) {
     Stage stage;
