@@ -1,31 +1,51 @@
-"""The figures of bench/README.md, rendered from stored results. The page takes only a whole run on one commit."""
+"""Publishes stored results: bench/published.json keeps them, and both READMEs show them.
 
+It takes a whole run or the parts that the top README.md needs, and either only from one commit and one machine.
+"""
+
+import json
 import re
 import shutil
+from pathlib import Path
 from typing import Any
 
-from bench.measure import table
+from bench.measure import headline, table
+from bench.measure.table import Part
 from dev import ROOT
 
-PAGE = ROOT / "bench" / "README.md"
+PUBLISHED = "bench/published.json"
 FIGURES = re.compile(r"(?s)(?<=<!-- bench/run --publish -->\n).*(?=\n\n<!-- end -->)")
 
-Part = dict[str, Any]  # what Table.save() stores
+
+def shown_rows(part: Part) -> list[dict[str, Any]]:
+    """The rows that have a target or are in the top README.md, and those that such a row refers to."""
+    rows = part["rows"]
+    shown = set()
+    for index, row in enumerate(rows):
+        if row["at_most"] is None and (part["name"], row["what"]) not in headline.ROWS.values():
+            continue
+        continued = max((at for at in range(index + 1) if not rows[at]["what"].startswith("...")), default=index)
+        shown |= {index, continued}
+        if "times that" in row["what"]:
+            shown.add(index - 1)
+    return [row for index, row in enumerate(rows) if index in shown]
+
+
+def origins(parts: list[Part]) -> list[str]:
+    names: dict[str, list[str]] = {}
+    for part in parts:
+        names.setdefault(table.origin(part), []).append(f"`{part['name']}`")
+    if len(names) == 1:
+        return [f"All rows were measured {origin}." for origin in names]
+    return [f"- Measured {origin}: {', '.join(listed)}." for origin, listed in names.items()]
 
 
 def as_markdown(parts: list[Part]) -> str:
     if not parts:
         return "Nothing was measured."
-    commits = ", ".join(sorted({_commit(part) for part in parts}))
-    machine = parts[-1]["machine"]
-    lines = [
-        f"Commit {commits}, on {machine['cores']} cores ({machine['cpu']}) with {machine['memory_gib']} GiB.",
-        "",
-        "| Part | Work | At most | Measured | |",
-        "|---|---|---|---|---|",
-    ]
+    lines = [*origins(parts), "", "| Part | Work | At most | Measured | |", "|---|---|---|---|---|"]
     for part in parts:
-        for index, stored in enumerate(part["rows"]):
+        for index, stored in enumerate(shown_rows(part)):
             name = "" if index else f"`{part['name']}`"
             limit = "" if stored["at_most"] is None else table.number(stored["at_most"], stored["unit"])
             measured = table.number(stored["measured"], stored["unit"])
@@ -47,14 +67,38 @@ def why_not_one_run(parts: list[Part], names: list[str]) -> str:
     return ""
 
 
-def publish(names: list[str]) -> None:
-    parts = [part for part in table.load() if part["name"] in names]
-    if why := why_not_one_run(parts, names):
-        raise SystemExit(f"bench/README.md was not written, because {why}. Run bench/run.")
-    before, after = FIGURES.split(PAGE.read_text())
-    PAGE.write_text(before + as_markdown(parts) + after)
-    shutil.copy(table.DIRECTORY / "load.svg", PAGE.parent)
+def published(root: Path = ROOT) -> list[Part]:
+    return list(json.loads((root / PUBLISHED).read_text()))
 
 
-def _commit(part: Part) -> str:
-    return (part.get("commit") or "")[:8] or "unknown"
+def pages(parts: list[Part], root: Path = ROOT) -> dict[str, str]:
+    """The text of both READMEs with these figures."""
+    made = {}
+    for name, figures in (("README.md", headline.as_markdown(parts)), ("bench/README.md", as_markdown(parts))):
+        before, after = FIGURES.split((root / name).read_text())
+        made[name] = before + figures + after
+    return made
+
+
+def publish(stored: list[Part], names: list[str], root: Path = ROOT) -> None:
+    """Replaces the published parts that are in `names`. The others stay, with their own commit."""
+    fresh = [part for part in stored if part["name"] in names]
+    if why := why_not_one_run(fresh, names):
+        raise SystemExit(f"Nothing was published, because {why}. Run the same command without --publish first.")
+    by_name = {part["name"]: part for part in published(root) + fresh}
+    kept = ("name", "commit", "machine", "rows")
+    parts = [{key: by_name[name][key] for key in kept} for name in table.ORDER if name in by_name]
+    for name, text in (pages(parts, root) | {PUBLISHED: as_json(parts)}).items():
+        (root / name).write_text(text)
+    if "load" in names:
+        shutil.copy(table.DIRECTORY / "load.svg", root / "bench")
+
+
+def as_json(parts: list[Part]) -> str:
+    """One line for each row, so that the difference between two runs can be read."""
+    texts = []
+    for part in parts:
+        about = json.dumps({key: value for key, value in part.items() if key != "rows"})
+        rows = ",\n".join(f"  {json.dumps(row)}" for row in part["rows"])
+        texts.append(f'{about[:-1]}, "rows": [\n{rows}\n]}}')
+    return "[\n" + ",\n".join(texts) + "\n]\n"

@@ -2,12 +2,14 @@
 
 import dataclasses
 import json
+from typing import Any
 
 from dev import ROOT
 from dev.stage import results
 from dev.testing.journal import clean_commit
 
 DIRECTORY = ROOT / "bench" / "results"
+Part = dict[str, Any]  # what Table.save() stores
 # As in the table of what is promised; what is measured in one process comes last.
 ORDER = [
     "create",
@@ -81,6 +83,12 @@ class Table:
 def number(value, unit):
     shown = f"{value:.0f}" if value == int(value) or abs(value) >= 100 else f"{value:.3g}"
     return f"{shown} {unit}".strip()
+
+
+def origin(part: Part) -> str:
+    """The commit and the machine of a part, to follow the word "measured"."""
+    commit, machine = (part.get("commit") or "")[:8] or "unknown", part["machine"]
+    return f"at commit {commit}, on {machine['cores']} cores ({machine['cpu']}) with {machine['memory_gib']} GiB"
 
 
 def line(row):

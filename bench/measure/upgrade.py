@@ -116,7 +116,7 @@ def _add_runs(table, mode, runs):
     table.add(f"{mode}: the worst gap", gaps[-1], "s", WORST_GAP_SECONDS)
     at_active = sorted(run.gap_at_active for run in runs)
     words = ", ".join(f"{gap:.2f}" for gap in at_active)
-    table.add(f"{mode}: the same at -active", statistics.median(at_active), "s", None, words)
+    table.add(f"{mode}: writer's longest gap at -active", statistics.median(at_active), "s", None, words)
     table.add(f"{mode}: acknowledged writes lost", sum(len(run.lost) for run in runs), "", 0)
     most = max(len(run.sent) for run in runs)
     table.add(f"{mode}: API requests", most, "", 35, "the most of any run")

@@ -1,4 +1,4 @@
-"""bench/run --publish writes the page from a whole run on one commit, and from nothing else."""
+"""bench/run --publish writes the pages from one run on one commit, and from nothing else."""
 
 import shutil
 import tempfile
@@ -6,18 +6,23 @@ import unittest
 from pathlib import Path
 from unittest import mock
 
-from bench.measure import page, table
+from bench.measure import headline, page, table
+from dev import ROOT
 
 NAMES = ["create", "load"]
+FILES = ("README.md", "bench/README.md", page.PUBLISHED)
 
 
 class Figures(unittest.TestCase):
     def setUp(self):
         directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.enterContext(mock.patch.object(page, "PAGE", Path(shutil.copy(page.PAGE, directory))))
+        self.root = directory
+        (directory / "bench").mkdir()
+        for name in FILES:
+            shutil.copy(ROOT / name, directory / name)
         self.enterContext(mock.patch.object(table, "DIRECTORY", directory / "results"))
         self.commit = self.enterContext(mock.patch.object(table, "clean_commit"))
-        self.before = page.PAGE.read_text()
+        self.before = self.texts()
         self.measure("create", "aaaa")
 
     def measure(self, name, commit):
@@ -27,18 +32,48 @@ class Figures(unittest.TestCase):
         measured.save()
         (table.DIRECTORY / "load.svg").write_text("<svg/>")
 
-    def assert_refused(self, words):
-        with self.assertRaisesRegex(SystemExit, words):
-            page.publish(NAMES)
-        self.assertEqual(page.PAGE.read_text(), self.before)
+    def measure_for_the_readme(self, left_out=None):
+        self.commit.return_value = "cccc"
+        for name in headline.PARTS:
+            measured = table.Table(name)
+            for part, what in headline.ROWS.values():
+                if part == name != left_out:
+                    measured.add(what, 77)
+            measured.save()
 
-    def test_a_whole_run_replaces_only_the_figures(self):
+    def texts(self):
+        return [(self.root / name).read_text() for name in FILES]
+
+    def assert_refused(self, words, names=NAMES):
+        with self.assertRaisesRegex(SystemExit, words):
+            page.publish(table.load(), names, self.root)
+        self.assertEqual(self.texts(), self.before)
+
+    def test_a_run_replaces_only_the_figures(self):
         self.measure("load", "aaaa")
-        page.publish(NAMES)
-        after = page.PAGE.read_text()
-        self.assertIn("Commit aaaa, ", after)
+        page.publish(table.load(), NAMES, self.root)
+        after = self.texts()[1]
+        self.assertRegex(after, "Measured at commit aaaa, .*: `create`, `load`.")
         self.assertIn("| `load` | requests | 2 | 3 (the most) | **misses** |", after)
-        self.assertEqual(page.FIGURES.split(after), page.FIGURES.split(self.before))
+        self.assertEqual(page.FIGURES.split(after), page.FIGURES.split(self.before[1]))
+
+    def test_the_parts_of_the_readme_can_be_published_alone(self):
+        self.measure_for_the_readme()
+        page.publish(table.load(), headline.PARTS, self.root)
+        readme = self.texts()[0]
+        self.assertIn("Measured at commit cccc, ", readme)
+        self.assertEqual(readme.count("| 77 |"), len(headline.ROWS))
+        others = [part for part in page.published(self.root) if part["name"] not in headline.PARTS]
+        self.assertEqual(others, [part for part in page.published() if part["name"] not in headline.PARTS])
+
+    def test_a_part_that_the_machine_could_not_run_is_refused(self):
+        self.measure_for_the_readme(left_out="restore")
+        self.assert_refused("needs these rows: restore", headline.PARTS)
+
+    def test_the_table_has_the_rows_with_a_target_and_those_that_they_refer_to(self):
+        rows = [("alone", None), ("work", None), ("... detail", None), ("... each", None), ("... times that", 2)]
+        part = {"name": "load", "rows": [{"what": what, "at_most": target} for what, target in rows]}
+        self.assertEqual([row["what"] for row in page.shown_rows(part)], ["work", "... each", "... times that"])
 
     def test_other_results_are_refused(self):
         self.assert_refused("not measured: load")
