@@ -13,3 +13,6 @@ add_test(NAME docs_commands_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT
 set_tests_properties(docs_commands_test PROPERTIES LABELS "unit;gate" TIMEOUT 60)
 add_test(NAME docs_reasons_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/reasons_reference_test.py)
 set_tests_properties(docs_reasons_test PROPERTIES LABELS "unit;gate" TIMEOUT 60)
+add_test(NAME docs_figures_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/figures_test.py)
+add_test(NAME docs_paths_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/paths_test.py)
+set_tests_properties(docs_figures_test docs_paths_test PROPERTIES LABELS "unit;gate" TIMEOUT 60)
