@@ -6,6 +6,7 @@ the pod's template asks. Everything lives in a space of its own (space.py) and e
 data too. Runs on Python's standard library, bubblewrap and iproute2.
 """
 
+import os
 from pathlib import Path
 
 DATA = Path("/run/sandbox")  # a tmpfs inside the space
@@ -13,3 +14,6 @@ HOSTS = DATA / "hosts"
 ENTRIES = DATA / "entries"  # for kubectl exec: NAMESPACE_POD_CONTAINER
 CA_FILE = DATA / "ca.crt"
 API_ADDRESS, API_PORT = "10.96.0.1", 443  # what pods know as their API server
+# For runs that play hundreds of operations, and prove nothing about timing: the address of a pod that is gone answers
+# "unreachable", a probe that passes is repeated less often, and Go's runtime uses one thread and collects less often.
+THRIFTY = os.environ.get("SANDBOX_THRIFTY") == "1"

@@ -5,7 +5,7 @@ import os
 import signal
 import subprocess
 
-from . import API_ADDRESS, API_PORT
+from . import API_ADDRESS, API_PORT, THRIFTY
 from .space import is_root
 
 LOG_TAIL_BYTES = 2048  # of a message made from the log
@@ -35,6 +35,7 @@ class Container:
             "HOME": "/",
             "KUBERNETES_SERVICE_HOST": API_ADDRESS,
             "KUBERNETES_SERVICE_PORT": str(API_PORT),
+            **({"GOMAXPROCS": "1", "GOGC": "400"} if THRIFTY else {}),
             **environment,
         }
         message.write_bytes(b"")

@@ -14,7 +14,7 @@ from .server import Server, now
 from .volumes import Missing, Volumes, environment, source_of, with_account
 
 NODE = "sandbox"
-LOOK_SECONDS, MISSING_SECONDS = 0.05, 0.5
+LOOK_SECONDS, CALM_SECONDS, MISSING_SECONDS = 0.05, 0.25, 0.5
 SYNC_SECONDS = 60  # a kubelet looks at ConfigMaps again after this even when the pod did not change
 FORCED_GRACE_SECONDS = 2
 
@@ -68,7 +68,7 @@ class Life(threading.Thread):
                 self._look()
             while not self._stopping():  # a Job's pod stays until it is deleted
                 self._publish()
-                self._wait()
+                self._wait(SYNC_SECONDS if self._published else LOOK_SECONDS)
         finally:
             self._end()
 
@@ -111,7 +111,7 @@ class Life(threading.Thread):
         for server, spec in zip(self._servers, self.pod["spec"]["containers"]):
             server.look(spec, self._restarts, self._grace())
         self._publish()
-        self._wait()
+        self._wait(CALM_SECONDS if all(server.is_calm() for server in self._servers) else LOOK_SECONDS)
 
     def _refresh(self):
         changed = self._notes != self.pod["metadata"].get("annotations")

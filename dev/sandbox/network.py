@@ -11,7 +11,7 @@ import subprocess
 
 from dev.stage import NODE_ADDRESS
 
-from . import API_ADDRESS
+from . import API_ADDRESS, THRIFTY
 
 NETWORK = os.environ.get("SANDBOX_NETWORK", "10.244")  # the second site has another
 PODS = f"{NETWORK}.0.0/16"
@@ -38,7 +38,7 @@ def open_node():
             "link set lo up",
             f"addr add {API_ADDRESS}/32 dev lo",
             f"addr add {NODE_ADDRESS}/32 dev lo",
-            f"route add blackhole {PODS}",
+            f"route add {'unreachable' if THRIFTY else 'blackhole'} {PODS}",
         ]
     )
     with open("/proc/sys/net/ipv4/ip_forward", "w", encoding="ascii") as forward:

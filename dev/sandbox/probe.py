@@ -2,6 +2,10 @@
 
 import time
 
+from . import THRIFTY
+
+THRIFTY_PAUSE_SECONDS = 6
+
 
 class Probe:
     """`holds` is None until enough answers agree."""
@@ -26,6 +30,11 @@ class Probe:
             return
         self.stop()
         self._count(code == 0)
+        if THRIFTY and code == 0:
+            self._next += THRIFTY_PAUSE_SECONDS
+
+    def is_asking(self) -> bool:
+        return self._running is not None
 
     def _count(self, good):
         self._same = self._same + 1 if good == self._last else 1

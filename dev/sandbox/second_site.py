@@ -45,6 +45,7 @@ class Site:
 
     def __init__(self, pid: int, url: str, logs: Path) -> None:
         self._network, self._url, self.logs = os.open(f"/proc/{pid}/ns/net", os.O_RDONLY), url, logs
+        self._pid = pid
         with self.entered():
             far = link.open_end(f"{NETWORK}.255.254", network.PODS)
         self.link = link.Link(link.open_end(f"{network.NETWORK}.255.254", PODS), far, ROUND_TRIP_SECONDS)
@@ -59,6 +60,10 @@ class Site:
                 yield
             finally:
                 _enter(home.fileno())
+
+    def path(self, there: Path) -> Path:
+        """How this process reaches a file of the site's own mounts."""
+        return Path(f"/proc/{self._pid}/root{there}")
 
     def of(self, thing: object) -> Any:
         """`thing`, a Cluster as a rule, with each call made in this site."""

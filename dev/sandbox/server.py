@@ -125,6 +125,12 @@ class Server:
         asked = self._readiness is None or self._readiness.holds is True
         return self.started() and self._killed is None and asked
 
+    def is_calm(self) -> bool:
+        """It serves, and no answer of a probe is awaited."""
+        return bool(self._readiness and self.ready()) and not any(
+            probe and probe.is_asking() for probe in (self._liveness, self._readiness)
+        )
+
     def kill(self):
         if self._container:
             self._container.close()

@@ -120,10 +120,13 @@ class Services(threading.Thread):
 
     def share(self, ours: Path, theirs: Path) -> None:
         """Exchanges the names of pods with another site through two files, for ever."""
+        shared = None
         while True:
             with contextlib.suppress(OSError):
-                ours.with_suffix(".new").write_text(json.dumps([one for one in self._records if len(one[1]) > 1]))
-                ours.with_suffix(".new").replace(ours)
+                if (records := self._records) != shared:
+                    ours.with_suffix(".new").write_text(json.dumps([one for one in records if len(one[1]) > 1]))
+                    ours.with_suffix(".new").replace(ours)
+                    shared = records
                 far = json.loads(theirs.read_text())
                 with self._writing:
                     if far != self._far_records:
@@ -134,8 +137,8 @@ class Services(threading.Thread):
 
     def see(self, services, pods):
         with self._writing:
-            self._records = list(_records(services, pods))
-            for search in self._files:
+            before, self._records = self._records, list(_records(services, pods))
+            for search in self._files if self._records != before or not before else ():
                 self._write(search)
         targets = {}
         for service in services:

@@ -144,6 +144,11 @@ def share_names(ours: Path, theirs: Path) -> None:
     threading.Thread(target=_operator["node"].services.share, args=(ours, theirs), daemon=True).start()
 
 
+def publish(listener: socket.socket, place: tuple[str, int]) -> None:
+    """Connections to `listener`, which may be in another site, reach `place` here. REQUIRES: within running()."""
+    _operator["node"].services.publish(listener, lambda: place)
+
+
 def outer_address(name):
     """HOST:PORT on the machine's loopback of a socket that play() made."""
     duplicate = socket.socket(fileno=os.dup(int(os.environ[name])))

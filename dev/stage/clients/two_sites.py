@@ -39,34 +39,38 @@ def _keep(namespace: str, name: str, key: str, value: str) -> None:
     api.apply({"kind": "Secret", "metadata": {"name": name, "namespace": namespace}, "data": data})
 
 
-def add_standby(primary: Cluster, standby: Cluster, site: second_site.Site | None = None, **spec: Any) -> Cluster:
-    """`standby`, created in `site` or else in another namespace of this Kubernetes, once it follows.
+def add_standby(primary: Cluster, standby: Cluster, site: second_site.Site | None = None,
+                home: second_site.Site | None = None, **spec: Any) -> Cluster:
+    """`standby`, created in `site` or else in this Kubernetes, once it follows. `home`: the primary is in the second site.
 
-    REQUIRES: `primary` runs, with the seal key that the operator made.
+    REQUIRES: `primary` runs, with a static seal unless `spec` has `unseal`.
     """
 
-    def peer(other: Cluster, pods: str) -> dict[str, Any]:
-        where = {"cidrs": [pods]} if site else {"namespace": other.namespace}
+    def peer(other: Cluster, is_far: bool) -> dict[str, Any]:
+        pods = second_site.PODS if is_far else network.PODS
+        where = {"cidrs": [pods]} if site or home else {"namespace": other.namespace}
         return {"name": other.name, "caSecretRef": {"name": "peer-ca"}, **where}
 
-    there = site.entered if site else contextlib.nullcontext
+    there, here = (one.entered if one else contextlib.nullcontext for one in (site, home))
     standby = site.of(standby) if site else standby
     namespace, token, authority = standby.namespace, primary.token(), primary.ca()
-    key, key_id = primary.secret("-unseal-key")["data"], primary.status()["workload"]["sealKeyID"]
-    primary.change(standby={"peer": peer(standby, second_site.PODS)})
+    key = None if "unseal" in spec else primary.secret("-unseal-key")["data"]
+    if key:
+        key_id = primary.status()["workload"]["sealKeyID"]
+        spec["unseal"] = {"credentialsSecretRef": {"name": "seal-key"}, "static": {"currentKeyID": key_id}}
+    primary.change(standby={"peer": peer(standby, bool(site))})
     with there():
         installation.ensure_namespace(namespace)
-        api.apply({"kind": "Secret", "metadata": {"name": "seal-key", "namespace": namespace}, "data": key})
+        if key:
+            api.apply({"kind": "Secret", "metadata": {"name": "seal-key", "namespace": namespace}, "data": key})
         _keep(namespace, "peer-ca", "ca.crt", authority)
         _keep(namespace, "admin", "token", token)
-    standby.create(
-        unseal={"credentialsSecretRef": {"name": "seal-key"}, "static": {"currentKeyID": key_id}},
-        standby={"peer": peer(primary, network.PODS), "tokenSecretRef": {"name": "admin"}},
-        **spec,
-    )
+    standby.create(standby={"peer": peer(primary, bool(home)), "tokenSecretRef": {"name": "admin"}}, **spec)
     standby.sign_in(token)
     until("the standby's CA", lambda: standby.secret("-tls-ca"), last=standby.describe)
-    _keep(primary.namespace, "peer-ca", "ca.crt", standby.ca())
+    its_authority = standby.ca()
+    with here():
+        _keep(primary.namespace, "peer-ca", "ca.crt", its_authority)
     wait_role(standby, "Following")
     with there():
         api.delete("Secret", namespace, "admin")
