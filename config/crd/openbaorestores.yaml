@@ -2666,6 +2666,11 @@ spec:
                 description: When the snapshot that source.select chose was taken.
                 type: string
                 format: date-time
+              failureReason:
+                description: >-
+                  Why the restore has failed, as one word from the manual's list of reasons. It is empty in every
+                  other phase.
+                type: string
               missingSealKeyID:
                 description: Name of the seal key that the snapshot needs, if the servers have no key of that name.
                 type: string

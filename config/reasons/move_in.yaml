@@ -1,7 +1,7 @@
 title: Moving in
 reasons:
   MovingIn:
-    under: [Reconciling=True, Ready=False]
+    under: [Reconciling=True, Ready=False, OpenBaoRestore]
     means: &MovingIn A [move](../operations/move-in.md) runs, has not begun, or waits for you.
   MovePending:
     under: [MovingIn=False]

@@ -1,7 +1,7 @@
 title: Recovery from a survivor
 reasons:
   RecoveringQuorum:
-    under: [QuorumRecovery=True, Reconciling=True, Ready=False]
+    under: [QuorumRecovery=True, Reconciling=True, Ready=False, OpenBaoRestore, status.backup]
     means: A [recovery](../recovery/from-a-survivor.md) runs. The message has its phase.
   AwaitingApproval:
     under: [QuorumRecovery=True, Event]

@@ -59,7 +59,7 @@ reasons:
     under: [Event]
     means: The deleted Secret is back with the same key.
   ChangingSeal:
-    under: [Reconciling=True]
+    under: [Reconciling=True, OpenBaoRestore]
     means: The data is getting another seal or key.
   SealChanged:
     under: [Degraded=True, Event]

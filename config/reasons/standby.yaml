@@ -6,11 +6,15 @@ reasons:
   Leading:
     under: [Standby=False]
     means: This cluster is the primary.
+  ClusterIsStandby:
+    under: [OpenBaoRestore]
+    means: A standby gets its data from its primary, so it takes no restore. Nothing has changed.
+    do: Restore the primary, which the message names.
   JoiningPrimary:
     under: [Standby=True, Reconciling=True, Ready=False]
     means: &JoiningPrimary The servers join the primary, or the votes move between the sites.
   SwitchingOver:
-    under: [Standby=True, Reconciling=True, Ready=False]
+    under: [Standby=True, Reconciling=True, Ready=False, OpenBaoRestore]
     means: *JoiningPrimary
   StandbyPhase:
     under: [Event]

@@ -4,8 +4,13 @@ reasons:
     under: [Reconciling=True]
     means: An upgrade is under way.
   UpgradePending:
-    under: [Upgrading=False, Reconciling=True, Event, status.backup]
-    means: An upgrade has not begun, because it is paused, refused or waits for the lock.
+    under: [Upgrading=False, Reconciling=True, Event]
+    means: An upgrade has not begun. The message says [what it waits for](../operations/waiting.md).
+  UpgradeNeedsQuorum:
+    under: [Degraded=True, Event]
+    blocks_ready: true
+    means: A rolling upgrade of two servers does not begin, because one server alone has no quorum. Nothing has changed.
+    do: Set `spec.replicas` to 3, or `spec.upgrade.strategy` to `BlueGreen`. The upgrade then begins by itself.
   UpgradePaused:
     under: [Upgrading=True]
     means: The upgrade and its deadlines wait for `spec.paused` or an invalid field.

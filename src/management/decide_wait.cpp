@@ -1,5 +1,6 @@
 #include "decide_wait.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/conditions.hpp"
 #include "baokeeper/api/management/management.hpp"
 #include "baokeeper/api/move_in.hpp"
@@ -13,44 +14,11 @@
 #include <fmt/format.h>
 
 namespace baokeeper::management {
-namespace {
-
-bool is_restoring(const api::Cluster& cluster) {
-  const auto lock = api::operation_lock(cluster);
-  const auto held = api::read_condition(cluster.status, api::condition::kRestoring);
-  return (lock && lock->operation == api::kRestoreOperation) ||
-         (held && held->status == api::ConditionStatus::True) || api::awaits_snapshot(cluster);
-}
-
-std::string_view busy_with(const api::Cluster& cluster) {
-  if (cluster.paused()) {
-    return "is paused";
-  }
-  if (is_restoring(cluster)) {
-    return "is being restored";
-  }
-  if (api::are_servers_fenced(cluster)) {
-    return "is being recovered";
-  }
-  if (api::seal_change(cluster.status)) {
-    return "is changing its seal";
-  }
-  if (api::follows_peer(cluster)) {
-    return "is a standby, which gets its data from its primary";
-  }
-  if (api::is_moving_in(cluster) || api::awaits_move(cluster)) {
-    return "is moving in";
-  }
-  if (!cluster.initialized() || flag_at(cluster.status, schema::kStatus.workload.login.pending)) {
-    return "is starting";
-  }
-  return {};
-}
-
-}  // namespace
 
 std::optional<Outcome> why_busy(const api::Cluster& cluster) {
-  const std::string_view what = busy_with(cluster);
+  const auto blocker = api::blocker(api::Action::Configure, cluster);
+  const bool lacks_login = flag_at(cluster.status, schema::kStatus.workload.login.pending);
+  const std::string what = blocker ? blocker->what : lacks_login ? "is starting" : "";
   if (what.empty()) {
     return std::nullopt;
   }

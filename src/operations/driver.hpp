@@ -2,9 +2,8 @@
 // has to survive, and tells; then comes the next one, until the operation waits. It waits as an
 // entry in the controller's queue, which holds no slot, connection or lock.
 //
-// A new operation is a class of its own that is derived from Turn, a line in operations.cpp, and
-// stories. backup/turn.cpp is the shortest example. Decisions and next statuses are pure functions
-// beside it; the driver calls them through the turn.
+// An operation is a class that is derived from Turn; docs/architecture.md has the recipe for a new
+// one. Decisions and next statuses are pure functions beside it, which the turn calls.
 #pragma once
 
 #include "lock/read_live.hpp"

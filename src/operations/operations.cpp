@@ -11,27 +11,36 @@
 #include "standby/turn.hpp"
 #include "upgrade/trial.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
+
 #include <algorithm>
 
 namespace baokeeper::operations {
 namespace {
 
-/// An operation whose objects are the clusters themselves.
-template <class Memory>
-class OfClusters {
+class Runner {
  public:
-  using Begin = std::unique_ptr<Turn> (*)(const Services&, const ClusterKey&, Memories<Memory>&);
+  virtual ~Runner() = default;
+  /// Gives the time after which it wants to be called again.
+  virtual async::Task<Result<async::Duration>> reconcile(ClusterKey key) = 0;
+  virtual std::optional<ClusterKey> source_of(const ClusterKey& /*key*/) const { return {}; }
+};
 
-  OfClusters(const Services& services, Begin begin)
+template <class Memory>
+using Begin = std::unique_ptr<Turn> (*)(const Services&, const ClusterKey&, Memories<Memory>&);
+
+/// An operation whose objects are the clusters themselves.
+template <class Memory, Begin<Memory> begin>
+class OfClusters final : public Runner {
+ public:
+  explicit OfClusters(const Services& services)
       : driver_(
             services,
             kube::kOpenBaoClusters,
-            [this, &services, begin](const ClusterKey& key) {
-              return begin(services, key, memories_);
-            },
+            [this, &services](const ClusterKey& key) { return begin(services, key, memories_); },
             [this](const ClusterKey& key) { memories_.forget(key); }) {}
 
-  async::Task<Result<async::Duration>> reconcile(ClusterKey key) {
+  async::Task<Result<async::Duration>> reconcile(ClusterKey key) override {
     return driver_.reconcile(std::move(key));
   }
 
@@ -40,59 +49,101 @@ class OfClusters {
   Driver driver_;
 };
 
+/// An operation that has a loop of its own.
+template <class Loop>
+class OfLoop final : public Runner {
+ public:
+  explicit OfLoop(const Services& services) : loop_(services) {}
+
+  async::Task<Result<async::Duration>> reconcile(ClusterKey key) override {
+    return loop_.reconcile(std::move(key));
+  }
+  std::optional<ClusterKey> source_of(const ClusterKey& key) const override {
+    if constexpr (requires { loop_.source_of(key); }) {
+      return loop_.source_of(key);
+    }
+    return {};
+  }
+
+ private:
+  Loop loop_;
+};
+
+struct Listings {
+  explicit Listings(const Services& of) : services(of) {}
+  async::Task<Result<async::Duration>> reconcile(ClusterKey key) const {
+    return backup::start_listing(services, std::move(key));
+  }
+
+  const Services& services;
+};
+
+struct RunnerRow {
+  std::string_view name;
+  std::unique_ptr<Runner> (*make)(const Services&);
+};
+
+template <class Kind>
+std::unique_ptr<Runner> make_runner(const Services& services) {
+  return std::make_unique<Kind>(services);
+}
+
+constexpr auto kRunners = std::to_array<RunnerRow>({
+    {"standby", make_runner<OfClusters<standby::Memory, standby::begin>>},
+    {"recovery", make_runner<OfClusters<ClusterMemory, recovery::begin>>},
+    {"move-in", make_runner<OfClusters<move_in::Memory, move_in::begin>>},
+    {"rolling-upgrade", make_runner<OfClusters<upgrade::Memory, upgrade::begin>>},
+    {"blue-green", make_runner<OfClusters<blue_green::Memory, blue_green::begin>>},
+    {"backup", make_runner<OfClusters<backup::Memory, backup::begin>>},
+    {"restore", make_runner<OfLoop<restore::Restores>>},
+    {"restore-test", make_runner<OfLoop<drill::Drills>>},
+    {"upgrade-check", make_runner<OfClusters<upgrade::TrialMemory, upgrade::begin_trial>>},
+    {"backup-listing", make_runner<OfLoop<Listings>>},
+});
+static_assert(std::ranges::equal(
+                  kRunners, api::kOperationKinds, {}, &RunnerRow::name, &api::OperationKind::name),
+              "kRunners needs one row for each of api::kOperationKinds, in that order");
+
 }  // namespace
 
 struct Operations::Kinds {
-  explicit Kinds(const Services& services)
-      : standbys(services, standby::begin),
-        recoveries(services, recovery::begin),
-        moves(services, move_in::begin),
-        upgrades(services, upgrade::begin),
-        blue_green(services, blue_green::begin),
-        backups(services, backup::begin),
-        restores(services),
-        drills(services),
-        trials(services, upgrade::begin_trial) {}
-
-  OfClusters<standby::Memory> standbys;
-  OfClusters<upgrade::Memory> recoveries;
-  OfClusters<move_in::Memory> moves;
-  OfClusters<upgrade::Memory> upgrades;
-  OfClusters<blue_green::Memory> blue_green;
-  OfClusters<backup::Memory> backups;
-  restore::Restores restores;
-  drill::Drills drills;
-  OfClusters<upgrade::TrialMemory> trials;
+  std::vector<std::unique_ptr<Runner>> runners;
 };
 
 Operations::Operations(Services services)
-    : services_(std::move(services)), kinds_(std::make_unique<Kinds>(services_)) {}
+    : services_(std::move(services)), kinds_(std::make_unique<Kinds>()) {
+  for (const RunnerRow& row : kRunners) {
+    kinds_->runners.push_back(row.make(services_));
+  }
+}
 Operations::~Operations() = default;
 
 /// One after the other: the operations of a cluster share one record of its status, which none of
-/// them may store after another has changed it.
+/// them may store after another has changed it. One that fails does not hold the others up.
 async::Task<Result<async::Duration>> Operations::reconcile(ClusterKey key) {
-  const auto role = co_await kinds_->standbys.reconcile(key);
-  const auto recovery = co_await kinds_->recoveries.reconcile(key);
-  const auto move = co_await kinds_->moves.reconcile(key);
-  const auto upgrade = co_await kinds_->upgrades.reconcile(key);
-  const auto two_colours = co_await kinds_->blue_green.reconcile(key);
-  const auto backup = co_await kinds_->backups.reconcile(key);
-  const auto restore = co_await kinds_->restores.reconcile(key);
-  const auto drill = co_await kinds_->drills.reconcile(key);
-  const auto trial = co_await kinds_->trials.reconcile(key);
-  const auto listing = co_await backup::start_listing(services_, key);
   async::Duration after = kNever;
-  for (const auto& rest :
-       {role, recovery, move, upgrade, two_colours, backup, restore, drill, trial, listing}) {
-    CO_RETURN_IF_ERROR(rest);
-    after = std::min(after, *rest);
+  std::optional<Error> first_error;
+  for (const auto& runner : kinds_->runners) {
+    const auto rest = co_await runner->reconcile(key);
+    if (rest) {
+      after = std::min(after, *rest);
+    } else if (!first_error) {
+      first_error = rest.error();
+    }
+  }
+  if (first_error) {
+    co_return *first_error;
   }
   co_return after;
 }
 
 std::optional<ClusterKey> Operations::source_of(const ClusterKey& key) const {
-  return kinds_->drills.source_of(key);
+  for (const auto& runner : kinds_->runners) {
+    if (auto source = runner->source_of(key)) {
+      return source;
+    }
+  }
+  return std::nullopt;
 }
 
 void Operations::use_platform(resources::Platform platform) { services_.platform = platform; }

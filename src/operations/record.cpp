@@ -1,6 +1,9 @@
 #include "record.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/base/version.hpp"
+
+#include <algorithm>
 
 namespace baokeeper::operations {
 
@@ -36,6 +39,20 @@ void release_upgrade_lock(Record& record) {
   }
 }
 
+static kube::Object other_blocks(const kube::Object& status) {
+  const auto& key = schema::kStatus;
+  const schema::Fields members{
+      &key.upgrade, &key.blueGreen, &key.backup, &key.moveIn, &key.recovery, &key.standby};
+  kube::Object blocks;
+  for (const api::OperationKind& kind : api::kOperationKinds) {
+    if (kind.status != nullptr && std::ranges::count(members, kind.status) == 0 &&
+        !object_at(status, *kind.status).empty()) {
+      put_at(blocks, *kind.status) = at(status, *kind.status);
+    }
+  }
+  return blocks;
+}
+
 Record record_of(const api::Cluster& cluster) {
   return {api::upgrade_status(cluster),
           api::operation_lock(cluster),
@@ -45,14 +62,14 @@ Record record_of(const api::Cluster& cluster) {
           api::blue_green_status(cluster),
           api::break_glass(cluster),
           api::backup_status(cluster),
-          api::upgrade_trial(cluster),
           api::move_in_status(cluster),
           api::recovery_status(cluster),
-          api::standby_status(cluster)};
+          api::standby_status(cluster),
+          other_blocks(cluster.status)};
 }
 
 kube::Object to_fields(const Record& record) {
-  kube::Object fields;
+  kube::Object fields = record.others;
   if (record.release) {
     fields["release"] = api::to_json(*record.release);
   }
@@ -67,9 +84,6 @@ kube::Object to_fields(const Record& record) {
   }
   if (record.break_glass) {
     fields["breakGlass"] = api::to_json(*record.break_glass);
-  }
-  if (record.upgrade_trial) {
-    fields["upgradeCheck"] = api::to_json(*record.upgrade_trial);
   }
   if (record.move_in) {
     fields["moveIn"] = api::to_json(*record.move_in);

@@ -10,6 +10,7 @@
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/api/raft/standby.hpp"
+#include "baokeeper/base/member_table.hpp"
 
 #include <optional>
 #include <string>
@@ -26,10 +27,27 @@ struct Record {
   std::optional<api::BlueGreenStatus> blue_green;
   std::optional<api::BreakGlass> break_glass;
   api::BackupStatus backup;
-  std::optional<api::UpgradeTrial> upgrade_trial;  // status.upgradeCheck
   std::optional<api::MoveInStatus> move_in;
   std::optional<api::RecoveryStatus> recovery{};
   std::optional<api::StandbyStatus> standby{};
+  /// The status of every other operation in api::kOperationKinds, as it is stored. Only that
+  /// operation reads it, so it needs no member here.
+  kube::Object others{};
+
+  /// `block`: the member of status that the operation's row names.
+  template <class Status>
+  std::optional<Status> read(const schema::Block& block) const {
+    return MemberTable::read_optional<Status>(at(others, block));
+  }
+  /// Nothing removes the block.
+  template <class Status>
+  void write(const schema::Block& block, const std::optional<Status>& status) {
+    if (status) {
+      put_at(others, block) = MemberTable::write(*status);
+    } else {
+      erase_at(others, block);
+    }
+  }
 
   bool operator==(const Record&) const = default;
 };

@@ -3,6 +3,7 @@
 #include "output/text.hpp"
 #include "view.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/base/manual.hpp"
 
 #include <algorithm>
@@ -188,6 +189,20 @@ Operation from_condition(const api::Condition& condition, std::string kind) {
           .since = text(condition.last_transition_time)};
 }
 
+/// An operation of the registry that has no view of its own here.
+std::optional<Operation> registered(const Object& cluster) {
+  const auto parsed = api::parse_cluster(cluster);
+  const api::OperationKind* kind = parsed ? api::busy_operation(*parsed) : nullptr;
+  if (kind == nullptr || kind->status == nullptr) {
+    return std::nullopt;
+  }
+  const Object& status = object_at(parsed->status, *kind->status);
+  return Operation{.kind = std::string(kind->name),
+                   .step = text(text_at(status, {"phase"})),
+                   .waits_for = text(text_at(status, {"waitingFor"})),
+                   .since = text(text_at(status, {"startTime"}))};
+}
+
 /// Work during which every server may be ready. If it is in trouble, the warning says more.
 bool carries_out_edit(const Object& cluster) {
   const auto reason = condition_of(cluster, "Reconciling").reason;
@@ -215,6 +230,8 @@ std::vector<Operation> operations_of(const Object& cluster, const std::string& f
     found.push_back(rolling(status, name, flags));
   } else if (status.blue_green.failed_target) {
     found.push_back(taken_back(status, name, flags));
+  } else if (auto other = status.upgrade ? std::nullopt : registered(cluster)) {
+    found.push_back(std::move(*other));
   }
   const api::Condition upgrading = condition_of(cluster, "Upgrading");
   if (found.empty() && upgrading.reason == "UpgradePending") {

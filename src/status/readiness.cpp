@@ -76,6 +76,9 @@ api::Problem work_of(const Facts& facts) {
   if (facts.upgrade.begins) {
     return {"Upgrading", "The upgrade to the version that spec asks for begins."};
   }
+  if (!facts.operation.reason.empty()) {
+    return facts.operation;
+  }
   if (!facts.restarting.empty()) {
     return {"Restarting", facts.restarting};
   }

@@ -1,5 +1,6 @@
 #include "baokeeper/status/writer.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/conditions.hpp"
 #include "baokeeper/status/workload_status.hpp"
 
@@ -14,21 +15,21 @@ struct Owner {
   std::vector<std::string_view> members;
 };
 
+std::vector<std::string_view> members_of_operations() {
+  std::vector<std::string_view> members{
+      "release", "operationLock", "breakGlass", "upgradeRequests"};
+  for (const api::OperationKind& kind : api::kOperationKinds) {
+    if (kind.status != nullptr) {
+      members.push_back(name_of(*kind.status));
+    }
+  }
+  return members;
+}
+
 const std::vector<Owner>& owners() {
   static const std::vector<Owner> table = {
       {kWorkloadManager, {"initialized", "selfInitialized", "workload"}},
-      {kOperationsManager,
-       {"release",
-        "operationLock",
-        "upgrade",
-        "blueGreen",
-        "moveIn",
-        "recovery",
-        "standby",
-        "breakGlass",
-        "upgradeRequests",
-        "upgradeCheck",
-        "backup"}},
+      {kOperationsManager, members_of_operations()},
       {kStatusManager,
        {"phase",
         "activeLeader",

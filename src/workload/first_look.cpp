@@ -23,7 +23,7 @@ constexpr std::chrono::seconds kAfterTheOthers{20};
 bool was_at_rest(const api::Cluster& cluster) {
   return !cluster.deleting && !cluster.paused() && cluster.release() &&
          kube::number_at(cluster.status, {"observedGeneration"}) == cluster.generation &&
-         !api::operation_lock(cluster) && !api::upgrade_status(cluster) && !is_frozen(cluster) &&
+         !api::is_locked(cluster) && !api::is_blocked(api::Action::Restart, cluster) &&
          api::broken_rules(cluster).empty();
 }
 

@@ -252,20 +252,6 @@ async::Task<bool> is_spec_current(Pass& pass) {
   co_return same;
 }
 
-bool upgrade_holds_replicas(const api::Cluster& cluster) {
-  const auto upgrade = api::upgrade_status(cluster);
-  if (!upgrade) {
-    return false;
-  }
-  const auto release = cluster.release();
-  const auto is_release = [&release](const std::string& version, const std::string& image) {
-    return release && release->version == version && release->image == image;
-  };
-  // On the way back, the target is also the version from which the upgrade began.
-  return !upgrade->failure || !is_release(upgrade->from_version, upgrade->from_image) ||
-         is_release(upgrade->target_version, upgrade->target_image);
-}
-
 bool is_frozen(const api::Cluster& cluster) {
   const auto status = api::blue_green_colours(cluster);
   return (status && (!status->phase || api::is_active(*status))) || api::are_votes_moving(cluster);

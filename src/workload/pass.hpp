@@ -7,6 +7,7 @@
 #include "memory.hpp"
 #include "pass_cache.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/base/reason.hpp"
 #include "baokeeper/servers/operator_login.hpp"
 #include "baokeeper/status/summary.hpp"
@@ -112,10 +113,6 @@ async::Task<bool> is_spec_current(Pass& pass);
 /// between these servers and those that spec.moveFrom names. What runs stays as it was, whatever
 /// spec says.
 bool is_frozen(const api::Cluster& cluster);
-
-/// A rolling upgrade runs, or has failed after servers may have got another version. One that
-/// failed before that leaves spec.replicas in force: another number may be what it needs.
-bool upgrade_holds_replicas(const api::Cluster& cluster);
 
 /// Whether the server certificate was seen, or issued, with every name that it is to have; true
 /// without TLS.

@@ -7,3 +7,5 @@ add_test(NAME checks_test COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURC
 add_test(NAME reports_test COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/reports_test.py)
 add_test(NAME tree_test COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/tree_test.py)
 set_tests_properties(tree_test check_layers check_rules checks_test reports_test PROPERTIES LABELS "unit;gate" TIMEOUT 60)
+add_test(NAME table_test COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/table_test.py ${CMAKE_CXX_COMPILER})
+set_tests_properties(table_test PROPERTIES LABELS "unit;gate" TIMEOUT 180)

@@ -141,8 +141,6 @@ struct UpgradeStatus : Progress {
 
 /// status.operationLock; nothing without operation and holder.
 std::optional<OperationLock> operation_lock(const Cluster& cluster);
-/// status.upgradeCheck; nothing without a request.
-std::optional<UpgradeTrial> upgrade_trial(const Cluster& cluster);
 /// status.upgrade; nothing without fromVersion and targetVersion.
 std::optional<UpgradeStatus> upgrade_status(const Cluster& cluster);
 

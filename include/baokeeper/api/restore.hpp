@@ -5,6 +5,7 @@
 // before it sends the snapshot, so that it is sent at most once whatever else goes wrong.
 #pragma once
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/cluster.hpp"
 #include "baokeeper/api/conditions.hpp"
 #include "baokeeper/api/operation.hpp"
@@ -169,6 +170,7 @@ struct RestoreStatus {
   std::optional<WallTime> snapshot_time{};
   std::string missing_seal_key_id{};
   std::string readable_snapshot_key{};
+  Reason failure_reason{};
 
   /// Completed or Failed: nothing is ever done about it again.
   bool finished() const;
@@ -245,8 +247,10 @@ std::vector<FieldProblem> validate(const Restore& restore);
 /// What is accepted but stands for something else here; as of a cluster.
 std::vector<FieldProblem> notices(const Restore& restore);
 
-/// Why this restore may not begin on this cluster as it is: no cluster, not initialised, an upgrade
-/// under way, no login. Some yield to spec.force, and say so.
+/// What the table of activity.hpp says of this restore, apart from the lock.
+std::optional<Blocker> restore_blocker(const Restore& restore, const Cluster& cluster);
+/// Why this restore may not begin on this cluster as it is: no cluster, no login, or a refusal of
+/// that table. Some yield to spec.force, and say so.
 std::vector<FieldProblem> restore_obstacles(const Restore& restore, const Cluster* cluster);
 
 }  // namespace baokeeper::api

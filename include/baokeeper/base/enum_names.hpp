@@ -5,6 +5,7 @@
 #include <boost/describe/enum.hpp>
 #include <boost/describe/enumerators.hpp>
 
+#include <array>
 #include <string_view>
 
 namespace baokeeper {
@@ -16,6 +17,14 @@ constexpr std::string_view enum_name(Enum value) {
     std::string_view name;
     (void)((Row::value == value && (name = Row::name, true)) || ...);
     return name;
+  }(boost::describe::describe_enumerators<Enum>());
+}
+
+/// All enumerators, in the order of the source.
+template <class Enum>
+constexpr auto enumerators() {
+  return []<template <class...> class List, class... Row>(List<Row...>) {
+    return std::array<Enum, sizeof...(Row)>{Row::value...};
   }(boost::describe::describe_enumerators<Enum>());
 }
 

@@ -23,6 +23,7 @@ struct Upgrade {
   Reason degraded_reason;  // Degraded says it too, under this reason; "" = it does not
   Reason lock_reason;      // HeldByBackup, ...: who has the lock that it needs; "" when nobody has
   std::string lock_message;  // who, and since when
+  Reason refusal{};          // Waiting: it will not begin before a person has changed something
   bool begins = false;       // asked for a moment ago, and nothing stands in its way
 
   bool operator==(const Upgrade&) const = default;
@@ -151,6 +152,7 @@ struct Facts {
   bool shrinks = false;        // more servers run than spec asks for
   bool settings_fail = false;  // a server crashes with changed settings: `restarting` says it
   bool seal_changes = false;   // the data gets another seal, or the static seal another key
+  api::Problem operation;      // any that the registry calls busy; most are told in more detail
   MovingIn moving;
   Recovery recovery;
   Standby standby;

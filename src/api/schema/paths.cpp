@@ -2207,6 +2207,7 @@ constexpr RestoreStatus::RestoreStatus(const Field* up, const char* own_name) : 
   , completionTime(this, "completionTime")
   , snapshotKey(this, "snapshotKey")
   , snapshotTime(this, "snapshotTime")
+  , failureReason(this, "failureReason")
   , missingSealKeyID(this, "missingSealKeyID")
   , readableSnapshotKey(this, "readableSnapshotKey")
   , snapshotSize(this, "snapshotSize")

@@ -103,10 +103,6 @@ std::optional<OperationLock> operation_lock(const Cluster& cluster) {
       at(cluster.status, schema::kStatus.operationLock));
 }
 
-std::optional<UpgradeTrial> upgrade_trial(const Cluster& cluster) {
-  return MemberTable::read_optional<UpgradeTrial>(at(cluster.status, schema::kStatus.upgradeCheck));
-}
-
 std::optional<UpgradeStatus> upgrade_status(const Cluster& cluster) {
   return MemberTable::read_optional<UpgradeStatus>(at(cluster.status, schema::kStatus.upgrade));
 }

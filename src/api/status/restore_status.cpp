@@ -114,6 +114,7 @@ void describe(MemberTable& table, RestoreStatus& status) {
   table.add(key.completionTime, status.completion_time);
   table.add(key.snapshotKey, status.snapshot_key);
   table.add(key.snapshotTime, status.snapshot_time);
+  table.add(key.failureReason, status.failure_reason);
   table.add(key.missingSealKeyID, status.missing_seal_key_id);
   table.add(key.readableSnapshotKey, status.readable_snapshot_key);
   table.add(key.snapshotSize, status.snapshot_size);

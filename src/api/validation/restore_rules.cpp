@@ -6,6 +6,7 @@
 #include "target_rules.hpp"
 #include "value_checks.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/one_secret/copy.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
@@ -86,15 +87,6 @@ const FieldTable& restore_fields() {
   return *table;
 }
 
-bool is_upgrading(const Cluster& cluster) {
-  if (at(cluster.status, schema::kStatus.upgrade).is_object()) {
-    return true;
-  }
-  const auto conditions = parse_conditions(at(cluster.status, schema::kStatus.conditions));
-  const auto* upgrading = find(conditions, condition::kUpgrading);
-  return upgrading != nullptr && upgrading->status == ConditionStatus::True;
-}
-
 void check_target(const Restore& restore, Problems& problems) {
   const auto lifecycle = text_at(restore.spec, kRestoreSpec.targetLifecycle);
   if (restore.fresh()) {
@@ -163,6 +155,18 @@ std::vector<FieldProblem> notices(const Restore& restore) {
   return found;
 }
 
+std::optional<Blocker> restore_blocker(const Restore& restore, const Cluster& cluster) {
+  // Another restore's hold is part of the lock. The one that spec.restoreFrom makes fills a cluster
+  // that is waiting for just that.
+  Cluster unheld = cluster;
+  unheld.annotations.erase(std::string(kRestoreHoldAnnotation));
+  Circumstances known{.forced = restore.force(), .takes_lock = true};
+  if (!restore.replaces().empty()) {
+    known.own = State::AwaitingSnapshot;
+  }
+  return blocker(Action::Restore, unheld, known);
+}
+
 std::vector<FieldProblem> restore_obstacles(const Restore& restore, const Cluster* cluster) {
   Problems problems;
   if (cluster == nullptr || cluster->deleting) {
@@ -185,22 +189,8 @@ std::vector<FieldProblem> restore_obstacles(const Restore& restore, const Cluste
           "a Hardened cluster needs spec.network.egressRules that let it reach the object store");
     }
   }
-  if (awaits_snapshot(*cluster) && restore.replaces().empty()) {
-    obstacle(problems,
-             "spec.cluster",
-             "ClusterNotInitialized",
-             "the cluster waits for the snapshot of its spec.restoreFrom; name the snapshot there");
-  } else if (!restore.force() && !cluster->initialized() && restore.replaces().empty()) {
-    obstacle(problems,
-             "spec.cluster",
-             "ClusterNotInitialized",
-             "the cluster is not initialised; wait until it is, or set spec.force");
-  }
-  if (!restore.force() && is_upgrading(*cluster)) {
-    obstacle(problems,
-             "spec.cluster",
-             "UpgradeInProgress",
-             "the cluster is being upgraded; wait for the end, or set spec.force");
+  if (auto found = restore_blocker(restore, *cluster); found && found->refused) {
+    problems.push_back({"spec.cluster", found->reason, found->message()});
   }
   if (restore_role(restore, *cluster).empty() && restore_token_secret(restore, *cluster).empty()) {
     obstacle(problems,

@@ -82,30 +82,6 @@ Step decide_obstacle(const Record& record, const Observation& seen) {
         "ImageVerificationFailed",
         fmt::format("The backup waits: {}. Condition ImagesVerified says more.", seen.unverified));
   }
-  if (record.upgrade && !record.upgrade->failure && seen.spec_refused) {
-    return blocked("UpgradeInProgress",
-                   fmt::format("The upgrade to {} waits until the refused field of spec is "
-                               "corrected (see condition Degraded). Backups go on after it.",
-                               record.upgrade->target_version));
-  }
-  // One that has stopped has let go of the cluster; its next try waits for the backup in turn.
-  if (record.upgrade && !record.upgrade->failure) {
-    return blocked("UpgradeInProgress",
-                   fmt::format("The upgrade to {} is under way; backups go on after it.",
-                               record.upgrade->target_version));
-  }
-  // One that stands beside the servers, or was taken back, begins nothing: it holds the lock where
-  // it changes something.
-  const bool two_colours =
-      record.blue_green && (is_active(*record.blue_green) || record.blue_green->failed_target);
-  const std::string running = running_version(record);
-  if (!record.upgrade && !two_colours && !seen.spec_refused && !running.empty() &&
-      !same_version(running, seen.wanted_version)) {
-    return blocked("UpgradePending",
-                   fmt::format("The servers run {}, and spec asks for {}: the upgrade comes first.",
-                               running,
-                               seen.wanted_version));
-  }
   switch (seen.restore.state) {
     case RestoreView::State::None:
       break;
@@ -116,6 +92,14 @@ Step decide_obstacle(const Record& record, const Observation& seen) {
       return blocked("RestoreUnknown",
                      "The operator could not read from the API server whether a restore runs, so "
                      "it starts no backup.");
+  }
+  if (seen.blocker) {
+    const bool stands = seen.spec_refused && seen.blocker->reason == "UpgradeInProgress";
+    return blocked(seen.blocker->reason,
+                   seen.blocker->message() +
+                       (stands ? " The upgrade waits until the refused field of spec is corrected "
+                                 "(see condition Degraded). Backups go on after it."
+                               : " Backups go on afterwards."));
   }
   if (record.lock && record.lock->holder != api::kBackupHolder &&
       seen.lock_holder != lock::Existence::Gone) {

@@ -6,6 +6,7 @@
 #include "../snapshot/ask_snapshot.hpp"
 #include "../snapshot/snapshot_job_reading.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/backup.hpp"
 
 #include <optional>
@@ -34,12 +35,12 @@ struct Observation {
   bool initialized = false;
   bool initializing = false;  // status.phase
   std::string refused_field;  // why a field that backups need is refused; "" = none is
-  bool spec_refused = false;  // for any field, so that no upgrade begins
+  bool spec_refused = false;  // for any field, so that no upgrade goes on
   std::string unverified;     // why the image of the Job may not run yet; "" = it may
   std::optional<api::BackupSpec> spec;
   std::string trigger;  // a value of the annotation that was not acted on
   bool can_log_in = false;
-  std::string wanted_version;  // of spec
+  std::optional<api::Blocker> blocker;  // what a backup waits for, apart from the lock
   RestoreView restore;
   /// Asked only when a backup is due.
   std::optional<SecretTrouble> secret;

@@ -59,7 +59,13 @@ Observation observe(const kube::Store& store,
   seen.initialized = cluster.initialized();
   seen.initializing = cluster.phase() == "Initializing";
   // Only the primary takes backups; the schedule begins anew where that is after a switch-over.
-  seen.spec = api::follows_peer(cluster) ? std::nullopt : api::backup_spec(cluster);
+  seen.spec = api::backup_spec(cluster);
+  if (seen.spec) {
+    seen.blocker = api::blocker(api::Action::Backup, cluster, {.takes_lock = true});
+  }
+  if (seen.blocker && seen.blocker->refused) {
+    seen.spec.reset();
+  }
   if (seen.spec) {
     const auto refused = api::validate(cluster);
     seen.refused_field = refusal_of_backups(refused);
@@ -71,7 +77,6 @@ Observation observe(const kube::Store& store,
   }
   seen.can_log_in =
       !api::backup_role(cluster).empty() || !api::backup_token_secret(cluster).empty();
-  seen.wanted_version = cluster.version();
   seen.restore.state = RestoreView::State::None;
   if (record.backup.active) {
     const auto order = resources::order_of(*record.backup.active);

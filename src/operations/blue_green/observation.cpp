@@ -66,8 +66,6 @@ Wish wish_of(const api::Cluster& cluster, std::string_view repository) {
       wish.skip_checks.emplace_back(text->data(), text->size());
     }
   }
-  wish.seal_changes = api::gets_other_seal(cluster.status);
-  wish.plugin_first = api::lacks_seal_plugin(cluster);
   wish.auto_promote = flag_at(settings, schema::kBlueGreen.autoPromote, true);
   const auto failures = number_at(settings, schema::kBlueGreen.maxJobFailures);
   wish.max_job_failures = failures > 0 ? static_cast<int>(std::min<std::int64_t>(failures, 1000))

@@ -36,8 +36,7 @@ struct Wish {
   std::string raw_image;  // spec.image as it is written: it goes into the revision
   int replicas = 3;
   bool paused = false;
-  bool blue_green = true;     // spec.upgrade.strategy
-  bool seal_changes = false;  // servers restart several times for another seal, or key of it
+  bool blue_green = true;  // spec.upgrade.strategy
   bool snapshot_first = false;
   std::vector<std::string> skip_checks;
   bool auto_promote = true;
@@ -50,7 +49,6 @@ struct Wish {
   api::HandledRequests requests;             // as they stand in spec and in the annotation
   std::string ack;                           // spec.breakGlassAck
   std::string executor_role;                 // that Jobs log in with; "": there is none
-  bool plugin_first = false;                 // as in upgrade::Wish
 };
 
 /// The executor Job of status.blueGreen: its action and attempt.
@@ -97,6 +95,7 @@ struct Observation : upgrade::BeforeStart {
   lock::Existence lock_holder = lock::Existence::Unknown;
   api::Colour serving;  // api::serving_colour(): Blue, also while there is no upgrade
   Wish wish;
+  std::optional<api::Blocker> blocker;  // of an upgrade that is asked for and has not begun
   ServerSet blue;
   ServerSet green;
   std::optional<RaftView> raft;

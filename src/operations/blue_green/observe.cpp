@@ -167,6 +167,7 @@ Observation glance(const api::Cluster& cluster, std::string_view repository, Wal
   seen.deleting = cluster.deleting;
   seen.serving = api::serving_colour(cluster);
   seen.wish = wish_of(cluster, repository);
+  seen.blocker = upgrade::upgrade_blocker(cluster, repository);
   return seen;
 }
 
@@ -187,6 +188,8 @@ Observation observe(const kube::Store& store,
   for (auto& [ordinal, claim] : seen.blue.claims) {
     claim.nearly_full = upgrade::lacks_room(seen.blue.pods, answers.rooms, ordinal);
   }
+  seen.blocker = upgrade::upgrade_blocker(
+      cluster, repository, &seen.blue, !pending_restart(seen.blue).empty());
   if (colours.green) {
     seen.green = colour_view(store, cluster, *colours.green, answers.green, memory);
   }

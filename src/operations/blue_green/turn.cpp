@@ -205,7 +205,7 @@ Rest BlueGreenTurn::rest() {
   if (for_person) {
     question = kForPerson;
   } else if (is_under_way(next_) && !is_held_back()) {
-    question = upgrade::next_question(memory_.waits++);
+    question = next_question(memory_.waits++);
   } else if (is_begun(next_) || step_.reason == "OperationLockBlocked" || is_held_back()) {
     question = kRarely;
   }

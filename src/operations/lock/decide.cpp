@@ -1,5 +1,6 @@
 #include "decide.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/base/duration.hpp"
 
 #include <fmt/format.h>
@@ -23,12 +24,7 @@ bool is_mine(const std::optional<api::OperationLock>& live, const Claim& claim) 
 }
 
 HeldBy held_by(const api::OperationLock& live) {
-  std::string message = fmt::format("{} has reserved the cluster ({}) since {}.",
-                                    live.holder,
-                                    live.operation,
-                                    format_rfc3339(live.acquired_at));
-  message += live.message.empty() ? "" : " " + live.message;
-  return {live.operation, live.holder, live.acquired_at, std::move(message)};
+  return {live.operation, live.holder, live.acquired_at, api::lock_message(live)};
 }
 
 Decision acquire(const std::optional<api::OperationLock>& live,

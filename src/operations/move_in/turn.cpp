@@ -60,7 +60,7 @@ async::Task<Result<Done>> MoveTurn::look() {
   servers_ = endpoints_of(services_, *cluster_, memory_);
   seen_ = co_await observe(services_, cluster_, record_, servers_, memory_);
   // Spec may have changed while the servers were asked.
-  auto now_known = upgrade::known_in(services_, cluster_->key, memory_);
+  auto now_known = known_in(services_, cluster_->key, memory_);
   if (!now_known || now_known->resource_version != cluster_->resource_version) {
     step_ = {};
     in_vain_ = true;  // looked at again in a moment
@@ -101,7 +101,7 @@ Rest MoveTurn::rest() {
   }
   const bool checks = record_.move_in && record_.move_in->phase == api::BlueGreenPhase::Preflight;
   const bool slow = waits_for_person(step_) || checks || !is_begun(record_) || seen_.paused;
-  return {slow ? kForPerson : upgrade::next_question(memory_.waits++)};
+  return {slow ? kForPerson : next_question(memory_.waits++)};
 }
 
 }  // namespace
@@ -109,8 +109,8 @@ Rest MoveTurn::rest() {
 std::unique_ptr<Turn> begin(const Services& services,
                             const ClusterKey& key,
                             Memories<Memory>& memories) {
-  Memory& memory = upgrade::memory_of(services, key, memories);
-  auto cluster = upgrade::known_in(services, key, memory);
+  Memory& memory = memory_of(services, key, memories);
+  auto cluster = known_in(services, key, memory);
   return cluster ? std::make_unique<MoveTurn>(services, std::move(cluster), memory) : nullptr;
 }
 

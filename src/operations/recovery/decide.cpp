@@ -302,10 +302,9 @@ Step decide_regrowing(Record record, const Observation& seen) {
 }
 
 Step decide_request(const Record& record, const Observation& seen) {
-  if (!seen.has_data) {
-    return go_on(ended(record, seen, "The cluster has never had data."),
-                 "RecoveryEnded",
-                 "The cluster has never had data.");
+  if (!seen.refusal.empty()) {
+    const std::string words = "There is nothing to recover. " + seen.refusal;
+    return go_on(ended(record, seen, words), "RecoveryEnded", words);
   }
   if (seen.leader.empty()) {
     return go_on(surveying(record, seen),

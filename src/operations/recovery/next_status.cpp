@@ -1,5 +1,6 @@
 #include "next_status.hpp"
 
+#include "../phased/progress.hpp"
 #include "../standby/next_status.hpp"
 #include "decide.hpp"
 
@@ -50,9 +51,7 @@ api::RecoveryStatus with_only_generation(const api::RecoveryStatus& status) {
 
 void enter(api::RecoveryStatus& status, api::RecoveryPhase phase, WallTime now) {
   status.phase = phase;
-  status.phase_started_at = std::chrono::floor<std::chrono::seconds>(now);
-  status.waiting_for.clear();
-  status.waiting_reason.clear();
+  phased::start_phase(status, now);
   status.nonce.clear();
 }
 

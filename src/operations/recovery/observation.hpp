@@ -51,8 +51,8 @@ struct Observation {
   WallTime now{};
   bool deleting = false;
   bool paused = false;
-  bool has_data = false;  // it was initialized, or has found the volumes of an earlier cluster
-  std::string request;    // the two annotations
+  std::string refusal;  // sentences: why there is nothing to recover, such as no data yet
+  std::string request;  // the two annotations
   std::string approval;
   std::string leader;          // a server that leads, here or at the primary of a standby
   std::string obstacle;        // a sentence: why no server may be stopped or started now

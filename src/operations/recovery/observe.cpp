@@ -3,6 +3,7 @@
 #include "../job/pod_trouble.hpp"
 #include "decide_survey.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/raft/other_site.hpp"
@@ -166,14 +167,11 @@ std::vector<Target> find_old_servers(const kube::Store& store, const api::Cluste
 std::string find_obstacle(const kube::Store& store,
                           const api::Cluster& cluster,
                           const std::string& spec_problem,
+                          const std::optional<api::Blocker>& blocker,
                           int generation) {
   constexpr std::size_t kLongestSetName = 52;  // with its hash it is the value of a label
   if (!spec_problem.empty()) {
     return "The new servers cannot be made from this spec: " + spec_problem;
-  }
-  if (api::is_moving_in(cluster)) {
-    return "The cluster is moving in, and the servers of spec.moveFrom share its data. Bring the "
-           "missing servers back instead.";
   }
   for (const auto* cached : store.of_cluster(cluster.key, kube::kOpenBaoRestores)) {
     const auto restore = api::parse_restore(kube::Store::parse(*cached));
@@ -185,9 +183,10 @@ std::string find_obstacle(const kube::Store& store,
           cached->name());
     }
   }
-  if (!cluster.annotation(api::kRestoreHoldAnnotation).empty()) {
-    return fmt::format("A restore holds the cluster. Remove annotation {} to go on.",
-                       api::kRestoreHoldAnnotation);
+  if (blocker && !blocker->refused) {
+    return blocker->message() + (blocker->state == api::State::Restoring
+                                     ? ""
+                                     : " Bring the missing servers back instead.");
   }
   if (api::stateful_set_name(cluster, api::revision_of_generation(generation)).size() >
       kLongestSetName) {
@@ -232,13 +231,14 @@ Observation observe(const kube::Store& store,
   seen.now = now;
   seen.deleting = cluster.deleting;
   seen.paused = cluster.paused();
-  seen.has_data = cluster.initialized() || api::is_returning(cluster);
+  const auto blocker = api::blocker(api::Action::Recover, cluster, {.takes_lock = true});
+  seen.refusal = blocker && blocker->refused ? blocker->message() : "";
   seen.request = cluster.annotation(api::kRecoverAnnotation);
   seen.approval = cluster.annotation(api::kRecoverFromAnnotation);
   seen.highest_index =
       static_cast<std::uint64_t>(number_at(cluster.status, schema::kStatus.workload.highestIndex));
   seen.free_generation = free_generation(store, cluster);
-  seen.obstacle = find_obstacle(store, cluster, spec_problem, seen.free_generation);
+  seen.obstacle = find_obstacle(store, cluster, spec_problem, blocker, seen.free_generation);
   // A peer that leads without the servers here is no reason to refuse their promotion.
   if (const auto standby = api::standby_status(cluster);
       standby && api::follows_peer(cluster) && standby->waiting_reason != "SitesDiverged") {

@@ -1,9 +1,9 @@
 #include "turn.hpp"
 
+#include "../cluster_memory.hpp"
 #include "../job/make_once.hpp"
 #include "../known_cluster.hpp"
 #include "../phased/progress.hpp"
-#include "../upgrade/turns.hpp"
 #include "decide.hpp"
 #include "decide_survey.hpp"
 #include "next_status.hpp"
@@ -23,7 +23,7 @@ class RecoveryTurn final : public ClusterTurn {
  public:
   RecoveryTurn(const Services& services,
                std::shared_ptr<const api::Cluster> cluster,
-               upgrade::Memory& memory)
+               ClusterMemory& memory)
       : ClusterTurn(services, std::move(cluster)), memory_(memory) {}
 
   async::Task<Result<Done>> look() override;
@@ -43,7 +43,7 @@ class RecoveryTurn final : public ClusterTurn {
     return next_.recovery ? next_.recovery->phase : RecoveryPhase::Idle;
   }
 
-  upgrade::Memory& memory_;
+  ClusterMemory& memory_;
   Observation seen_;
   Step step_;
   bool succeeded_ = true;
@@ -103,7 +103,7 @@ async::Task<Result<Done>> RecoveryTurn::look() {
       co_await ask(servers::read_set(services_.store, *cluster_, green->revision), false);
     }
     // A person may have cancelled while the servers were asked.
-    const auto now_known = upgrade::known_in(services_, cluster_->key, memory_);
+    const auto now_known = known_in(services_, cluster_->key, memory_);
     if (!now_known || now_known->annotations != cluster_->annotations) {
       co_return make_error(ErrorKind::Conflict, "the cluster has changed");
     }
@@ -228,21 +228,21 @@ Rest RecoveryTurn::rest() {
     return {kNever, api::raft_generation(*cluster_) == 0 && seen_.spent_pods.empty()};
   }
   return {phase() == RecoveryPhase::AwaitingApproval ? kWhileBlocked
-                                                     : upgrade::next_question(memory_.waits++)};
+                                                     : next_question(memory_.waits++)};
 }
 
 }  // namespace
 
 std::unique_ptr<Turn> begin(const Services& services,
                             const ClusterKey& key,
-                            Memories<upgrade::Memory>& memories) {
+                            Memories<ClusterMemory>& memories) {
   const auto read = cluster_in(services, key);
   if (read && !read->status.contains("recovery") &&
       read->annotation(api::kRecoverAnnotation).empty()) {
     return nothing_to_do();
   }
-  upgrade::Memory& memory = upgrade::memory_of(services, key, memories);
-  auto cluster = upgrade::known_in(services, key, memory);
+  ClusterMemory& memory = memory_of(services, key, memories);
+  auto cluster = known_in(services, key, memory);
   // Without a release, status is being brought back from the volumes.
   return cluster && cluster->release()
              ? std::make_unique<RecoveryTurn>(services, std::move(cluster), memory)

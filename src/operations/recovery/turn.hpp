@@ -2,13 +2,13 @@
 // decide (decide.hpp), act, report. Lifetime: as driver.hpp says.
 #pragma once
 
+#include "../cluster_memory.hpp"
 #include "../driver.hpp"
-#include "../upgrade/memory.hpp"
 
 namespace baokeeper::operations::recovery {
 
 std::unique_ptr<Turn> begin(const Services& services,
                             const ClusterKey& key,
-                            Memories<upgrade::Memory>& memories);
+                            Memories<ClusterMemory>& memories);
 
 }  // namespace baokeeper::operations::recovery

@@ -75,9 +75,9 @@ Step decide_checks(const api::Restore& restore, const Observation& seen) {
   if (seen.secret) {
     return refuse(*seen.secret);
   }
-  if (seen.cluster->paused) {
-    return blocked("Paused",
-                   "The cluster is paused. The restore begins once its spec.paused is false.");
+  // With the lock it goes on: whatever began at the same moment now waits for that lock.
+  if (seen.blocker && !ours) {
+    return blocked(seen.blocker->reason, "The restore waits. " + seen.blocker->message());
   }
   if (!seen.cluster->unverified.empty()) {
     return blocked("ImageVerificationFailed",

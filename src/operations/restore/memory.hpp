@@ -3,9 +3,8 @@
 // Lifetime: owned by Restores, one a restore that is not settled. Reactor thread only.
 #pragma once
 
-#include "../upgrade/memory.hpp"
-
 #include "baokeeper/async/clock.hpp"
+#include "baokeeper/servers/ask.hpp"
 
 #include <map>
 #include <optional>

@@ -119,6 +119,7 @@ void fail(Draft& draft, const api::Restore& restore, const Step& step) {
             ConditionStatus::True,
             "Released",
             "The restore is over and has released the cluster.");
+  draft.status.failure_reason = step.reason;
   draft.end(RestorePhase::Failed, step.message);
 }
 

@@ -73,6 +73,7 @@ struct ReaderView {
   bool wanted = false;
   bool live_exists = false;  // the cluster that the field names, and it is not being deleted
   bool exists = false;       // the reader's pod
+  std::optional<api::Blocker> blocker{};  // of the live cluster
 };
 
 struct Observation {
@@ -80,6 +81,7 @@ struct Observation {
   std::optional<ClusterView> cluster;
   std::vector<api::FieldProblem> problems;   // of the restore's spec
   std::vector<api::FieldProblem> obstacles;  // of the cluster as it is
+  std::optional<api::Blocker> blocker;       // what it waits for, apart from the lock
   // Of earlier lives: history.hpp.
   bool came_back = false;  // it was worked on before, and status does not show it
   bool unmarked = false;   // it does not have its mark yet

@@ -64,7 +64,7 @@ std::chrono::seconds since(std::optional<async::TimePoint> when, async::TimePoin
 }
 
 /// How far the leader has come; 0 where none answers.
-std::uint64_t front_of(const upgrade::Answers& answers) {
+std::uint64_t front_of(const Membership& answers) {
   std::uint64_t front = 0;
   for (const auto& [ordinal, server] : answers.servers) {
     front = server.answered && server.active ? std::max(front, server.applied_index) : front;
@@ -73,7 +73,7 @@ std::uint64_t front_of(const upgrade::Answers& answers) {
 }
 
 bool follows(const Server& server,
-             const upgrade::Answers& answers,
+             const Membership& answers,
              Memory& memory,
              async::TimePoint now) {
   const std::string start = server.start();
@@ -138,7 +138,7 @@ Executors any_executors(const kube::Store& store, const api::Cluster& cluster) {
   return Executors::Ended;
 }
 
-Login login_of(const upgrade::Answers& answers) {
+Login login_of(const Membership& answers) {
   if (!answers.login) {
     return Login::Unasked;
   }
@@ -257,6 +257,7 @@ Observation observe(const kube::Store& store,
     read_restore_job(
         restore, *cluster, memory.made, cached == nullptr ? nullptr : &job, pods, seen);
   } else {
+    seen.blocker = api::restore_blocker(restore, *cluster);
     seen.away = server_away(store, *cluster);
     if (restore.status.phase == api::RestorePhase::Unknown) {
       seen.executors = any_executors(store, *cluster);
@@ -267,7 +268,7 @@ Observation observe(const kube::Store& store,
 
 void observe_servers(const kube::Store& store,
                      const api::Cluster& cluster,
-                     const upgrade::Answers& answers,
+                     const Membership& answers,
                      Memory& memory,
                      async::TimePoint now,
                      Observation& seen) {

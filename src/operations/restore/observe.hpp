@@ -3,7 +3,7 @@
 // since when something lasts.
 #pragma once
 
-#include "../upgrade/observation.hpp"
+#include "../membership_view.hpp"
 #include "memory.hpp"
 #include "observation.hpp"
 
@@ -28,7 +28,7 @@ std::optional<servers::ClaimView> view_claim(const api::Restore& restore,
 /// Fills in servers and login from `answers`.
 void observe_servers(const kube::Store& store,
                      const api::Cluster& cluster,
-                     const upgrade::Answers& answers,
+                     const Membership& answers,
                      Memory& memory,
                      async::TimePoint now,
                      Observation& seen);

@@ -84,7 +84,7 @@ async::Task<void> measure_followers(const servers::Sources& sources,
                                     const kube::Store& store,
                                     std::shared_ptr<const api::Cluster> cluster,
                                     servers::Endpoints servers,
-                                    const upgrade::Answers& answers,
+                                    const Membership& answers,
                                     Memory& memory) {
   if (!answers.raft) {
     co_return;

@@ -3,7 +3,7 @@
 // Reactor thread only.
 #pragma once
 
-#include "../upgrade/questions.hpp"
+#include "../membership.hpp"
 #include "memory.hpp"
 #include "observation.hpp"
 
@@ -33,7 +33,7 @@ async::Task<void> measure_followers(const servers::Sources& sources,
                                     const kube::Store& store,
                                     std::shared_ptr<const api::Cluster> cluster,
                                     servers::Endpoints servers,
-                                    const upgrade::Answers& answers,
+                                    const Membership& answers,
                                     Memory& memory);
 
 }  // namespace baokeeper::operations::restore

@@ -112,9 +112,8 @@ class RestoreTurn final : public Turn {
 
 async::Task<void> RestoreTurn::look_at_servers() {
   co_await servers::read_authority(services_, cluster_, memory_.access);
-  auto servers = upgrade::endpoints_of(services_.store, *cluster_, memory_.access);
-  const auto answers =
-      co_await upgrade::ask_membership(services_, cluster_, servers, memory_.access);
+  auto servers = endpoints_of(services_.store, *cluster_, memory_.access);
+  const auto answers = co_await ask_membership(services_, cluster_, servers, memory_.access);
   if (restore_->status.execution || restore_->status.phase == api::RestorePhase::Unknown) {
     co_await measure_followers(
         services_, services_.store, cluster_, std::move(servers), answers, memory_);

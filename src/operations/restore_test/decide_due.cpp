@@ -57,14 +57,6 @@ std::optional<Due> due_by_count(const Record& record, const Observation& seen) {
   return due;
 }
 
-/// The Job that takes one deletes old snapshots afterwards, and was told before the test began
-/// which ones are in use. A newer one is coming, too.
-bool snapshot_is_taken(const Record& record) {
-  const auto& upgrade = record.upgrade;
-  return record.backup.active ||
-         (upgrade && !upgrade->failure && upgrade->snapshot && !upgrade->snapshot->job.empty());
-}
-
 std::optional<api::Problem> obstacle_of(const Record& record, const Observation& seen) {
   const auto& snapshot = record.backup.latest_snapshot;
   if (!snapshot || record.backup.last_backup_name.empty() || snapshot->cluster_id.empty() ||
@@ -182,7 +174,7 @@ Step decide_due(const Record& record, const Observation& seen) {
   if (!due) {
     return step(StepKind::Idle);
   }
-  if (due->now && snapshot_is_taken(record)) {
+  if (due->now && seen.waits) {
     return step(StepKind::Idle);
   }
   if (due->now) {

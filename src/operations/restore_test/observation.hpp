@@ -36,6 +36,7 @@ struct Observation {
   WallTime now{};
   bool deleting = false;
   bool paused = false;
+  bool waits = false;         // for another operation, as api/activity/activity.hpp says
   std::string refused_field;  // why a field that tests need is refused; "" = none is
   std::string unverified;     // why the image of the Job may not run yet; "" = it may
   std::optional<api::RestoreTestSpec> spec;

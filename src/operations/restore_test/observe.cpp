@@ -2,6 +2,7 @@
 
 #include "../refused_fields.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/restore.hpp"
 
 namespace baokeeper::operations::drill {
@@ -66,6 +67,11 @@ Observation observe(const kube::Store& store,
   seen.deleting = cluster.deleting;
   seen.paused = cluster.paused() || cluster.profile() == api::Profile::Unset;
   seen.spec = api::restore_test_spec(cluster);
+  const auto blocker = seen.spec ? api::blocker(api::Action::RestoreTest, cluster) : std::nullopt;
+  seen.waits = blocker.has_value();
+  if (blocker && blocker->refused) {
+    seen.spec.reset();
+  }
   if (seen.spec) {
     seen.refused_field = refusal_of_restore_tests(api::validate(cluster));
   }

@@ -119,33 +119,18 @@ Step decide_idle(const Record& record, const Observation& seen) {
                ? idle()
                : note(Note::AcknowledgeRetry, -1, "There is no failed upgrade to try again.");
   }
-  if (seen.wish.paused || seen.held_by_person || !seen.spec_problem.empty()) {
+  const bool refused = seen.blocker && seen.blocker->refused;
+  if (seen.wish.paused || refused || seen.held_by_person || !seen.spec_problem.empty()) {
     return release_or_idle(record);
-  }
-  // An operation reckons with the servers that it begins with, so that none leaves in it.
-  if (seen.stateful_set && seen.stateful_set->replicas > seen.wish.replicas) {
-    return wait("ServersLeaving",
-                "The operator first removes the servers that spec.replicas does not ask for.");
-  }
-  if (seen.wish.seal_changes) {
-    return wait("RestartInProgress",
-                "The servers restart several times to get another seal or key.");
-  }
-  if (seen.wish.plugin_first) {
-    return wait(
-        "SealPluginFirst",
-        fmt::format("{} has the seal only as a plugin: the servers restart with that before "
-                    "the upgrade begins.",
-                    seen.wish.version));
-  }
-  if (seen.wish.audit_first) {
-    return wait("RestartInProgress",
-                "The servers restart with the changed spec.audit before the upgrade begins.");
   }
   const auto claim = claim_of(record, seen);
   const auto decision = lock::acquire(record.lock, claim, seen.lock_holder, seen.now);
   if (decision.kind == lock::Decision::Kind::Held) {
     return wait("OperationLockBlocked", decision.held->message);
+  }
+  if (seen.blocker) {
+    return upgrade_has_lock(record) ? act(Act::ReleaseLock)
+                                    : wait(seen.blocker->reason, seen.blocker->message());
   }
   return act(Act::AcquireLock, claim.message);
 }

@@ -244,6 +244,8 @@ Observation glance(const Services& services, const api::Cluster& cluster, const 
   seen.awaits_peer = api::awaits_peer(cluster);
   seen.initialized = cluster.initialized();
   seen.returning = api::is_returning(cluster);
+  seen.switch_blocker = api::blocker(api::Action::SwitchOver, cluster);
+  seen.upgrade_waits = api::is_blocked(api::Action::Upgrade, cluster);
   seen.spec_problem = memory.spec_problem;
   seen.spec = api::standby_spec(cluster);
   seen.peer = api::peer_site(cluster);

@@ -3,7 +3,7 @@
 // every call. Reactor thread only.
 #pragma once
 
-#include "../upgrade/memory.hpp"
+#include "../cluster_memory.hpp"
 #include "observation.hpp"
 
 #include "baokeeper/operations/operations.hpp"
@@ -11,7 +11,7 @@
 namespace baokeeper::operations::standby {
 
 /// Losing it costs a read and a login.
-struct Memory : upgrade::Memory {
+struct Memory : ClusterMemory {
   std::shared_ptr<const std::string> peer_ca;
   std::string peer_ca_secret;  // that it was read from
   async::TimePoint peer_ca_until{};

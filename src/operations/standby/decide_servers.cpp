@@ -132,7 +132,8 @@ std::optional<Step> decide_release(Record record, const Observation& seen) {
                     "the primary's can never lead.",
                     least));
   }
-  if (release.version == seen.wanted.version && release.image == seen.wanted.image) {
+  if (seen.upgrade_waits ||
+      (release.version == seen.wanted.version && release.image == seen.wanted.image)) {
     return std::nullopt;
   }
   release.version = seen.wanted.version;
@@ -155,6 +156,9 @@ std::string why_no_switch(const Observation& seen) {
   constexpr std::chrono::seconds kMostLag{2};
   if (!seen.spec_problem.empty()) {
     return "spec is refused: " + seen.spec_problem;
+  }
+  if (seen.switch_blocker) {
+    return seen.switch_blocker->message();
   }
   if (seen.peer_leader.empty() || !seen.raft || !seen.autopilot || !seen.caught_up_at) {
     return "The primary's leader does not answer, or this cluster has not joined it yet. A "

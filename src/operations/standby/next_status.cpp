@@ -1,5 +1,6 @@
 #include "next_status.hpp"
 
+#include "../phased/progress.hpp"
 #include "../recovery/decide.hpp"
 
 #include "baokeeper/servers/ask.hpp"
@@ -89,7 +90,7 @@ void enter(api::StandbyStatus& status,
            WallTime now) {
   api::StandbyStatus next;
   next.phase = phase;
-  next.phase_started_at = std::chrono::floor<seconds>(now);
+  phased::start_phase(next, now);
   next.nonce = recovery::new_nonce(cluster_uid, status.nonce, now);
   next.peer = std::move(status.peer);
   next.peer_leader = std::move(status.peer_leader);
@@ -100,8 +101,7 @@ void enter(api::StandbyStatus& status,
 void note_observation(api::StandbyStatus& status, const Observation& seen) {
   status.peer = seen.peer;
   status.peer_leader = seen.peer_leader;
-  status.waiting_for.clear();
-  status.waiting_reason.clear();
+  phased::stop_waiting(status);
   note_peer_servers(status, seen);
   if (status.phase == api::StandbyPhase::Following) {
     note_lag(status, seen);

@@ -4,6 +4,7 @@
 
 #include "../record.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/bao/client.hpp"
 #include "baokeeper/servers/server_set.hpp"
 
@@ -29,6 +30,8 @@ struct Observation {
   bool awaits_peer = false;  // it has never had data, and is to join
   bool initialized = false;
   bool returning = false;
+  std::optional<api::Blocker> switch_blocker;
+  bool upgrade_waits = false;
   std::string spec_problem;
   std::optional<api::StandbySpec> spec;
   std::optional<api::PeerSite> peer;  // also where spec has lost it too early

@@ -1,9 +1,9 @@
 #include "turn.hpp"
 
+#include "../cluster_memory.hpp"
 #include "../job/make_once.hpp"
 #include "../known_cluster.hpp"
 #include "../phased/progress.hpp"
-#include "../upgrade/turns.hpp"
 #include "decide.hpp"
 #include "next_status.hpp"
 
@@ -53,7 +53,7 @@ async::Task<Result<Done>> StandbyTurn::look() {
   if (seen_.peer && record_.standby && !record_.standby->nonce.empty()) {
     seen_ = co_await observe(services_, cluster_, memory_);
     memory_.next_look = services_.clock.now() + kAtRest;
-    const auto now_known = upgrade::known_in(services_, cluster_->key, memory_);
+    const auto now_known = known_in(services_, cluster_->key, memory_);
     if (!now_known || now_known->generation != cluster_->generation ||
         now_known->annotations != cluster_->annotations) {
       co_return make_error(ErrorKind::Conflict, "the cluster has changed");
@@ -197,8 +197,8 @@ std::unique_ptr<Turn> begin(const Services& services,
   if (read && !read->status.contains("standby") && !api::standby_spec(*read)) {
     return nothing_to_do();
   }
-  Memory& memory = upgrade::memory_of(services, key, memories);
-  auto cluster = upgrade::known_in(services, key, memory);
+  Memory& memory = memory_of(services, key, memories);
+  auto cluster = known_in(services, key, memory);
   return cluster && cluster->release()
              ? std::make_unique<StandbyTurn>(services, std::move(cluster), memory)
              : nullptr;

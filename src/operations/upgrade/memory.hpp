@@ -3,6 +3,7 @@
 // cluster. Reactor thread only.
 #pragma once
 
+#include "../cluster_memory.hpp"
 #include "../record.hpp"
 #include "observation.hpp"
 
@@ -19,15 +20,8 @@
 
 namespace baokeeper::operations::upgrade {
 
-struct Memory : servers::Access {
-  std::string uid;  // of the OpenBaoCluster; another UID is another cluster
-  /// Since when this process has watched the cluster with a clock that nobody set.
-  WallTime watching_since{};
-  async::Duration clock_offset{};  // the time of day less the monotonic time, at the last turn
+struct Memory : ClusterMemory {
   std::optional<WallTime> looked_again;  // when its objects were last read past the watches
-  /// As the store has it, parsed and judged once a version; null before the first look.
-  std::shared_ptr<const api::Cluster> cluster;
-  std::string spec_problem;  // why its spec cannot work, "" where it can
   /// By PodView::start(): when the pod was first seen Ready.
   std::map<std::string, WallTime> ready_since;
   /// The last comparison. Revisions never change, so it need not be made again.
@@ -35,8 +29,6 @@ struct Memory : servers::Access {
   /// What was asked about the Secrets of a snapshot Job; good for a moment.
   std::optional<SecretsView> snapshot_secrets;
   async::TimePoint snapshot_secrets_until{};
-  /// Names of Jobs and pods whose creation was answered to this process.
-  std::set<std::string> created;
   /// How far the upgrade is where status has not been told yet, and what status says.
   struct Draft {
     Record written;
@@ -48,7 +40,6 @@ struct Memory : servers::Access {
   std::optional<FailedAction> failed_action;
   std::string waits_for;  // the message of the wait that is on, and since when
   WallTime waits_since{};
-  unsigned waits = 0;        // turns in a row that waited; spaces the questions out
   bool measured = false;     // gauges of the cluster were set
   std::string last_blocked;  // what OperationLockBlocked said last
 };

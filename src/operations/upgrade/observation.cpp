@@ -25,6 +25,24 @@ Registration registration_change(const api::Cluster& cluster, std::string_view f
                                                          : Registration::Begins;
 }
 
+std::optional<api::Blocker> upgrade_blocker(const api::Cluster& cluster,
+                                            std::string_view repository,
+                                            const ServerSet* set,
+                                            bool restart_pending) {
+  const auto running = cluster.release();
+  const api::Release wanted = api::wanted_release(cluster, repository);
+  if (!running || (running->version == wanted.version && running->image == wanted.image)) {
+    return std::nullopt;
+  }
+  return api::blocker(
+      api::Action::Upgrade,
+      cluster,
+      {.servers = set != nullptr && set->stateful_set ? set->stateful_set->replicas : 0,
+       .restart_pending = restart_pending,
+       .audit_pending = resources::audit_restart_pending(cluster),
+       .takes_lock = true});
+}
+
 Wish wish_of(const api::Cluster& cluster, std::string_view repository) {
   const api::Release release = api::wanted_release(cluster, repository);
   const auto& upgrade = object_at(cluster.spec, schema::kSpec.upgrade);
@@ -33,9 +51,6 @@ Wish wish_of(const api::Cluster& cluster, std::string_view repository) {
   wish.image = release.image;
   wish.replicas = static_cast<int>(cluster.replicas());
   wish.paused = cluster.paused();
-  wish.plugin_first = api::lacks_seal_plugin(cluster);
-  wish.audit_first = resources::audit_restart_pending(cluster);
-  wish.seal_changes = api::gets_other_seal(cluster.status);
   wish.rolling = text_at(upgrade, schema::kUpgrade.strategy) != "BlueGreen";
   wish.snapshot_first = flag_at(upgrade, schema::kUpgrade.preUpgradeSnapshot);
   wish.pod_update = text_at(upgrade, schema::kUpgrade.podUpdate) == "Replace"

@@ -4,9 +4,11 @@
 #pragma once
 
 #include "../lock/decide.hpp"
+#include "../membership_view.hpp"
 #include "../snapshot/gate.hpp"
 #include "observation.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/servers/judge.hpp"
@@ -22,6 +24,7 @@
 namespace baokeeper::operations::upgrade {
 
 using api::WallTime;
+using operations::LoginView;
 using servers::ClaimView;
 using servers::MountView;
 using servers::PodView;
@@ -39,10 +42,7 @@ struct Wish {
   std::string image;  // full reference
   int replicas = 3;
   bool paused = false;
-  bool rolling = true;        // spec.upgrade.strategy
-  bool plugin_first = false;  // servers of `version` need a plugin that those of today lack
-  bool audit_first = false;   // not every server runs with the devices of spec.audit yet
-  bool seal_changes = false;  // servers restart several times for another seal, or key of it
+  bool rolling = true;  // spec.upgrade.strategy
   bool snapshot_first = false;
   PodUpdate pod_update = PodUpdate::InPlaceIfPossible;
   std::vector<std::string> skip_checks;
@@ -77,13 +77,6 @@ struct WorkView {
 
 /// Whether the target registers the plugins in spec.plugins, which the servers that run do not.
 enum class Registration { Stays, Begins, BeginsWithOptionalDownloads };
-
-/// Outcome of a login that was tried; the sentence never holds a secret.
-struct LoginView {
-  bool ok = false;
-  std::string error;
-  bool missing = false;  // there is none: waiting does not help
-};
 
 /// The Secrets that a snapshot Job mounts were asked for.
 struct SecretsView {
@@ -133,6 +126,7 @@ struct Observation : servers::LedSet, BeforeStart {
   bool held_by_person = false;  // break glass that nobody acknowledged
   lock::Existence lock_holder = lock::Existence::Unknown;  // where another holds the lock
   Wish wish;
+  std::optional<api::Blocker> blocker;  // of an upgrade that is asked for and has not begun
   std::map<int, PodView> read_replicas;
   TemplateDifference difference = TemplateDifference::Unknown;
   std::string difference_text;                           // what else differs, for modeReason
@@ -156,6 +150,13 @@ SnapshotSight snapshot_sight(const BeforeStart& asked,
 
 /// Between servers of `from` and those of spec.version.
 Registration registration_change(const api::Cluster& cluster, std::string_view from);
+
+/// Why the upgrade that spec asks for does not begin, apart from the lock; nothing where spec asks
+/// for none. `set`: the servers that serve, where they were read.
+std::optional<api::Blocker> upgrade_blocker(const api::Cluster& cluster,
+                                            std::string_view repository,
+                                            const ServerSet* set = nullptr,
+                                            bool restart_pending = false);
 
 /// spec as an upgrade reads it. `repository` is the image's where spec.image is empty.
 Wish wish_of(const api::Cluster& cluster, std::string_view repository);

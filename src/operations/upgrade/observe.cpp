@@ -175,6 +175,7 @@ Observation glance(const api::Cluster& cluster, std::string_view repository, Wal
   seen.deleting = cluster.deleting;
   seen.held_by_person = is_held_by_person(cluster);
   seen.wish = wish_of(cluster, repository);
+  seen.blocker = upgrade_blocker(cluster, repository);
   return seen;
 }
 
@@ -195,6 +196,7 @@ Observation observe(const kube::Store& store,
   if (seen.stateful_set && seen.stateful_set->deleting) {
     seen.stateful_set.reset();
   }
+  seen.blocker = upgrade_blocker(cluster, repository, &seen);
   if (seen.stateful_set && answers.difference.before == seen.stateful_set->current_revision &&
       answers.difference.after == seen.stateful_set->update_revision) {
     seen.difference = answers.difference.kind;

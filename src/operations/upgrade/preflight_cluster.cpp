@@ -130,6 +130,11 @@ Finding check_quorum(const Checked& seen) {
   if (replicas <= 1) {
     return {};
   }
+  if (replicas == 2 && seen.rolling && !seen.midway) {
+    return {Refused,
+            "One of two servers has no quorum while the other restarts. Set spec.replicas to 3, or "
+            "set spec.version back and spec.upgrade.strategy to BlueGreen."};
+  }
   int up = 0;
   for (int ordinal = 0; ordinal < replicas; ++ordinal) {
     up += not_up(seen, ordinal) ? 0 : 1;

@@ -23,43 +23,6 @@ constexpr std::chrono::seconds kSecretsKnown{5};
 constexpr kube::Resource kControllerRevisions{
     "apps", "v1", "controllerrevisions", "ControllerRevision"};
 
-async::Task<void> ask_raft(const Sources& sources,
-                           std::string pod,
-                           bao::Endpoint leader,
-                           bao::Token token,
-                           Answers& answers) {
-  auto configuration = co_await sources.bao.raft_configuration(leader, token);
-  if (configuration.is(ErrorKind::Forbidden)) {
-    // A token that has ended is refused everything, and so is a good one by a leader that is new.
-    // Every policy that an operator ever wrote allows the next question.
-    const auto allowed = co_await sources.bao.autopilot_configuration(leader, token);
-    if (allowed) {
-      configuration = co_await sources.bao.raft_configuration(leader, token);
-      answers.raft_withheld = configuration.is(ErrorKind::Forbidden);
-    }
-  }
-  if (configuration) {
-    RaftView raft;
-    raft.read_from = std::move(pod);
-    for (const auto& server : configuration->servers) {
-      raft.peers.push_back({server.node_id, server.voter, server.leader});
-    }
-    answers.raft = std::move(raft);
-  }
-  const auto history = co_await sources.bao.version_history(std::move(leader), std::move(token));
-  if (history) {
-    answers.versions_led = history->versions;
-  }
-}
-
-/// The one that says that it leads, when exactly one does.
-std::optional<int> leader_of(const std::map<int, ServerView>& answers) {
-  ServerSet set;
-  set.servers = answers;
-  const auto leader = servers::leader_of({&set}, std::nullopt);
-  return leader ? std::optional(leader->ordinal) : std::nullopt;
-}
-
 /// spec.template of one revision of the StatefulSet; empty where it cannot be read.
 async::Task<kube::Object> template_of(const Sources& sources,
                                       std::string ns,
@@ -164,58 +127,6 @@ async::Task<std::optional<SecretsView>> ask_snapshot_secrets(
   co_return *memory.snapshot_secrets;
 }
 
-namespace {
-
-/// The login at the one that leads, and what it says of Raft. Nothing without a login.
-async::Task<std::optional<bao::Token>> ask_leader(const Sources& sources,
-                                                  std::shared_ptr<const api::Cluster> cluster,
-                                                  int leader,
-                                                  Endpoints servers,
-                                                  Answers& answers,
-                                                  servers::Access& access) {
-  const auto token = co_await servers::token_for(sources, cluster, servers.at(leader), access);
-  answers.login = LoginView{token.ok(),
-                            token.ok() ? std::string() : token.error().message,
-                            token.is(ErrorKind::NotFound)};
-  if (!token) {
-    co_return std::nullopt;
-  }
-  co_await ask_raft(
-      sources, api::pod_name(*cluster, leader), servers.at(leader), token.value(), answers);
-  if (!answers.raft && !answers.raft_withheld) {
-    access.token.reset();  // revoked, perhaps: the next turn logs in again
-  }
-  co_return token.value();
-}
-
-}  // namespace
-
-Endpoints endpoints_of(const kube::Store& store,
-                       const api::Cluster& cluster,
-                       const servers::Access& access) {
-  Endpoints endpoints;
-  for (const auto& [ordinal, pod] :
-       servers::pods_of(store, cluster.key, api::stateful_set_name(cluster))) {
-    if (servers::may_answer(pod)) {
-      endpoints.emplace(ordinal, servers::endpoint_of(cluster, pod, access.ca_pem));
-    }
-  }
-  return endpoints;
-}
-
-async::Task<Answers> ask_membership(const Sources& sources,
-                                    std::shared_ptr<const api::Cluster> cluster,
-                                    Endpoints servers,
-                                    servers::Access& access) {
-  Answers answers;
-  answers.servers = co_await servers::ask_servers(sources, servers);
-  const auto leader = leader_of(answers.servers);
-  if (leader) {
-    co_await ask_leader(sources, std::move(cluster), *leader, std::move(servers), answers, access);
-  }
-  co_return answers;
-}
-
 async::Task<Answers> ask(const Sources& sources,
                          std::shared_ptr<const api::Cluster> cluster,
                          Record record,
@@ -223,7 +134,9 @@ async::Task<Answers> ask(const Sources& sources,
                          Revisions revisions,
                          Memory& memory) {
   Answers answers;
-  answers.servers = co_await servers::ask_servers(sources, servers);
+  Membership members;
+  members.servers = co_await servers::ask_servers(sources, servers);
+  answers.servers = members.servers;
   const auto phase = record.upgrade ? record.upgrade->phase : std::nullopt;
   const bool starting =
       phase.value_or(api::UpgradePhase::Preflight) == api::UpgradePhase::Preflight;
@@ -238,11 +151,15 @@ async::Task<Answers> ask(const Sources& sources,
   if (may_need_secrets(*cluster, record)) {
     answers.snapshot_secrets = co_await ask_snapshot_secrets(sources, cluster, memory);
   }
-  const auto leader = leader_of(answers.servers);
+  const auto leader = only_leader(answers.servers);
   if (!leader) {
     co_return answers;
   }
-  const auto token = co_await ask_leader(sources, cluster, *leader, servers, answers, memory);
+  const auto token = co_await ask_leader(sources, cluster, *leader, servers, members, memory);
+  answers.login = std::move(members.login);
+  answers.raft = std::move(members.raft);
+  answers.raft_withheld = members.raft_withheld;
+  answers.versions_led = std::move(members.versions_led);
   if (!token) {
     co_return answers;
   }

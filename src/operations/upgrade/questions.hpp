@@ -4,6 +4,7 @@
 // thread only.
 #pragma once
 
+#include "../membership.hpp"
 #include "../record.hpp"
 #include "memory.hpp"
 #include "observation.hpp"
@@ -31,17 +32,6 @@ async::Task<Answers> ask(const Sources& sources,
                          Revisions revisions,
                          Memory& memory);
 
-/// Of that only who is there: health and leader of every server, and, where one leads, the login
-/// and its Raft configuration.
-async::Task<Answers> ask_membership(const Sources& sources,
-                                    std::shared_ptr<const api::Cluster> cluster,
-                                    Endpoints servers,
-                                    servers::Access& access);
-
-/// The servers that may answer, as their pods in the store show. REQUIRES: read_authority().
-Endpoints endpoints_of(const kube::Store& store,
-                       const api::Cluster& cluster,
-                       const servers::Access& access);
 /// The Secrets that a snapshot Job would mount, from memory where they were asked for a moment ago:
 /// no watch tells of them, and turns come faster than people make them. Nothing: the API server
 /// gave no answer just now.

@@ -6,7 +6,10 @@
 #include "turns.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/status_tables.hpp"
+#include "baokeeper/base/version.hpp"
 #include "baokeeper/servers/judge.hpp"
+#include "baokeeper/servers/read.hpp"
 
 #include <fmt/format.h>
 
@@ -39,22 +42,27 @@ Record as_if_begun(Record record, const api::Cluster& asked, const api::Release&
   return record;
 }
 
-/// Why no checks can be made now; "" where they can.
-std::string unready(const api::Cluster& cluster, const Record& record) {
-  if (!cluster.initialized() || !record.release) {
-    return "The cluster has not been initialized yet.";
+/// The operator does these by itself as soon as the version is edited, so the checks can be made.
+bool comes_with_the_edit(const api::Blocker& blocker) {
+  return blocker.state == api::State::SealPluginFirst;
+}
+
+/// A standby's servers only restart, and the one rule is that of operations/standby.
+api::UpgradeCheck check_standby(const api::StandbyStatus& status, const std::string& version) {
+  for (const api::PeerServer& server : status.peer_servers) {
+    if (!parse_version(version) || is_newer(server.version, version)) {
+      return {"NoDowngrade",
+              api::CheckVerdict::Refused,
+              fmt::format("{} of the primary runs {}, and a standby with an earlier version can "
+                          "never lead.",
+                          server.name,
+                          server.version)};
+    }
   }
-  const bool two_colours = record.blue_green && api::is_active(*record.blue_green);
-  if (record.upgrade || two_colours) {
-    return "An upgrade is under way already; status shows its own checks.";
-  }
-  if (cluster.paused()) {
-    return "spec.paused is set, so the operator asks no server. Set it to false first.";
-  }
-  return record.lock
-             ? fmt::format(
-                   "{} has reserved the cluster: {}", record.lock->holder, record.lock->message)
-             : std::string();
+  return {"NoDowngrade",
+          api::CheckVerdict::Passed,
+          "This is a standby, so its servers restart one by one without further checks. Ask the "
+          "primary for those."};
 }
 
 /// Something did not pass that may pass in a moment.
@@ -121,7 +129,8 @@ TrialStep TrialTurn::next_step(const PreflightResult& result) const {
 
 async::Task<Result<Done>> TrialTurn::look() {
   request_ = std::string(cluster_->annotation(api::kCheckUpgradeAnnotation));
-  const bool answered = record_.upgrade_trial && record_.upgrade_trial->request == request_;
+  const auto stored = record_.read<api::UpgradeTrial>(schema::kStatus.upgradeCheck);
+  const bool answered = stored && stored->request == request_;
   if (request_.empty() || answered) {
     co_return Done{};
   }
@@ -130,11 +139,24 @@ async::Task<Result<Done>> TrialTurn::look() {
     memory_.began = services_.clock.wall_now();
   }
   version_ = request_.substr(0, request_.find(' '));
-  if (std::string why = unready(*cluster_, record_); !why.empty()) {
-    answer({{"NothingElseUnderWay", api::CheckVerdict::Refused, std::move(why)}});
+  const auto asked = std::make_shared<const api::Cluster>(with_version(*cluster_, version_));
+  const auto blocker =
+      api::blocker(api::Action::Upgrade,
+                   *asked,
+                   {.servers = servers::running_replicas(services_.store, *cluster_)});
+  if (blocker && !comes_with_the_edit(*blocker)) {
+    answer({{blocker->refused ? "UpgradePossible" : "NothingElseUnderWay",
+             api::CheckVerdict::Refused,
+             blocker->message()}});
     co_return Done{};
   }
-  const auto asked = std::make_shared<const api::Cluster>(with_version(*cluster_, version_));
+  if (record_.standby && api::follows_peer(*cluster_)) {
+    answer({check_standby(*record_.standby, version_)});
+    co_return Done{};
+  }
+  if (!record_.release) {
+    co_return Done{};  // the workload pass is about to record it
+  }
   const std::string& repository = services_.openbao_repository;
   as_if_ = as_if_begun(record_, *asked, api::wanted_release(*asked, repository));
   co_await servers::read_authority(services_, cluster_, memory_);
@@ -160,10 +182,9 @@ async::Task<Result<Done>> TrialTurn::look() {
 
 bool TrialTurn::conclude(const Outcome&) {
   next_ = record_;
-  if (answer_) {
-    next_.upgrade_trial = answer_;
-  } else if (request_.empty()) {
-    next_.upgrade_trial.reset();  // the person has read it, and taken the question away
+  // Without a request the person has read the answer, and it goes.
+  if (answer_ || request_.empty()) {
+    next_.write(schema::kStatus.upgradeCheck, answer_);
   }
   return next_ != record_;
 }
@@ -179,7 +200,9 @@ Rest TrialTurn::rest() {
 std::unique_ptr<Turn> begin_trial(const Services& services,
                                   const ClusterKey& key,
                                   Memories<TrialMemory>& memories) {
-  return begin_upgrade<TrialTurn>(services, key, memories);
+  TrialMemory& memory = memory_of(services, key, memories);
+  auto cluster = known_in(services, key, memory);
+  return cluster ? std::make_unique<TrialTurn>(services, std::move(cluster), memory) : nullptr;
 }
 
 }  // namespace baokeeper::operations::upgrade

@@ -23,19 +23,6 @@ namespace baokeeper::operations::upgrade {
 inline constexpr std::chrono::seconds kRarely{30};
 /// A wait is written down once it lasts: most are over before anybody has read them.
 inline constexpr std::chrono::seconds kWaitThatLasts{3};
-/// More than NTP corrects gradually between two turns.
-inline constexpr std::chrono::seconds kClockJump{10};
-
-/// Answers of servers come by asking: soon after a change, later less often. `waits`: turns in a
-/// row that waited.
-async::Duration next_question(unsigned waits);
-
-/// The cluster as the store has it now, in memory.cluster too; null when it is gone, is another one
-/// than that of `memory`, or cannot be read.
-std::shared_ptr<const api::Cluster> known_in(const Services& services,
-                                             const ClusterKey& key,
-                                             Memory& memory);
-
 /// Whether `next` may stay unwritten, because all that it adds is a wait for `words` that has only
 /// begun. Else `next` says since when it waits. Status: of one kind of upgrade.
 template <class Status>
@@ -59,22 +46,6 @@ bool is_passing_wait(const std::string& words,
     return false;
   }
   return next->way_back == before->way_back && next->elections == before->elections;
-}
-
-/// What is remembered of the cluster. REQUIRES: the store has it.
-template <class Memory>
-Memory& memory_of(const Services& services, const ClusterKey& key, Memories<Memory>& memories) {
-  const auto* cached = services.store.find(kube::kOpenBaoClusters, key);
-  Memory& memory = memories.of(key, std::string(cached->uid()));
-  const WallTime now = services.clock.wall_now();
-  const async::Duration offset = now.time_since_epoch() - services.clock.now().time_since_epoch();
-  // Nobody watched the time that a clock skips, so the jump alone must not end a phase.
-  if (memory.watching_since == WallTime{} ||
-      std::chrono::abs(offset - memory.clock_offset) > kClockJump) {
-    memory.watching_since = now;
-  }
-  memory.clock_offset = offset;
-  return memory;
 }
 
 /// How a turn of either kind of upgrade looks and decides. The types are those of one kind;
@@ -149,11 +120,12 @@ std::unique_ptr<Turn> begin_upgrade(const Services& services,
                                     Memories<Memory>& memories) {
   Memory& memory = memory_of(services, key, memories);
   auto cluster = known_in(services, key, memory);
-  if (cluster && api::reaches_old_servers(*cluster)) {
-    return nullptr;  // the move goes first, and requests are for it
-  }
-  if (cluster && (api::are_servers_fenced(*cluster) || api::follows_peer(*cluster))) {
-    return nullptr;  // no server runs, or operations/standby says which version does
+  // In these states another operation answers the requests in spec, or says which version runs.
+  using enum api::State;
+  for (const api::State state : {MovingIn, Fenced, Standby, SwitchingOver}) {
+    if (cluster && api::is_in(state, *cluster)) {
+      return nullptr;
+    }
   }
   return cluster ? std::make_unique<UpgradeTurn>(services, std::move(cluster), memory) : nullptr;
 }

@@ -104,9 +104,8 @@ int run_backup(World& world, const Request& request) {
                     manual_page("docs/operations/backup.md") +
                     " has an example for each object store.");
   }
-  if (const auto parsed = api::parse_cluster(*cluster); parsed && api::follows_peer(*parsed)) {
-    return fail(world,
-                name + " is the standby, and only the primary takes backups. Ask for one there.");
+  if (!may_ask_for(world, api::Action::Backup, *cluster)) {
+    return kNotDone;
   }
   const std::string asked = world.token();
   if (const auto answer = annotate(world, name, api::kTriggerBackupAnnotation, asked);

@@ -82,6 +82,19 @@ int change_spec(World& world,
   return kDone;
 }
 
+bool may_ask_for(World& world, api::Action action, const kube::Object& cluster) {
+  const auto parsed = api::parse_cluster(cluster);
+  const auto blocker = parsed ? api::blocker(action, *parsed) : std::nullopt;
+  if (blocker && blocker->refused) {
+    fail(world, printable(blocker->message()) + " Nothing was changed.");
+    return false;
+  }
+  if (blocker) {
+    world.out << paragraph("", printable(blocker->message()) + " This begins afterwards.", 0);
+  }
+  return true;
+}
+
 Answer annotate(World& world,
                 const std::string& name,
                 std::string_view annotation,

@@ -4,6 +4,8 @@
 
 #include "../world.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
+
 #include <string>
 
 namespace baokeeper::plugin {
@@ -19,6 +21,10 @@ int change_spec(World& world,
                 const kube::Object& cluster,
                 const kube::Object& spec,
                 std::string_view done);
+
+/// Asks the operator's table what would become of `action`, before anything is changed. A refusal
+/// is told, and gives false. A wait is only announced.
+bool may_ask_for(World& world, api::Action action, const kube::Object& cluster);
 
 /// Sets an annotation. Git does not own annotations that it does not name, so this always works.
 Answer annotate(World& world,

@@ -4,6 +4,7 @@
 #include "../one_secret/secret_command.hpp"
 #include "../run.hpp"
 #include "../world.hpp"
+#include "change.hpp"
 #include "cluster_status.hpp"
 #include "follow.hpp"
 #include "snapshot_choice.hpp"
@@ -57,7 +58,6 @@ Result<RestorePlan> plan_restore(const Object& cluster, const Request& request, 
   };
   const auto snapshot = choose_snapshot(cluster, request, now);
   RETURN_IF_ERROR(snapshot);
-  const ClusterStatus status = read_status(cluster);
   if (request.has("role") && request.has("token-secret")) {
     return invalid("--role and --token-secret are two ways to sign in. Give one of them");
   }
@@ -79,12 +79,6 @@ Result<RestorePlan> plan_restore(const Object& cluster, const Request& request, 
                  std::string(text_at(cluster, {"metadata", "namespace"})) +
                  " will be replaced: secrets, logins, policies and tokens. " +
                  what_is_lost(*snapshot, now) + "\nSnapshot: " + snapshot->words();
-  if (!status.lock.operation.empty()) {
-    plan.warning += "\nIt begins when what runs now has ended: " + status.lock.operation + ".";
-  }
-  if (flag_at(cluster, schema::kOpenBaoCluster.spec.paused)) {
-    plan.warning += "\nThe cluster is paused: the restore waits until you resume it.";
-  }
   return plan;
 }
 
@@ -169,7 +163,7 @@ int run_restore(World& world, const Request& request) {
     return run_restore_secret(world, request);
   }
   const auto cluster = read_cluster(world, request, name);
-  if (!cluster) {
+  if (!cluster || !may_ask_for(world, api::Action::Restore, *cluster)) {
     return kNotDone;
   }
   const auto plan = plan_restore(*cluster, request, world.now());
@@ -199,8 +193,8 @@ int run_restore(World& world, const Request& request) {
   }
   world.out << "\n"
             << paragraph("",
-                         "The restore has begun. Follow it: kubectl get openbaorestore " + restore +
-                             repeated_flags(request) + " -w",
+                         "The restore is asked for. Follow it: kubectl get openbaorestore " +
+                             restore + repeated_flags(request) + " -w",
                          0);
   return kDone;
 }

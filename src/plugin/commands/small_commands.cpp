@@ -47,7 +47,7 @@ int run_resume(World& world, const Request& request) { return set_paused(world, 
 int run_restart(World& world, const Request& request) {
   const std::string& name = request.names.front();
   const auto cluster = read_cluster(world, request, name);
-  if (!cluster) {
+  if (!cluster || !may_ask_for(world, api::Action::Restart, *cluster)) {
     return kNotDone;
   }
   Object spec;

@@ -81,7 +81,7 @@ int dry_run(World& world,
       world,
       "The operator has not answered within 30 s. Either it is older than this plugin and cannot "
       "check without "
-      "upgrading, or it does not run, or the cluster is paused. Which one: kubectl baokeeper "
+      "upgrading, or it does not run. Which one: kubectl baokeeper "
       "doctor" +
           flags +
           "\nNothing was changed. An upgrade makes the same checks before it touches anything.",
@@ -129,6 +129,13 @@ int to_version(World& world,
   const auto change = version_change(request, *cluster, version);
   if (!change) {
     return fail(world, change.error().message, kMistyped);
+  }
+  // During an upgrade, and before there is data, another version begins no upgrade of its own.
+  const bool begins = !status.upgrade && !status.in_blue_green() &&
+                      flag_at(*cluster, schema::kOpenBaoCluster.status.initialized) &&
+                      (!same_version(running, version) || request.has("image"));
+  if (begins && !may_ask_for(world, api::Action::Upgrade, *cluster)) {
+    return kNotDone;
   }
   const bool back = is_newer(text_at(*cluster, schema::kOpenBaoCluster.spec.version), version);
   const std::string done =

@@ -1,5 +1,6 @@
 #include "plan_copy.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/names.hpp"
@@ -61,14 +62,10 @@ Result<kube::Object> plan_copy(const kube::Object& cluster,
   const auto live = api::parse_cluster(cluster);
   RETURN_IF_ERROR(live);
   const std::string& name = live->key.name;
-  if (!live->release() || !live->initialized()) {
+  if (!live->release()) {
     return make_error(
         ErrorKind::Invalid,
         name + " does not run yet, and only a cluster that runs can say what you may read.");
-  }
-  if (api::gets_other_seal(live->status)) {
-    return make_error(ErrorKind::Invalid,
-                      name + " is getting another seal or key. Try again when that has ended.");
   }
   const std::string copy = name_of_copy(name, suffix);
   kube::Object restore;

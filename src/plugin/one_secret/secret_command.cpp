@@ -1,5 +1,6 @@
 #include "secret_command.hpp"
 
+#include "../commands/change.hpp"
 #include "../commands/follow.hpp"
 #include "../kubectl/api_group.hpp"
 #include "plan_copy.hpp"
@@ -87,13 +88,13 @@ std::optional<int> SecretSession::await(std::optional<int> (SecretSession::*look
 }
 
 /// The operator's message names fields of a restore that the person has not written.
-std::string flags_for_isolation(std::string_view message) {
-  if (message.find("isolation.kmsCIDRs") != std::string_view::npos) {
+std::string flags_for_isolation(const Reason& reason) {
+  if (reason == "KMSNetworksMissing") {
     return "\nFor this command, those fields are --kms-cidrs and --accept-risk.";
   }
-  return message.find("isolation.acceptRisk") == std::string_view::npos
-             ? ""
-             : "\nFor this command, that field is --accept-risk.";
+  return reason == "NetworkPolicyNotEnforced" || reason == "IsolationNotProven"
+             ? "\nFor this command, that field is --accept-risk."
+             : "";
 }
 
 std::optional<int> SecretSession::look_at_restore() {
@@ -123,7 +124,9 @@ std::optional<int> SecretSession::look_at_restore() {
   if (phase == "Failed" || phase == "Unknown") {
     return fail(world_,
                 "The copy could not be made, and the live cluster was not touched. " +
-                    harmless(as_sentence(message)) + flags_for_isolation(message));
+                    harmless(as_sentence(message)) +
+                    flags_for_isolation(
+                        Reason::from_text(text_at(status, schema::kRestoreStatus.failureReason))));
   }
   if (phase != "Completed") {
     tell_progress(message);
@@ -368,7 +371,7 @@ int run_restore_secret(World& world, const Request& request) {
                 kMistyped);
   }
   const auto cluster = read_cluster(world, request, request.names.front());
-  if (!cluster) {
+  if (!cluster || !may_ask_for(world, api::Action::OneSecret, *cluster)) {
     return kNotDone;
   }
   const auto snapshot = choose_snapshot(*cluster, request, world.now());

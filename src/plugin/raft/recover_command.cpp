@@ -200,6 +200,9 @@ int run_recover(World& world, const Request& request) {
   if (status.phase == RecoveryPhase::AwaitingApproval && !request.has("again")) {
     return choose_survivor(world, request, status, standby);
   }
+  if (!may_ask_for(world, api::Action::Recover, *cluster)) {
+    return kNotDone;
+  }
   const std::string asked = world.token();
   if (const auto answer = annotate(world, name, api::kRecoverAnnotation, asked); !answer.ok()) {
     return fail(world, explain(answer, "ask for a survey", flags));

@@ -18,7 +18,7 @@ using api::StandbyPhase;
 using api::StandbyStatus;
 
 /// Nothing after a failure, which was told.
-std::optional<StandbyStatus> read_role(World& world, const Request& request) {
+std::optional<StandbyStatus> read_role(World& world, const Request& request, bool to_switch) {
   const std::string& name = request.names.front();
   const auto cluster = read_cluster(world, request, name);
   if (!cluster) {
@@ -33,6 +33,10 @@ std::optional<StandbyStatus> read_role(World& world, const Request& request) {
   if (flag_at(*cluster, schema::kOpenBaoCluster.spec.paused)) {
     fail(world,
          name + " is paused. First: " + command_for("resume", name, repeated_flags(request)));
+    return std::nullopt;
+  }
+  if (to_switch && role->phase == StandbyPhase::Following &&
+      !may_ask_for(world, api::Action::SwitchOver, *cluster)) {
     return std::nullopt;
   }
   return role;
@@ -82,7 +86,7 @@ int ask_for_role(World& world,
 
 int run_switch_over(World& world, const Request& request) {
   const std::string& name = request.names.front();
-  const auto role = read_role(world, request);
+  const auto role = read_role(world, request, true);
   if (!role) {
     return kNotDone;
   }
@@ -105,7 +109,7 @@ int run_switch_over(World& world, const Request& request) {
 
 int run_rejoin(World& world, const Request& request) {
   const std::string& name = request.names.front();
-  const auto role = read_role(world, request);
+  const auto role = read_role(world, request, false);
   if (!role) {
     return kNotDone;
   }

@@ -137,7 +137,7 @@ async::Task<Next> step_mounts(Pass& pass) {
       memory.mounts_due || edited || is_login_check_due(pass) ||
       (first ? reported || pass.problems.is_reported("LoginTrustsStranger") : pass.full);
   // Operations count on the operator's own commits.
-  if (memory.mounts_due && !api::operation_lock(pass.cluster)) {
+  if (memory.mounts_due && !api::is_locked(pass.cluster)) {
     co_await refresh_mounts(pass);
   }
   report_strangers(pass);

@@ -130,7 +130,7 @@ async::Task<void> restart_for_self_init(Pass& pass) {
   if (pass.timed_out("AwaitsRequests", idle ? pod->second.uid : "", kTroublePatience)) {
     PodView first = pod->second;
     std::string why = first.name + " restarts to initialize itself.";
-    co_await restart_pod(pass, std::move(first), std::move(why));
+    co_await restart_pod(pass, api::Action::Repair, std::move(first), std::move(why));
   }
 }
 

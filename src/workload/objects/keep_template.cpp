@@ -85,7 +85,7 @@ std::string_view plugin_mode_of(const kube::Object& stateful_set) {
 static bool awaits_correction(const api::Cluster& cluster) {
   const auto upgrade = api::upgrade_status(cluster);
   return upgrade && upgrade->failure && upgrade->failure->reason == servers::kCannotLead &&
-         !api::operation_lock(cluster) && cluster.version() == upgrade->target_version;
+         !api::is_locked(cluster) && cluster.version() == upgrade->target_version;
 }
 
 bool keeps_template(const api::Cluster& cluster,

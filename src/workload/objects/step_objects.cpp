@@ -85,20 +85,21 @@ std::int64_t replicas_to_run(const Pass& pass, const LiveSet& live, const Observ
     return std::max<std::int64_t>(
         {returns ? seen.claims.rbegin()->first + 1 : first, running, recorded});
   }
-  const auto upgrade = api::upgrade_status(pass.cluster);
-  const bool frozen = upgrade && upgrade->replicas > 0 && upgrade_holds_replicas(pass.cluster);
-  const std::int64_t wanted =
-      frozen ? upgrade->replicas : api::serving_colour(pass.cluster).replicas;
+  // A blue-green upgrade has its own number in serving_colour().
+  std::int64_t wanted = api::serving_colour(pass.cluster).replicas;
+  if (api::is_blocked(api::Action::Grow, pass.cluster)) {
+    const auto upgrade = api::upgrade_status(pass.cluster);
+    if (upgrade && upgrade->replicas > 0) {
+      wanted = upgrade->replicas;
+    } else if (running > 0 && !is_frozen(pass.cluster)) {
+      wanted = std::min(wanted, running);
+    }
+  }
   if (pass.raft.scale_to) {
     return *pass.raft.scale_to;
   }
-  if (api::follows_peer(pass.cluster) && running > 0) {
-    if (!api::has_no_votes(pass.cluster)) {
-      return running;  // votes move between the sites
-    }
-    if (wanted < running) {
-      return wanted;  // no quorum needs them
-    }
+  if (wanted < running && api::is_in(api::State::Standby, pass.cluster)) {
+    return wanted;  // no quorum needs them
   }
   // A server does not start on the volume of one that has left.
   std::int64_t replicas = running;
@@ -204,7 +205,7 @@ async::Task<Next> step_objects(Pass& pass) {
   note_running_pods(seen, inputs);
   inputs.traffic = traffic.label;
   inputs.partition = partition_to_keep(pass, live, seen);
-  const bool unreserved = !api::operation_lock(pass.cluster) && !is_frozen(pass.cluster);
+  const bool unreserved = !api::is_blocked(api::Action::Recreate, pass.cluster);
   const bool electing = unreserved && awaits_election(pass.cluster);
   inputs.on_delete = (unreserved && (pass.rollout.on_delete || awaits_newest(seen))) ||
                      (electing && live.view && live.view->on_delete);

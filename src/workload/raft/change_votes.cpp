@@ -49,7 +49,7 @@ async::Task<bool> are_roles_current(Pass& pass) {
   co_return live && live->uid == pass.cluster.uid &&
       live->generation == pass.cluster.generation&& keeps_votes(*live) &&
       api::serving_revision(*live) == api::serving_revision(pass.cluster) &&
-      api::operation_lock(*live).has_value() == api::operation_lock(pass.cluster).has_value();
+      api::is_locked(*live) == api::is_locked(pass.cluster);
 }
 
 void report_vote_change(Pass& pass, const VoteChange& change) {

@@ -28,8 +28,8 @@ Vote::Role role_of(const Observation& seen, const std::string& name) {
     return undecided ? Vote::Role::Either : Vote::Role::NonVoter;
   }
   // An upgrade that waits for a person holds no lock, and a restore may run meanwhile.
-  const auto lock = api::operation_lock(seen.cluster);
-  const bool upgrades = lock && lock->operation == api::kUpgradeOperation;
+  const bool upgrades = api::is_in(api::State::BlueGreen, seen.cluster) ||
+                        api::is_in(api::State::Reserved, seen.cluster);
   return upgrades && !seen.green.name.empty() && servers::ordinal_of(name, seen.green.name)
              ? Vote::Role::Either
              : Vote::Role::NonVoter;

@@ -29,8 +29,8 @@ constexpr std::chrono::seconds kBetweenIndexChecks{30};
 
 /// Restarts and operations wait for each server to follow, and report it themselves.
 bool is_replication_watched(const Pass& pass, const Observation& seen) {
-  const auto lock = api::operation_lock(pass.cluster);
-  return (lock && lock->operation != api::kBackupOperation) || rollout_pending(seen);
+  return (api::is_locked(pass.cluster) && !api::is_in(api::State::BackingUp, pass.cluster)) ||
+         rollout_pending(seen);
 }
 
 void note_servers_behind(Pass& pass, const Observation& seen, const PodView& leader) {

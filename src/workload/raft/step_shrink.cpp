@@ -26,11 +26,6 @@ constexpr async::Duration kShrinkPatience = std::chrono::seconds{30};
 /// From the change of its label until no client is sent to a server any more.
 constexpr async::Duration kLeavePatience = std::chrono::seconds{2};
 
-/// An operation reckons with the servers that it began with.
-bool is_occupied(const api::Cluster& cluster) {
-  return api::operation_lock(cluster) || upgrade_holds_replicas(cluster) || is_frozen(cluster);
-}
-
 async::Task<void> label(Pass& pass, PodView pod, std::string component) {
   kube::Object patch;
   kube::Object& metadata = kube::make_at(patch, {"metadata"});
@@ -112,6 +107,7 @@ async::Task<Next> perform(Pass& pass, ShrinkDecision decision) {
     pass.poll_after(std::chrono::seconds{1});
   } else if (decision.kind == Kind::Replace) {
     co_await restart_pod(pass,
+                         api::Action::Shrink,
                          pod->second,
                          fmt::format("{} was removed from Raft, and spec.replicas asks for it "
                                      "again: it joins with an empty volume.",
@@ -146,7 +142,8 @@ async::Task<Next> step_shrink(Pass& pass) {
   const Observation& seen = pass.observe();
   const bool pending = shrink_pending(seen);
   co_await forget_ended(pass);
-  if (!pass.workload.initialized || is_occupied(pass.cluster) || !pending) {
+  if (!pass.workload.initialized || !pending ||
+      api::is_blocked(api::Action::Shrink, pass.cluster)) {
     pass.memory.raft.left_services.clear();
     pass.memory.timers.reset("ShrinkBlocked");
     co_return Next::Continue;

@@ -43,9 +43,10 @@ std::uint64_t vote_basis(const Pass& pass, const Observation& seen) {
   return hash | 1U;
 }
 
-bool is_locked_by(const api::Cluster& cluster, std::string_view operation) {
-  const auto lock = api::operation_lock(cluster);
-  return lock && lock->operation == operation;
+bool is_upgrading(const api::Cluster& cluster) {
+  using enum api::State;
+  return std::ranges::any_of(std::array{RollingChecks, RollingUpgrade, BlueGreenChecks, BlueGreen},
+                             [&](api::State state) { return api::is_in(state, cluster); });
 }
 
 api::Condition stored_readiness(const Pass& pass) {
@@ -73,7 +74,7 @@ bool is_otherwise_settled(const Pass& pass, const Observation& seen) {
       return false;
     }
   }
-  const bool restarts = rollout_pending(seen) || is_locked_by(pass.cluster, api::kUpgradeOperation);
+  const bool restarts = rollout_pending(seen) || is_upgrading(pass.cluster);
   return !restarts || stored_readiness(pass).reason == kCheckingVotes;
 }
 
@@ -90,7 +91,7 @@ void note_unreadable_votes(Pass& pass, const Error& error, std::uint64_t basis) 
     }
   }
   memory.was_read = true;
-  memory.basis = is_locked_by(pass.cluster, api::kRestoreOperation) ? 0 : basis;
+  memory.basis = api::is_in(api::State::Restoring, pass.cluster) ? 0 : basis;
   memory.unreadable = fmt::format(
       "The operator cannot see who votes in Raft, because {}. Check that with bao operator raft "
       "list-peers, and correct it with bao operator raft promote or demote.",
@@ -151,7 +152,7 @@ async::Task<void> check_votes(Pass& pass, PodView leader, std::uint64_t index) {
   memory.unreadable.clear();
   const VoteObstacle obstacle = co_await change_votes(pass, leader, login->token, *votes);
   note_read_votes(pass, *votes, obstacle);
-  const bool restoring = is_locked_by(pass.cluster, api::kRestoreOperation);
+  const bool restoring = api::is_in(api::State::Restoring, pass.cluster);
   memory.basis = memory.wrong.empty() && !restoring ? basis : 0;
   if (memory.problem.reason.empty() && !restoring) {
     memory.restored = false;
@@ -207,7 +208,7 @@ async::Task<Next> step_votes(Pass& pass) {
   if (first) {
     inherit_votes(pass, seen);
   }
-  memory.restored = memory.restored || is_locked_by(pass.cluster, api::kRestoreOperation);
+  memory.restored = memory.restored || api::is_in(api::State::Restoring, pass.cluster);
   const auto leader = active_pod(seen);
   const auto answer = leader ? seen.servers.find(leader->ordinal) : seen.servers.end();
   const bool login_comes =
@@ -249,7 +250,7 @@ void note_votes(Pass& pass) {
   if (facts.wrong.reason.empty() && memory.basis != vote_basis(pass, pass.observe()) &&
       stored_readiness(pass).status != api::ConditionStatus::True) {
     facts.wrong = {kCheckingVotes,
-                   is_locked_by(pass.cluster, api::kRestoreOperation)
+                   api::is_in(api::State::Restoring, pass.cluster)
                        ? "A restore has not ended, and may still change who votes in Raft."
                        : "The operator is reading who votes in Raft.",
                    false,

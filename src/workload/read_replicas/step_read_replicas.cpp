@@ -138,7 +138,7 @@ async::Task<void> perform(Pass& pass, ReadReplicas seen, ReadReplicaStep step, b
     co_await remove_entry(pass, seen.pod_name(step.ordinal));
   } else if (step.kind == ReadKind::Restart) {
     const PodView pod = seen.pods.at(step.ordinal);
-    co_await restart_pod(pass, pod, std::move(step.why));
+    co_await restart_pod(pass, api::Action::Repair, pod, std::move(step.why));
     co_await read_again(pass, pass.ref(kube::kPods, pod.name));  // the next one waits for it
   } else {
     co_await remove_read_replicas(pass);

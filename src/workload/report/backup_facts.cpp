@@ -1,5 +1,6 @@
 #include "backup_facts.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/base/duration.hpp"
 
@@ -14,7 +15,13 @@ status::Backup backup_facts(const api::Cluster& cluster) {
     return {State::Running,
             fmt::format("A {} backup runs: Job {}.", backup.active->type, backup.active->job)};
   }
-  if (cluster.paused() && at(cluster.spec, schema::kSpec.backup).is_object()) {
+  const auto blocker = at(cluster.spec, schema::kSpec.backup).is_object()
+                           ? api::blocker(api::Action::Backup, cluster, {.takes_lock = true})
+                           : std::nullopt;
+  if (blocker && blocker->refused) {
+    return {State::Idle, "No backup is taken here. " + blocker->message()};
+  }
+  if (blocker && blocker->state == api::State::Paused) {
     return {State::Blocked, "No backup starts while spec.paused is true."};
   }
   if (backup.blocked && backup.blocked->reason == api::kBackupFieldRefused) {

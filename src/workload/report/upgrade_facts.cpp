@@ -27,13 +27,7 @@ void note_lock(const api::OperationLock& lock, status::Upgrade& upgrade) {
   upgrade.lock_reason = lock.operation == "Backup"    ? Reason("HeldByBackup")
                         : lock.operation == "Restore" ? Reason("HeldByRestore")
                                                       : Reason("HeldByOperation");
-  upgrade.lock_message =
-      fmt::format("The upgrade waits: {} has reserved the cluster ({}) since {}.{}{}",
-                  lock.holder,
-                  lock.operation,
-                  format_rfc3339(lock.acquired_at),
-                  lock.message.empty() ? "" : " ",
-                  lock.message);
+  upgrade.lock_message = "The upgrade waits: " + api::lock_message(lock);
 }
 
 status::Upgrade under_way(const api::Cluster& cluster, const api::UpgradeStatus& progress) {
@@ -72,7 +66,7 @@ status::Upgrade under_way(const api::Cluster& cluster, const api::UpgradeStatus&
 status::Upgrade upgrade_facts(const api::Cluster& cluster,
                               std::string_view repository,
                               bool refused,
-                              bool restarting) {
+                              const api::Circumstances& known) {
   if (const auto progress = api::upgrade_status(cluster)) {
     return under_way(cluster, *progress);
   }
@@ -90,24 +84,22 @@ status::Upgrade upgrade_facts(const api::Cluster& cluster,
   if (!running || (running->version == wanted.version && running->image == wanted.image)) {
     return upgrade;
   }
+  const auto blocker = api::blocker(api::Action::Upgrade, cluster, known);
+  const auto lock = lock_in_the_way(cluster);
   std::string why;
   if (refused) {
     why = "a field of spec is refused; condition Degraded names it.";
-  } else if (cluster.paused()) {
-    why = "spec.paused is set.";
-  } else if (api::is_returning(cluster)) {
-    why = "no server leads on the data of the earlier cluster yet.";
-  } else if (!cluster.initialized()) {
-    why = "the cluster has not been initialized yet.";
-  } else if (const auto lock = lock_in_the_way(cluster)) {
+  } else if (!blocker) {
+    upgrade.begins = true;
+    return upgrade;
+  } else if (lock && !blocker->refused && blocker->state != api::State::Paused) {
     note_lock(*lock, upgrade);
     why = fmt::format("{} has reserved the cluster; condition OperationLockBlocked says more.",
                       lock->holder);
-  } else if (restarting && text_at(cluster.spec, schema::kSpec.upgrade.strategy) == "BlueGreen") {
-    why = "servers are restarting for a changed template; it begins after the last one.";
   } else {
-    upgrade.begins = true;
-    return upgrade;
+    why = fmt::format(
+        "the cluster {}.{}{}", blocker->what, blocker->advice.empty() ? "" : " ", blocker->advice);
+    upgrade.refusal = blocker->refused ? blocker->reason : Reason();
   }
   upgrade.state = State::Waiting;
   upgrade.message = fmt::format(

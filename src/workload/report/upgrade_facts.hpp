@@ -2,6 +2,7 @@
 // under way, stopped, or asked for and why it has not begun. Pure.
 #pragma once
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/cluster.hpp"
 #include "baokeeper/status/summary.hpp"
 
@@ -10,10 +11,9 @@
 namespace baokeeper::workload {
 
 /// `repository`: of the server's image where spec.image is empty. `refused`: spec cannot work.
-/// `restarting`: servers restart for a changed template.
 status::Upgrade upgrade_facts(const api::Cluster& cluster,
                               std::string_view repository,
                               bool refused,
-                              bool restarting = false);
+                              const api::Circumstances& known = {});
 
 }  // namespace baokeeper::workload

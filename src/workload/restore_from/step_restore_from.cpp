@@ -51,7 +51,7 @@ bool is_on_volume(const Pass& pass) {
 
 std::string way_out(const Pass& pass, const api::Restore& restore) {
   // The Job's own words advise against spec.force, which this restore does not have.
-  if (restore.status.message.find("needs another seal key") == std::string::npos) {
+  if (restore.status.failure_reason != "SealMismatch") {
     return restore.status.message;
   }
   const auto named = text_at(pass.cluster.spec, schema::kSpec.unseal.credentialsSecretRef.name);

@@ -1,5 +1,6 @@
 #include "data_record.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/raft/recovery.hpp"
@@ -150,19 +151,6 @@ kube::Object recorded_move(const api::Cluster& cluster) {
   return kept;
 }
 
-/// Which generation of servers has the data, and whether they vote.
-void record_raft(DataRecord& record, const api::Cluster& cluster) {
-  if (const int generation = api::raft_generation(cluster); generation > 0) {
-    record.status["recovery"] = kube::Object{{"generation", generation}};
-  }
-  kube::Object role;
-  copy_members(
-      role, kube::object_at(cluster.status, {"standby"}), std::to_array<Member>({"phase", "peer"}));
-  if (!role.empty()) {
-    record.status["standby"] = std::move(role);
-  }
-}
-
 /// Until a server leads, the record changes only where a person has let a later version start, has
 /// recovered the cluster or has corrected a seal change, or where a move has gone on under an old
 /// server.
@@ -181,7 +169,7 @@ DataRecord record_while_returning(const api::Cluster& cluster,
     record.status["blueGreen"] = recorded_colours(cluster);
     record.status.erase("breakGlass");
   }
-  record_raft(record, cluster);
+  copy_kept_members(cluster.status, record.status);
   if (api::is_moving_in(cluster)) {
     record.status["moveIn"] = recorded_move(cluster);
   }
@@ -199,6 +187,20 @@ DataRecord record_while_returning(const api::Cluster& cluster,
 }
 
 }  // namespace
+
+void copy_kept_members(const kube::Object& from, kube::Object& to) {
+  for (const api::OperationKind& kind : api::kOperationKinds) {
+    kube::Object kept;
+    for (const schema::Field* field : kind.kept) {
+      if (field != nullptr && !at(from, *field).is_null()) {
+        kept[name_of(*field)] = at(from, *field);
+      }
+    }
+    if (!kept.empty()) {
+      put_at(to, *kind.status) = std::move(kept);
+    }
+  }
+}
 
 std::optional<DataRecord> record_on(const kube::Object& claim) {
   const std::string_view text = kube::annotation_of(claim, kDataRecordAnnotation);
@@ -294,7 +296,7 @@ std::optional<DataRecord> wanted_record(const api::Cluster& cluster,
   if (kube::Object colours = recorded_colours(cluster); !colours.empty()) {
     record.status["blueGreen"] = std::move(colours);
   }
-  record_raft(record, cluster);
+  copy_kept_members(cluster.status, record.status);
   if (const auto glass = api::break_glass(cluster); glass && glass->active) {
     record.status["breakGlass"] = api::to_json(*glass);
   }

@@ -48,4 +48,7 @@ std::optional<DataRecord> wanted_record(const api::Cluster& cluster,
 /// `cluster` with the status that the record has.
 api::Cluster as_recorded(api::Cluster cluster, const DataRecord& record);
 
+/// Copies, from one status to another, what the registry of operations wants kept on the volumes.
+void copy_kept_members(const kube::Object& from, kube::Object& to);
+
 }  // namespace baokeeper::workload

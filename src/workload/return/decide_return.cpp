@@ -53,6 +53,7 @@ api::HandledRequests requests_in_spec(const api::Cluster& cluster) {
 /// The deadlines of an operation begin again. A blue-green upgrade stands until a server leads.
 void resume_operations(kube::Object& fields, const api::Cluster& recorded, api::WallTime now) {
   const api::WallTime second = std::chrono::floor<std::chrono::seconds>(now);
+  copy_kept_members(recorded.status, fields);
   if (auto colours = api::blue_green_status(recorded)) {
     if (api::is_active(*colours)) {
       colours->started_at = colours->phase_started_at = second;
@@ -69,9 +70,6 @@ void resume_operations(kube::Object& fields, const api::Cluster& recorded, api::
   recovery.request = recorded.annotation(api::kRecoverAnnotation);
   if (recovery != api::RecoveryStatus{}) {
     fields["recovery"] = api::to_json(recovery);
-  }
-  if (const auto standby = api::standby_status(recorded)) {
-    fields["standby"] = api::to_json(*standby);
   }
   if (const auto glass = api::break_glass(recorded)) {
     fields["breakGlass"] = api::to_json(*glass);

@@ -6,7 +6,10 @@
 
 namespace baokeeper::workload {
 
-async::Task<void> restart_pod(Pass& pass, PodView pod, std::string why) {
+async::Task<void> restart_pod(Pass& pass, api::Action action, PodView pod, std::string why) {
+  if (api::is_blocked(action, pass.cluster)) {
+    co_return;
+  }
   const bool waits = co_await restart_waits_for_seal(pass, pod);
   if (waits) {
     co_return;

@@ -7,8 +7,8 @@
 
 namespace baokeeper::workload {
 
-/// Deletes exactly this pod as it was seen. `why`: a sentence for an Event. REQUIRES: the caller
-/// has found that the others bear it, or that it does not serve anyway.
-async::Task<void> restart_pod(Pass& pass, PodView pod, std::string why);
+/// Deletes exactly this pod as it was seen, unless `action` has to wait. `why`: a sentence for an
+/// Event. REQUIRES: the caller has found that the others bear it, or that it does not serve anyway.
+async::Task<void> restart_pod(Pass& pass, api::Action action, PodView pod, std::string why);
 
 }  // namespace baokeeper::workload

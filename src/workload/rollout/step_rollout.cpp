@@ -55,15 +55,6 @@ bool leads_again(Pass& pass, const Observation& seen, int leader) {
   return before.returns >= kReturns;
 }
 
-/// A blue-green upgrade whose checks have begun waits for restarts that are due: settings that were
-/// changed together with the version reach the pods then.
-bool waits_for_restarts(const api::Cluster& cluster) {
-  const auto colours = api::blue_green_colours(cluster);
-  const auto lock = api::operation_lock(cluster);
-  return colours && colours->phase == api::BlueGreenPhase::Preflight &&
-         (!lock || lock->operation == api::kUpgradeOperation);
-}
-
 /// A removal and a restart together can cost the quorum, so restart_goes_first() orders them. A
 /// shrink that makes no progress does not hold the restart back: it may need the changed template.
 bool waits_for_shrink(Pass& pass, const Observation& seen) {
@@ -116,11 +107,7 @@ std::string progress_of(const Pass& pass, const Observation& seen) {
 }  // namespace
 
 async::Task<Next> step_rollout(Pass& pass) {
-  // An operation restarts servers by its own rules, and never two of them at once.
-  const bool occupied = (api::operation_lock(pass.cluster) || api::upgrade_status(pass.cluster) ||
-                         is_frozen(pass.cluster)) &&
-                        !waits_for_restarts(pass.cluster);
-  if (occupied || !rollout_pending(pass.observe())) {
+  if (!rollout_pending(pass.observe()) || api::is_blocked(api::Action::Restart, pass.cluster)) {
     note_waiting(pass, {});
     pass.memory.timers.reset(kShrinkFirst);
     co_return Next::Continue;
@@ -200,7 +187,8 @@ async::Task<Next> step_rollout(Pass& pass) {
     pass.rollout.on_delete = true;
     co_return Next::Again;
   } else if (decision.kind == RolloutDecisionKind::Delete) {
-    co_await restart_pod(pass, seen.pods.at(decision.ordinal), decision.message);
+    co_await restart_pod(
+        pass, api::Action::Restart, seen.pods.at(decision.ordinal), decision.message);
     pass.requeue_after(std::chrono::seconds{1});
   } else if (decision.kind == RolloutDecisionKind::Wait) {
     pass.facts.restarting = fmt::format("{} {}", progress_of(pass, seen), decision.message);

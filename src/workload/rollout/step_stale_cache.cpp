@@ -146,10 +146,8 @@ async::Task<std::optional<PodView>> choose_stale_pod(Pass& pass, StaleCaches see
 async::Task<Next> step_stale_cache(Pass& pass) {
   StaleCaches seen = list_servers(pass);
   const auto stale = std::ranges::find_if(seen.servers, is_stale);
-  // A restore restarts servers by its own rules: some can only come back together.
-  const auto lock = api::operation_lock(pass.cluster);
   const bool waits =
-      stale != seen.servers.end() && !(lock && lock->operation == api::kRestoreOperation);
+      stale != seen.servers.end() && !api::is_blocked(api::Action::Repair, pass.cluster);
   if (pass.debounce(kStaleCache, waits ? stale->pod.uid : "", kStaleCachePatience)) {
     pass.problem(kStaleCache, stale_cache_message(stale->pod));
   }
@@ -163,6 +161,7 @@ async::Task<Next> step_stale_cache(Pass& pass) {
   }
   co_await restart_pod(
       pass,
+      api::Action::Repair,
       *pod,
       fmt::format("{} restarts, because it caught up by a snapshot and has old data in its cache.",
                   pod->name));

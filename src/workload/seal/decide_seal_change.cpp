@@ -4,6 +4,7 @@
 #include "../health/decide_trouble.hpp"
 #include "../rollout/decide_rollout.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
@@ -177,15 +178,11 @@ bool needs_dropped_seal(const Observation& seen, const status::WorkloadStatus& s
 }
 
 std::string why_no_restarts(const Observation& seen) {
-  if (const auto lock = api::operation_lock(seen.cluster)) {
-    return lock->holder + " has reserved the cluster";
-  }
-  if (api::peer_site(seen.cluster)) {
-    return "the other site of spec.standby could not unseal afterwards. Delete the standby, remove "
-           "spec.standby here, and create it anew with the new seal";
-  }
-  if (api::upgrade_status(seen.cluster) || api::green_colour(seen.cluster)) {
-    return "an upgrade is under way";
+  if (const auto blocker = api::blocker(api::Action::ChangeSeal, seen.cluster)) {
+    return api::peer_site(seen.cluster)
+               ? "the other site of spec.standby could not unseal afterwards. Delete the standby, "
+                 "remove spec.standby here, and create it anew with the new seal"
+               : "the cluster " + blocker->what;
   }
   for (const auto& [ordinal, pod] : seen.pods) {
     if (!pod.ready) {

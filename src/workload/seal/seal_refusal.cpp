@@ -81,8 +81,10 @@ async::Task<void> end_seal_refusal(Pass& pass) {
   const Observation& seen = pass.observe();
   for (const auto& [ordinal, pod] : seen.pods) {
     if (ordinal > 0 && !pod.deleting) {
-      co_await restart_pod(
-          pass, pod, fmt::format("{} was started with what the seal refused.", pod.name));
+      co_await restart_pod(pass,
+                           api::Action::Repair,
+                           pod,
+                           fmt::format("{} was started with what the seal refused.", pod.name));
     }
   }
 }

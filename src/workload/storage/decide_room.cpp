@@ -123,28 +123,6 @@ HandOverDecision decide_hand_over(const Observation& seen) {
   return {true, {}};
 }
 
-bool leadership_is_taken(const api::Cluster& cluster) {
-  const auto colours = api::blue_green_colours(cluster);
-  if (colours && (!colours->phase || api::is_active(*colours))) {
-    return true;
-  }
-  const auto lock = api::operation_lock(cluster);
-  if (lock && lock->operation == api::kRestoreOperation) {
-    return true;
-  }
-  const auto upgrade = api::upgrade_status(cluster);
-  if (!upgrade || upgrade->failure) {
-    return false;
-  }
-  // An upgrade that waits for room has touched nothing, and begins only when there is some.
-  const bool waits_for_room =
-      upgrade->phase.value_or(api::UpgradePhase::Preflight) == api::UpgradePhase::Preflight &&
-      std::any_of(upgrade->checks.begin(), upgrade->checks.end(), [](const auto& check) {
-        return check.name == "ClaimsBound" && check.verdict == api::CheckVerdict::Refused;
-      });
-  return !waits_for_room;
-}
-
 std::vector<api::Problem> room_troubles(const Observation& seen, const std::string& why_not) {
   std::vector<api::Problem> found;
   const auto active = active_pod(seen);

@@ -34,9 +34,6 @@ struct HandOverDecision {
 /// REQUIRES: the servers and the leader's Raft configuration were just asked.
 HandOverDecision decide_hand_over(const Observation& seen);
 
-/// An operation that counts on who leads, or that moves leadership itself.
-bool leadership_is_taken(const api::Cluster& cluster);
-
 /// What a person has to know, a leader that cannot serve first; nothing where every volume has room
 /// and the leader serves. `why_not`: why leadership stays with a server without room.
 std::vector<api::Problem> room_troubles(const Observation& seen, const std::string& why_not);

@@ -115,8 +115,7 @@ async::Task<Next> step_audit_claims(Pass& pass) {
     const bool differs = wanted->storage_class.empty()
                              ? is_empty && is_from_before_default_class(pass, claim)
                              : has_class != wanted->storage_class;
-    const bool other_class =
-        differs && !is_frozen(pass.cluster) && !api::operation_lock(pass.cluster);
+    const bool other_class = differs && !api::is_blocked(api::Action::Recreate, pass.cluster);
     if (other_class && is_empty) {
       co_await recreate_audit_claim(pass, claim, wanted->storage_class);
       break;

@@ -161,7 +161,7 @@ async::Task<Next> step_room(Pass& pass) {
   std::string why_not;
   if (!leader_lacks_room(seen)) {
     pass.memory.storage.hand_overs = 0;
-  } else if (!leader_fails_clients(seen) && !leadership_is_taken(pass.cluster)) {
+  } else if (!leader_fails_clients(seen) && !api::is_blocked(api::Action::StepDown, pass.cluster)) {
     why_not = co_await hand_over(pass, *active_pod(seen));
   }
   const Observation& after = pass.observe();

@@ -99,7 +99,7 @@ async::Task<bool> remove(Pass& pass, kube::Ref ref, kube::DeleteOptions options)
 /// Removes a claim that never had a volume, so that the StatefulSet makes it as spec says now. One
 /// with the old claim template in it goes first, its pods stay, and the next pass makes it again.
 async::Task<void> make_anew(Pass& pass, ClaimView claim) {
-  if (api::operation_lock(pass.cluster) || is_frozen(pass.cluster)) {
+  if (api::is_blocked(api::Action::Recreate, pass.cluster)) {
     co_return;
   }
   // The StatefulSet goes first, and an old list shows no volume where there is one by now.
@@ -171,7 +171,7 @@ async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, s
     } else if (decision.kind == StorageDecisionKind::MakeAnew && of_voters) {
       co_await make_anew(pass, std::move(changing));  // read replicas begin anew in their own step
     } else if (decision.kind == StorageDecisionKind::Remount && prerequisites_met(pass)) {
-      co_await restart_pod(pass, pod->second, std::move(decision.message));
+      co_await restart_pod(pass, api::Action::Repair, pod->second, std::move(decision.message));
     } else if (decision.kind == StorageDecisionKind::Report) {
       bool outdated = false;
       if (claim.deleting) {

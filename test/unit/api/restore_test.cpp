@@ -375,11 +375,12 @@ TEST(RestoreObstacles, ThereMustBeACluster) {
 
 TEST(RestoreObstacles, SomeYieldToForce) {
   auto cluster = healthy();
-  cluster.status = json_of(R"({"conditions":[{"type":"Upgrading","status":"True"}]})");
+  cluster.status = {};
   EXPECT_THAT(reasons(restore_obstacles(restore_of(kWorking), &cluster)),
-              ElementsAre("ClusterNotInitialized", "UpgradeInProgress"));
+              ElementsAre("ClusterNotInitialized"));
   EXPECT_THAT(restore_obstacles(changed("force: true"), &cluster), IsEmpty());
-  cluster.status = json_of(R"({"initialized":true,"upgrade":{"fromVersion":"2.6.2"}})");
+  cluster.status =
+      json_of(R"({"initialized":true,"upgrade":{"fromVersion":"2.6.2","targetVersion":"2.7.2"}})");
   EXPECT_THAT(reasons(restore_obstacles(restore_of(kWorking), &cluster)),
               ElementsAre("UpgradeInProgress"));
 }

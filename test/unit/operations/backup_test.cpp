@@ -30,7 +30,6 @@ class Backup : public testing::Test {
     seen.now = at("2027-01-16T03:01:00Z");
     seen.initialized = true;
     seen.can_log_in = true;
-    seen.wanted_version = "2.6.2";
     seen.restore.state = RestoreView::State::None;
     seen.spec = api::BackupSpec{
         .schedule = kSchedule, .starting_deadline = {}, .target = {}, .max_age = {}};
@@ -129,17 +128,9 @@ TEST_F(Backup, ObstaclesKeepItAway) {
   seen.secret = SecretTrouble{"f", "BackupSecretMissing", "Secret s."};
   expect_blocked("BackupSecretMissing");
   seen.secret.reset();
-  seen.wanted_version = "2.7.2";
-  expect_blocked("UpgradePending");
-  seen.wanted_version = "v2.6.2";
-  EXPECT_EQ(decided().act, Act::Begin) << "the same version, written otherwise";
-}
-
-TEST_F(Backup, AnUpgradeKeepsItAwayUntilItStops) {
-  record.upgrade = api::UpgradeStatus{};
-  record.upgrade->target_version = "2.7.2";
+  seen.blocker = api::report_of(api::State::RollingUpgrade, {});
   expect_blocked("UpgradeInProgress");
-  record.upgrade->failure = api::UpgradeFailure{"LeaderUnknown", "words", seen.now};
+  seen.blocker.reset();
   EXPECT_EQ(decided().act, Act::Begin);
 }
 

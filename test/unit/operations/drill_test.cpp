@@ -218,16 +218,11 @@ TEST_F(Drill, ItReportsARefusedFieldAndAnUnverifiedImage) {
   EXPECT_EQ(decided().message, seen.refused_field);
 }
 
-TEST_F(Drill, ItWaitsForASnapshotThatIsBeingTaken) {
-  record.backup.active = api::ActiveBackup{};
-  EXPECT_EQ(decided().kind, StepKind::Idle) << "its retention knows nothing of the test";
-  record.backup.active.reset();
-  record.upgrade.emplace();
-  record.upgrade->snapshot.emplace();
-  record.upgrade->snapshot->job = "x";
+TEST_F(Drill, ItWaitsForOtherOperationsWithoutAWarning) {
+  seen.waits = true;
   EXPECT_EQ(decided().kind, StepKind::Idle);
-  record.upgrade->failure = api::UpgradeFailure{"LeaderUnknown", "words", seen.now};
-  EXPECT_EQ(decided().kind, StepKind::Begin) << "an upgrade that has stopped may stand for weeks";
+  seen.waits = false;
+  EXPECT_EQ(decided().kind, StepKind::Begin);
 }
 
 TEST_F(Drill, TheTemplateFollowsAnUpgrade) {

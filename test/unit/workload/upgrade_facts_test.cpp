@@ -59,7 +59,7 @@ TEST(UpgradeFacts, WithTwoColoursItBeginsAfterTheRestartsThatAreUnderWay) {
         R"({"metadata": {"namespace": "ns", "name": "c", "uid": "u"}, "spec": )" + spec +
         R"(, "status": )" + status_with() + "}";
     const auto cluster = api::parse_cluster(kube::parse_or_null(text).get_object()).value();
-    return upgrade_facts(cluster, "openbao", false, true);
+    return upgrade_facts(cluster, "openbao", false, {.restart_pending = true});
   };
   const auto waits =
       while_restarting(R"({"version": "2.7.2", "upgrade": {"strategy": "BlueGreen"}})");

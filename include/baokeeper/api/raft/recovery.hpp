@@ -50,11 +50,11 @@ struct SurveyedVolume {
   bool operator==(const SurveyedVolume&) const = default;
 };
 
-struct RecoveryStatus {
+/// Of Progress it stores the start of the phase and the wait: no phase has a timeout to suspend.
+struct RecoveryStatus : Progress {
   RecoveryPhase phase = RecoveryPhase::Idle;
   std::string request;  // the value of kRecoverAnnotation that was handled last
   std::string operation_id;
-  WallTime phase_started_at{};
   int generation = 0;       // of the servers that run
   int next_generation = 0;  // from Fencing until it runs
   bool rejoin = false;      // no volume is copied: the new servers join spec.standby.peer
@@ -66,8 +66,6 @@ struct RecoveryStatus {
   std::string refused_approval;
   std::string survivor;
   std::optional<WallTime> approved_at;
-  std::string waiting_for;
-  Reason waiting_reason;
   std::optional<WallTime> completed_at;
   std::string message;  // how it ended
 

@@ -59,9 +59,9 @@ struct PeerServer {
   bool operator==(const PeerServer&) const = default;
 };
 
-struct StandbyStatus {
+/// Of Progress it stores the start of the phase and the wait: no phase has a timeout to suspend.
+struct StandbyStatus : Progress {
   StandbyPhase phase = StandbyPhase::Leading;
-  WallTime phase_started_at{};
   std::string nonce;
   std::optional<PeerSite> peer;
   std::string peer_leader;
@@ -70,8 +70,6 @@ struct StandbyStatus {
   std::optional<WallTime> measured_at;
   std::optional<WallTime> behind_since;
   std::optional<WallTime> switch_requested_at;
-  std::string waiting_for;
-  Reason waiting_reason;
   std::string message;  // why the last request was refused
 
   bool operator==(const StandbyStatus&) const = default;

@@ -2439,6 +2439,7 @@ struct RestoreStatus : Block {
   Text completionTime;
   Text snapshotKey;
   Text snapshotTime;
+  Text failureReason;
   Text missingSealKeyID;
   Text readableSnapshotKey;
   Integer snapshotSize;

@@ -76,9 +76,11 @@ std::optional<Step> decide_retired(const Record& record, const Observation& seen
 Step begin(const Record& record, const Observation& seen) {
   const auto claim = claim_of(record, seen);
   const auto decision = lock::acquire(record.lock, claim, seen.lock_holder, seen.now);
-  return decision.kind == lock::Decision::Kind::Held
-             ? wait("OperationLockBlocked", decision.held->message)
-             : act(Act::AcquireLock, claim.message);
+  if (decision.kind == lock::Decision::Kind::Held) {
+    return wait("OperationLockBlocked", decision.held->message);
+  }
+  return seen.blocker ? wait(seen.blocker->reason, seen.blocker->message())
+                      : act(Act::AcquireLock, claim.message);
 }
 
 /// A rolling upgrade answers retries itself, and knows none of the other requests.
@@ -143,25 +145,6 @@ Step decide_idle(const Record& record, const Observation& seen) {
             "{} failed before: {} To try it again, set spec.upgrade.requests.retry to a new value.",
             failed->version,
             as_sentence(failed->message)));
-  }
-  // With the lock, or with an upgrade under way, no restart would go on, and no server leave.
-  if (seen.blue.stateful_set && seen.blue.stateful_set->replicas > seen.wish.replicas) {
-    return wait("ServersLeaving",
-                "The operator first removes the servers that spec.replicas does not ask for.");
-  }
-  if (seen.wish.seal_changes) {
-    return wait("RestartInProgress",
-                "The servers restart several times to get another seal or key.");
-  }
-  if (seen.wish.plugin_first) {
-    return wait(
-        "RestartInProgress",
-        fmt::format("{} has the seal only as a plugin: the servers restart with that before "
-                    "the upgrade begins.",
-                    seen.wish.version));
-  }
-  if (std::string restart = pending_restart(seen.blue); !restart.empty()) {
-    return wait("RestartInProgress", std::move(restart));
   }
   return begin(record, seen);
 }

@@ -53,6 +53,9 @@ Step decide_with_reader(const api::Restore& restore, const Observation& seen, St
                               "being deleted. Only that cluster can say who may read a secret.",
                               api::secrets_for(restore)));
   }
+  if (const auto& blocker = seen.reader.blocker; blocker && !restore.status.target) {
+    return change(Change::Fail, blocker->reason, "spec.secretsFor: " + blocker->message());
+  }
   // The pod starts while the Job works. One that was deleted meanwhile is made again at the end.
   const bool needs_reader = usual.act == Act::TakeLock || usual.change == Change::Complete;
   if (needs_reader && !seen.reader.exists) {

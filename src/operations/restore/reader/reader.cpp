@@ -93,7 +93,9 @@ ReaderView observe_reader(const kube::Store& store, const api::Restore& restore)
   ReaderView view;
   view.wanted = !api::secrets_for(restore).empty();
   if (view.wanted) {
-    view.live_exists = live_cluster(store, restore) != nullptr;
+    const auto live = live_cluster(store, restore);
+    view.live_exists = live != nullptr;
+    view.blocker = live ? api::blocker(api::Action::OneSecret, *live) : std::nullopt;
     const ClusterKey pod{restore.key.namespace_, api::reader_name(restore.cluster().name)};
     view.exists = store.find(kube::kPods, pod) != nullptr;
   }

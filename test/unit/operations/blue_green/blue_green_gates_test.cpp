@@ -92,13 +92,14 @@ TEST(BlueGreenPreflight, DoesNotBeginWhileBlueIsToRestart) {
   EXPECT_TRUE(is(decide(idle_record(), seen), Act::AcquireLock));
   EXPECT_TRUE(goes_to(decide(started(seen), seen), DeployingGreen));
   seen.blue.pods[1].revision = "c-1";
-  const auto step = decide(idle_record(), seen);
-  EXPECT_TRUE(waits(step, "RestartInProgress")) << "no lock: with it no restart would go on";
+  const auto step = decide(started(seen), seen);
+  EXPECT_TRUE(waits(step, "RestartInProgress"));
   EXPECT_NE(step.message.find("c-1 is to restart"), std::string::npos) << step.message;
-  EXPECT_TRUE(waits(decide(started(seen), seen), "RestartInProgress"));
   seen.blue.pods[1].revision = "c-2";
   seen.blue.stateful_set->status_is_current = false;
-  EXPECT_TRUE(waits(decide(idle_record(), seen), "RestartInProgress"));
+  EXPECT_TRUE(waits(decide(started(seen), seen), "RestartInProgress"));
+  seen.blocker = api::report_of(api::State::RestartFirst, {});
+  EXPECT_TRUE(waits(decide(idle_record(), seen), "RestartInProgress")) << "without the lock";
 }
 
 TEST(BlueGreenPreflight, NeverStartsOnVolumesThatAreThere) {

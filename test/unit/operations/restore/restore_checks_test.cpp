@@ -62,11 +62,11 @@ TEST_F(RestoreChecks, AServerThatIsAwayIsWaitedForButNotForEver) {
 
 TEST_F(RestoreChecks, WhatPassesIsWaitedFor) {
   go();
-  seen.cluster->paused = true;
+  seen.blocker = api::report_of(api::State::Paused, {});
   EXPECT_EQ(decided().change, Change::Block);
   EXPECT_EQ(go().reason, "Paused");
   EXPECT_EQ(restore.status.phase, RestorePhase::Validating);
-  seen.cluster->paused = false;
+  seen.blocker.reset();
   seen.cluster->hold = "another";
   EXPECT_EQ(go().reason, "OperationLockBlocked");
   seen.cluster->hold.clear();

@@ -1,10 +1,10 @@
-#include "turns.hpp"
+#include "cluster_memory.hpp"
 
-#include "../known_cluster.hpp"
+#include "known_cluster.hpp"
 
 #include "baokeeper/api/image_verification.hpp"
 
-namespace baokeeper::operations::upgrade {
+namespace baokeeper::operations {
 
 async::Duration next_question(unsigned waits) {
   if (waits < 60) {
@@ -15,7 +15,7 @@ async::Duration next_question(unsigned waits) {
 
 std::shared_ptr<const api::Cluster> known_in(const Services& services,
                                              const ClusterKey& key,
-                                             Memory& memory) {
+                                             ClusterMemory& memory) {
   const auto* cached = services.store.find(kube::kOpenBaoClusters, key);
   if (cached == nullptr || cached->uid() != memory.uid) {
     return nullptr;
@@ -36,4 +36,4 @@ std::shared_ptr<const api::Cluster> known_in(const Services& services,
   return memory.cluster;
 }
 
-}  // namespace baokeeper::operations::upgrade
+}  // namespace baokeeper::operations
