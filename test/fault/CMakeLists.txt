@@ -1,6 +1,7 @@
 # The fault tier: every story spoiled at the points of a sample; one ctest entry a story, so that they run side by side.
 add_executable(fault_test fault_test.cpp successor_test.cpp branches.cpp spoil.cpp reference.cpp end_state.cpp spoiler.cpp)
 target_sources(fault_test PRIVATE people_test.cpp people_run.cpp person.cpp advice.cpp oracle.cpp desk.cpp client.cpp phases.cpp troubles.cpp)
+target_sources(fault_test PRIVATE operations.cpp crossing.cpp)
 target_link_libraries(fault_test PRIVATE scenario gtest gmock gtest_main)
 
 file(GLOB_RECURSE stories CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/test/scenario/stories/*.txt)
@@ -25,14 +26,22 @@ foreach(story ${stories})
   endif()
 endforeach()
 
-# People act once in each phase of each operation, whatever the day's sample has.
+# People act once in each phase of each operation, and ask for every action there, whatever the day's sample has.
 if(NOT BAOKEEPER_SANITIZE)
-  foreach(operation move_in key_rotation seal_change rolling_upgrade blue_green restore restore_test recovery standby)
-    add_test(NAME people_in_${operation} COMMAND fault_test --gtest_brief=1 --gtest_filter=Operations/EveryPhase.*/${operation} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
-    set_tests_properties(people_in_${operation} PROPERTIES LABELS fault COST 100)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS operations.cpp)
+  file(STRINGS operations.cpp rows REGEX "^ *\\{\\.name = \"[a-z-]+\",$")
+  foreach(row ${rows})
+    string(REGEX REPLACE ".*\"(.*)\".*" "\\1" operation "${row}")
+    string(REPLACE "-" "_" operation ${operation})
+    add_test(NAME crossings_in_${operation} COMMAND fault_test --gtest_brief=1 --gtest_filter=Operations/EveryAction.*/${operation} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+    set_tests_properties(crossings_in_${operation} PROPERTIES LABELS fault COST 100)
+    if(NOT operation STREQUAL state)  # which has no phases of its own
+      add_test(NAME people_in_${operation} COMMAND fault_test --gtest_brief=1 --gtest_filter=Operations/EveryPhase.*/${operation} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+      set_tests_properties(people_in_${operation} PROPERTIES LABELS "fault;sampled" COST 100)
+    endif()
   endforeach()
   # One act of each kind, and the proof that the oracle sees lost writes.
-  add_test(NAME people_sample COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/People.*/people_restore:Oracle.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+  add_test(NAME people_sample COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/People.*/people_restore:Oracle.*:Registry.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   set_tests_properties(people_sample PROPERTIES LABELS fault TIMEOUT 300 ENVIRONMENT BAOKEEPER_FAULT_SAMPLE=story)
   baokeeper_in_gate(fault_test people_sample)
 endif()

@@ -55,10 +55,12 @@ class PeopleRun {
     }
     ++point_;
     const std::string phase = phase_of(stage_.world(), person_.cluster());
+    const std::string situation = situation_of(stage_.world(), person_.cluster());
     std::optional<Verdict> without_act;
     for (const auto& one : kinds()) {
-      const Chance chance{{one.kind, point_}, phase, client_.acknowledged(person_.cluster())};
-      if (one.place != Place::Person || !person_.can(one.kind) || !chosen_(chance)) {
+      const Chance chance{
+          {one.kind, point_}, phase, client_.acknowledged(person_.cluster()), situation};
+      if (one.place < Place::Person || !person_.can(one.kind) || !chosen_(chance)) {
         continue;
       }
       Act& act = acts_.emplace_back(Act{chance, act_in_copy(chance.spoil), {}});

@@ -17,6 +17,7 @@ struct Chance {
   Spoil spoil;
   std::string phase;             // see phases.hpp
   std::size_t acknowledged = 0;  // writes of the client so far
+  std::string situation{};       // see phases.hpp
 };
 
 struct Act {

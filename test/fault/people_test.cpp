@@ -3,6 +3,7 @@
 // story, "story" one of each kind in any of its phases, "outside" one of each kind where no
 // operation runs (a creation, a restart, a repair). Without it they are sampled as other faults
 // are.
+#include "fault/operations.hpp"
 #include "fault/people_run.hpp"
 #include "fault/phases.hpp"
 #include "fault/reference.hpp"
@@ -41,6 +42,8 @@ std::vector<std::string> commands_of_story(const std::string& story) {
 
 std::string kind_of(const Chance& chance) { return text_of({chance.spoil.kind, 0}); }
 
+bool is_crossing(const Chance& chance) { return action_of(chance.spoil.kind).has_value(); }
+
 /// Plays one of the chances of each group; the seed decides which. `group_of` gives "" for none.
 std::vector<Act> play_one_of_each(const std::string& story,
                                   Excuses excuses,
@@ -67,7 +70,7 @@ std::vector<Act> play_one_of_each(const std::string& story,
 }
 
 std::string phase_and_kind(const Chance& chance) {
-  return chance.phase.empty() ? "" : chance.phase + ", " + kind_of(chance);
+  return chance.phase.empty() || is_crossing(chance) ? "" : chance.phase + ", " + kind_of(chance);
 }
 
 std::string listed(const Complaints& complaints) {
@@ -94,7 +97,7 @@ void report(const std::string& story, const std::vector<Act>& acts) {
           "--gtest_filter='*/People.*/{}'",
           story,
           point,
-          act.chance.phase,
+          act.chance.situation,
           listed(act.verdict.complaints),
           point,
           story);
@@ -120,15 +123,15 @@ TEST_P(People, LoseNothing) {
     acts = play_one_of_each(story, Excuses::Sought, phase_and_kind);
   } else if (by == "story" || by == "outside") {
     acts = play_one_of_each(story, Excuses::Sought, [&by](const Chance& one) {
-      return one.phase.empty() == (by == "outside") ? kind_of(one) : "";
+      return one.phase.empty() == (by == "outside") && !is_crossing(one) ? kind_of(one) : "";
     });
   } else {
     ASSERT_EQ(by, "") << "BAOKEEPER_FAULT_SAMPLE is phase, story or outside";
     const Sample sample = sample_from_environment();
     std::size_t points = 0;
     const auto is_sampled = [&](const Chance& one) {
-      ++points;
-      return sample.has(story, one.spoil);
+      points += is_crossing(one) ? 0 : 1;
+      return !is_crossing(one) && sample.has(story, one.spoil);
     };
     acts = play_with_people(commands_of_story(story),
                             is_sampled,
@@ -147,30 +150,25 @@ INSTANTIATE_TEST_SUITE_P(Stories,
                            return std::filesystem::path(info.param).stem().string();
                          });
 
-/// An operation, and stories that together take it through all of its phases.
-struct Operation {
-  std::string name;
-  std::vector<std::string> stories;
-};
-
-void PrintTo(const Operation& operation, std::ostream* out) { *out << operation.name; }
-
 class EveryPhase : public testing::TestWithParam<Operation> {};
 
 TEST_P(EveryPhase, IsHitByEachKind) {
+  if (GetParam().name == "state") {
+    GTEST_SKIP() << "the stories of each feature let people act in these states";
+  }
   std::set<std::string> missing;
-  for (const std::string& phase : all_phases()) {
+  const auto phases = GetParam().named_phases();
+  for (const std::string& phase : phases) {
     for (const auto& one : kinds()) {
-      if (one.place == Place::Person && phase.starts_with(GetParam().name + ": ") &&
-          sample_from_environment().has_kind(one.kind)) {
+      if (one.place == Place::Person && sample_from_environment().has_kind(one.kind)) {
         missing.insert(phase_and_kind({{one.kind, 0}, phase, 0}));
       }
     }
   }
   for (const std::string& story : GetParam().stories) {
-    const auto acts = play_one_of_each(story, Excuses::None, [&missing](const Chance& chance) {
+    const auto acts = play_one_of_each(story, Excuses::None, [&](const Chance& chance) {
       if (chance.phase.starts_with(GetParam().name + ": ")) {
-        EXPECT_THAT(all_phases(), testing::Contains(chance.phase));
+        EXPECT_THAT(phases, testing::Contains(chance.phase));
       }
       return missing.contains(phase_and_kind(chance)) ? phase_and_kind(chance) : "";
     });
@@ -183,24 +181,48 @@ TEST_P(EveryPhase, IsHitByEachKind) {
   EXPECT_THAT(missing, IsEmpty());
 }
 
-INSTANTIATE_TEST_SUITE_P(Operations,
-                         EveryPhase,
-                         testing::Values(Operation{"move-in", {"move_in_shamir", "move_in_back"}},
-                                         Operation{"key rotation", {"people_key_rotation"}},
-                                         Operation{"seal change", {"people_seal_change"}},
-                                         Operation{"rolling upgrade", {"people_upgrade"}},
-                                         Operation{"blue-green", {"people_blue_green"}},
-                                         Operation{"restore",
-                                                   {"people_restore", "restore_answer_lost"}},
-                                         Operation{"restore test", {"drill_once"}},
-                                         Operation{"recovery", {"recover"}},
-                                         Operation{"standby", {"standby_switch_over"}}),
-                         [](const auto& info) {
-                           std::string name = info.param.name;
-                           std::ranges::replace_if(
-                               name, [](char one) { return one == ' ' || one == '-'; }, '_');
-                           return name;
-                         });
+class EveryAction : public testing::TestWithParam<Operation> {};
+
+TEST_P(EveryAction, IsAskedForInEveryPhase) {
+  const auto pair_of = [](const Chance& chance) {
+    return chance.situation + ", " + kind_of(chance);
+  };
+  std::set<std::string> missing;
+  for (const std::string& phase : GetParam().named_phases()) {
+    for (const api::Action action : api::kAllActions) {
+      if (request_for(action).ask != nullptr &&
+          sample_from_environment().has_kind(asking_for(action))) {
+        missing.insert(pair_of({{asking_for(action), 0}, {}, 0, phase}));
+      }
+    }
+  }
+  for (const std::string& story : GetParam().stories) {
+    const auto acts = play_one_of_each(story, Excuses::None, [&](const Chance& chance) {
+      return missing.contains(pair_of(chance)) ? pair_of(chance) : "";
+    });
+    report(story, acts);
+    for (const Act& act : acts) {
+      missing.erase(pair_of(act.chance));
+    }
+  }
+  EXPECT_THAT(missing, IsEmpty()) << "these pairs were not played";
+}
+
+TEST(Registry, EachOperationHasARowHere) {
+  for (const api::OperationKind& kind : api::kOperationKinds) {
+    EXPECT_EQ(std::ranges::count(operations(), kind.name, &Operation::name), 1)
+        << "test/fault/operations.cpp needs a row for " << kind.name;
+  }
+}
+
+std::string test_name(const testing::TestParamInfo<Operation>& info) {
+  std::string name = info.param.name;
+  std::ranges::replace(name, '-', '_');
+  return name;
+}
+
+INSTANTIATE_TEST_SUITE_P(Operations, EveryPhase, testing::ValuesIn(operations()), test_name);
+INSTANTIATE_TEST_SUITE_P(Operations, EveryAction, testing::ValuesIn(operations()), test_name);
 
 /// The oracle must not be blind. Each test does the damage that the operator must never do.
 class Oracle : public testing::Test {

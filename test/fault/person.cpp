@@ -1,5 +1,6 @@
 #include "fault/person.hpp"
 
+#include "fault/crossing.hpp"
 #include "fault/phases.hpp"
 #include "scenario/reading.hpp"
 
@@ -130,6 +131,9 @@ bool Person::can(Spoil::Kind kind) const {
   if (!kube::annotation_of(cluster, api::kSealKeyAcceptedAnnotation).empty()) {
     return false;  // somebody has overruled the check of the key, and this person has no other key
   }
+  if (const auto action = action_of(kind)) {
+    return request_for(*action).ask != nullptr;
+  }
   const bool edited = spec_before_ || !restore_.empty();
   switch (kind) {
     case Spoil::Kind::AppliedAgain:
@@ -156,7 +160,10 @@ void Person::take_back(Desk& desk) const {
 
 Verdict Person::act(const Spoil& spoil, std::span<const std::string> later) {
   acts_ = true;
-  client_.expect_no_more_restores();
+  const auto action = action_of(spoil.kind);
+  if (action != api::Action::Restore) {
+    client_.expect_no_more_restores();
+  }
   Desk desk(stage_, client_, cluster_);
   const kube::Object spec = kube::object_at(desk.cluster(), {"spec"});
   const std::string phase = phase_of(desk.world(), cluster_);
@@ -165,6 +172,11 @@ Verdict Person::act(const Spoil& spoil, std::span<const std::string> later) {
     desk.perform(repair);
   }
   Complaints complaints;
+  std::optional<Crossing> crossing;
+  if (action) {
+    crossing.emplace(desk, *action);
+    crossing->ask();
+  }
   // Just long enough to be noticed, or longer than most timeouts, which costs more.
   const std::string how_long = spoil.point % 5 == 0 ? "16m" : "10s";
   switch (spoil.kind) {
@@ -211,10 +223,13 @@ Verdict Person::act(const Spoil& spoil, std::span<const std::string> later) {
   if (!desk.world().operator_runs()) {
     desk.perform("restart-operator");
   }
-  const bool keys_change =
-      phase.starts_with("key") || phase.starts_with("seal") || phase.starts_with("move");
+  const bool keys_change = action == api::Action::ChangeSeal || phase.starts_with("key") ||
+                           phase.starts_with("seal") || phase.starts_with("move");
   if (complaints.count("deletion") == 0) {
     judge(desk, advice, keys_change, complaints);
+  }
+  if (crossing) {
+    crossing->judge(complaints);
   }
   return {std::move(complaints), desk.log()};
 }

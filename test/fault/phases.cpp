@@ -1,8 +1,11 @@
 #include "fault/phases.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
+#include "baokeeper/api/conditions.hpp"
+#include "baokeeper/api/names.hpp"
+
 #include <fmt/format.h>
 
-#include <initializer_list>
 #include <string_view>
 
 namespace baokeeper::fault {
@@ -52,51 +55,23 @@ std::string phase_of_test(scenario::World& world, const kube::Object& test) {
       {kube::kOpenBaoRestores,
        {std::string(text_at(test, {"namespace"})), std::string(text_at(test, {"name"}))}});
   if (restore.empty() && text_at(test, {"uid"}).empty()) {
-    return named("restore test", "Begun");
+    return named("restore-test", "Begun");
   }
   const auto phase = restore.empty() ? "" : phase_of_restore(restore);
-  return named("restore test", phase.empty() ? "Cleanup" : phase);
+  return named("restore-test", phase.empty() ? "Cleanup" : phase);
+}
+
+/// Of an operation that has no branch of its own in phase_of().
+std::string phase_of_registered(const kube::Object& object) {
+  const auto cluster = api::parse_cluster(object);
+  const api::OperationKind* kind = cluster ? api::busy_operation(*cluster) : nullptr;
+  if (kind == nullptr || kind->status == nullptr || kind->name == "standby") {
+    return {};
+  }
+  return named(kind->name, text_at(object_at(cluster->status, *kind->status), {"phase"}));
 }
 
 }  // namespace
-
-std::vector<std::string> all_phases() {
-  std::vector<std::string> all;
-  const auto add = [&all](std::string_view operation, std::initializer_list<const char*> phases) {
-    for (const auto* phase : phases) {
-      all.push_back(named(operation, phase));
-    }
-  };
-  for (const auto* operation : {"move-in", "blue-green"}) {
-    add(operation,
-        {"Preflight",
-         "DeployingGreen",
-         "JoiningMesh",
-         "Syncing",
-         "AwaitingPromotion",
-         "Promoting",
-         "DemotingBlue",
-         "Cleanup",
-         "RollingBack",
-         "RollbackCleanup"});
-  }
-  add("move-in", {"AwaitingRelease"});
-  add("blue-green", {"Snapshot"});
-  add("key rotation", {"NewKeyKnown", "NewKeyUsed", "NewKeyAlone", "OldSecretLeaves"});
-  add("seal change", {"BothSeals", "NewSeal"});
-  add("rolling upgrade",
-      {"Preflight", "Snapshot", "PullImage", "PlaceLeader", "AcceptTemplate", "Pods", "Converge"});
-  for (const auto* operation : {"restore", "restore test"}) {
-    add(operation,
-        {"Pending", "Validating", "Prepared", "Committed", "Created", "TerminalObserved"});
-  }
-  add("recovery", {"Survey", "AwaitingApproval", "Fencing", "Saving", "Recovering", "Regrowing"});
-  add("standby", {"Joining", "TakingOver"});
-  add("from bucket", {"Empty", "Restored"});
-  add("restore", {"Unknown"});
-  add("restore test", {"Begun", "Cleanup"});
-  return all;
-}
 
 std::string phase_of(scenario::World& world, const std::string& cluster) {
   const auto object = world.object(kube::kOpenBaoClusters, cluster);
@@ -114,7 +89,7 @@ std::string phase_of(scenario::World& world, const std::string& cluster) {
   }
   if (const auto stage = text_at(status, {"workload", "restoreFrom", "stage"});
       !stage.empty() && stage != "Done") {
-    return named("from bucket", stage);
+    return named("from-bucket", stage);
   }
   if (const auto phase = phase_of_two_sets(kube::object_at(status, {"moveIn"})); !phase.empty()) {
     return named("move-in", phase);
@@ -124,16 +99,46 @@ std::string phase_of(scenario::World& world, const std::string& cluster) {
     return named("blue-green", phase);
   }
   if (const auto phase = text_at(status, {"upgrade", "phase"}); !phase.empty()) {
-    return named("rolling upgrade", phase);
+    return named("rolling-upgrade", phase);
   }
   if (const auto stage = text_at(status, {"workload", "keyRotation", "stage"}); !stage.empty()) {
-    return named("key rotation", stage);
+    return named("key-rotation", stage);
   }
   if (const auto stage = text_at(status, {"workload", "sealChange", "stage"}); !stage.empty()) {
-    return named("seal change", stage);
+    return named("seal-change", stage);
   }
   const auto& test = kube::object_at(status, {"backup", "restoreTest", "active"});
-  return test.empty() ? std::string() : phase_of_test(world, test);
+  return test.empty() ? phase_of_registered(object) : phase_of_test(world, test);
+}
+
+std::string situation_of(scenario::World& world, const std::string& cluster) {
+  using enum api::State;
+  const auto parsed = api::parse_cluster(world.object(kube::kOpenBaoClusters, cluster));
+  if (!parsed) {
+    return {};
+  }
+  const auto first_of = [&](const auto& states) {
+    for (const api::State state : states) {
+      if (api::is_in(state, *parsed, circumstances_of(world, *parsed))) {
+        return named("state", enum_name(state));
+      }
+    }
+    return std::string();
+  };
+  // The phase of an upgrade does not say that it has stopped.
+  std::string situation =
+      first_of(std::array{RollingStopped, RollingStoppedMidway, BlueGreenStopped});
+  situation = situation.empty() ? phase_of(world, cluster) : situation;
+  situation = situation.empty() ? first_of(std::array{Shrinking}) : situation;
+  situation = situation.empty() ? first_of(api::kAllStates) : situation;
+  const auto restarting = api::read_condition(parsed->status, api::condition::kRestarting);
+  const bool restarts = restarting && restarting->status == api::ConditionStatus::True;
+  return situation.empty() && restarts ? named("state", "Restarting") : situation;
+}
+
+api::Circumstances circumstances_of(scenario::World& world, const api::Cluster& cluster) {
+  const auto set = world.object(kube::kStatefulSets, api::stateful_set_name(cluster));
+  return {.servers = kube::number_at(set, {"spec", "replicas"})};
 }
 
 }  // namespace baokeeper::fault

@@ -17,11 +17,9 @@ std::uint64_t number_in(const char* variable, std::uint64_t otherwise) {
   return text == nullptr ? otherwise : std::strtoull(text, nullptr, 10);
 }
 
-}  // namespace
-
-std::span<const KindOfSpoil> kinds() {
+std::vector<KindOfSpoil> list_kinds() {
   using enum Spoil::Kind;
-  static constexpr auto all = std::to_array<KindOfSpoil>({
+  std::vector<KindOfSpoil> all({
       {Crash, Place::Write, "crash after write"},
       {StaleLists, Place::Write, "stale lists after a crash after write"},
       {AnswerLost, Place::Write, "answer lost to write"},
@@ -48,7 +46,28 @@ std::span<const KindOfSpoil> kinds() {
       {SettingChanged, Place::Person, "setting changed at write"},
       {ReplicasChanged, Place::Person, "replicas changed at write"},
   });
+  for (const api::Action action : api::kAllActions) {
+    all.push_back({asking_for(action),
+                   Place::Crossing,
+                   fmt::format("{} asked for at write", enum_name(action))});
+  }
   return all;
+}
+
+}  // namespace
+
+std::span<const KindOfSpoil> kinds() {
+  static const std::vector<KindOfSpoil> all = list_kinds();
+  return all;
+}
+
+Spoil::Kind asking_for(api::Action action) {
+  return static_cast<Spoil::Kind>(static_cast<int>(Spoil::Kind::Asked) + static_cast<int>(action));
+}
+
+std::optional<api::Action> action_of(Spoil::Kind kind) {
+  const int index = static_cast<int>(kind) - static_cast<int>(Spoil::Kind::Asked);
+  return index < 0 ? std::nullopt : std::optional(static_cast<api::Action>(index));
 }
 
 std::string text_of(const Spoil& spoil) {

@@ -1,6 +1,8 @@
 // What can go wrong in a story, at which points, and which of those points one run visits.
 #pragma once
 
+#include "baokeeper/api/activity/activity.hpp"
+
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -18,10 +20,11 @@ enum class Place {
   Call,      // that changes something in OpenBao
   Question,  // such a call or a read
   Person,    // a write as well; the story ends there, and person.hpp takes over
+  Crossing,  // the same, and what the person asks for is an action of the table
 };
 
 struct Spoil {
-  enum class Kind {
+  enum class Kind : int {
     Nothing,
     Crash,
     StaleLists,  // a crash, then half a minute of lists from before it
@@ -48,6 +51,7 @@ struct Spoil {
     Paused,           // and resumed later
     SettingChanged,   // one that restarts the servers
     ReplicasChanged,  // two servers more or fewer
+    Asked,            // it stays the last: a kind for each api::Action follows, see asking_for()
   };
   Kind kind = Kind::Nothing;
   std::size_t point = 0;  // from 1
@@ -56,9 +60,13 @@ struct Spoil {
 struct KindOfSpoil {
   Spoil::Kind kind;
   Place place;
-  std::string_view words;
+  std::string words;
 };
 std::span<const KindOfSpoil> kinds();
+
+Spoil::Kind asking_for(api::Action action);
+/// Nothing for a kind that asks for no action.
+std::optional<api::Action> action_of(Spoil::Kind kind);
 
 /// "crash after write 12", and back; Nothing for what is none.
 std::string text_of(const Spoil& spoil);
