@@ -15,7 +15,11 @@ BYTES_A_LINE = 40
 
 
 def documents(path):
-    return [document for document in yaml.load_all(path.read_text(), yaml.CSafeLoader) if document]
+    found = [document for document in yaml.load_all(path.read_text(), yaml.CSafeLoader) if document]
+    for document in found:
+        # The program writes its own version there, and must not take Argo CD's options from whoever set them.
+        document['metadata'].pop('annotations', None)
+    return found
 
 
 def source(name, text):

@@ -11,11 +11,7 @@ apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
 - namespace.yaml
-- crd/openbaoaccesses.yaml
-- crd/openbaoclusters.yaml
-- crd/openbaoconfigurations.yaml
-- crd/openbaorestores.yaml
-- crd/openbaotenants.yaml
+- crd
 - rbac/service_account.yaml
 - rbac/cluster_role.yaml
 - rbac/role.yaml

@@ -19,6 +19,8 @@ import unittest
 
 import yaml
 
+from dev.releasing.manifests import kustomized_files
+
 ROOT = pathlib.Path(__file__).resolve().parent.parent
 CHART = ROOT / "helm/baokeeper"
 CONFIG = ROOT / "config"
@@ -68,8 +70,7 @@ def documents(text):
 
 
 def config_files():
-    listed = yaml.safe_load((CONFIG / "kustomization.yaml").read_text())["resources"]
-    return [document for name in listed for document in documents((CONFIG / name).read_text())]
+    return [document for file in kustomized_files(CONFIG) for document in documents(file.read_text())]
 
 
 def keyed(objects):
@@ -140,12 +141,8 @@ class SameObjects(unittest.TestCase):
         self.assertEqual(keyed(documents(built)), keyed(config_files()))
 
     def test_every_definition_is_in_config(self):
-        sources = sorted((CONFIG / "crd").glob("*.yaml"))
-        listed = yaml.safe_load((CONFIG / "kustomization.yaml").read_text())["resources"]
-        self.assertEqual(
-            [f"crd/{source.name}" for source in sources],
-            [name for name in listed if "crd/" in name],
-        )
+        sources = sorted(source.resolve() for source in (CONFIG / "crd").glob("*.yaml"))
+        self.assertEqual(sources, [file for file in kustomized_files(CONFIG) if file.parent.name == "crds"])
 
     def test_one_version_everywhere(self):
         project = re.search(

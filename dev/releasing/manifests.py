@@ -1,6 +1,5 @@
 """The charts as `helm package` would write them, and install.yaml, with the address of the image in them."""
 
-import re
 import subprocess
 import tempfile
 from pathlib import Path
@@ -48,16 +47,20 @@ def definitions_chart(root, group, when):
     return archive.tar_gz({**first, **files}, when)
 
 
+def kustomized_files(directory):
+    """The files that the kustomization in `directory` lists, and those of the directories that it lists."""
+    (listing,) = (path for name in ("kustomization.yaml", "Kustomization") if (path := directory / name).exists())
+    paths = [(directory / resource).resolve() for resource in yaml.safe_load(listing.read_text())["resources"]]
+    return [file for path in paths for file in (kustomized_files(path) if path.is_dir() else [path])]
+
+
 def install_yaml(root, repository, version, digest):
     """What `kubectl apply -k config` applies, in one file, with the image by its digest."""
-    resources = yaml.safe_load((root / "config/kustomization.yaml").read_text())["resources"]
     parts = []
-    for resource in resources:
-        # The chart's copy of a definition says of which release it is, so that an older one leaves it alone.
-        crd = re.fullmatch(r"crd/(.*)", resource)
-        path = f"helm/baokeeper-crds/crds/{crd[1]}" if crd else f"config/{resource}"
-        text = (root / path).read_text()
-        if resource == "operator/deployment.yaml":
+    for file in kustomized_files(root / "config"):
+        path = str(file.relative_to(root.resolve()))
+        text = file.read_text()
+        if path == "config/operator/deployment.yaml":
             text = replaced(text, f"{DEFAULT_REPOSITORY}:{version}", f"{repository}@{digest}", 2, path)
         parts.append(text.strip())
     about = (

@@ -6,7 +6,6 @@ usage: dev/releasing/version.py             print it, or say which file has anot
 """
 
 import re
-import subprocess
 import sys
 from pathlib import Path
 
@@ -24,13 +23,17 @@ PLACES = [
     ("config/operator/deployment.yaml", r"^ +image: " + IMAGE),
     ("config/operator/deployment.yaml", r"\{name: BAOKEEPER_IMAGE, value: " + IMAGE),
     ("config/operator/deployment.yaml", r"\{name: OPERATOR_VERSION, value: "),
+    *(
+        (str(definition.relative_to(ROOT)), r"^    openbao\.org/schema-version: '")
+        for definition in sorted((ROOT / "helm/baokeeper-crds/crds").glob("*.yaml"))
+    ),
 ]
 
 
 def read(place, root=ROOT):
     """What the file says there, or None."""
     file, before = place
-    found = re.search(rf"{before}([^\s\"}})]+)", (root / file).read_text(), re.MULTILINE)
+    found = re.search(rf"{before}([^\s\"'}})]+)", (root / file).read_text(), re.MULTILINE)
     return found and found[1]
 
 
@@ -44,13 +47,11 @@ def version(root=ROOT):
 def disagreements(root=ROOT):
     """A sentence for each place that has another version than CMakeLists.txt."""
     wanted = version(root)
-    found = [
+    return [
         f"{place[0]} has version {read(place, root) or 'nowhere'}, and CMakeLists.txt {wanted}"
         for place in PLACES
         if read(place, root) != wanted
     ]
-    checked = subprocess.run([root / "helm/make-crds", "--check"], capture_output=True, text=True, check=False)
-    return found + checked.stdout.splitlines()
 
 
 def write(wanted, root=ROOT):
@@ -60,7 +61,6 @@ def write(wanted, root=ROOT):
         if count != 1:
             raise SystemExit(f"{file}: there should be one version after {before}, not {count}")
         path.write_text(text)
-    subprocess.run([root / "helm/make-crds"], check=True)
 
 
 def main():

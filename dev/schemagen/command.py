@@ -1,6 +1,7 @@
 """Generates everything that follows from config/schema and config/reasons:
 
-  config/crd/, helm/baokeeper-crds/crds/    the CustomResourceDefinitions
+  helm/baokeeper-crds/crds/                 the CustomResourceDefinitions
+  config/crd/                               links to them
   include/baokeeper/api/schema/paths.hpp    path constants for C++
   src/api/schema/paths.cpp, types.cpp       their values, and the field types
   test/crd/paths.txt                        the list of all fields, for tests
@@ -16,17 +17,23 @@ import subprocess
 import sys
 from pathlib import Path
 
+from dev.releasing.version import version
 from dev.schemagen import api_reference, cpp, crd, reasons, reasons_reference, source
 
 ROOT = Path(__file__).resolve().parents[2]
 PATH_LIST = "test/crd/paths.txt"
+# The chart has the files and config/crd the links, because Flux drops links and would install an empty chart.
+CRDS, LINKS = "helm/baokeeper-crds/crds", "config/crd"
 
 
 def outputs(root: Path) -> dict[str, str]:
     """The content of the files that come directly from the schema, by relative path."""
     crds = source.load(root / "config/schema")
     structs = cpp.Structs(crds.values())
-    return {f"config/crd/{name}": crd.definition(definition) for name, definition in crds.items()} | {
+    return {f"{CRDS}/{name}": crd.definition(definition, version(ROOT)) for name, definition in crds.items()} | {
+        # Kustomize and Flux do not follow the links. Helm and `kubectl apply -f` skip a file without an extension.
+        f"{CRDS}/Kustomization": crd.kustomization(crds),
+        f"{LINKS}/Kustomization": crd.kustomization([f"../../{CRDS}"]),
         **reasons.files(root),
         PATH_LIST: crd.path_list(crds.values()),
         "include/baokeeper/api/schema/paths.hpp": cpp.paths_header(structs),
@@ -65,11 +72,23 @@ def update(root: Path, files: dict[str, str], check: bool) -> list[str]:
     return stale
 
 
+def update_links(root: Path, check: bool) -> list[str]:
+    """Returns the links in config/crd that were missing, wrong or left over, and mends them unless `check` is set."""
+    wanted = {root / LINKS / one.name: Path("../..", CRDS, one.name) for one in (root / "config/schema").glob("*.yaml")}
+    found = {path: path.readlink() if path.is_symlink() else path for path in (root / LINKS).glob("openbao*")}
+    stale = sorted(path for path in wanted.keys() | found.keys() if wanted.get(path) != found.get(path))
+    for path in [] if check else stale:
+        path.unlink(missing_ok=True)
+        if path in wanted:
+            path.symlink_to(wanted[path])
+    return [str(path.relative_to(root)) for path in stale]
+
+
 def generate(root: Path, *, check: bool = False, allow_removal: bool = False) -> list[str]:
     files = outputs(root)
     if not allow_removal:
         check_no_field_is_lost(root, files[PATH_LIST])
-    return update(root, files, check)
+    return update(root, files, check) + update_links(root, check)
 
 
 def main(arguments: list[str]) -> int:
@@ -82,10 +101,8 @@ def main(arguments: list[str]) -> int:
     except source.SchemaError as error:
         print(f"dev/schema: {error}", file=sys.stderr)
         return 1
-    # The chart is made from config/crd, so it comes last.
     stale += update(ROOT, {str(api_reference.PAGE.relative_to(ROOT)): api_reference.text()}, options.check)
     stale += update(ROOT, {reasons_reference.PAGE: reasons_reference.text()}, options.check)
-    chart = subprocess.run([ROOT / "helm/make-crds", *(["--check"] if options.check else [])], check=False)
     for name in stale:
         print(f"{name} is out of date: run dev/schema" if options.check else f"wrote {name}")
-    return 1 if chart.returncode != 0 or (options.check and stale) else 0
+    return 1 if options.check and stale else 0

@@ -14,12 +14,11 @@ Schema = dict[str, Any]
 
 REF = "$ref"
 IN_POD_HASH = "$inPodHash"
-BRIEF = "$brief"
 FREE_FORM = "x-kubernetes-preserve-unknown-fields"
 INT_OR_STRING = "x-kubernetes-int-or-string"
 TYPES = ("object", "array", "string", "integer", "boolean")
 KEYWORDS = {
-    *(REF, IN_POD_HASH, BRIEF, FREE_FORM, INT_OR_STRING),
+    *(REF, IN_POD_HASH, FREE_FORM, INT_OR_STRING),
     *("description", "type", "format", "default", "enum", "nullable", "anyOf", "pattern", "required"),
     *("properties", "additionalProperties", "items"),
     *("minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf"),

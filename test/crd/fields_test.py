@@ -11,16 +11,13 @@ import unittest
 
 import yaml
 
-from dev import ROOT
-from dev.schemagen import source
-from dev.schemagen.crd import without_marks
 from test.crd import explained
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 CRD_DIRECTORY = os.path.join(HERE, '..', '..', 'config', 'crd')
 FILES = ('openbaoaccesses.yaml', 'openbaoclusters.yaml', 'openbaoconfigurations.yaml', 'openbaorestores.yaml', 'openbaotenants.yaml')
-# kubectl apply keeps a copy of the object in an annotation, and annotations may hold 262144 bytes.
-LARGEST_CRD = 250_000
+# By default etcd refuses an object of more than 1.5 MiB.
+LARGEST_CRD = 1_000_000
 # Longest message a person is asked to read.
 LONGEST_MESSAGE = 260
 OPEN = 'x-kubernetes-preserve-unknown-fields'
@@ -32,8 +29,8 @@ def load(name):
         return yaml.load(file, yaml.CSafeLoader)
 
 
-# With the descriptions that the files leave out for their size.
-CRDS = {crd['spec']['names']['kind']: without_marks(crd) for crd in source.load(ROOT / 'config/schema').values()}
+# The files as they are installed, so that what passes here is what `kubectl explain` shows.
+CRDS = {crd['spec']['names']['kind']: crd for crd in map(load, FILES)}
 
 
 def version_of(crd):
@@ -133,9 +130,9 @@ class Definition(unittest.TestCase):
                 path = re.sub(r'\[\?.*?\]', '[]', column['jsonPath']).lstrip('.')
                 self.assertTrue(path in known, f'{kind}: column {column["name"]} points at {path}, which is no field')
 
-    def test_fits_into_the_annotation_of_kubectl_apply(self):
+    def test_fits_into_etcd(self):
         for name in FILES:
-            self.assertLess(len(json.dumps(load(name), separators=(',', ':'))), LARGEST_CRD, f'{name}: mark a block with $brief')
+            self.assertLess(len(json.dumps(load(name), separators=(',', ':'))), LARGEST_CRD, name)
 
 
 class Schema(unittest.TestCase):

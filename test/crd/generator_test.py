@@ -6,10 +6,10 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from dev.schemagen.command import PATH_LIST, ROOT, generate, outputs
+from dev.schemagen.command import CRDS, LINKS, PATH_LIST, ROOT, generate, outputs, update_links
 from dev.schemagen.source import SchemaError
 
-CLUSTERS, RESTORES = "config/crd/openbaoclusters.yaml", "config/crd/openbaorestores.yaml"
+CLUSTERS, RESTORES = f"{CRDS}/openbaoclusters.yaml", f"{CRDS}/openbaorestores.yaml"
 GENERATED = outputs(ROOT)
 
 
@@ -21,6 +21,7 @@ class Generator(unittest.TestCase):
         for name, text in GENERATED.items():
             (self.root / name).parent.mkdir(parents=True, exist_ok=True)
             (self.root / name).write_text(text)
+        update_links(self.root, check=False)
 
     def reset_schema(self):
         shutil.copytree(ROOT / "config/schema", self.root / "config/schema", dirs_exist_ok=True)
@@ -37,6 +38,17 @@ class Generator(unittest.TestCase):
         self.edit("store_target", "for example", "such as")
         self.assertEqual(generate(self.root, check=True), [CLUSTERS, RESTORES])
         self.assertEqual((self.root / CLUSTERS).read_text(), GENERATED[CLUSTERS])
+
+    def test_a_second_copy_of_a_crd_becomes_a_link(self):
+        copy, left_over = self.root / LINKS / "openbaotenants.yaml", self.root / LINKS / "openbaoothers.yaml"
+        text = copy.read_text()
+        copy.unlink()
+        for path in (copy, left_over):
+            path.write_text(text)
+        self.assertEqual(generate(self.root, check=True), [f"{LINKS}/{path.name}" for path in (left_over, copy)])
+        self.assertFalse(copy.is_symlink())
+        generate(self.root)
+        self.assertEqual((copy.is_symlink(), copy.read_text(), left_over.exists()), (True, text, False))
 
     def test_a_field_of_a_shared_block_reaches_every_use(self):
         self.add("store_target", "class: {type: string, enum: ['y', '1e3']}")

@@ -17,7 +17,10 @@ class Packed(unittest.TestCase):
         version = subprocess.run([PROGRAM, 'version'], capture_output=True, text=True, check=True).stdout.split()[1]
         for definition in printed:
             self.assertEqual(definition['metadata'].pop('annotations'), {'openbao.org/schema-version': version})
-        self.assertTrue(printed == [fields_test.load(name) for name in fields_test.FILES])
+        files = [fields_test.load(name) for name in fields_test.FILES]
+        for definition in files:
+            del definition['metadata']['annotations']
+        self.assertTrue(printed == files)
 
 
 if __name__ == '__main__':

@@ -75,9 +75,6 @@ class InstallYaml(unittest.TestCase):
         made = subprocess.run([program("kubectl"), "kustomize", ROOT / "config"], capture_output=True, text=True, check=True)
         given = f"{manifests.DEFAULT_REPOSITORY}:{version.version()}"
         theirs = list(yaml.safe_load_all(made.stdout.replace(given, f"{REPOSITORY}@{DIGEST}")))
-        for one in self.objects:
-            if one["kind"] == "CustomResourceDefinition":
-                del one["metadata"]["annotations"]  # of which release it is
         key = lambda one: (one["kind"], one["metadata"].get("namespace", ""), one["metadata"]["name"])
         self.assertEqual(sorted(self.objects, key=key), sorted(theirs, key=key))
 

@@ -11,7 +11,6 @@ Scheduling:
         description: Value of this key.
         type: string
     tolerations:
-      $brief: true
       description: Taints that these pods tolerate.
       type: array
       items:
@@ -40,7 +39,6 @@ Scheduling:
             type: integer
             format: int64
     affinity:
-      $brief: true
       description: Nodes and pods to be near to or away from.
       type: object
       properties:
@@ -73,7 +71,6 @@ Scheduling:
           type: string
           enum: [Preferred, Required]
     topologySpreadConstraints:
-      $brief: true
       description: How these pods spread over zones and nodes.
       type: array
       items:

@@ -114,7 +114,6 @@ RestoreTest:
       maxLength: 63
     clusterTemplate:
       $ref: ClusterTemplate
-      $brief: true
       description: The new cluster; it has one server. kubectl explain openbaorestore.spec.clusterTemplate has its fields.
       properties:
         unseal:

@@ -209,20 +209,18 @@ Spec:
     standby:
       $ref: Standby
       $inPodHash: false
-      $brief: true
     restoreFrom:
       $ref: RestoreFrom
       $inPodHash: false
-      $brief: true
     maintenance:
       $inPodHash: false
-      description: Maintenance mode.
+      description: Marks the servers as under maintenance.
       type: object
       properties:
         enabled:
           description: >-
-            true marks pods and StatefulSet so that administrators may change or delete them, and allows
-            restarts for grown volumes.
+            true puts the annotation openbao.org/maintenance on the StatefulSet and its pods, for admission
+            policies of your own. The operator works as usual; spec.paused stops it.
           type: boolean
         restartAt:
           description: Older form of runtime.restartAt, for example 2026-01-15T10:00:00Z.
@@ -275,7 +273,6 @@ Spec:
     management:
       $ref: Management
       $inPodHash: false
-      $brief: true
     observability:
       $ref: Observability
       $inPodHash: true

@@ -64,4 +64,3 @@ ReadReplicas:
           description: Requests and limits of the OpenBao container of these pods.
         scheduling:
           $ref: Scheduling
-          $brief: true

@@ -98,22 +98,16 @@ Status:
           description: Pre-flight checks and what they found.
     upgrade:
       $ref: UpgradeStatus
-      $brief: true
     blueGreen:
       $ref: BlueGreenStatus
-      $brief: true
     moveIn:
       $ref: MoveInStatus
-      $brief: true
     recovery:
       $ref: RecoveryStatus
-      $brief: true
     standby:
       $ref: StandbyStatus
-      $brief: true
     backup:
       $ref: BackupStatus
-      $brief: true
     lastBackupTime:
       description: Older form of backup.lastBackupTime.
       type: string
@@ -134,17 +128,21 @@ Status:
           type: string
           format: date-time
     operationLock:
-      description: Held while an upgrade, backup or restore runs, so that no two do at once.
+      description: >-
+        Held while an upgrade, a backup, a restore, a move or a recovery runs, so that no two of them run at
+        once.
       type: object
       nullable: true
       x-kubernetes-map-type: atomic
       properties:
         operation:
-          description: What runs.
+          description: The kind of operation that holds the lock.
           type: string
           enum: [Upgrade, Backup, Restore, MoveIn, Recovery]
         holder:
-          description: Who holds the lock, for example openbaocluster/upgrade or openbaorestore/<name>.
+          description: >-
+            Who holds the lock: openbaocluster/upgrade, openbaocluster/backup, openbaocluster/move-in,
+            openbaocluster/recovery or openbaorestore/<name>.
           type: string
         operationId:
           description: Attempt that holds it, as in status.upgrade.operationId.
@@ -199,7 +197,6 @@ Status:
             type: string
     workload:
       $ref: WorkloadStatus
-      $brief: true
     adminOps:
       description: Notes of the part that runs upgrades and backups.
       type: object

@@ -144,7 +144,6 @@ WorkloadStatus:
       type: string
     restoreFrom:
       description: How far spec.restoreFrom has come.
-      $brief: true
       type: object
       nullable: true
       properties:
