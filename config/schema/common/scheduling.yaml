@@ -61,13 +61,13 @@ Scheduling:
       type: object
       properties:
         nodes:
-          description: Required never puts two servers on one node; Preferred (as if absent) avoids it.
+          description: Required never puts two servers on one node; Preferred (the default) avoids it.
           type: string
           enum: [Preferred, Required]
         zones:
           description: >-
-            Required spreads the servers evenly over the zones, and uses only nodes that have a zone label; Preferred
-            (as if absent) tries to.
+            Required spreads the servers evenly over the zones, and uses only nodes that have a zone label;
+            Preferred (the default) tries to.
           type: string
           enum: [Preferred, Required]
     topologySpreadConstraints:

@@ -47,7 +47,9 @@ AuditDevice:
       minLength: 1
       maxLength: 256
     type:
-      description: 'Kind of device: file, syslog, socket or http.'
+      description: >-
+        Kind of device: file, socket or http. The type syslog cannot work, because the servers' container has
+        no syslog.
       type: string
       enum: [file, syslog, socket, http]
     description:
@@ -63,7 +65,8 @@ AuditDevice:
       $ref: AuditSyslog
     options:
       description: >-
-        Options of the device by their OpenBao names; used when the block of the type sets nothing.
+        Options of the device by their OpenBao names; they apply only if fileOptions, httpOptions or
+        socketOptions sets nothing.
       type: object
       additionalProperties:
         description: Any JSON value.
@@ -77,8 +80,8 @@ AuditFile:
   properties:
     filePath:
       description: >-
-        File to append to, for example /tmp/audit.log; stdout writes to the container
-        log, discard throws away.
+        File to append to, for example /tmp/audit.log; stdout writes to the container log, and discard drops
+        the records.
       type: string
       minLength: 1
     mode:
@@ -124,7 +127,9 @@ AuditHeader:
       minLength: 1
       maxLength: 128
     secretKeyRef:
-      description: Where its whole value is, without a line break at the end; servers read it when they start.
+      description: >-
+        Secret key that holds the header's whole value, without a trailing line break. Servers read it when
+        they start.
       type: object
       required: [name, key]
       properties:
@@ -157,7 +162,8 @@ AuditSocket:
         Longest time one write may take, for example 2s (the default); 0 means no limit.
 
 AuditSyslog:
-  description: Settings of a device of type syslog.
+  description: >-
+    Settings of a device of type syslog. The servers' container has no syslog, so such a device cannot work.
   type: object
   properties:
     facility:

@@ -24,8 +24,8 @@ Backup:
           a word such as @daily; seconds are not known
     startingDeadlineSeconds:
       description: >-
-        How many seconds late a scheduled snapshot may begin, for example 3600; one that is later waits
-        for the next time of the schedule. 0 or absent means however late.
+        How many seconds late a scheduled snapshot may begin, for example 3600; a later one is skipped until
+        the next scheduled time. With 0 or without this field, it may begin however late.
       type: integer
       format: int64
       minimum: 0
@@ -33,11 +33,11 @@ Backup:
       $ref: StoreTarget
       description: Where snapshots are stored.
     retention:
-      description: Which older snapshots are deleted after a good one; absent keeps all.
+      description: Which older snapshots are deleted after each successful backup; absent keeps all.
       type: object
       properties:
         maxCount:
-          description: Newest snapshots that are kept, for example 14; 0 or absent keeps all.
+          description: Number of newest snapshots that are kept, for example 14; 0 or absent keeps all.
           type: integer
           format: int32
           minimum: 0
@@ -47,15 +47,15 @@ Backup:
             Age after which a snapshot is deleted, for example 168h for seven days; absent keeps all.
     jwtAuthRole:
       description: >-
-        JWT role that backup Jobs sign in with; absent means openbao-operator-backup with selfInit.oidc,
-        else tokenSecretRef.
+        JWT role that backup Jobs sign in with; absent means openbao-operator-backup if the cluster has the
+        operator's logins. Without a role, they use tokenSecretRef.
       type: string
       maxLength: 256
     tokenSecretRef:
       $ref: SecretRef
       description: >-
         Secret in the same namespace whose key token holds an OpenBao token with read on
-        sys/storage/raft/snapshot; used when no JWT role is in force.
+        sys/storage/raft/snapshot; it is used only when the Job has no JWT role.
     image:
       description: Image of backup Jobs; absent means the image of the operator.
       type: string
@@ -65,8 +65,8 @@ Backup:
 
 RestoreTest:
   description: >-
-    Restores the latest snapshot into a new cluster now and then and deletes that cluster; absent
-    means never.
+    Regularly restores the latest snapshot into a temporary cluster, checks it, and deletes that cluster;
+    absent means never.
   type: object
   required: [clusterTemplate, namespace]
   x-kubernetes-validations:
@@ -100,9 +100,7 @@ RestoreTest:
       minimum: 1
       maximum: 10000
     maxSnapshotSizeBytes:
-      description: >-
-        Largest snapshot in bytes that is tested; absent means any, since the size of the last backup is
-        known.
+      description: Largest snapshot in bytes that is tested; absent means no limit.
       type: integer
       format: int64
       minimum: 1
@@ -141,9 +139,9 @@ RestoreTest:
       description: Cloud identity of the test; needs serviceAccountName.
       properties:
         serviceAccountAnnotations:
-          description: Annotations that the ServiceAccount has; the operator does not put them there.
+          description: Annotations that the ServiceAccount already has. The operator does not add them.
         podLabels:
-          description: Labels added to the pod of the Job; labels of the operator win.
+          description: Labels added to the pod of the Job; they cannot override the operator's labels.
     isolation:
       $ref: Isolation
     scratchVolume:

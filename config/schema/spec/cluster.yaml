@@ -1,7 +1,7 @@
 # The top-level fields of OpenBaoCluster.spec and the rules between them.
 
 Spec:
-  description: What you want.
+  description: The desired state.
   type: object
   required: [profile, replicas, storage, tls, version]
   x-kubernetes-validations:
@@ -75,15 +75,16 @@ Spec:
     profile:
       $inPodHash: false
       description: >-
-        Security posture: Hardened for production (certificates of your own, self-initialisation, at least 3 servers;
-        condition ProductionReady also wants the seal key in a KMS), Development for everything else.
+        Security profile. Hardened is for production, and requires your own certificates, self-initialisation
+        and at least 3 servers. Condition ProductionReady also requires the seal key to be in a KMS.
+        Development is for everything else.
       type: string
       enum: [Hardened, Development]
     replicas:
       $inPodHash: false
       description: >-
-        Number of voting servers, at least 1; the default is 3. Use an odd number: 3 servers survive the
-        loss of 1, 5 of 2.
+        Number of voting servers, at least 1; the default is 3. Use an odd number: 3 servers survive the loss
+        of one, and 5 servers the loss of two.
       type: integer
       format: int32
       default: 3
@@ -97,8 +98,8 @@ Spec:
     image:
       $inPodHash: false
       description: >-
-        OpenBao image; absent means the repository that the operator was given, openbao/openbao by default,
-        with version as the tag. A version in the tag must agree with version.
+        OpenBao image. Without this field, the image is the operator's default repository (openbao/openbao)
+        with spec.version as its tag. A version in the tag must agree with spec.version.
       type: string
       maxLength: 1024
     imagePullSecrets:
@@ -153,7 +154,9 @@ Spec:
         They replace the defaults that keep out mesh sidecars and node autoscalers.
       properties:
         labels:
-          description: Labels added to these pods; labels that the operator selects them by win.
+          description: >-
+            Labels added to these pods; they cannot override the labels by which the operator selects the
+            pods.
         annotations:
           description: Annotations added to these pods; those under openbao.org are refused.
     jobResources:
@@ -177,14 +180,15 @@ Spec:
     reconcilePolicies:
       $inPodHash: false
       description: >-
-        Has no effect: where the operator's own policies in OpenBao lack rights, it replaces them if OpenBao lets
-        it, and a condition says what to do if not.
+        Has no effect. If the operator's own policies in OpenBao lack rights, it replaces them when it is
+        allowed to. Otherwise a condition says what to do.
       type: boolean
     controllerJWTMode:
       $inPodHash: true
       description: >-
-        Audience of the operator's token. Absent: one for this cluster alone. Shared: that of the Jobs, as in
-        earlier releases. Target: one from the UID, which needs selfInit.oidc and cannot be taken back.
+        Audience of the token that the operator logs in with. Without this field, the audience names this
+        cluster alone. Shared uses the Jobs' audience, as earlier releases did. Target uses an audience made
+        from the cluster's UID; it needs selfInit.oidc and cannot be changed back.
       type: string
       enum: [Shared, Target]
     upgrade:
@@ -195,7 +199,7 @@ Spec:
       $inPodHash: false
     restore:
       $inPodHash: false
-      description: Sign-in of restores.
+      description: How restore Jobs sign in to this cluster.
       type: object
       properties:
         jwtAuthRole:
@@ -228,7 +232,7 @@ Spec:
           maxLength: 256
     runtime:
       $inPodHash: false
-      description: Requests about the running servers.
+      description: Requests to restart the running servers.
       type: object
       properties:
         restartAt:
@@ -241,17 +245,20 @@ Spec:
       $inPodHash: true
     paused:
       $inPodHash: false
-      description: true stops all work on this cluster apart from its deletion; what runs goes on running.
+      description: >-
+        true makes the operator stop working on this cluster, apart from deleting it. The servers keep
+        running.
       type: boolean
     breakGlassAck:
       $inPodHash: false
-      description: Copy of status.breakGlass.nonce that lets the operator go on after it stopped for safety.
+      description: >-
+        Set this to status.breakGlass.nonce to let the operator continue after it has stopped for safety.
       type: string
       maxLength: 256
     deletionPolicy:
       $inPodHash: false
       description: >-
-        What survives when this object is deleted: Retain (as if absent) keeps volumes and the unseal key,
+        What survives when this object is deleted: Retain (the default) keeps volumes and the unseal key,
         DeletePVCs and DeleteAll delete them. Snapshots in the object store always stay.
       type: string
       enum: [Retain, DeletePVCs, DeleteAll]
@@ -285,8 +292,9 @@ Spec:
     formerAuditFiles:
       $inPodHash: true
       description: >-
-        Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods get an empty directory
-        for each, because a server that can open none of the devices in its data cannot lead.
+        Paths of audit files that are named in data from elsewhere: a snapshot, or servers that are moved in.
+        Pods get an empty directory for each, because a server cannot lead unless it can open one of the audit
+        devices in its data.
       type: array
       items:
         description: One file, for example /vault/audit/audit.log.

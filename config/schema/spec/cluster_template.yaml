@@ -39,9 +39,7 @@ ClusterTemplate:
       description: Seal of the new cluster; it must be able to decrypt the snapshot.
       properties:
         type:
-          description: >-
-            How the servers unseal themselves; static (the default) uses a key in a Secret and is
-            refused for Hardened clusters.
+          description: How the servers unseal themselves; static (the default) uses a key in a Secret.
     serviceAccount:
       $ref: ServiceAccount
     probes:
@@ -56,7 +54,7 @@ ClusterTemplate:
           type: string
           enum: [SingleStack, PreferDualStack, RequireDualStack]
         ipFamilies:
-          description: 'IP families of the Service, the first one first, for example [IPv6, IPv4].'
+          description: IP families of the Service, the primary one first, for example [IPv6, IPv4].
           type: array
           maxItems: 2
           items:
@@ -86,8 +84,9 @@ ClusterTemplate:
       $ref: AuditDevices
     formerAuditFiles:
       description: >-
-        Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods get an empty directory
-        for each, because a server that can open none of the devices in its data cannot lead.
+        Paths of audit files that are named in data from elsewhere: a snapshot, or servers that are moved in.
+        Pods get an empty directory for each, because a server cannot lead unless it can open one of the audit
+        devices in its data.
       type: array
       items:
         description: One file, for example /vault/audit/audit.log.
@@ -121,8 +120,9 @@ ClusterTemplate:
 
 Isolation:
   description: >-
-    A restored copy revokes leases and rotates passwords of the original if it can reach their
-    systems. So a Disposable cluster gets no snapshot until its pod has shown that it is isolated.
+    How the copy is kept away from other systems. A restored copy would revoke the original's leases and
+    rotate its passwords, so a Disposable cluster gets no snapshot until its pod has proven that it is
+    isolated.
   type: object
   properties:
     acceptRisk:
@@ -132,8 +132,8 @@ Isolation:
       type: boolean
     kmsCIDRs:
       description: >-
-        Networks that the copy may reach where its seal would open a port to every address, for
-        example 10.0.8.0/28 for a private KMS endpoint. Such a seal needs them.
+        Networks in which the copy may reach its KMS, for example 10.0.8.0/28 for a private endpoint. A cloud
+        seal needs them, because the network policy would otherwise open a port to every address.
       type: array
       maxItems: 64
       items:

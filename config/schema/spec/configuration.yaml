@@ -83,7 +83,7 @@ Configuration:
       type: string
 
 Logging:
-  description: Form and place of the server log.
+  description: Format and destination of the server log.
   type: object
   properties:
     format:
@@ -94,8 +94,8 @@ Logging:
       enum: [standard, json]
     file:
       description: >-
-        File below /var/log, /tmp or /bao/data, gone with the pod in the first two; absent means standard
-        error, which kubectl logs shows.
+        Log file below /var/log, /tmp or /bao/data. Only one below /bao/data outlives the pod; absent means
+        standard error, which kubectl logs shows.
       type: string
     pidFile:
       description: File that receives the process id, for example /tmp/openbao.pid; absent means none.
@@ -121,8 +121,8 @@ Raft:
   properties:
     performanceMultiplier:
       description: >-
-        Factor of the Raft timings; 1 notices a dead leader soonest and suits good networks; absent
-        means 1 for clusters that this operator created and the default of OpenBao for adopted ones.
+        Factor for Raft's timeouts. The value 1 notices a dead leader soonest and suits good networks; absent
+        means 1 for clusters that this operator created, and OpenBao's default for clusters that it took over.
       type: integer
       format: int32
       minimum: 0
@@ -141,7 +141,7 @@ Raft:
       minimum: 1
     snapshotInterval:
       $ref: ServerDuration
-      description: How often a server looks whether a Raft snapshot is due, at least 1s; absent means 120s.
+      description: How often a server checks whether a Raft snapshot is due, at least 1s; absent means 120s.
     trailingLogs:
       description: >-
         Log entries that stay after a Raft snapshot; absent means 10000. Raise it when servers that join under load
@@ -158,14 +158,14 @@ Autopilot:
   properties:
     cleanupDeadServers:
       description: >-
-        true removes dead servers from Raft (the default); without the block autopilot it is off
-        for clusters of fewer than 3 servers.
+        true removes dead servers from Raft (the default); if the whole autopilot block is absent, clusters of
+        fewer than 3 servers do not.
       type: boolean
       default: true
     deadServerLastContactThreshold:
       description: >-
-        Silence after which a server counts as dead; the default is 5m, OpenBao refuses less
-        than 1m.
+        Time without contact after which a server counts as dead; the default is 5m, OpenBao refuses less than
+        1m.
       type: string
       default: 5m
       pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
@@ -178,7 +178,7 @@ Autopilot:
         message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
     lastContactThreshold:
       $ref: ServerDuration
-      description: Silence after which a server counts as unhealthy; absent means 10s.
+      description: Time without contact after which a server counts as unhealthy; absent means 10s.
     maxTrailingLogs:
       description: >-
         Log entries a server may lag before it counts as unhealthy; absent means 1000.
@@ -211,7 +211,7 @@ UserLockout:
   required: [type]
   properties:
     type:
-      description: The auth method; all gives the defaults of the others.
+      description: The auth method. The value all sets the defaults for every method.
       type: string
       enum: [all, approle, ldap, userpass]
     threshold:

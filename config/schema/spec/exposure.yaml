@@ -2,8 +2,8 @@
 
 Service:
   description: >-
-    Service <cluster>-public for clients; absent means that it exists only for ingress, gateway or
-    tls.publicSecretName.
+    Service <cluster>-public for clients; without this field, it exists only if ingress, gateway or
+    tls.publicSecretName needs it.
   type: object
   properties:
     type:
@@ -12,7 +12,8 @@ Service:
       enum: [ClusterIP, NodePort, LoadBalancer]
     target:
       description: >-
-        All (as if absent) leads to every ready server, whose reads may lag a moment; Active to the leader alone.
+        All (the default) leads to every ready server, whose reads may lag a moment. Active leads to the
+        leader alone.
       type: string
       enum: [All, Active]
     port:
@@ -48,11 +49,11 @@ Service:
         maxLength: 64
     externalTrafficPolicy:
       description: >-
-        Local keeps the addresses of clients; with Cluster (as if absent) the servers see those of nodes.
+        Local keeps the addresses of clients; with Cluster (the default) the servers see those of nodes.
       type: string
       enum: [Cluster, Local]
     labels:
-      description: Labels of the Service; those of the operator are refused.
+      description: Labels of the Service; the operator's own labels are refused.
       type: object
       additionalProperties:
         description: Value of this key.
@@ -63,7 +64,7 @@ Service:
       type: string
       enum: [SingleStack, PreferDualStack, RequireDualStack]
     ipFamilies:
-      description: 'IP families of the Service, the first one first, for example [IPv6, IPv4].'
+      description: IP families of the Service, the primary one first, for example [IPv6, IPv4].
       type: array
       maxItems: 2
       items:
@@ -112,8 +113,8 @@ Ingress:
       maxLength: 253
     certificate:
       description: >-
-        What the Ingress serves: Secret (as if absent) the one in tlsSecretName, ControllerDefault the controller's own
-        certificate, None no TLS.
+        Which certificate the Ingress serves. Secret (the default) serves the one in tlsSecretName,
+        ControllerDefault serves the ingress controller's own, and None serves no TLS.
       type: string
       enum: [Secret, ControllerDefault, None]
     tlsSecretName:
@@ -129,15 +130,15 @@ Ingress:
         description: Value of this key.
         type: string
     labels:
-      description: Labels of the Ingress; those of the operator are refused.
+      description: Labels of the Ingress; the operator's own labels are refused.
       type: object
       additionalProperties:
         description: Value of this key.
         type: string
     readinessMode:
       description: >-
-        When the Ingress counts as ready: LoadBalancerPublished (the default) once it has an address,
-        Created at once.
+        When the Ingress counts as ready: with LoadBalancerPublished (the default) once it has an address, and
+        with Created as soon as it exists.
       type: string
       default: LoadBalancerPublished
       enum: [LoadBalancerPublished, Created]
@@ -221,5 +222,6 @@ ClientConfig:
     namespaceSelector:
       $ref: LabelSelector
       description: >-
-        Namespaces that get a copy of it, named <cluster>-connection.<namespace of the cluster>; an empty selector means all,
-        absent none. It opens no network policy.
+        Namespaces that get a copy of it, named <cluster>-connection.<namespace of the cluster>; an empty
+        selector means all namespaces, and without this field there are no copies. The network policy does not
+        admit them for this.

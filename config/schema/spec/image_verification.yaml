@@ -33,7 +33,8 @@ ImagePolicy:
       enum: [Warn, Block]
     publicKey:
       description: >-
-        Cosign public key as PEM: the content of cosign.pub. Absent means keyless verification.
+        Cosign public key as PEM: the content of cosign.pub. It is required, because this release does not
+        verify keyless signatures.
       type: string
       maxLength: 16384
     caSecretRef:
@@ -46,13 +47,13 @@ ImagePolicy:
           description: Name of the Secret; empty counts as absent.
     issuer:
       description: >-
-        OIDC issuer of the signer for keyless verification, for example
+        OIDC issuer of the signer for keyless verification, which this release refuses; for example
         https://token.actions.githubusercontent.com.
       type: string
       maxLength: 2048
     subject:
       description: >-
-        Identity of the signer for keyless verification, for example
+        Identity of the signer for keyless verification, which this release refuses; for example
         https://github.com/example/release/.github/workflows/release.yml@refs/heads/main.
       type: string
       maxLength: 2048
@@ -65,7 +66,8 @@ ImagePolicy:
       type: string
       maxLength: 2048
     ignoreTlog:
-      description: true skips the transparency log; only with publicKey.
+      description: >-
+        true skips the transparency log, which this release cannot check. Set it together with publicKey.
       type: boolean
       default: false
     imagePullSecrets:

@@ -32,13 +32,13 @@ Listener:
   properties:
     proxyProtocolBehavior:
       description: >-
-        Whose PROXY protocol headers are believed; absent means that the protocol is not spoken.
+        Which senders of PROXY protocol headers are trusted; without this field the protocol is off.
       type: string
       enum: [use_always, allow_any, allow_authorized, deny_unauthorized]
     proxyProtocolAuthorizedAddrs:
       description: >-
-        Addresses or networks of the proxies whose headers are believed, for example [10.0.0.0/8];
-        needed for allow_authorized.
+        Addresses or networks of the proxies whose headers are trusted, for example [10.0.0.0/8]; needed for
+        allow_authorized.
       type: array
       minItems: 1
       maxItems: 64
@@ -122,7 +122,8 @@ ForwardedFor:
         minLength: 1
         maxLength: 64
     hopSkips:
-      description: Addresses at the end of the header that are further proxies; absent means 0.
+      description: >-
+        Number of addresses at the end of the header that belong to further proxies; absent means 0.
       type: integer
       format: int32
       minimum: 0
@@ -132,7 +133,9 @@ ForwardedFor:
         never does, because probes and Jobs send none.
       type: boolean
     rejectNotAuthorized:
-      description: true refuses a request that has the header and comes from elsewhere; absent ignores the header then.
+      description: >-
+        true refuses a request that has the header but does not come from authorizedAddrs. Otherwise the
+        header of such a request is ignored.
       type: boolean
 
 ExtraListeners:
@@ -155,7 +158,9 @@ ExtraListener:
       minLength: 1
       maxLength: 15
     port:
-      description: Its port, for example 8300. OpenBao also takes the next one; 8199 to 8204 are the operator's.
+      description: >-
+        Its port, for example 8300. OpenBao also uses the next higher port. The operator reserves 8199 to
+        8204.
       type: integer
       format: int32
       minimum: 1024

@@ -15,14 +15,16 @@ Management:
       type: object
       properties:
         namespaces:
-          description: Names of the namespaces that may ask, for example [shop].
+          description: Names of the namespaces that may have an OpenBaoAccess, for example [shop].
           type: array
           items:
             description: Name of a namespace.
             type: string
         namespaceSelector:
           $ref: LabelSelector
-          description: More namespaces that may ask, by their labels; an empty selector means all, absent none.
+          description: >-
+            Selects more such namespaces by their labels; an empty selector means all namespaces, and without
+            this field it adds none.
         prefix:
           description: >-
             Folder of a KV mount that belongs to a namespace; absent means secret/{namespace}/. It contains
@@ -46,7 +48,7 @@ AccessPaths:
   type: array
   maxItems: 64
   items:
-    description: A path below the namespace's prefix. It may end with *, which stands for any rest.
+    description: A path below the namespace's prefix. It may end with *, which matches the rest of the path.
     type: string
     maxLength: 256
   x-kubernetes-validations:
@@ -59,7 +61,7 @@ AccessPaths:
       between single slashes, no .. and * only at the end
 
 AccessSpec:
-  description: What you want.
+  description: The desired state.
   type: object
   required: [cluster, serviceAccount]
   properties:
@@ -188,14 +190,14 @@ DeclaredWrite:
         are always sent once.
       type: boolean
     revision:
-      description: Any text, for example "2". A new one sends the request again, also one that is sent once.
+      description: Any text, for example "2". A new value sends the request again, even with once.
       type: string
       maxLength: 63
     deletionPolicy:
       $ref: ItemDeletionPolicy
 
 DeclaredSpec:
-  description: What you want.
+  description: The desired state.
   type: object
   required: [cluster]
   properties:
@@ -236,7 +238,9 @@ DeclaredSpec:
       items:
         $ref: DeclaredMount
     writes:
-      description: Roles, users, settings and anything else. One that needs another is tried again after it.
+      description: >-
+        Roles, users, settings and anything else. A write that fails is tried again after the others, in case
+        it depends on one.
       type: array
       maxItems: 1024
       x-kubernetes-list-type: map

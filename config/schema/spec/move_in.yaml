@@ -2,9 +2,9 @@
 
 MoveFrom:
   description: >-
-    OpenBao servers elsewhere whose data this cluster takes over while they run. The new servers join them,
-    get all data, then the votes and the lead; the old ones leave when a person says so. Read until the
-    cluster has its data, and without effect afterwards.
+    OpenBao servers elsewhere whose data this cluster takes over while they run. The new servers join them and
+    copy all data. Then they take over the votes and the leadership, and the old servers leave; a person
+    approves each of these two steps. The field has no effect once the cluster has its data.
   type: object
   required: [addresses, tokenSecretRef]
   properties:
@@ -34,9 +34,9 @@ MoveFrom:
     unsealKeysSecretRef:
       $ref: MoveSecretRef
       description: >-
-        Secret in the same namespace with as many unseal keys as it takes to open an old server, one under
-        each key. Only where people unseal the old servers by hand (Shamir). The operator opens the new
-        servers with them, and keeps them nowhere; delete the Secret when the move is over.
+        Secret in the same namespace with enough unseal keys to unseal an old server, each in an entry of its
+        own. It is needed only if people unseal the old servers by hand (Shamir). The operator unseals the new
+        servers with these keys and does not store them. Delete the Secret when the move is over.
 
 MoveSecretRef:
   type: object

@@ -1,13 +1,14 @@
 # Network policies and proxies.
 
 Network:
-  description: What the NetworkPolicies need to know.
+  description: Which connections the cluster's NetworkPolicies allow.
   type: object
   properties:
     policy:
       description: >-
-        Enabled (as if absent) refuses what these fields do not allow, in both directions. IngressOnly leaves egress
-        open or to your own policies, and Disabled creates no NetworkPolicy. Restored copies always have Enabled.
+        Enabled (the default) refuses what these fields do not allow, in both directions. IngressOnly leaves
+        egress open or to your own policies, and Disabled creates no NetworkPolicy. The temporary clusters of
+        restores always have Enabled.
       type: string
       enum: [Enabled, IngressOnly, Disabled]
     apiServerEgress:
@@ -16,7 +17,8 @@ Network:
       required: [mode]
       properties:
         mode:
-          description: Cilium makes a CiliumNetworkPolicy, because Cilium does not know the API server by its addresses.
+          description: >-
+            Cilium makes a CiliumNetworkPolicy, because Cilium does not match the API server by its addresses.
           type: string
           enum: [Cilium]
         port:

@@ -17,8 +17,8 @@ Plugin:
       maxLength: 253
     image:
       description: >-
-        OCI image that holds the binary, for example registry.example.com/plugin; version is its tag.
-        From OpenBao 2.7 on it may have a tag and a digest of its own. Wins over command.
+        OCI image that holds the binary, for example registry.example.com/plugin; version is its tag. From
+        OpenBao 2.7 on it may have a tag and a digest of its own. If both are set, command is ignored.
       type: string
       maxLength: 1024
     command:

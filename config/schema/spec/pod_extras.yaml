@@ -85,7 +85,7 @@ Variable:
               description: Its path, for example status.hostIP.
               type: string
             apiVersion:
-              description: Version of that path; absent means v1.
+              description: API version in which the path is written; absent means v1.
               type: string
         resourceFieldRef:
           description: A request or limit of the container.
@@ -93,7 +93,7 @@ Variable:
           required: [resource]
           properties:
             resource:
-              description: Which one, for example limits.memory.
+              description: The request or limit, for example limits.memory.
               type: string
             divisor:
               $ref: Quantity
@@ -137,11 +137,11 @@ Volume:
       type: object
       properties:
         medium:
-          description: Memory keeps it there; absent means the node's disk.
+          description: The value Memory keeps the directory in memory; absent means the node's disk.
           type: string
         sizeLimit:
           $ref: Quantity
-          description: Most that it may hold, for example 64Mi.
+          description: Largest size of the directory, for example 64Mi.
     persistentVolumeClaim:
       description: A PVC that all servers mount.
       type: object
@@ -167,14 +167,16 @@ Volume:
           description: Always, IfNotPresent or Never, as for a container.
           type: string
     hostPath:
-      description: Refused. The field exists so that it is not dropped in silence.
+      description: >-
+        Always refused, because the pods are restricted. The field exists so that the API server does not
+        silently drop it.
       type: object
       properties:
         path:
-          description: Refused.
+          description: Has no use, because hostPath is refused.
           type: string
         type:
-          description: Refused.
+          description: Has no use, because hostPath is refused.
           type: string
 
 SecretVolume:

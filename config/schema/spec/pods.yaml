@@ -52,7 +52,7 @@ Storage:
       description: Further labels and annotations of the servers' PVCs; a change reaches those that exist.
       properties:
         labels:
-          description: Labels added to the PVCs; those of the operator are refused.
+          description: Labels added to the PVCs; the operator's own labels are refused.
         annotations:
           description: Annotations added to the PVCs; those under openbao.org are refused.
 
@@ -61,13 +61,13 @@ PodMetadata:
   type: object
   properties:
     labels:
-      description: Labels added to the pods; labels of the operator win.
+      description: Labels added to the pods; they cannot override the operator's labels.
       type: object
       additionalProperties:
         description: Value of this key.
         type: string
     annotations:
-      description: Annotations added to the pods; annotations of the operator win.
+      description: Annotations added to the pods; they cannot override the operator's annotations.
       type: object
       additionalProperties:
         description: Value of this key.
@@ -94,7 +94,8 @@ Resources:
         $ref: Quantity
         description: Most that may be used of this resource.
     claims:
-      description: Dynamic resource claims of the pod that this container uses; rarely needed.
+      description: >-
+        Dynamic resource claims that this container uses. They are refused, because the pods have none.
       type: array
       x-kubernetes-list-type: map
       x-kubernetes-list-map-keys: [name]
@@ -112,8 +113,8 @@ Resources:
 
 JobResources:
   description: >-
-    Requests and limits of the short-lived pods: backups, restores, upgrades and hooks. Each
-    amount replaces the operator's own. Set it where a LimitRange refuses those.
+    Requests and limits of the short-lived pods: backups, restores, upgrades and hooks. Each amount replaces
+    the operator's own. Set this if a LimitRange refuses the operator's amounts.
   type: object
   properties:
     requests:
@@ -175,23 +176,23 @@ InitContainer:
       maxLength: 1024
 
 Probes:
-  description: How patient Kubernetes is with the servers.
+  description: What happens to servers that start slowly or hang.
   type: object
   properties:
     hungLeader:
       description: >-
-        What becomes of a leader whose disk or audit device hangs; absent means Kill, so that another server leads.
-        Report only says so. An edit restarts no server.
+        What happens to a leader whose disk or audit device hangs; absent means Kill, so that another server
+        leads. With Report, the leader keeps running and a condition reports it. An edit restarts no server.
       type: string
       enum: [Kill, Report]
     startup:
-      description: While a server starts.
+      description: The startup probe of the servers.
       type: object
       properties:
         failureThreshold:
           description: >-
-            Times 5 seconds for a server to start before it is killed, for example 240 for a large store; absent means
-            60, which is 5 minutes.
+            Failed probes, 5 seconds apart, after which a starting server is killed, for example 240 for a
+            large store; absent means 60, which is 5 minutes.
           type: integer
           format: int32
           minimum: 60

@@ -26,7 +26,7 @@ ReadReplicas:
           type: string
           enum: [SingleStack, PreferDualStack, RequireDualStack]
         ipFamilies:
-          description: 'IP families of the Service, the first one first, for example [IPv6, IPv4].'
+          description: IP families of the Service, the primary one first, for example [IPv6, IPv4].
           type: array
           maxItems: 2
           items:
@@ -40,7 +40,7 @@ ReadReplicas:
             description: Value of this key.
             type: string
     storage:
-      description: Data volumes of these servers; what is absent is as for the voters.
+      description: Data volumes of these servers; fields that are absent have the voters' values.
       type: object
       properties:
         size:
@@ -53,7 +53,7 @@ ReadReplicas:
           type: string
           maxLength: 253
     template:
-      description: Pods of these servers; what is absent is as for the voters.
+      description: Pods of these servers; fields that are absent have the voters' values.
       type: object
       properties:
         metadata:

@@ -1,7 +1,7 @@
 # OpenBaoRestore.spec.
 
 RestoreSpec:
-  description: What you want; it cannot be changed after creation.
+  description: The restore to run. It cannot be changed after creation.
   type: object
   required: [cluster, source]
   x-kubernetes-validations:
@@ -83,8 +83,8 @@ RestoreSpec:
       $ref: RestoreSource
     force:
       description: >-
-        true restores although the cluster is unhealthy or the seal key of the snapshot is another one; the
-        default is false.
+        true also accepts a snapshot with another seal key, without a manifest or of a newer version, and a
+        cluster that is not initialized or is being upgraded; the default is false.
       type: boolean
       default: false
     overrideOperationLock:
@@ -100,15 +100,16 @@ RestoreSpec:
       maxLength: 253
     jwtAuthRole:
       description: >-
-        JWT role that the restore signs in with; absent means openbao-operator-restore with selfInit.oidc,
-        else tokenSecretRef.
+        JWT role that the restore signs in with; absent means openbao-operator-restore if the cluster has the
+        operator's logins. Without a role, it uses tokenSecretRef.
       type: string
       maxLength: 256
     tokenSecretRef:
       $ref: SecretRef
       description: >-
         Secret in the same namespace whose key token holds an OpenBao token with update on
-        sys/storage/raft/snapshot (with force, on snapshot-force); used when no JWT role is in force.
+        sys/storage/raft/snapshot (with force, on snapshot-force); it is used only when the Job has no JWT
+        role.
     image:
       description: >-
         Image of the restore Job; absent means the image of backup Jobs, then that of the operator.
@@ -127,8 +128,9 @@ RestoreSpec:
     secretsFor:
       description: >-
         Name of a live cluster in this namespace; kubectl baokeeper restore --path sets it. The Disposable
-        cluster then gets that cluster's static key and no login, and a pod that gives people the secrets
-        that the live cluster lets them read. The restore deletes itself with its copy.
+        cluster then gets that cluster's static seal key, and none of its logins. A reader pod beside it hands
+        out only the secrets that the live cluster lets the caller read. Afterwards the restore is deleted
+        with its copy.
       type: string
       minLength: 1
       maxLength: 253
@@ -213,9 +215,8 @@ RestoreSource:
       maximum: 5497558138880
     maxSnapshotSizeBytes:
       description: >-
-        Largest snapshot in bytes that is fetched; the Job reserves so much scratch space, and time in
-        proportion. Absent means 8589934592 (8 GiB), or more where expectedSize or the last backup of the
-        cluster is larger.
+        Largest snapshot in bytes that is fetched; the Job's scratch space and time limit grow with it. Absent
+        means 8589934592 (8 GiB), or more where expectedSize or the last backup of the cluster is larger.
       type: integer
       format: int64
       minimum: 1

@@ -56,6 +56,6 @@ SnapshotSite:
       minLength: 1
       maxLength: 253
     namespace:
-      description: Namespace of the cluster; absent means that of the first site.
+      description: Namespace of the cluster; absent means the namespace of the cluster whose peer it is.
       type: string
       maxLength: 63

@@ -13,8 +13,8 @@ SelfInit:
       default: false
     requests:
       description: >-
-        API calls of the first start, in order; at most 64. Enable a way for people to sign in here, or
-        nobody can.
+        API calls of the first start, in order; at most 64. Unless spec.management is on, these must create a
+        login for people; otherwise nobody can sign in.
       type: array
       maxItems: 64
       x-kubernetes-list-type: map
@@ -44,8 +44,7 @@ Oidc:
       type: string
       maxLength: 2048
     policyApproverRef:
-      description: >-
-        Has no effect, because the operator never changes its policies in OpenBao.
+      description: Has no effect. It is accepted so that manifests for other operators of this API work.
       type: object
       required: [name, namespace]
       properties:
@@ -172,7 +171,8 @@ InitRequest:
         $ref: InitValue
     allowFailure:
       description: >-
-        true goes on when the call fails; absent means that a failure stops the server for good.
+        true goes on when the call fails; without it, a failure stops the initialisation, which starts again
+        once you have corrected the request.
       type: boolean
     auditDevice:
       description: Device to enable; needed for, and only for, paths under sys/audit/.
@@ -217,7 +217,9 @@ InitRequest:
         fieldPath: .httpOptions
       properties:
         type:
-          description: 'Kind of device: file, syslog, socket or http.'
+          description: >-
+            Kind of device: file, socket or http. The type syslog cannot work, because the servers' container
+            has no syslog.
           type: string
           enum: [file, syslog, socket, http]
         description:
@@ -304,7 +306,7 @@ InitRequest:
         x-kubernetes-preserve-unknown-fields: true
 
 InitValue:
-  description: Where the value of this key is.
+  description: The source of this value.
   type: object
   properties:
     secretKeyRef:

@@ -23,8 +23,8 @@ Standby:
           maxLength: 63
         cidrs:
           description: >-
-            Address ranges of its pods and its operator, for the network policy. Absent admits the pods of its
-            namespace, which suits a mesh of clusters.
+            Address ranges of its pods and its operator, for the network policy. Without this field, the
+            policy admits the pods of the peer's namespace, which suits a multi-cluster mesh.
           type: array
           maxItems: 32
           x-kubernetes-list-type: atomic

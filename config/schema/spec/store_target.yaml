@@ -77,7 +77,7 @@ StoreTarget:
       type: string
       maxLength: 2048
     s3:
-      description: Other spelling of region, usePathStyle and roleArn; what is set here wins.
+      description: Another place for region, usePathStyle and roleArn. Values here override those.
       type: object
       properties:
         region:
@@ -119,13 +119,13 @@ StoreTarget:
       properties:
         mode:
           description: >-
-            Governance (the default) lets those delete who have a special right; Compliance lets
-            nobody.
+            Governance (the default) lets users with a special right delete a locked snapshot; with Compliance
+            nobody can.
           type: string
           default: Governance
           enum: [Governance, Compliance]
         retainFor:
-          description: Time from the upload on, for example 720h for thirty days.
+          description: How long a snapshot is locked after its upload, for example 720h for thirty days.
           type: string
           minLength: 1
           maxLength: 64
@@ -214,7 +214,7 @@ WorkloadIdentity:
         description: Value of this key.
         type: string
     podLabels:
-      description: Labels added to the pods of the Jobs; labels of the operator win.
+      description: Labels added to the pods of the Jobs; they cannot override the operator's labels.
       type: object
       additionalProperties:
         description: Value of this key.

@@ -1,14 +1,14 @@
 # OpenBaoTenant.spec.
 
 TenantSpec:
-  description: What you want.
+  description: The desired state.
   type: object
   required: [targetNamespace]
   properties:
     targetNamespace:
       description: >-
-        Namespace to prepare; outside the namespace of the operator only the own one. It cannot be changed
-        later.
+        Namespace to prepare. A tenant outside the operator's namespace may name only its own namespace. It
+        cannot be changed later.
       type: string
       minLength: 1
       maxLength: 63

@@ -63,8 +63,9 @@ Tls:
         maxLength: 253
     publicSecretName:
       description: >-
-        Secret with tls.crt and tls.key of a public CA, as cert-manager makes it. Service <cluster>-public shows
-        that certificate; among themselves the servers keep the one that mode names. Not with mode ACME.
+        Secret with tls.crt and tls.key of a public CA, as cert-manager makes it. Service <cluster>-public
+        shows that certificate; among themselves the servers keep using the certificate of tls.mode. It cannot
+        be combined with mode ACME.
       type: string
       maxLength: 253
     acme:
@@ -111,8 +112,8 @@ Acme:
       type: string
     caSecretRef:
       description: >-
-        Secret in the same namespace whose key ca.crt says who signed the certificate of the
-        directory itself; absent means a public authority.
+        Secret in the same namespace whose key ca.crt holds the CA of the ACME directory's own certificate;
+        absent means a public CA.
       type: object
       required: [name]
       properties:

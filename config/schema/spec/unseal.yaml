@@ -146,18 +146,20 @@ StaticSeal:
   type: object
   properties:
     currentKey:
-      description: Where the server reads the key; absent means file:///etc/bao/unseal/key.
+      description: >-
+        Where the server reads the key; absent means file:///etc/bao/unseal/key. Any other place is refused.
       type: string
     currentKeyID:
       description: >-
-        Name of the key. Another name gives the servers a new key, while they serve; absent means
-        the operator chooses the name.
+        Name of the key. Changing it rotates the key while the servers keep serving; absent means the operator
+        chooses the name.
       type: string
     previousKeySecretRef:
       $ref: LocalSecretRef
       description: >-
-        Secret in the same namespace whose key "key" the servers can open data with, too, so that an
-        old snapshot can be restored; absent means the key before the last rotation.
+        Secret in the same namespace with an earlier seal key in its entry "key". The servers can then also
+        decrypt data with that key, so that an old snapshot can be restored; absent means the key before the
+        last rotation.
       properties:
         name:
           description: Name of the Secret; empty counts as absent.

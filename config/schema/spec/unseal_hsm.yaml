@@ -2,7 +2,8 @@
 
 KmipSeal:
   description: >-
-    Settings of type kmip: endpoint with its members, or the older address with its own.
+    Settings of type kmip. Use either endpoint and the fields that need it, or the older field address and the
+    fields that belong to it.
   type: object
   x-kubernetes-validations:
   - rule: >-
@@ -158,7 +159,7 @@ Pkcs11Seal:
       $ref: Pkcs11Runtime
 
 Pkcs11Runtime:
-  description: What the library of the vendor needs around it.
+  description: Environment variables and paths that the vendor's library needs.
   type: object
   properties:
     libraryPath:

@@ -24,8 +24,8 @@ Upgrade:
     skipChecks:
       description: >-
         Names of pre-flight checks that may fail, or be unable to run, without stopping an upgrade, for
-        example [MountsSupported]. For a person who knows better: each one that was needed is shown in
-        status.upgrade.checks as Overridden and in a Warning Event. Remove the list after the upgrade.
+        example [MountsSupported]. Each check that was overridden is shown in status.upgrade.checks as
+        Overridden and in a Warning Event. Remove the list after the upgrade.
       type: array
       maxItems: 16
       items:
@@ -52,8 +52,9 @@ Upgrade:
       type: boolean
     jwtAuthRole:
       description: >-
-        JWT role at jwt-operator that step-down Jobs sign in with; absent means openbao-operator-upgrade with
-        selfInit.oidc. Without either, leaders hand over when they are stopped, and no Job is made.
+        JWT role at mount jwt-operator that upgrade Jobs sign in with; absent means openbao-operator-upgrade
+        if the cluster has the operator's logins. A rolling upgrade starts step-down Jobs only with this field
+        or selfInit.oidc. Otherwise a leader hands over when it is stopped.
       type: string
       maxLength: 256
     tokenSecretRef:
@@ -67,8 +68,8 @@ Upgrade:
       maxLength: 1024
     requests:
       description: >-
-        Requests of a person; each acts once, when its value changes to a new one (the time of day will
-        do).
+        Requests from a person. Each acts once whenever its value changes; the current time makes a good
+        value.
       type: object
       properties:
         retry:
@@ -82,7 +83,7 @@ Upgrade:
           minLength: 1
           maxLength: 256
         rollback:
-          description: A new value takes a BlueGreen upgrade back, as long as that is possible.
+          description: A new value rolls a BlueGreen upgrade back, as long as that is possible.
           type: string
           minLength: 1
           maxLength: 256
@@ -104,26 +105,26 @@ BlueGreen:
       description: true takes a snapshot first, like upgrade.preUpgradeSnapshot.
       type: boolean
     maxJobFailures:
-      description: Failed attempts at one step before the upgrade is taken back; the default is 5.
+      description: Failed attempts at one step before the upgrade is rolled back; the default is 5.
       type: integer
       format: int32
       default: 5
       minimum: 1
     autoRollback:
-      description: What takes the upgrade back without a person; absent means all of it.
+      description: Which failures roll the upgrade back automatically; without this field, all of them do.
       type: object
       required: [enabled]
       properties:
         enabled:
-          description: false leaves a failed upgrade as it is, for a person; the default is true.
+          description: false leaves a failed upgrade as it is until a person decides; the default is true.
           type: boolean
           default: true
         onJobFailure:
-          description: true (the default) takes back after maxJobFailures failures of one step.
+          description: true (the default) rolls back after maxJobFailures failures of one step.
           type: boolean
           default: true
         onValidationFailure:
-          description: true (the default) takes back when the pre-promotion hook fails.
+          description: true (the default) rolls back when the pre-promotion hook fails.
           type: boolean
           default: true
     verification:
@@ -158,13 +159,13 @@ Hook:
       description: Command of the container; absent means the entry point of the image.
       type: array
       items:
-        description: One word.
+        description: One argument.
         type: string
     args:
       description: Arguments of the command.
       type: array
       items:
-        description: One word.
+        description: One argument.
         type: string
     timeoutSeconds:
       description: Seconds after which the Job counts as failed; the default is 300.

@@ -34,7 +34,7 @@ BackupStatus:
           type: string
           maxLength: 64
         size:
-          description: Bytes.
+          description: Size of the snapshot in bytes.
           type: integer
           format: int64
           minimum: 1
@@ -59,7 +59,7 @@ BackupStatus:
       type: string
       format: date-time
     scheduleHash:
-      description: Hash of the schedule that nextScheduledBackup was reckoned from.
+      description: Hash of the schedule that nextScheduledBackup was computed from.
       type: string
     active:
       description: The backup that runs. Absent without one.
@@ -71,7 +71,7 @@ BackupStatus:
           description: Id of this backup.
           type: string
         type:
-          description: Why it runs.
+          description: What started it.
           type: string
           enum: [scheduled, manual, pre-upgrade]
         key:
@@ -91,13 +91,13 @@ BackupStatus:
       required: [reason, message, since]
       properties:
         reason:
-          description: One word for it.
+          description: The reason, in one CamelCase word.
           type: string
         message:
-          description: The same as a sentence.
+          description: The reason, as a sentence.
           type: string
         since:
-          description: Since when.
+          description: Since when it has been blocked.
           type: string
           format: date-time
     lastHandledManualTrigger:

@@ -33,7 +33,9 @@ BlueGreenStatus:
       type: string
       format: date-time
     pausedSeconds:
-      description: Seconds of the present phase that spec.paused took; they count for no deadline.
+      description: >-
+        Seconds of the present phase during which spec.paused was true; they do not count towards its
+        deadline.
       type: integer
       format: int64
       minimum: 0
@@ -84,7 +86,7 @@ BlueGreenStatus:
       type: string
       enum: [join, promote, demote, remove-peers, repair-consensus]
     jobAttempt:
-      description: Executor Jobs of this attempt that were begun; in the name of the Job.
+      description: Number of executor Jobs that this attempt has started. It is part of the Job's name.
       type: integer
       format: int32
       minimum: 0
@@ -120,7 +122,8 @@ BlueGreenStatus:
           type: string
         stage:
           description: >-
-            How far it is known to have come; Unknown when it may have run and cannot be run again.
+            How far the hook is known to have come. Unknown means that it may have run, and will not be run
+            again.
           type: string
           enum: [Prepared, Committed, Created, TerminalObserved, Unknown]
         jobName:
@@ -130,7 +133,7 @@ BlueGreenStatus:
           description: UID of its Job.
           type: string
         preparedAt:
-          description: When the name was decided.
+          description: When the name of its Job was chosen.
           type: string
           format: date-time
         committedAt:
@@ -138,7 +141,7 @@ BlueGreenStatus:
           type: string
           format: date-time
         createdAt:
-          description: When the created Job was stored.
+          description: When the operator recorded that the Job exists.
           type: string
           format: date-time
         terminalResult:
@@ -146,7 +149,7 @@ BlueGreenStatus:
           type: string
           enum: [Succeeded, Failed]
         terminalObservedAt:
-          description: When the end was stored.
+          description: When the operator recorded the Job's result.
           type: string
           format: date-time
     syncedSince:
@@ -154,7 +157,7 @@ BlueGreenStatus:
       type: string
       format: date-time
     announcedAt:
-      description: When it was announced that the next step has no way back.
+      description: When an Event warned that the next step may make a rollback impossible.
       type: string
       format: date-time
     lastStepDownTime:
@@ -163,8 +166,8 @@ BlueGreenStatus:
       format: date-time
     wayBack:
       description: >-
-        Open while the upgrade can be taken back; Closed once a server of the new version has led, after
-        which no earlier one can lead on the data any more, or once serving servers began to leave.
+        Open while the upgrade can be rolled back. Closed once a server of the new version has led, because
+        older servers cannot lead on that data, or once the old servers have begun to leave Raft.
       type: string
       enum: [Open, Closed]
     traffic:
@@ -185,7 +188,7 @@ BlueGreenStatus:
       format: int32
       minimum: 0
     leader:
-      description: Pod that led when it was last looked.
+      description: Pod that was the leader when the operator last checked.
       type: string
     waitingFor:
       description: What it waits for, as a sentence.
@@ -221,13 +224,13 @@ BlueGreenStatus:
           description: Revision that its servers had.
           type: string
         reason:
-          description: Why it was taken back, in one word.
+          description: Why it was rolled back, in one word.
           type: string
         message:
-          description: Why it was taken back, as a sentence.
+          description: Why it was rolled back, as a sentence.
           type: string
         at:
-          description: When it was taken back.
+          description: When it was rolled back.
           type: string
           format: date-time
     retired:
@@ -262,17 +265,17 @@ BlueGreenStatus:
             type: string
             format: date-time
     rollbackReason:
-      description: Why the upgrade is taken back.
+      description: Why the upgrade is being rolled back.
       type: string
     rollbackMessage:
-      description: Why the upgrade is taken back, as a sentence.
+      description: Why the upgrade is being rolled back, as a sentence.
       type: string
     rollbackStartTime:
-      description: When taking back began.
+      description: When the rollback began.
       type: string
       format: date-time
     rollbackAttempt:
-      description: Number of the attempt at taking back.
+      description: Number of the current rollback attempt.
       type: integer
       format: int32
       minimum: 0

@@ -30,8 +30,7 @@ Status:
       type: string
     release:
       description: >-
-        Version and image that pods are rendered with; written at creation and by upgrades, never by an edit
-        of spec.
+        Version and image that pods are rendered with; an edit of spec changes them only through an upgrade.
       type: object
       nullable: true
       properties:
@@ -45,8 +44,8 @@ Status:
           maxLength: 1024
         raftTimings:
           description: >-
-            Fast when the configuration carries the short Raft timings, Server when it leaves them to
-            OpenBao as in adopted clusters.
+            Fast if the operator configures short Raft timeouts. Server if it leaves them to OpenBao, as in
+            clusters that it took over.
           type: string
           enum: [Fast, Server]
     initialized:
@@ -56,7 +55,8 @@ Status:
       description: true when OpenBao initialised itself, so that no root token exists.
       type: boolean
     acceptedUpgradeStrategy:
-      description: Strategy in force; a change of spec is accepted only while nothing runs.
+      description: >-
+        The upgrade strategy in use. A change of spec.upgrade.strategy takes effect only between upgrades.
       type: string
       enum: [RollingUpdate, BlueGreen]
     upgradeRequests:
@@ -78,8 +78,8 @@ Status:
           type: string
     upgradeCheck:
       description: >-
-        Answer to the annotation openbao.org/check-upgrade: what the checks before an upgrade say of a version that
-        nobody has asked to run yet.
+        Result of the dry run that annotation openbao.org/check-upgrade asks for: what the pre-flight checks
+        find for that version.
       type: object
       nullable: true
       properties:
@@ -186,7 +186,7 @@ Status:
           type: string
           format: date-time
         refusedAck:
-          description: Last value of spec.breakGlassAck that was not the nonce, and was answered.
+          description: Last value of spec.breakGlassAck that was refused because it was not the nonce.
           type: string
         steps:
           description: What to do, step by step.
@@ -198,13 +198,15 @@ Status:
     workload:
       $ref: WorkloadStatus
     adminOps:
-      description: Notes of the part that runs upgrades and backups.
+      description: >-
+        Errors of upgrades and backups, as other operators of this API record them. Baokeeper does not write
+        it.
       type: object
       nullable: true
       properties:
         lastError:
           $ref: Failure
-          description: Last error; absent after a pass without one.
+          description: Last error; absent after a reconcile without an error.
     readReplicas:
       description: Servers that never vote.
       type: object

@@ -29,7 +29,7 @@ ItemStatus:
       description: InSync, or the reason why it is not.
       type: string
     message:
-      description: What is in the way, and the way out.
+      description: Why the item is not in sync, and what to do.
       type: string
     applied:
       description: Hash of the item as OpenBao last had it. No value of a Secret goes into it.

@@ -31,7 +31,9 @@ MoveInStatus:
       type: string
       format: date-time
     pausedSeconds:
-      description: Seconds of the present phase that spec.paused took; they count for no deadline.
+      description: >-
+        Seconds of the present phase during which spec.paused was true; they do not count towards its
+        deadline.
       type: integer
       format: int64
       minimum: 0
@@ -47,8 +49,8 @@ MoveInStatus:
       type: string
     ownSealSince:
       description: >-
-        Since when the new servers start with the seal in spec.unseal. Only where people unseal the old
-        servers by hand (Shamir); before, the new ones join without a seal of their own.
+        Since when the new servers start with the seal in spec.unseal. It is set only if people unseal the old
+        servers by hand (Shamir), because the new servers then join without a seal of their own.
       type: string
       format: date-time
     oldServers:
@@ -74,7 +76,7 @@ MoveInStatus:
       type: string
       format: date-time
     promotionApprovedAt:
-      description: When a person let the new servers have the votes and the lead.
+      description: When a person approved that the new servers take over.
       type: string
       format: date-time
     leadingSince:
@@ -82,7 +84,7 @@ MoveInStatus:
       type: string
       format: date-time
     releaseApprovedAt:
-      description: When a person let the old servers go.
+      description: When a person approved that the old servers leave.
       type: string
       format: date-time
     wayBack:
@@ -90,7 +92,7 @@ MoveInStatus:
       type: string
       enum: [Open, Closed]
     leader:
-      description: Raft id of the server that led when the operator last looked.
+      description: Raft id of the server that led when the operator last checked.
       type: string
     elections:
       description: How often leadership was seen to move.
@@ -117,18 +119,19 @@ MoveInStatus:
         properties:
           verdict:
             description: >-
-              Passed; Refused, it found a reason not to move; Unknown, it could not run, which counts as not
-              passed; Overridden, it would have stopped the move, and spec.upgrade.skipChecks names it.
+              Result of the check. Refused means that it found a reason not to move. Unknown means that it
+              could not run, which counts as not passed. Overridden means that it did not pass, but
+              spec.upgrade.skipChecks names it.
     failure:
       $ref: Failure
       description: >-
         Why it takes longer than it should, or was taken back; absent while it goes on.
       properties:
         reason:
-          description: One CamelCase word for the trouble.
+          description: One CamelCase word for the problem.
         message:
           description: What is wrong, as a sentence.
     completedAt:
-      description: When the last old server had left; from then on this cluster is one as any other.
+      description: When the last old server had left; from then on this is an ordinary cluster.
       type: string
       format: date-time

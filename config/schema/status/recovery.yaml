@@ -13,7 +13,7 @@ RecoveryStatus:
       description: Value of the annotation that was handled last.
       type: string
     operationID:
-      description: Id of this survey and of what follows from it.
+      description: Id of this attempt, which begins by reading the volumes.
       type: string
     startTime:
       description: When the present phase began.
@@ -92,7 +92,7 @@ RecoveryStatus:
       description: To approve, set annotation openbao.org/recover-from to SERVER:NONCE.
       type: string
     refusedApproval:
-      description: Last value of that annotation that did not fit, and was answered.
+      description: Last value of annotation openbao.org/recover-from that was refused.
       type: string
     survivor:
       description: The server whose data was chosen.
@@ -116,12 +116,14 @@ RecoveryStatus:
       type: string
 
 StandbyStatus:
-  description: The role of this cluster beside spec.standby.peer.
+  description: The role of this cluster in its pair with spec.standby.peer.
   type: object
   nullable: true
   properties:
     phase:
-      description: Leading on the primary and Following on the standby; the others are on the way between them.
+      description: >-
+        Leading on the primary and Following on the standby; the other phases are transitions between these
+        two.
       type: string
       enum: [Joining, Following, TakingOver, Leading, HandingOver]
     startTime:
@@ -170,8 +172,8 @@ StandbyStatus:
             type: string
     lagMilliseconds:
       description: >-
-        How far the slowest server of a standby was behind at measuredAt, at most. It is written again only when
-        it changes much; the metric is always current.
+        Upper bound on how far the slowest server of a standby was behind at measuredAt. It is written again
+        only when it changes much; the metric is always current.
       type: integer
       format: int64
       minimum: 0
@@ -184,7 +186,7 @@ StandbyStatus:
       type: string
       format: date-time
     switchRequestedAt:
-      description: When a switch-over was asked for that has not begun.
+      description: When a switch-over was requested; absent once it has begun.
       type: string
       format: date-time
     waitingFor:

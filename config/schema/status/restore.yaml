@@ -59,7 +59,8 @@ RestoreStatus:
           description: Id of the run, the UID of this object.
           type: string
         stage:
-          description: How far it has come; Unknown when it may have run and cannot be run again.
+          description: >-
+            How far the restore has come. Unknown means that it may have run, and will not be run again.
           type: string
           enum: [Prepared, Committed, Created, TerminalObserved, FollowThroughComplete, Unknown]
         targetUID:
@@ -80,7 +81,7 @@ RestoreStatus:
           type: string
           format: date-time
         createdAt:
-          description: When the created Job was stored.
+          description: When the operator recorded that the Job exists.
           type: string
           format: date-time
         terminalResult:
@@ -88,7 +89,7 @@ RestoreStatus:
           type: string
           enum: [Succeeded, Failed]
         terminalObservedAt:
-          description: When the end was stored.
+          description: When the operator recorded the Job's result.
           type: string
           format: date-time
         followThroughCompletedAt:

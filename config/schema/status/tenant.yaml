@@ -8,7 +8,7 @@ TenantStatus:
       description: true once the namespace is prepared.
       type: boolean
     lastError:
-      description: What is in the way, as a sentence.
+      description: Why the namespace is not prepared.
       type: string
     conditions:
       $ref: Conditions

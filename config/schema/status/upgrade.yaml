@@ -66,12 +66,14 @@ UpgradeStatus:
       type: string
       format: date-time
     commitTarget:
-      description: Raft index that the current pod's server must pass to count as back; made after it restarted.
+      description: >-
+        Raft index of a commit made after the current pod's server restarted. The server counts as back once
+        it has applied that commit.
       type: integer
       format: int64
       minimum: 0
     commitFor:
-      description: Start of the container that commitTarget was made for.
+      description: Identifies the container start to which commitTarget belongs.
       type: string
     replacedPods:
       description: Ordinals of broken pods of the old version that were deleted, once each.
@@ -101,7 +103,7 @@ UpgradeStatus:
       format: int32
       minimum: 0
     leader:
-      description: Pod that led when the upgrade last looked.
+      description: Pod that was the leader when the operator last checked.
       type: string
     wayBack:
       description: >-
@@ -171,8 +173,9 @@ Checks:
         type: string
       verdict:
         description: >-
-          Passed; Refused, it found a reason not to upgrade; Unknown, it could not run, which counts as not
-          passed; Overridden, it would have stopped the upgrade, and spec.upgrade.skipChecks names it.
+          Result of the check. Refused means that it found a reason not to upgrade. Unknown means that it
+          could not run, which counts as not passed. Overridden means that it did not pass, but
+          spec.upgrade.skipChecks names it.
         type: string
         enum: [Passed, Refused, Unknown, Overridden]
       message:
@@ -180,14 +183,12 @@ Checks:
         type: string
 
 UpgradeSnapshot:
-  description: >-
-    What upgrade.preUpgradeSnapshot came to; absent before its first attempt, and where none is asked for.
+  description: The snapshot that spec.upgrade.preUpgradeSnapshot asks for; absent before the first attempt.
   type: object
   properties:
     attempts:
       description: >-
-        Attempts that were begun; after the third that failed the upgrade stops with
-        PreUpgradeBackupFailed.
+        Attempts that were begun; after three failed attempts, the upgrade stops with PreUpgradeBackupFailed.
       type: integer
       format: int32
       minimum: 0

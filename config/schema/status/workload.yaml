@@ -1,17 +1,19 @@
 # What the workload controller keeps between reconciles.
 
 WorkloadStatus:
-  description: Notes of the part that renders, repairs and initialises.
+  description: >-
+    State of the controller that creates, initialises and repairs the cluster. Most of it is for the
+    operator's own use.
   type: object
   nullable: true
   properties:
     lastError:
       $ref: Failure
-      description: Last error; absent after a pass without one.
+      description: Last error; absent after a reconcile without an error.
     initialization:
       description: >-
-        Initialisation by the operator, noted before the call so that an unknown outcome is never
-        repeated.
+        Initialisation by the operator. It is recorded before the request, so that a request with an unknown
+        outcome is never repeated.
       type: object
       nullable: true
       properties:
@@ -23,24 +25,26 @@ WorkloadStatus:
           description: UID of the volume claim of the server that was asked.
           type: string
         sealRefusal:
-          description: What the server said whose seal took no keys.
+          description: The server's error, if its seal failed during initialisation.
           type: string
         refusedAttempt:
-          description: What it was asked with; the same is not tried again.
+          description: >-
+            Identifies the settings with which the seal failed. The same settings are not tried again.
           type: string
     dataLoss:
-      description: Every server found an empty volume.
+      description: Set when every server of an initialised cluster has found an empty volume.
       type: object
       nullable: true
       properties:
         nonce:
-          description: Word by which a person accepts this loss, in annotation openbao.org/acknowledge-data-loss.
+          description: To accept this loss, set annotation openbao.org/acknowledge-data-loss to this value.
           type: string
         accepted:
-          description: The word that was given; a new cluster begins in the place of the old.
+          description: >-
+            The nonce with which the loss was accepted. An empty cluster then replaces the old one.
           type: string
     selfInit:
-      description: Attempts at self-initialisation, and what it was made from.
+      description: Attempts at self-initialisation, and the settings that it used.
       type: object
       nullable: true
       properties:
@@ -65,7 +69,7 @@ WorkloadStatus:
           nullable: true
           properties:
             hash:
-              description: Hash of the whole; off when it was not enabled.
+              description: Hash of spec.selfInit, or the value off if it was not enabled.
               type: string
             enabled:
               description: Whether the cluster initialised itself.
@@ -109,7 +113,9 @@ WorkloadStatus:
       description: Hash of the autopilot settings that the servers were given last.
       type: string
     login:
-      description: The logins that the operator creates for itself and its Jobs where no self-initialisation did.
+      description: >-
+        The logins that the operator creates for itself and its Jobs unless self-initialisation has created
+        them.
       type: object
       nullable: true
       properties:
@@ -120,7 +126,7 @@ WorkloadStatus:
           description: Value of annotation openbao.org/create-login that was handled last.
           type: string
         error:
-          description: Why they could not be created then; empty when they were.
+          description: Why the last request could not create them; empty if it succeeded.
           type: string
     loginAudience:
       description: Audience that the operator's role takes, as far as the operator knows.
@@ -132,7 +138,8 @@ WorkloadStatus:
         description: Path of one mount.
         type: string
     loginMount:
-      description: Auth mount of those logins in a cluster that began as a standby; absent means jwt-operator.
+      description: >-
+        Auth mount of the operator's logins in a cluster that began as a standby; absent means jwt-operator.
       type: string
     highestIndex:
       description: While no server leads, the highest Raft index that the operator has seen applied.
@@ -140,7 +147,9 @@ WorkloadStatus:
       format: int64
       minimum: 0
     recoveryLogin:
-      description: What an operator in another Kubernetes needs to log in to this data, besides key and salt.
+      description: >-
+        What an operator in another Kubernetes needs to log in to this data, besides the recovery login's
+        secret and salt.
       type: string
     restoreFrom:
       description: How far spec.restoreFrom has come.
@@ -181,7 +190,9 @@ WorkloadStatus:
       description: Hash of the API server's signing keys that the operator's login was given last.
       type: string
     replicas:
-      description: spec.replicas as it was accepted last; a cluster cannot shrink below it.
+      description: >-
+        spec.replicas as it was last accepted. A cluster that is applied again starts at least this many
+        servers.
       format: int32
       type: integer
     seal:
@@ -214,14 +225,15 @@ WorkloadStatus:
         description: One UID.
         type: string
     returning:
-      description: The cluster had no status and found data under its name. No server has led since.
+      description: >-
+        Set while a cluster without status starts on existing volumes of its name, until a server leads.
       type: object
       properties:
         version:
           description: Version that the data needs at least; empty when it is not known.
           type: string
         earlierVersion:
-          description: Version of before an unfinished upgrade, which may still be able to lead.
+          description: The version before an unfinished upgrade. It may still be able to lead.
           type: string
         asked:
           description: spec.version and spec.image when the cluster found the data.
@@ -272,13 +284,13 @@ WorkloadStatus:
       description: Plugin for the seal that every server was started with.
       type: string
     sealKeyID:
-      description: What the servers call that key; empty is operator-generated-v1.
+      description: Name of the static seal's current key; empty means operator-generated-v1.
       type: string
     previousKeyID:
-      description: What the servers call the key before that one, which they still know.
+      description: Name of the static seal's previous key, which the servers still have.
       type: string
     keyRotation:
-      description: The static seal gets another key.
+      description: Set while the static seal's key is being rotated.
       nullable: true
       type: object
       properties:
@@ -286,22 +298,22 @@ WorkloadStatus:
           description: Fingerprint of the new key.
           type: string
         keyID:
-          description: What the servers call the new key.
+          description: Name of the new key.
           type: string
         stage:
           description: NewKeyKnown, NewKeyUsed and NewKeyAlone while servers restart with it, then OldSecretLeaves.
           type: string
     sealChange:
-      description: The data moves from one seal to another.
+      description: Set while the data is being migrated from one seal to another.
       nullable: true
       type: object
       properties:
         after:
-          description: spec.unseal of the seal that the data gets.
+          description: spec.unseal of the new seal.
           type: object
           x-kubernetes-preserve-unknown-fields: true
         before:
-          description: spec.unseal of the seal that it had.
+          description: spec.unseal of the old seal.
           type: object
           x-kubernetes-preserve-unknown-fields: true
         credentialKeys:
@@ -314,16 +326,21 @@ WorkloadStatus:
           description: BothSeals while servers restart with both, then NewSeal.
           type: string
         takenBack:
-          description: The move was dropped, and the servers get their earlier seal again.
+          description: true when the migration was given up, and the servers return to their earlier seal.
           type: boolean
     sealKeyFingerprint:
-      description: Fingerprint of the seal key that the data is sealed with; another key is not taken for it.
+      description: >-
+        Fingerprint of the seal key that the data is sealed with; the operator refuses to use a different key.
       type: string
     policyRevision:
-      description: Revision of the policies of the operator that OpenBao was last seen to hold.
+      description: >-
+        Revision of the operator's policies, as other operators of this API record it. Baokeeper does not
+        write it.
       type: string
     policyReconciliation:
-      description: Repair of the policies of the operator in OpenBao.
+      description: >-
+        Repair of the operator's policies, as other operators of this API record it. Baokeeper does not write
+        it.
       type: object
       nullable: true
       properties:

@@ -58,7 +58,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: What you want.
+            description: The desired state.
             type: object
             required: [cluster, serviceAccount]
             properties:
@@ -88,7 +88,8 @@ spec:
                 type: array
                 maxItems: 64
                 items:
-                  description: A path below the namespace's prefix. It may end with *, which stands for any rest.
+                  description: >-
+                    A path below the namespace's prefix. It may end with *, which matches the rest of the path.
                   type: string
                   maxLength: 256
                 x-kubernetes-validations:
@@ -106,7 +107,8 @@ spec:
                 type: array
                 maxItems: 64
                 items:
-                  description: A path below the namespace's prefix. It may end with *, which stands for any rest.
+                  description: >-
+                    A path below the namespace's prefix. It may end with *, which matches the rest of the path.
                   type: string
                   maxLength: 256
                 x-kubernetes-validations:

@@ -108,7 +108,7 @@ spec:
                 type: string
                 maxLength: 253
           spec:
-            description: What you want.
+            description: The desired state.
             type: object
             required: [profile, replicas, storage, tls, version]
             x-kubernetes-validations:
@@ -184,15 +184,15 @@ spec:
                     or 2.7 say nothing about what runs and are refused
               profile:
                 description: >-
-                  Security posture: Hardened for production (certificates of your own, self-initialisation, at least
-                  3 servers; condition ProductionReady also wants the seal key in a KMS), Development for everything
-                  else.
+                  Security profile. Hardened is for production, and requires your own certificates, self-initialisation
+                  and at least 3 servers. Condition ProductionReady also requires the seal key to be in a KMS. Development
+                  is for everything else.
                 type: string
                 enum: [Hardened, Development]
               replicas:
                 description: >-
                   Number of voting servers, at least 1; the default is 3. Use an odd number: 3 servers survive the
-                  loss of 1, 5 of 2.
+                  loss of one, and 5 servers the loss of two.
                 type: integer
                 format: int32
                 default: 3
@@ -231,7 +231,7 @@ spec:
                     type: object
                     properties:
                       labels:
-                        description: Labels added to the PVCs; those of the operator are refused.
+                        description: Labels added to the PVCs; the operator's own labels are refused.
                         type: object
                         additionalProperties:
                           description: Value of this key.
@@ -304,8 +304,8 @@ spec:
                   publicSecretName:
                     description: >-
                       Secret with tls.crt and tls.key of a public CA, as cert-manager makes it. Service <cluster>-public
-                      shows that certificate; among themselves the servers keep the one that mode names. Not with
-                      mode ACME.
+                      shows that certificate; among themselves the servers keep using the certificate of tls.mode.
+                      It cannot be combined with mode ACME.
                     type: string
                     maxLength: 253
                   acme:
@@ -347,8 +347,8 @@ spec:
                         type: string
                       caSecretRef:
                         description: >-
-                          Secret in the same namespace whose key ca.crt says who signed the certificate of the directory
-                          itself; absent means a public authority.
+                          Secret in the same namespace whose key ca.crt holds the CA of the ACME directory's own certificate;
+                          absent means a public CA.
                         type: object
                         required: [name]
                         properties:
@@ -431,8 +431,8 @@ spec:
                             maxLength: 253
               image:
                 description: >-
-                  OpenBao image; absent means the repository that the operator was given, openbao/openbao by default,
-                  with version as the tag. A version in the tag must agree with version.
+                  OpenBao image. Without this field, the image is the operator's default repository (openbao/openbao)
+                  with spec.version as its tag. A version in the tag must agree with spec.version.
                 type: string
                 maxLength: 1024
               imagePullSecrets:
@@ -473,7 +473,8 @@ spec:
                         ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                       x-kubernetes-preserve-unknown-fields: true
                   claims:
-                    description: Dynamic resource claims of the pod that this container uses; rarely needed.
+                    description: >-
+                      Dynamic resource claims that this container uses. They are refused, because the pods have none.
                     type: array
                     x-kubernetes-list-type: map
                     x-kubernetes-list-map-keys: [name]
@@ -493,13 +494,13 @@ spec:
                 type: object
                 properties:
                   labels:
-                    description: Labels added to the pods; labels of the operator win.
+                    description: Labels added to the pods; they cannot override the operator's labels.
                     type: object
                     additionalProperties:
                       description: Value of this key.
                       type: string
                   annotations:
-                    description: Annotations added to the pods; annotations of the operator win.
+                    description: Annotations added to the pods; they cannot override the operator's annotations.
                     type: object
                     additionalProperties:
                       description: Value of this key.
@@ -1218,14 +1219,13 @@ spec:
                     type: object
                     properties:
                       nodes:
-                        description: Required never puts two servers on one node; Preferred (as if absent) avoids
-                          it.
+                        description: Required never puts two servers on one node; Preferred (the default) avoids it.
                         type: string
                         enum: [Preferred, Required]
                       zones:
                         description: >-
                           Required spreads the servers evenly over the zones, and uses only nodes that have a zone
-                          label; Preferred (as if absent) tries to.
+                          label; Preferred (the default) tries to.
                         type: string
                         enum: [Preferred, Required]
                   topologySpreadConstraints:
@@ -1417,7 +1417,7 @@ spec:
                               description: Its path, for example status.hostIP.
                               type: string
                             apiVersion:
-                              description: Version of that path; absent means v1.
+                              description: API version in which the path is written; absent means v1.
                               type: string
                         resourceFieldRef:
                           description: A request or limit of the container.
@@ -1425,7 +1425,7 @@ spec:
                           required: [resource]
                           properties:
                             resource:
-                              description: Which one, for example limits.memory.
+                              description: The request or limit, for example limits.memory.
                               type: string
                             divisor:
                               description: Unit of the value, for example 1Mi; absent leaves bytes and cores.
@@ -1629,10 +1629,10 @@ spec:
                       type: object
                       properties:
                         medium:
-                          description: Memory keeps it there; absent means the node's disk.
+                          description: The value Memory keeps the directory in memory; absent means the node's disk.
                           type: string
                         sizeLimit:
-                          description: Most that it may hold, for example 64Mi.
+                          description: Largest size of the directory, for example 64Mi.
                           pattern: >-
                             ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                           x-kubernetes-preserve-unknown-fields: true
@@ -1687,14 +1687,16 @@ spec:
                           description: Always, IfNotPresent or Never, as for a container.
                           type: string
                     hostPath:
-                      description: Refused. The field exists so that it is not dropped in silence.
+                      description: >-
+                        Always refused, because the pods are restricted. The field exists so that the API server does
+                        not silently drop it.
                       type: object
                       properties:
                         path:
-                          description: Refused.
+                          description: Has no use, because hostPath is refused.
                           type: string
                         type:
-                          description: Refused.
+                          description: Has no use, because hostPath is refused.
                           type: string
               jobPodMetadata:
                 description: >-
@@ -1703,7 +1705,9 @@ spec:
                 type: object
                 properties:
                   labels:
-                    description: Labels added to these pods; labels that the operator selects them by win.
+                    description: >-
+                      Labels added to these pods; they cannot override the labels by which the operator selects the
+                      pods.
                     type: object
                     additionalProperties:
                       description: Value of this key.
@@ -1717,7 +1721,7 @@ spec:
               jobResources:
                 description: >-
                   Requests and limits of the short-lived pods: backups, restores, upgrades and hooks. Each amount
-                  replaces the operator's own. Set it where a LimitRange refuses those.
+                  replaces the operator's own. Set this if a LimitRange refuses the operator's amounts.
                 type: object
                 properties:
                   requests:
@@ -1772,7 +1776,7 @@ spec:
                     default: info
                     enum: [trace, debug, info, warn, err]
                   logging:
-                    description: Form and place of the server log.
+                    description: Format and destination of the server log.
                     type: object
                     properties:
                       format:
@@ -1783,8 +1787,8 @@ spec:
                         enum: [standard, json]
                       file:
                         description: >-
-                          File below /var/log, /tmp or /bao/data, gone with the pod in the first two; absent means
-                          standard error, which kubectl logs shows.
+                          Log file below /var/log, /tmp or /bao/data. Only one below /bao/data outlives the pod; absent
+                          means standard error, which kubectl logs shows.
                         type: string
                       pidFile:
                         description: File that receives the process id, for example /tmp/openbao.pid; absent means
@@ -1840,13 +1844,14 @@ spec:
                       fieldPath: .tlsKeyExchangePreferences
                     properties:
                       proxyProtocolBehavior:
-                        description: Whose PROXY protocol headers are believed; absent means that the protocol is
-                          not spoken.
+                        description: >-
+                          Which senders of PROXY protocol headers are trusted; without this field the protocol is
+                          off.
                         type: string
                         enum: [use_always, allow_any, allow_authorized, deny_unauthorized]
                       proxyProtocolAuthorizedAddrs:
                         description: >-
-                          Addresses or networks of the proxies whose headers are believed, for example [10.0.0.0/8];
+                          Addresses or networks of the proxies whose headers are trusted, for example [10.0.0.0/8];
                           needed for allow_authorized.
                         type: array
                         minItems: 1
@@ -1940,8 +1945,9 @@ spec:
                               minLength: 1
                               maxLength: 64
                           hopSkips:
-                            description: Addresses at the end of the header that are further proxies; absent means
-                              0.
+                            description: >-
+                              Number of addresses at the end of the header that belong to further proxies; absent
+                              means 0.
                             type: integer
                             format: int32
                             minimum: 0
@@ -1952,8 +1958,8 @@ spec:
                             type: boolean
                           rejectNotAuthorized:
                             description: >-
-                              true refuses a request that has the header and comes from elsewhere; absent ignores
-                              the header then.
+                              true refuses a request that has the header but does not come from authorizedAddrs. Otherwise
+                              the header of such a request is ignored.
                             type: boolean
                   extraListeners:
                     description: >-
@@ -1974,7 +1980,8 @@ spec:
                           maxLength: 15
                         port:
                           description: >-
-                            Its port, for example 8300. OpenBao also takes the next one; 8199 to 8204 are the operator's.
+                            Its port, for example 8300. OpenBao also uses the next higher port. The operator reserves
+                            8199 to 8204.
                           type: integer
                           format: int32
                           minimum: 1024
@@ -2098,7 +2105,7 @@ spec:
                       required: [type]
                       properties:
                         type:
-                          description: The auth method; all gives the defaults of the others.
+                          description: The auth method. The value all sets the defaults for every method.
                           type: string
                           enum: [all, approle, ldap, userpass]
                         threshold:
@@ -2141,8 +2148,9 @@ spec:
                     properties:
                       performanceMultiplier:
                         description: >-
-                          Factor of the Raft timings; 1 notices a dead leader soonest and suits good networks; absent
-                          means 1 for clusters that this operator created and the default of OpenBao for adopted ones.
+                          Factor for Raft's timeouts. The value 1 notices a dead leader soonest and suits good networks;
+                          absent means 1 for clusters that this operator created, and OpenBao's default for clusters
+                          that it took over.
                         type: integer
                         format: int32
                         minimum: 0
@@ -2160,7 +2168,7 @@ spec:
                         format: int64
                         minimum: 1
                       snapshotInterval:
-                        description: How often a server looks whether a Raft snapshot is due, at least 1s; absent
+                        description: How often a server checks whether a Raft snapshot is due, at least 1s; absent
                           means 120s.
                         type: string
                         pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
@@ -2184,14 +2192,14 @@ spec:
                         properties:
                           cleanupDeadServers:
                             description: >-
-                              true removes dead servers from Raft (the default); without the block autopilot it is
-                              off for clusters of fewer than 3 servers.
+                              true removes dead servers from Raft (the default); if the whole autopilot block is absent,
+                              clusters of fewer than 3 servers do not.
                             type: boolean
                             default: true
                           deadServerLastContactThreshold:
                             description: >-
-                              Silence after which a server counts as dead; the default is 5m, OpenBao refuses less
-                              than 1m.
+                              Time without contact after which a server counts as dead; the default is 5m, OpenBao
+                              refuses less than 1m.
                             type: string
                             default: 5m
                             pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
@@ -2203,7 +2211,8 @@ spec:
                               optionalOldSelf: true
                               message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                           lastContactThreshold:
-                            description: Silence after which a server counts as unhealthy; absent means 10s.
+                            description: Time without contact after which a server counts as unhealthy; absent means
+                              10s.
                             type: string
                             pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                             maxLength: 64
@@ -2430,17 +2439,20 @@ spec:
                     type: object
                     properties:
                       currentKey:
-                        description: Where the server reads the key; absent means file:///etc/bao/unseal/key.
+                        description: >-
+                          Where the server reads the key; absent means file:///etc/bao/unseal/key. Any other place
+                          is refused.
                         type: string
                       currentKeyID:
                         description: >-
-                          Name of the key. Another name gives the servers a new key, while they serve; absent means
+                          Name of the key. Changing it rotates the key while the servers keep serving; absent means
                           the operator chooses the name.
                         type: string
                       previousKeySecretRef:
                         description: >-
-                          Secret in the same namespace whose key "key" the servers can open data with, too, so that
-                          an old snapshot can be restored; absent means the key before the last rotation.
+                          Secret in the same namespace with an earlier seal key in its entry "key". The servers can
+                          then also decrypt data with that key, so that an old snapshot can be restored; absent means
+                          the key before the last rotation.
                         type: object
                         x-kubernetes-map-type: atomic
                         properties:
@@ -2589,8 +2601,9 @@ spec:
                           credentialsSecretRef, or workload identity.
                         type: string
                   kmip:
-                    description: 'Settings of type kmip: endpoint with its members, or the older address with its
-                      own.'
+                    description: >-
+                      Settings of type kmip. Use either endpoint and the fields that need it, or the older field address
+                      and the fields that belong to it.
                     type: object
                     x-kubernetes-validations:
                     - rule: has(self.endpoint) != has(self.address) || (oldSelf.hasValue() && self == oldSelf.value())
@@ -2777,7 +2790,7 @@ spec:
                         description: true keeps the block but does not use it, as a seal migration asks for.
                         type: boolean
                       runtime:
-                        description: What the library of the vendor needs around it.
+                        description: Environment variables and paths that the vendor's library needs.
                         type: object
                         properties:
                           libraryPath:
@@ -2872,8 +2885,8 @@ spec:
                     default: false
                   requests:
                     description: >-
-                      API calls of the first start, in order; at most 64. Enable a way for people to sign in here,
-                      or nobody can.
+                      API calls of the first start, in order; at most 64. Unless spec.management is on, these must
+                      create a login for people; otherwise nobody can sign in.
                     type: array
                     maxItems: 64
                     x-kubernetes-list-type: map
@@ -2954,7 +2967,7 @@ spec:
                             version 2.6.0 or newer.
                           type: object
                           additionalProperties:
-                            description: Where the value of this key is.
+                            description: The source of this value.
                             type: object
                             properties:
                               secretKeyRef:
@@ -2968,8 +2981,9 @@ spec:
                                     description: Key in the Secret.
                                     type: string
                         allowFailure:
-                          description: true goes on when the call fails; absent means that a failure stops the server
-                            for good.
+                          description: >-
+                            true goes on when the call fails; without it, a failure stops the initialisation, which
+                            starts again once you have corrected the request.
                           type: boolean
                         auditDevice:
                           description: Device to enable; needed for, and only for, paths under sys/audit/.
@@ -3010,7 +3024,9 @@ spec:
                             fieldPath: .httpOptions
                           properties:
                             type:
-                              description: 'Kind of device: file, syslog, socket or http.'
+                              description: >-
+                                Kind of device: file, socket or http. The type syslog cannot work, because the servers'
+                                container has no syslog.
                               type: string
                               enum: [file, syslog, socket, http]
                             description:
@@ -3024,7 +3040,7 @@ spec:
                                 filePath:
                                   description: >-
                                     File to append to, for example /tmp/audit.log; stdout writes to the container
-                                    log, discard throws away.
+                                    log, and discard drops the records.
                                   type: string
                                   minLength: 1
                                 mode:
@@ -3073,7 +3089,9 @@ spec:
                                     message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts
                                       seconds
                             syslogOptions:
-                              description: Settings of a device of type syslog.
+                              description: >-
+                                Settings of a device of type syslog. The servers' container has no syslog, so such
+                                a device cannot work.
                               type: object
                               properties:
                                 facility:
@@ -3155,7 +3173,8 @@ spec:
                         type: string
                         maxLength: 2048
                       policyApproverRef:
-                        description: Has no effect, because the operator never changes its policies in OpenBao.
+                        description: Has no effect. It is accepted so that manifests for other operators of this API
+                          work.
                         type: object
                         required: [name, namespace]
                         properties:
@@ -3279,14 +3298,14 @@ spec:
                               maxLength: 65536
               reconcilePolicies:
                 description: >-
-                  Has no effect: where the operator's own policies in OpenBao lack rights, it replaces them if OpenBao
-                  lets it, and a condition says what to do if not.
+                  Has no effect. If the operator's own policies in OpenBao lack rights, it replaces them when it is
+                  allowed to. Otherwise a condition says what to do.
                 type: boolean
               controllerJWTMode:
                 description: >-
-                  Audience of the operator's token. Absent: one for this cluster alone. Shared: that of the Jobs,
-                  as in earlier releases. Target: one from the UID, which needs selfInit.oidc and cannot be taken
-                  back.
+                  Audience of the token that the operator logs in with. Without this field, the audience names this
+                  cluster alone. Shared uses the Jobs' audience, as earlier releases did. Target uses an audience
+                  made from the cluster's UID; it needs selfInit.oidc and cannot be changed back.
                 type: string
                 enum: [Shared, Target]
               upgrade:
@@ -3313,8 +3332,8 @@ spec:
                   skipChecks:
                     description: >-
                       Names of pre-flight checks that may fail, or be unable to run, without stopping an upgrade,
-                      for example [MountsSupported]. For a person who knows better: each one that was needed is shown
-                      in status.upgrade.checks as Overridden and in a Warning Event. Remove the list after the upgrade.
+                      for example [MountsSupported]. Each check that was overridden is shown in status.upgrade.checks
+                      as Overridden and in a Warning Event. Remove the list after the upgrade.
                     type: array
                     maxItems: 16
                     items:
@@ -3341,8 +3360,9 @@ spec:
                     type: boolean
                   jwtAuthRole:
                     description: >-
-                      JWT role at jwt-operator that step-down Jobs sign in with; absent means openbao-operator-upgrade
-                      with selfInit.oidc. Without either, leaders hand over when they are stopped, and no Job is made.
+                      JWT role at mount jwt-operator that upgrade Jobs sign in with; absent means openbao-operator-upgrade
+                      if the cluster has the operator's logins. A rolling upgrade starts step-down Jobs only with
+                      this field or selfInit.oidc. Otherwise a leader hands over when it is stopped.
                     type: string
                     maxLength: 256
                   tokenSecretRef:
@@ -3365,8 +3385,8 @@ spec:
                     maxLength: 1024
                   requests:
                     description: >-
-                      Requests of a person; each acts once, when its value changes to a new one (the time of day will
-                      do).
+                      Requests from a person. Each acts once whenever its value changes; the current time makes a
+                      good value.
                     type: object
                     properties:
                       retry:
@@ -3380,7 +3400,7 @@ spec:
                         minLength: 1
                         maxLength: 256
                       rollback:
-                        description: A new value takes a BlueGreen upgrade back, as long as that is possible.
+                        description: A new value rolls a BlueGreen upgrade back, as long as that is possible.
                         type: string
                         minLength: 1
                         maxLength: 256
@@ -3399,27 +3419,29 @@ spec:
                         description: true takes a snapshot first, like upgrade.preUpgradeSnapshot.
                         type: boolean
                       maxJobFailures:
-                        description: Failed attempts at one step before the upgrade is taken back; the default is
+                        description: Failed attempts at one step before the upgrade is rolled back; the default is
                           5.
                         type: integer
                         format: int32
                         default: 5
                         minimum: 1
                       autoRollback:
-                        description: What takes the upgrade back without a person; absent means all of it.
+                        description: Which failures roll the upgrade back automatically; without this field, all of
+                          them do.
                         type: object
                         required: [enabled]
                         properties:
                           enabled:
-                            description: false leaves a failed upgrade as it is, for a person; the default is true.
+                            description: false leaves a failed upgrade as it is until a person decides; the default
+                              is true.
                             type: boolean
                             default: true
                           onJobFailure:
-                            description: true (the default) takes back after maxJobFailures failures of one step.
+                            description: true (the default) rolls back after maxJobFailures failures of one step.
                             type: boolean
                             default: true
                           onValidationFailure:
-                            description: true (the default) takes back when the pre-promotion hook fails.
+                            description: true (the default) rolls back when the pre-promotion hook fails.
                             type: boolean
                             default: true
                       verification:
@@ -3454,13 +3476,13 @@ spec:
                                 description: Command of the container; absent means the entry point of the image.
                                 type: array
                                 items:
-                                  description: One word.
+                                  description: One argument.
                                   type: string
                               args:
                                 description: Arguments of the command.
                                 type: array
                                 items:
-                                  description: One word.
+                                  description: One argument.
                                   type: string
                               timeoutSeconds:
                                 description: Seconds after which the Job counts as failed; the default is 300.
@@ -3507,8 +3529,8 @@ spec:
                         *, or a word such as @daily; seconds are not known
                   startingDeadlineSeconds:
                     description: >-
-                      How many seconds late a scheduled snapshot may begin, for example 3600; one that is later waits
-                      for the next time of the schedule. 0 or absent means however late.
+                      How many seconds late a scheduled snapshot may begin, for example 3600; a later one is skipped
+                      until the next scheduled time. With 0 or without this field, it may begin however late.
                     type: integer
                     format: int64
                     minimum: 0
@@ -3592,7 +3614,8 @@ spec:
                               description: Value of this key.
                               type: string
                           podLabels:
-                            description: Labels added to the pods of the Jobs; labels of the operator win.
+                            description: Labels added to the pods of the Jobs; they cannot override the operator's
+                              labels.
                             type: object
                             additionalProperties:
                               description: Value of this key.
@@ -3609,7 +3632,7 @@ spec:
                         type: string
                         maxLength: 2048
                       s3:
-                        description: Other spelling of region, usePathStyle and roleArn; what is set here wins.
+                        description: Another place for region, usePathStyle and roleArn. Values here override those.
                         type: object
                         properties:
                           region:
@@ -3651,13 +3674,14 @@ spec:
                         properties:
                           mode:
                             description: >-
-                              Governance (the default) lets those delete who have a special right; Compliance lets
-                              nobody.
+                              Governance (the default) lets users with a special right delete a locked snapshot; with
+                              Compliance nobody can.
                             type: string
                             default: Governance
                             enum: [Governance, Compliance]
                           retainFor:
-                            description: Time from the upload on, for example 720h for thirty days.
+                            description: How long a snapshot is locked after its upload, for example 720h for thirty
+                              days.
                             type: string
                             minLength: 1
                             maxLength: 64
@@ -3736,11 +3760,11 @@ spec:
                         description: true accepts any certificate of the store; refused for Hardened clusters.
                         type: boolean
                   retention:
-                    description: Which older snapshots are deleted after a good one; absent keeps all.
+                    description: Which older snapshots are deleted after each successful backup; absent keeps all.
                     type: object
                     properties:
                       maxCount:
-                        description: Newest snapshots that are kept, for example 14; 0 or absent keeps all.
+                        description: Number of newest snapshots that are kept, for example 14; 0 or absent keeps all.
                         type: integer
                         format: int32
                         minimum: 0
@@ -3759,14 +3783,14 @@ spec:
                             720h
                   jwtAuthRole:
                     description: >-
-                      JWT role that backup Jobs sign in with; absent means openbao-operator-backup with selfInit.oidc,
-                      else tokenSecretRef.
+                      JWT role that backup Jobs sign in with; absent means openbao-operator-backup if the cluster
+                      has the operator's logins. Without a role, they use tokenSecretRef.
                     type: string
                     maxLength: 256
                   tokenSecretRef:
                     description: >-
                       Secret in the same namespace whose key token holds an OpenBao token with read on sys/storage/raft/snapshot;
-                      used when no JWT role is in force.
+                      it is used only when the Job has no JWT role.
                     type: object
                     x-kubernetes-map-type: atomic
                     properties:
@@ -3783,8 +3807,8 @@ spec:
                     maxLength: 1024
                   restoreTest:
                     description: >-
-                      Restores the latest snapshot into a new cluster now and then and deletes that cluster; absent
-                      means never.
+                      Regularly restores the latest snapshot into a temporary cluster, checks it, and deletes that
+                      cluster; absent means never.
                     type: object
                     required: [clusterTemplate, namespace]
                     x-kubernetes-validations:
@@ -3814,9 +3838,7 @@ spec:
                         minimum: 1
                         maximum: 10000
                       maxSnapshotSizeBytes:
-                        description: >-
-                          Largest snapshot in bytes that is tested; absent means any, since the size of the last backup
-                          is known.
+                        description: Largest snapshot in bytes that is tested; absent means no limit.
                         type: integer
                         format: int64
                         minimum: 1
@@ -3894,7 +3916,7 @@ spec:
                                 type: object
                                 properties:
                                   labels:
-                                    description: Labels added to the PVCs; those of the operator are refused.
+                                    description: Labels added to the PVCs; the operator's own labels are refused.
                                     type: object
                                     additionalProperties:
                                       description: Value of this key.
@@ -3971,8 +3993,8 @@ spec:
                               publicSecretName:
                                 description: >-
                                   Secret with tls.crt and tls.key of a public CA, as cert-manager makes it. Service
-                                  <cluster>-public shows that certificate; among themselves the servers keep the one
-                                  that mode names. Not with mode ACME.
+                                  <cluster>-public shows that certificate; among themselves the servers keep using
+                                  the certificate of tls.mode. It cannot be combined with mode ACME.
                                 type: string
                                 maxLength: 253
                               acme:
@@ -4016,8 +4038,8 @@ spec:
                                     type: string
                                   caSecretRef:
                                     description: >-
-                                      Secret in the same namespace whose key ca.crt says who signed the certificate
-                                      of the directory itself; absent means a public authority.
+                                      Secret in the same namespace whose key ca.crt holds the CA of the ACME directory's
+                                      own certificate; absent means a public CA.
                                     type: object
                                     required: [name]
                                     properties:
@@ -4208,18 +4230,20 @@ spec:
                                 type: object
                                 properties:
                                   currentKey:
-                                    description: Where the server reads the key; absent means file:///etc/bao/unseal/key.
+                                    description: >-
+                                      Where the server reads the key; absent means file:///etc/bao/unseal/key. Any
+                                      other place is refused.
                                     type: string
                                   currentKeyID:
                                     description: >-
-                                      Name of the key. Another name gives the servers a new key, while they serve;
+                                      Name of the key. Changing it rotates the key while the servers keep serving;
                                       absent means the operator chooses the name.
                                     type: string
                                   previousKeySecretRef:
                                     description: >-
-                                      Secret in the same namespace whose key "key" the servers can open data with,
-                                      too, so that an old snapshot can be restored; absent means the key before the
-                                      last rotation.
+                                      Secret in the same namespace with an earlier seal key in its entry "key". The
+                                      servers can then also decrypt data with that key, so that an old snapshot can
+                                      be restored; absent means the key before the last rotation.
                                     type: object
                                     x-kubernetes-map-type: atomic
                                     properties:
@@ -4374,8 +4398,9 @@ spec:
                                       with credentialsSecretRef, or workload identity.
                                     type: string
                               kmip:
-                                description: 'Settings of type kmip: endpoint with its members, or the older address
-                                  with its own.'
+                                description: >-
+                                  Settings of type kmip. Use either endpoint and the fields that need it, or the older
+                                  field address and the fields that belong to it.
                                 type: object
                                 x-kubernetes-validations:
                                 - rule: has(self.endpoint) != has(self.address) || (oldSelf.hasValue() && self ==
@@ -4572,7 +4597,7 @@ spec:
                                       for.
                                     type: boolean
                                   runtime:
-                                    description: What the library of the vendor needs around it.
+                                    description: Environment variables and paths that the vendor's library needs.
                                     type: object
                                     properties:
                                       libraryPath:
@@ -4679,23 +4704,24 @@ spec:
                                   needs; it restarts no server.
                                 type: boolean
                           probes:
-                            description: How patient Kubernetes is with the servers.
+                            description: What happens to servers that start slowly or hang.
                             type: object
                             properties:
                               hungLeader:
                                 description: >-
-                                  What becomes of a leader whose disk or audit device hangs; absent means Kill, so
-                                  that another server leads. Report only says so. An edit restarts no server.
+                                  What happens to a leader whose disk or audit device hangs; absent means Kill, so
+                                  that another server leads. With Report, the leader keeps running and a condition
+                                  reports it. An edit restarts no server.
                                 type: string
                                 enum: [Kill, Report]
                               startup:
-                                description: While a server starts.
+                                description: The startup probe of the servers.
                                 type: object
                                 properties:
                                   failureThreshold:
                                     description: >-
-                                      Times 5 seconds for a server to start before it is killed, for example 240 for
-                                      a large store; absent means 60, which is 5 minutes.
+                                      Failed probes, 5 seconds apart, after which a starting server is killed, for
+                                      example 240 for a large store; absent means 60, which is 5 minutes.
                                     type: integer
                                     format: int32
                                     minimum: 60
@@ -4711,7 +4737,8 @@ spec:
                                 type: string
                                 enum: [SingleStack, PreferDualStack, RequireDualStack]
                               ipFamilies:
-                                description: IP families of the Service, the first one first, for example [IPv6, IPv4].
+                                description: IP families of the Service, the primary one first, for example [IPv6,
+                                  IPv4].
                                 type: array
                                 maxItems: 2
                                 items:
@@ -4723,13 +4750,13 @@ spec:
                             type: object
                             properties:
                               labels:
-                                description: Labels added to the pods; labels of the operator win.
+                                description: Labels added to the pods; they cannot override the operator's labels.
                                 type: object
                                 additionalProperties:
                                   description: Value of this key.
                                   type: string
                               annotations:
-                                description: Annotations added to the pods; annotations of the operator win.
+                                description: Annotations added to the pods; they cannot override the operator's annotations.
                                 type: object
                                 additionalProperties:
                                   description: Value of this key.
@@ -5348,14 +5375,14 @@ spec:
                                 type: object
                                 properties:
                                   nodes:
-                                    description: Required never puts two servers on one node; Preferred (as if absent)
+                                    description: Required never puts two servers on one node; Preferred (the default)
                                       avoids it.
                                     type: string
                                     enum: [Preferred, Required]
                                   zones:
                                     description: >-
                                       Required spreads the servers evenly over the zones, and uses only nodes that
-                                      have a zone label; Preferred (as if absent) tries to.
+                                      have a zone label; Preferred (the default) tries to.
                                     type: string
                                     enum: [Preferred, Required]
                               topologySpreadConstraints:
@@ -5551,7 +5578,7 @@ spec:
                                           description: Its path, for example status.hostIP.
                                           type: string
                                         apiVersion:
-                                          description: Version of that path; absent means v1.
+                                          description: API version in which the path is written; absent means v1.
                                           type: string
                                     resourceFieldRef:
                                       description: A request or limit of the container.
@@ -5559,7 +5586,7 @@ spec:
                                       required: [resource]
                                       properties:
                                         resource:
-                                          description: Which one, for example limits.memory.
+                                          description: The request or limit, for example limits.memory.
                                           type: string
                                         divisor:
                                           description: Unit of the value, for example 1Mi; absent leaves bytes and
@@ -5769,10 +5796,11 @@ spec:
                                   type: object
                                   properties:
                                     medium:
-                                      description: Memory keeps it there; absent means the node's disk.
+                                      description: The value Memory keeps the directory in memory; absent means the
+                                        node's disk.
                                       type: string
                                     sizeLimit:
-                                      description: Most that it may hold, for example 64Mi.
+                                      description: Largest size of the directory, for example 64Mi.
                                       pattern: >-
                                         ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                       x-kubernetes-preserve-unknown-fields: true
@@ -5827,14 +5855,16 @@ spec:
                                       description: Always, IfNotPresent or Never, as for a container.
                                       type: string
                                 hostPath:
-                                  description: Refused. The field exists so that it is not dropped in silence.
+                                  description: >-
+                                    Always refused, because the pods are restricted. The field exists so that the
+                                    API server does not silently drop it.
                                   type: object
                                   properties:
                                     path:
-                                      description: Refused.
+                                      description: Has no use, because hostPath is refused.
                                       type: string
                                     type:
-                                      description: Refused.
+                                      description: Has no use, because hostPath is refused.
                                       type: string
                           configuration:
                             description: Settings of the server that a seal plugin needs.
@@ -5921,7 +5951,9 @@ spec:
                                   minLength: 1
                                   maxLength: 256
                                 type:
-                                  description: 'Kind of device: file, syslog, socket or http.'
+                                  description: >-
+                                    Kind of device: file, socket or http. The type syslog cannot work, because the
+                                    servers' container has no syslog.
                                   type: string
                                   enum: [file, syslog, socket, http]
                                 description:
@@ -5935,7 +5967,7 @@ spec:
                                     filePath:
                                       description: >-
                                         File to append to, for example /tmp/audit.log; stdout writes to the container
-                                        log, discard throws away.
+                                        log, and discard drops the records.
                                       type: string
                                       minLength: 1
                                     mode:
@@ -5977,8 +6009,8 @@ spec:
                                             maxLength: 128
                                           secretKeyRef:
                                             description: >-
-                                              Where its whole value is, without a line break at the end; servers read
-                                              it when they start.
+                                              Secret key that holds the header's whole value, without a trailing line
+                                              break. Servers read it when they start.
                                             type: object
                                             required: [name, key]
                                             properties:
@@ -6017,7 +6049,9 @@ spec:
                                         message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts
                                           seconds
                                 syslogOptions:
-                                  description: Settings of a device of type syslog.
+                                  description: >-
+                                    Settings of a device of type syslog. The servers' container has no syslog, so
+                                    such a device cannot work.
                                   type: object
                                   properties:
                                     facility:
@@ -6028,8 +6062,8 @@ spec:
                                       type: string
                                 options:
                                   description: >-
-                                    Options of the device by their OpenBao names; used when the block of the type
-                                    sets nothing.
+                                    Options of the device by their OpenBao names; they apply only if fileOptions,
+                                    httpOptions or socketOptions sets nothing.
                                   type: object
                                   additionalProperties:
                                     description: Any JSON value.
@@ -6037,9 +6071,9 @@ spec:
                                     x-kubernetes-preserve-unknown-fields: true
                           formerAuditFiles:
                             description: >-
-                              Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods
-                              get an empty directory for each, because a server that can open none of the devices
-                              in its data cannot lead.
+                              Paths of audit files that are named in data from elsewhere: a snapshot, or servers that
+                              are moved in. Pods get an empty directory for each, because a server cannot lead unless
+                              it can open one of the audit devices in its data.
                             type: array
                             items:
                               description: One file, for example /vault/audit/audit.log.
@@ -6072,8 +6106,8 @@ spec:
                                 image:
                                   description: >-
                                     OCI image that holds the binary, for example registry.example.com/plugin; version
-                                    is its tag. From OpenBao 2.7 on it may have a tag and a digest of its own. Wins
-                                    over command.
+                                    is its tag. From OpenBao 2.7 on it may have a tag and a digest of its own. If
+                                    both are set, command is ignored.
                                   type: string
                                   maxLength: 1024
                                 command:
@@ -6144,7 +6178,9 @@ spec:
                                     ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                                   x-kubernetes-preserve-unknown-fields: true
                               claims:
-                                description: Dynamic resource claims of the pod that this container uses; rarely needed.
+                                description: >-
+                                  Dynamic resource claims that this container uses. They are refused, because the
+                                  pods have none.
                                 type: array
                                 x-kubernetes-list-type: map
                                 x-kubernetes-list-map-keys: [name]
@@ -6163,7 +6199,8 @@ spec:
                           jobResources:
                             description: >-
                               Requests and limits of the short-lived pods: backups, restores, upgrades and hooks.
-                              Each amount replaces the operator's own. Set it where a LimitRange refuses those.
+                              Each amount replaces the operator's own. Set this if a LimitRange refuses the operator's
+                              amounts.
                             type: object
                             properties:
                               requests:
@@ -6245,21 +6282,23 @@ spec:
                         type: object
                         properties:
                           serviceAccountAnnotations:
-                            description: Annotations that the ServiceAccount has; the operator does not put them there.
+                            description: Annotations that the ServiceAccount already has. The operator does not add
+                              them.
                             type: object
                             additionalProperties:
                               description: Value of this key.
                               type: string
                           podLabels:
-                            description: Labels added to the pod of the Job; labels of the operator win.
+                            description: Labels added to the pod of the Job; they cannot override the operator's labels.
                             type: object
                             additionalProperties:
                               description: Value of this key.
                               type: string
                       isolation:
                         description: >-
-                          A restored copy revokes leases and rotates passwords of the original if it can reach their
-                          systems. So a Disposable cluster gets no snapshot until its pod has shown that it is isolated.
+                          How the copy is kept away from other systems. A restored copy would revoke the original's
+                          leases and rotate its passwords, so a Disposable cluster gets no snapshot until its pod
+                          has proven that it is isolated.
                         type: object
                         properties:
                           acceptRisk:
@@ -6269,8 +6308,9 @@ spec:
                             type: boolean
                           kmsCIDRs:
                             description: >-
-                              Networks that the copy may reach where its seal would open a port to every address,
-                              for example 10.0.8.0/28 for a private KMS endpoint. Such a seal needs them.
+                              Networks in which the copy may reach its KMS, for example 10.0.8.0/28 for a private
+                              endpoint. A cloud seal needs them, because the network policy would otherwise open a
+                              port to every address.
                             type: array
                             maxItems: 64
                             items:
@@ -6296,7 +6336,7 @@ spec:
                         minimum: 0
                         maximum: 86400
               restore:
-                description: Sign-in of restores.
+                description: How restore Jobs sign in to this cluster.
                 type: object
                 properties:
                   jwtAuthRole:
@@ -6307,8 +6347,8 @@ spec:
               moveFrom:
                 description: >-
                   OpenBao servers elsewhere whose data this cluster takes over while they run. The new servers join
-                  them, get all data, then the votes and the lead; the old ones leave when a person says so. Read
-                  until the cluster has its data, and without effect afterwards.
+                  them and copy all data. Then they take over the votes and the leadership, and the old servers leave;
+                  a person approves each of these two steps. The field has no effect once the cluster has its data.
                 type: object
                 required: [addresses, tokenSecretRef]
                 properties:
@@ -6353,9 +6393,10 @@ spec:
                         maxLength: 253
                   unsealKeysSecretRef:
                     description: >-
-                      Secret in the same namespace with as many unseal keys as it takes to open an old server, one
-                      under each key. Only where people unseal the old servers by hand (Shamir). The operator opens
-                      the new servers with them, and keeps them nowhere; delete the Secret when the move is over.
+                      Secret in the same namespace with enough unseal keys to unseal an old server, each in an entry
+                      of its own. It is needed only if people unseal the old servers by hand (Shamir). The operator
+                      unseals the new servers with these keys and does not store them. Delete the Secret when the
+                      move is over.
                     type: object
                     x-kubernetes-map-type: atomic
                     required: [name]
@@ -6389,8 +6430,8 @@ spec:
                         maxLength: 63
                       cidrs:
                         description: >-
-                          Address ranges of its pods and its operator, for the network policy. Absent admits the pods
-                          of its namespace, which suits a mesh of clusters.
+                          Address ranges of its pods and its operator, for the network policy. Without this field,
+                          the policy admits the pods of the peer's namespace, which suits a multi-cluster mesh.
                         type: array
                         maxItems: 32
                         x-kubernetes-list-type: atomic
@@ -6463,7 +6504,8 @@ spec:
                         minLength: 1
                         maxLength: 253
                       namespace:
-                        description: Namespace of the cluster; absent means that of the first site.
+                        description: Namespace of the cluster; absent means the namespace of the cluster whose peer
+                          it is.
                         type: string
                         maxLength: 63
                   ignoreNewer:
@@ -6559,7 +6601,8 @@ spec:
                               description: Value of this key.
                               type: string
                           podLabels:
-                            description: Labels added to the pods of the Jobs; labels of the operator win.
+                            description: Labels added to the pods of the Jobs; they cannot override the operator's
+                              labels.
                             type: object
                             additionalProperties:
                               description: Value of this key.
@@ -6576,7 +6619,7 @@ spec:
                         type: string
                         maxLength: 2048
                       s3:
-                        description: Other spelling of region, usePathStyle and roleArn; what is set here wins.
+                        description: Another place for region, usePathStyle and roleArn. Values here override those.
                         type: object
                         properties:
                           region:
@@ -6618,13 +6661,14 @@ spec:
                         properties:
                           mode:
                             description: >-
-                              Governance (the default) lets those delete who have a special right; Compliance lets
-                              nobody.
+                              Governance (the default) lets users with a special right delete a locked snapshot; with
+                              Compliance nobody can.
                             type: string
                             default: Governance
                             enum: [Governance, Compliance]
                           retainFor:
-                            description: Time from the upload on, for example 720h for thirty days.
+                            description: How long a snapshot is locked after its upload, for example 720h for thirty
+                              days.
                             type: string
                             minLength: 1
                             maxLength: 64
@@ -6731,7 +6775,7 @@ spec:
                     type: string
                     maxLength: 256
               runtime:
-                description: Requests about the running servers.
+                description: Requests to restart the running servers.
                 type: object
                 properties:
                   restartAt:
@@ -6739,43 +6783,47 @@ spec:
                     type: string
                     maxLength: 256
               probes:
-                description: How patient Kubernetes is with the servers.
+                description: What happens to servers that start slowly or hang.
                 type: object
                 properties:
                   hungLeader:
                     description: >-
-                      What becomes of a leader whose disk or audit device hangs; absent means Kill, so that another
-                      server leads. Report only says so. An edit restarts no server.
+                      What happens to a leader whose disk or audit device hangs; absent means Kill, so that another
+                      server leads. With Report, the leader keeps running and a condition reports it. An edit restarts
+                      no server.
                     type: string
                     enum: [Kill, Report]
                   startup:
-                    description: While a server starts.
+                    description: The startup probe of the servers.
                     type: object
                     properties:
                       failureThreshold:
                         description: >-
-                          Times 5 seconds for a server to start before it is killed, for example 240 for a large store;
-                          absent means 60, which is 5 minutes.
+                          Failed probes, 5 seconds apart, after which a starting server is killed, for example 240
+                          for a large store; absent means 60, which is 5 minutes.
                         type: integer
                         format: int32
                         minimum: 60
                         maximum: 720
               paused:
-                description: true stops all work on this cluster apart from its deletion; what runs goes on running.
+                description: >-
+                  true makes the operator stop working on this cluster, apart from deleting it. The servers keep running.
                 type: boolean
               breakGlassAck:
-                description: Copy of status.breakGlass.nonce that lets the operator go on after it stopped for safety.
+                description: >-
+                  Set this to status.breakGlass.nonce to let the operator continue after it has stopped for safety.
                 type: string
                 maxLength: 256
               deletionPolicy:
                 description: >-
-                  What survives when this object is deleted: Retain (as if absent) keeps volumes and the unseal key,
+                  What survives when this object is deleted: Retain (the default) keeps volumes and the unseal key,
                   DeletePVCs and DeleteAll delete them. Snapshots in the object store always stay.
                 type: string
                 enum: [Retain, DeletePVCs, DeleteAll]
               service:
                 description: >-
-                  Service <cluster>-public for clients; absent means that it exists only for ingress, gateway or tls.publicSecretName.
+                  Service <cluster>-public for clients; without this field, it exists only if ingress, gateway or
+                  tls.publicSecretName needs it.
                 type: object
                 properties:
                   type:
@@ -6784,8 +6832,8 @@ spec:
                     enum: [ClusterIP, NodePort, LoadBalancer]
                   target:
                     description: >-
-                      All (as if absent) leads to every ready server, whose reads may lag a moment; Active to the
-                      leader alone.
+                      All (the default) leads to every ready server, whose reads may lag a moment. Active leads to
+                      the leader alone.
                     type: string
                     enum: [All, Active]
                   port:
@@ -6825,11 +6873,11 @@ spec:
                       maxLength: 64
                   externalTrafficPolicy:
                     description: >-
-                      Local keeps the addresses of clients; with Cluster (as if absent) the servers see those of nodes.
+                      Local keeps the addresses of clients; with Cluster (the default) the servers see those of nodes.
                     type: string
                     enum: [Cluster, Local]
                   labels:
-                    description: Labels of the Service; those of the operator are refused.
+                    description: Labels of the Service; the operator's own labels are refused.
                     type: object
                     additionalProperties:
                       description: Value of this key.
@@ -6840,7 +6888,7 @@ spec:
                     type: string
                     enum: [SingleStack, PreferDualStack, RequireDualStack]
                   ipFamilies:
-                    description: IP families of the Service, the first one first, for example [IPv6, IPv4].
+                    description: IP families of the Service, the primary one first, for example [IPv6, IPv4].
                     type: array
                     maxItems: 2
                     items:
@@ -6888,8 +6936,8 @@ spec:
                     maxLength: 253
                   certificate:
                     description: >-
-                      What the Ingress serves: Secret (as if absent) the one in tlsSecretName, ControllerDefault the
-                      controller's own certificate, None no TLS.
+                      Which certificate the Ingress serves. Secret (the default) serves the one in tlsSecretName,
+                      ControllerDefault serves the ingress controller's own, and None serves no TLS.
                     type: string
                     enum: [Secret, ControllerDefault, None]
                   tlsSecretName:
@@ -6905,15 +6953,15 @@ spec:
                       description: Value of this key.
                       type: string
                   labels:
-                    description: Labels of the Ingress; those of the operator are refused.
+                    description: Labels of the Ingress; the operator's own labels are refused.
                     type: object
                     additionalProperties:
                       description: Value of this key.
                       type: string
                   readinessMode:
                     description: >-
-                      When the Ingress counts as ready: LoadBalancerPublished (the default) once it has an address,
-                      Created at once.
+                      When the Ingress counts as ready: with LoadBalancerPublished (the default) once it has an address,
+                      and with Created as soon as it exists.
                     type: string
                     default: LoadBalancerPublished
                     enum: [LoadBalancerPublished, Created]
@@ -6988,14 +7036,14 @@ spec:
                         type: string
                         maxLength: 253
               network:
-                description: What the NetworkPolicies need to know.
+                description: Which connections the cluster's NetworkPolicies allow.
                 type: object
                 properties:
                   policy:
                     description: >-
-                      Enabled (as if absent) refuses what these fields do not allow, in both directions. IngressOnly
-                      leaves egress open or to your own policies, and Disabled creates no NetworkPolicy. Restored
-                      copies always have Enabled.
+                      Enabled (the default) refuses what these fields do not allow, in both directions. IngressOnly
+                      leaves egress open or to your own policies, and Disabled creates no NetworkPolicy. The temporary
+                      clusters of restores always have Enabled.
                     type: string
                     enum: [Enabled, IngressOnly, Disabled]
                   apiServerEgress:
@@ -7005,7 +7053,8 @@ spec:
                     properties:
                       mode:
                         description: >-
-                          Cilium makes a CiliumNetworkPolicy, because Cilium does not know the API server by its addresses.
+                          Cilium makes a CiliumNetworkPolicy, because Cilium does not match the API server by its
+                          addresses.
                         type: string
                         enum: [Cilium]
                       port:
@@ -7385,7 +7434,8 @@ spec:
                   namespaceSelector:
                     description: >-
                       Namespaces that get a copy of it, named <cluster>-connection.<namespace of the cluster>; an
-                      empty selector means all, absent none. It opens no network policy.
+                      empty selector means all namespaces, and without this field there are no copies. The network
+                      policy does not admit them for this.
                     type: object
                     x-kubernetes-map-type: atomic
                     properties:
@@ -7430,14 +7480,15 @@ spec:
                     type: object
                     properties:
                       namespaces:
-                        description: Names of the namespaces that may ask, for example [shop].
+                        description: Names of the namespaces that may have an OpenBaoAccess, for example [shop].
                         type: array
                         items:
                           description: Name of a namespace.
                           type: string
                       namespaceSelector:
-                        description: More namespaces that may ask, by their labels; an empty selector means all, absent
-                          none.
+                        description: >-
+                          Selects more such namespaces by their labels; an empty selector means all namespaces, and
+                          without this field it adds none.
                         type: object
                         x-kubernetes-map-type: atomic
                         properties:
@@ -7813,7 +7864,9 @@ spec:
                       minLength: 1
                       maxLength: 256
                     type:
-                      description: 'Kind of device: file, syslog, socket or http.'
+                      description: >-
+                        Kind of device: file, socket or http. The type syslog cannot work, because the servers' container
+                        has no syslog.
                       type: string
                       enum: [file, syslog, socket, http]
                     description:
@@ -7826,8 +7879,8 @@ spec:
                       properties:
                         filePath:
                           description: >-
-                            File to append to, for example /tmp/audit.log; stdout writes to the container log, discard
-                            throws away.
+                            File to append to, for example /tmp/audit.log; stdout writes to the container log, and
+                            discard drops the records.
                           type: string
                           minLength: 1
                         mode:
@@ -7868,8 +7921,8 @@ spec:
                                 maxLength: 128
                               secretKeyRef:
                                 description: >-
-                                  Where its whole value is, without a line break at the end; servers read it when
-                                  they start.
+                                  Secret key that holds the header's whole value, without a trailing line break. Servers
+                                  read it when they start.
                                 type: object
                                 required: [name, key]
                                 properties:
@@ -7906,7 +7959,9 @@ spec:
                             optionalOldSelf: true
                             message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                     syslogOptions:
-                      description: Settings of a device of type syslog.
+                      description: >-
+                        Settings of a device of type syslog. The servers' container has no syslog, so such a device
+                        cannot work.
                       type: object
                       properties:
                         facility:
@@ -7917,7 +7972,8 @@ spec:
                           type: string
                     options:
                       description: >-
-                        Options of the device by their OpenBao names; used when the block of the type sets nothing.
+                        Options of the device by their OpenBao names; they apply only if fileOptions, httpOptions
+                        or socketOptions sets nothing.
                       type: object
                       additionalProperties:
                         description: Any JSON value.
@@ -7925,8 +7981,9 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
               formerAuditFiles:
                 description: >-
-                  Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods get an empty
-                  directory for each, because a server that can open none of the devices in its data cannot lead.
+                  Paths of audit files that are named in data from elsewhere: a snapshot, or servers that are moved
+                  in. Pods get an empty directory for each, because a server cannot lead unless it can open one of
+                  the audit devices in its data.
                 type: array
                 items:
                   description: One file, for example /vault/audit/audit.log.
@@ -8046,7 +8103,8 @@ spec:
                     image:
                       description: >-
                         OCI image that holds the binary, for example registry.example.com/plugin; version is its tag.
-                        From OpenBao 2.7 on it may have a tag and a digest of its own. Wins over command.
+                        From OpenBao 2.7 on it may have a tag and a digest of its own. If both are set, command is
+                        ignored.
                       type: string
                       maxLength: 1024
                     command:
@@ -8123,7 +8181,9 @@ spec:
                     default: Block
                     enum: [Warn, Block]
                   publicKey:
-                    description: 'Cosign public key as PEM: the content of cosign.pub. Absent means keyless verification.'
+                    description: >-
+                      Cosign public key as PEM: the content of cosign.pub. It is required, because this release does
+                      not verify keyless signatures.
                     type: string
                     maxLength: 16384
                   caSecretRef:
@@ -8139,12 +8199,13 @@ spec:
                         default: ''
                   issuer:
                     description: >-
-                      OIDC issuer of the signer for keyless verification, for example https://token.actions.githubusercontent.com.
+                      OIDC issuer of the signer for keyless verification, which this release refuses; for example
+                      https://token.actions.githubusercontent.com.
                     type: string
                     maxLength: 2048
                   subject:
                     description: >-
-                      Identity of the signer for keyless verification, for example https://github.com/example/release/.github/workflows/release.yml@refs/heads/main.
+                      Identity of the signer for keyless verification, which this release refuses; for example https://github.com/example/release/.github/workflows/release.yml@refs/heads/main.
                     type: string
                     maxLength: 2048
                   issuerRegExp:
@@ -8156,7 +8217,8 @@ spec:
                     type: string
                     maxLength: 2048
                   ignoreTlog:
-                    description: true skips the transparency log; only with publicKey.
+                    description: >-
+                      true skips the transparency log, which this release cannot check. Set it together with publicKey.
                     type: boolean
                     default: false
                   imagePullSecrets:
@@ -8203,7 +8265,9 @@ spec:
                     default: Block
                     enum: [Warn, Block]
                   publicKey:
-                    description: 'Cosign public key as PEM: the content of cosign.pub. Absent means keyless verification.'
+                    description: >-
+                      Cosign public key as PEM: the content of cosign.pub. It is required, because this release does
+                      not verify keyless signatures.
                     type: string
                     maxLength: 16384
                   caSecretRef:
@@ -8219,12 +8283,13 @@ spec:
                         default: ''
                   issuer:
                     description: >-
-                      OIDC issuer of the signer for keyless verification, for example https://token.actions.githubusercontent.com.
+                      OIDC issuer of the signer for keyless verification, which this release refuses; for example
+                      https://token.actions.githubusercontent.com.
                     type: string
                     maxLength: 2048
                   subject:
                     description: >-
-                      Identity of the signer for keyless verification, for example https://github.com/example/release/.github/workflows/release.yml@refs/heads/main.
+                      Identity of the signer for keyless verification, which this release refuses; for example https://github.com/example/release/.github/workflows/release.yml@refs/heads/main.
                     type: string
                     maxLength: 2048
                   issuerRegExp:
@@ -8236,7 +8301,8 @@ spec:
                     type: string
                     maxLength: 2048
                   ignoreTlog:
-                    description: true skips the transparency log; only with publicKey.
+                    description: >-
+                      true skips the transparency log, which this release cannot check. Set it together with publicKey.
                     type: boolean
                     default: false
                   imagePullSecrets:
@@ -8279,7 +8345,7 @@ spec:
                         type: string
                         enum: [SingleStack, PreferDualStack, RequireDualStack]
                       ipFamilies:
-                        description: IP families of the Service, the first one first, for example [IPv6, IPv4].
+                        description: IP families of the Service, the primary one first, for example [IPv6, IPv4].
                         type: array
                         maxItems: 2
                         items:
@@ -8293,7 +8359,7 @@ spec:
                           description: Value of this key.
                           type: string
                   storage:
-                    description: Data volumes of these servers; what is absent is as for the voters.
+                    description: Data volumes of these servers; fields that are absent have the voters' values.
                     type: object
                     properties:
                       size:
@@ -8322,7 +8388,7 @@ spec:
                         type: string
                         maxLength: 253
                   template:
-                    description: Pods of these servers; what is absent is as for the voters.
+                    description: Pods of these servers; fields that are absent have the voters' values.
                     type: object
                     properties:
                       metadata:
@@ -8330,13 +8396,13 @@ spec:
                         type: object
                         properties:
                           labels:
-                            description: Labels added to the pods; labels of the operator win.
+                            description: Labels added to the pods; they cannot override the operator's labels.
                             type: object
                             additionalProperties:
                               description: Value of this key.
                               type: string
                           annotations:
-                            description: Annotations added to the pods; annotations of the operator win.
+                            description: Annotations added to the pods; they cannot override the operator's annotations.
                             type: object
                             additionalProperties:
                               description: Value of this key.
@@ -8366,7 +8432,9 @@ spec:
                                 ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-preserve-unknown-fields: true
                           claims:
-                            description: Dynamic resource claims of the pod that this container uses; rarely needed.
+                            description: >-
+                              Dynamic resource claims that this container uses. They are refused, because the pods
+                              have none.
                             type: array
                             x-kubernetes-list-type: map
                             x-kubernetes-list-map-keys: [name]
@@ -8986,14 +9054,14 @@ spec:
                             type: object
                             properties:
                               nodes:
-                                description: Required never puts two servers on one node; Preferred (as if absent)
+                                description: Required never puts two servers on one node; Preferred (the default)
                                   avoids it.
                                 type: string
                                 enum: [Preferred, Required]
                               zones:
                                 description: >-
                                   Required spreads the servers evenly over the zones, and uses only nodes that have
-                                  a zone label; Preferred (as if absent) tries to.
+                                  a zone label; Preferred (the default) tries to.
                                 type: string
                                 enum: [Preferred, Required]
                           topologySpreadConstraints:
@@ -9097,8 +9165,7 @@ spec:
                 type: string
               release:
                 description: >-
-                  Version and image that pods are rendered with; written at creation and by upgrades, never by an
-                  edit of spec.
+                  Version and image that pods are rendered with; an edit of spec changes them only through an upgrade.
                 type: object
                 nullable: true
                 properties:
@@ -9112,8 +9179,8 @@ spec:
                     maxLength: 1024
                   raftTimings:
                     description: >-
-                      Fast when the configuration carries the short Raft timings, Server when it leaves them to OpenBao
-                      as in adopted clusters.
+                      Fast if the operator configures short Raft timeouts. Server if it leaves them to OpenBao, as
+                      in clusters that it took over.
                     type: string
                     enum: [Fast, Server]
               initialized:
@@ -9123,7 +9190,8 @@ spec:
                 description: true when OpenBao initialised itself, so that no root token exists.
                 type: boolean
               acceptedUpgradeStrategy:
-                description: Strategy in force; a change of spec is accepted only while nothing runs.
+                description: >-
+                  The upgrade strategy in use. A change of spec.upgrade.strategy takes effect only between upgrades.
                 type: string
                 enum: [RollingUpdate, BlueGreen]
               upgradeRequests:
@@ -9145,8 +9213,8 @@ spec:
                     type: string
               upgradeCheck:
                 description: >-
-                  Answer to the annotation openbao.org/check-upgrade: what the checks before an upgrade say of a version
-                  that nobody has asked to run yet.
+                  Result of the dry run that annotation openbao.org/check-upgrade asks for: what the pre-flight checks
+                  find for that version.
                 type: object
                 nullable: true
                 properties:
@@ -9174,9 +9242,9 @@ spec:
                           type: string
                         verdict:
                           description: >-
-                            Passed; Refused, it found a reason not to upgrade; Unknown, it could not run, which counts
-                            as not passed; Overridden, it would have stopped the upgrade, and spec.upgrade.skipChecks
-                            names it.
+                            Result of the check. Refused means that it found a reason not to upgrade. Unknown means
+                            that it could not run, which counts as not passed. Overridden means that it did not pass,
+                            but spec.upgrade.skipChecks names it.
                           type: string
                           enum: [Passed, Refused, Unknown, Overridden]
                         message:
@@ -9241,12 +9309,13 @@ spec:
                     format: date-time
                   commitTarget:
                     description: >-
-                      Raft index that the current pod's server must pass to count as back; made after it restarted.
+                      Raft index of a commit made after the current pod's server restarted. The server counts as back
+                      once it has applied that commit.
                     type: integer
                     format: int64
                     minimum: 0
                   commitFor:
-                    description: Start of the container that commitTarget was made for.
+                    description: Identifies the container start to which commitTarget belongs.
                     type: string
                   replacedPods:
                     description: Ordinals of broken pods of the old version that were deleted, once each.
@@ -9276,7 +9345,7 @@ spec:
                     format: int32
                     minimum: 0
                   leader:
-                    description: Pod that led when the upgrade last looked.
+                    description: Pod that was the leader when the operator last checked.
                     type: string
                   wayBack:
                     description: >-
@@ -9305,9 +9374,9 @@ spec:
                           type: string
                         verdict:
                           description: >-
-                            Passed; Refused, it found a reason not to upgrade; Unknown, it could not run, which counts
-                            as not passed; Overridden, it would have stopped the upgrade, and spec.upgrade.skipChecks
-                            names it.
+                            Result of the check. Refused means that it found a reason not to upgrade. Unknown means
+                            that it could not run, which counts as not passed. Overridden means that it did not pass,
+                            but spec.upgrade.skipChecks names it.
                           type: string
                           enum: [Passed, Refused, Unknown, Overridden]
                         message:
@@ -9315,13 +9384,12 @@ spec:
                           type: string
                   snapshot:
                     description: >-
-                      What upgrade.preUpgradeSnapshot came to; absent before its first attempt, and where none is
-                      asked for.
+                      The snapshot that spec.upgrade.preUpgradeSnapshot asks for; absent before the first attempt.
                     type: object
                     properties:
                       attempts:
                         description: >-
-                          Attempts that were begun; after the third that failed the upgrade stops with PreUpgradeBackupFailed.
+                          Attempts that were begun; after three failed attempts, the upgrade stops with PreUpgradeBackupFailed.
                         type: integer
                         format: int32
                         minimum: 0
@@ -9440,7 +9508,9 @@ spec:
                     type: string
                     format: date-time
                   pausedSeconds:
-                    description: Seconds of the present phase that spec.paused took; they count for no deadline.
+                    description: >-
+                      Seconds of the present phase during which spec.paused was true; they do not count towards its
+                      deadline.
                     type: integer
                     format: int64
                     minimum: 0
@@ -9491,7 +9561,7 @@ spec:
                     type: string
                     enum: [join, promote, demote, remove-peers, repair-consensus]
                   jobAttempt:
-                    description: Executor Jobs of this attempt that were begun; in the name of the Job.
+                    description: Number of executor Jobs that this attempt has started. It is part of the Job's name.
                     type: integer
                     format: int32
                     minimum: 0
@@ -9526,8 +9596,9 @@ spec:
                         description: Hash of the hook as it was when prepared.
                         type: string
                       stage:
-                        description: How far it is known to have come; Unknown when it may have run and cannot be
-                          run again.
+                        description: >-
+                          How far the hook is known to have come. Unknown means that it may have run, and will not
+                          be run again.
                         type: string
                         enum: [Prepared, Committed, Created, TerminalObserved, Unknown]
                       jobName:
@@ -9537,7 +9608,7 @@ spec:
                         description: UID of its Job.
                         type: string
                       preparedAt:
-                        description: When the name was decided.
+                        description: When the name of its Job was chosen.
                         type: string
                         format: date-time
                       committedAt:
@@ -9545,7 +9616,7 @@ spec:
                         type: string
                         format: date-time
                       createdAt:
-                        description: When the created Job was stored.
+                        description: When the operator recorded that the Job exists.
                         type: string
                         format: date-time
                       terminalResult:
@@ -9553,7 +9624,7 @@ spec:
                         type: string
                         enum: [Succeeded, Failed]
                       terminalObservedAt:
-                        description: When the end was stored.
+                        description: When the operator recorded the Job's result.
                         type: string
                         format: date-time
                   syncedSince:
@@ -9561,7 +9632,7 @@ spec:
                     type: string
                     format: date-time
                   announcedAt:
-                    description: When it was announced that the next step has no way back.
+                    description: When an Event warned that the next step may make a rollback impossible.
                     type: string
                     format: date-time
                   lastStepDownTime:
@@ -9570,8 +9641,9 @@ spec:
                     format: date-time
                   wayBack:
                     description: >-
-                      Open while the upgrade can be taken back; Closed once a server of the new version has led, after
-                      which no earlier one can lead on the data any more, or once serving servers began to leave.
+                      Open while the upgrade can be rolled back. Closed once a server of the new version has led,
+                      because older servers cannot lead on that data, or once the old servers have begun to leave
+                      Raft.
                     type: string
                     enum: [Open, Closed]
                   traffic:
@@ -9592,7 +9664,7 @@ spec:
                     format: int32
                     minimum: 0
                   leader:
-                    description: Pod that led when it was last looked.
+                    description: Pod that was the leader when the operator last checked.
                     type: string
                   waitingFor:
                     description: What it waits for, as a sentence.
@@ -9618,9 +9690,9 @@ spec:
                           type: string
                         verdict:
                           description: >-
-                            Passed; Refused, it found a reason not to upgrade; Unknown, it could not run, which counts
-                            as not passed; Overridden, it would have stopped the upgrade, and spec.upgrade.skipChecks
-                            names it.
+                            Result of the check. Refused means that it found a reason not to upgrade. Unknown means
+                            that it could not run, which counts as not passed. Overridden means that it did not pass,
+                            but spec.upgrade.skipChecks names it.
                           type: string
                           enum: [Passed, Refused, Unknown, Overridden]
                         message:
@@ -9628,13 +9700,12 @@ spec:
                           type: string
                   snapshot:
                     description: >-
-                      What upgrade.preUpgradeSnapshot came to; absent before its first attempt, and where none is
-                      asked for.
+                      The snapshot that spec.upgrade.preUpgradeSnapshot asks for; absent before the first attempt.
                     type: object
                     properties:
                       attempts:
                         description: >-
-                          Attempts that were begun; after the third that failed the upgrade stops with PreUpgradeBackupFailed.
+                          Attempts that were begun; after three failed attempts, the upgrade stops with PreUpgradeBackupFailed.
                         type: integer
                         format: int32
                         minimum: 0
@@ -9703,13 +9774,13 @@ spec:
                         description: Revision that its servers had.
                         type: string
                       reason:
-                        description: Why it was taken back, in one word.
+                        description: Why it was rolled back, in one word.
                         type: string
                       message:
-                        description: Why it was taken back, as a sentence.
+                        description: Why it was rolled back, as a sentence.
                         type: string
                       at:
-                        description: When it was taken back.
+                        description: When it was rolled back.
                         type: string
                         format: date-time
                   retired:
@@ -9744,17 +9815,17 @@ spec:
                           type: string
                           format: date-time
                   rollbackReason:
-                    description: Why the upgrade is taken back.
+                    description: Why the upgrade is being rolled back.
                     type: string
                   rollbackMessage:
-                    description: Why the upgrade is taken back, as a sentence.
+                    description: Why the upgrade is being rolled back, as a sentence.
                     type: string
                   rollbackStartTime:
-                    description: When taking back began.
+                    description: When the rollback began.
                     type: string
                     format: date-time
                   rollbackAttempt:
-                    description: Number of the attempt at taking back.
+                    description: Number of the current rollback attempt.
                     type: integer
                     format: int32
                     minimum: 0
@@ -9789,7 +9860,9 @@ spec:
                     type: string
                     format: date-time
                   pausedSeconds:
-                    description: Seconds of the present phase that spec.paused took; they count for no deadline.
+                    description: >-
+                      Seconds of the present phase during which spec.paused was true; they do not count towards its
+                      deadline.
                     type: integer
                     format: int64
                     minimum: 0
@@ -9805,8 +9878,9 @@ spec:
                     type: string
                   ownSealSince:
                     description: >-
-                      Since when the new servers start with the seal in spec.unseal. Only where people unseal the
-                      old servers by hand (Shamir); before, the new ones join without a seal of their own.
+                      Since when the new servers start with the seal in spec.unseal. It is set only if people unseal
+                      the old servers by hand (Shamir), because the new servers then join without a seal of their
+                      own.
                     type: string
                     format: date-time
                   oldServers:
@@ -9832,7 +9906,7 @@ spec:
                     type: string
                     format: date-time
                   promotionApprovedAt:
-                    description: When a person let the new servers have the votes and the lead.
+                    description: When a person approved that the new servers take over.
                     type: string
                     format: date-time
                   leadingSince:
@@ -9840,7 +9914,7 @@ spec:
                     type: string
                     format: date-time
                   releaseApprovedAt:
-                    description: When a person let the old servers go.
+                    description: When a person approved that the old servers leave.
                     type: string
                     format: date-time
                   wayBack:
@@ -9848,7 +9922,7 @@ spec:
                     type: string
                     enum: [Open, Closed]
                   leader:
-                    description: Raft id of the server that led when the operator last looked.
+                    description: Raft id of the server that led when the operator last checked.
                     type: string
                   elections:
                     description: How often leadership was seen to move.
@@ -9882,9 +9956,9 @@ spec:
                           type: string
                         verdict:
                           description: >-
-                            Passed; Refused, it found a reason not to move; Unknown, it could not run, which counts
-                            as not passed; Overridden, it would have stopped the move, and spec.upgrade.skipChecks
-                            names it.
+                            Result of the check. Refused means that it found a reason not to move. Unknown means that
+                            it could not run, which counts as not passed. Overridden means that it did not pass, but
+                            spec.upgrade.skipChecks names it.
                           type: string
                           enum: [Passed, Refused, Unknown, Overridden]
                         message:
@@ -9896,7 +9970,7 @@ spec:
                     nullable: true
                     properties:
                       reason:
-                        description: One CamelCase word for the trouble.
+                        description: One CamelCase word for the problem.
                         type: string
                       message:
                         description: What is wrong, as a sentence.
@@ -9906,7 +9980,7 @@ spec:
                         type: string
                         format: date-time
                   completedAt:
-                    description: When the last old server had left; from then on this cluster is one as any other.
+                    description: When the last old server had left; from then on this is an ordinary cluster.
                     type: string
                     format: date-time
               recovery:
@@ -9923,7 +9997,7 @@ spec:
                     description: Value of the annotation that was handled last.
                     type: string
                   operationID:
-                    description: Id of this survey and of what follows from it.
+                    description: Id of this attempt, which begins by reading the volumes.
                     type: string
                   startTime:
                     description: When the present phase began.
@@ -10004,7 +10078,7 @@ spec:
                     description: To approve, set annotation openbao.org/recover-from to SERVER:NONCE.
                     type: string
                   refusedApproval:
-                    description: Last value of that annotation that did not fit, and was answered.
+                    description: Last value of annotation openbao.org/recover-from that was refused.
                     type: string
                   survivor:
                     description: The server whose data was chosen.
@@ -10027,13 +10101,14 @@ spec:
                     description: How it ended, as a sentence.
                     type: string
               standby:
-                description: The role of this cluster beside spec.standby.peer.
+                description: The role of this cluster in its pair with spec.standby.peer.
                 type: object
                 nullable: true
                 properties:
                   phase:
                     description: >-
-                      Leading on the primary and Following on the standby; the others are on the way between them.
+                      Leading on the primary and Following on the standby; the other phases are transitions between
+                      these two.
                     type: string
                     enum: [Joining, Following, TakingOver, Leading, HandingOver]
                   startTime:
@@ -10083,8 +10158,8 @@ spec:
                           type: string
                   lagMilliseconds:
                     description: >-
-                      How far the slowest server of a standby was behind at measuredAt, at most. It is written again
-                      only when it changes much; the metric is always current.
+                      Upper bound on how far the slowest server of a standby was behind at measuredAt. It is written
+                      again only when it changes much; the metric is always current.
                     type: integer
                     format: int64
                     minimum: 0
@@ -10098,7 +10173,7 @@ spec:
                     type: string
                     format: date-time
                   switchRequestedAt:
-                    description: When a switch-over was asked for that has not begun.
+                    description: When a switch-over was requested; absent once it has begun.
                     type: string
                     format: date-time
                   waitingFor:
@@ -10144,7 +10219,7 @@ spec:
                         type: string
                         maxLength: 64
                       size:
-                        description: Bytes.
+                        description: Size of the snapshot in bytes.
                         type: integer
                         format: int64
                         minimum: 1
@@ -10170,7 +10245,7 @@ spec:
                     type: string
                     format: date-time
                   scheduleHash:
-                    description: Hash of the schedule that nextScheduledBackup was reckoned from.
+                    description: Hash of the schedule that nextScheduledBackup was computed from.
                     type: string
                   active:
                     description: The backup that runs. Absent without one.
@@ -10182,7 +10257,7 @@ spec:
                         description: Id of this backup.
                         type: string
                       type:
-                        description: Why it runs.
+                        description: What started it.
                         type: string
                         enum: [scheduled, manual, pre-upgrade]
                       key:
@@ -10203,13 +10278,13 @@ spec:
                     required: [reason, message, since]
                     properties:
                       reason:
-                        description: One word for it.
+                        description: The reason, in one CamelCase word.
                         type: string
                       message:
-                        description: The same as a sentence.
+                        description: The reason, as a sentence.
                         type: string
                       since:
-                        description: Since when.
+                        description: Since when it has been blocked.
                         type: string
                         format: date-time
                   lastHandledManualTrigger:
@@ -10449,7 +10524,7 @@ spec:
                     type: string
                     format: date-time
                   refusedAck:
-                    description: Last value of spec.breakGlassAck that was not the nonce, and was answered.
+                    description: Last value of spec.breakGlassAck that was refused because it was not the nonce.
                     type: string
                   steps:
                     description: What to do, step by step.
@@ -10459,12 +10534,14 @@ spec:
                       description: One step.
                       type: string
               workload:
-                description: Notes of the part that renders, repairs and initialises.
+                description: >-
+                  State of the controller that creates, initialises and repairs the cluster. Most of it is for the
+                  operator's own use.
                 type: object
                 nullable: true
                 properties:
                   lastError:
-                    description: Last error; absent after a pass without one.
+                    description: Last error; absent after a reconcile without an error.
                     type: object
                     nullable: true
                     properties:
@@ -10480,7 +10557,8 @@ spec:
                         format: date-time
                   initialization:
                     description: >-
-                      Initialisation by the operator, noted before the call so that an unknown outcome is never repeated.
+                      Initialisation by the operator. It is recorded before the request, so that a request with an
+                      unknown outcome is never repeated.
                     type: object
                     nullable: true
                     properties:
@@ -10492,24 +10570,27 @@ spec:
                         description: UID of the volume claim of the server that was asked.
                         type: string
                       sealRefusal:
-                        description: What the server said whose seal took no keys.
+                        description: The server's error, if its seal failed during initialisation.
                         type: string
                       refusedAttempt:
-                        description: What it was asked with; the same is not tried again.
+                        description: Identifies the settings with which the seal failed. The same settings are not
+                          tried again.
                         type: string
                   dataLoss:
-                    description: Every server found an empty volume.
+                    description: Set when every server of an initialised cluster has found an empty volume.
                     type: object
                     nullable: true
                     properties:
                       nonce:
-                        description: Word by which a person accepts this loss, in annotation openbao.org/acknowledge-data-loss.
+                        description: To accept this loss, set annotation openbao.org/acknowledge-data-loss to this
+                          value.
                         type: string
                       accepted:
-                        description: The word that was given; a new cluster begins in the place of the old.
+                        description: The nonce with which the loss was accepted. An empty cluster then replaces the
+                          old one.
                         type: string
                   selfInit:
-                    description: Attempts at self-initialisation, and what it was made from.
+                    description: Attempts at self-initialisation, and the settings that it used.
                     type: object
                     nullable: true
                     properties:
@@ -10535,7 +10616,7 @@ spec:
                         nullable: true
                         properties:
                           hash:
-                            description: Hash of the whole; off when it was not enabled.
+                            description: Hash of spec.selfInit, or the value off if it was not enabled.
                             type: string
                           enabled:
                             description: Whether the cluster initialised itself.
@@ -10581,7 +10662,8 @@ spec:
                     type: string
                   login:
                     description: >-
-                      The logins that the operator creates for itself and its Jobs where no self-initialisation did.
+                      The logins that the operator creates for itself and its Jobs unless self-initialisation has
+                      created them.
                     type: object
                     nullable: true
                     properties:
@@ -10592,7 +10674,7 @@ spec:
                         description: Value of annotation openbao.org/create-login that was handled last.
                         type: string
                       error:
-                        description: Why they could not be created then; empty when they were.
+                        description: Why the last request could not create them; empty if it succeeded.
                         type: string
                   loginAudience:
                     description: Audience that the operator's role takes, as far as the operator knows.
@@ -10605,7 +10687,7 @@ spec:
                       type: string
                   loginMount:
                     description: >-
-                      Auth mount of those logins in a cluster that began as a standby; absent means jwt-operator.
+                      Auth mount of the operator's logins in a cluster that began as a standby; absent means jwt-operator.
                     type: string
                   highestIndex:
                     description: While no server leads, the highest Raft index that the operator has seen applied.
@@ -10613,8 +10695,9 @@ spec:
                     format: int64
                     minimum: 0
                   recoveryLogin:
-                    description: What an operator in another Kubernetes needs to log in to this data, besides key
-                      and salt.
+                    description: >-
+                      What an operator in another Kubernetes needs to log in to this data, besides the recovery login's
+                      secret and salt.
                     type: string
                   restoreFrom:
                     description: How far spec.restoreFrom has come.
@@ -10656,7 +10739,9 @@ spec:
                     description: Hash of the API server's signing keys that the operator's login was given last.
                     type: string
                   replicas:
-                    description: spec.replicas as it was accepted last; a cluster cannot shrink below it.
+                    description: >-
+                      spec.replicas as it was last accepted. A cluster that is applied again starts at least this
+                      many servers.
                     format: int32
                     type: integer
                   seal:
@@ -10689,14 +10774,15 @@ spec:
                       description: One UID.
                       type: string
                   returning:
-                    description: The cluster had no status and found data under its name. No server has led since.
+                    description: >-
+                      Set while a cluster without status starts on existing volumes of its name, until a server leads.
                     type: object
                     properties:
                       version:
                         description: Version that the data needs at least; empty when it is not known.
                         type: string
                       earlierVersion:
-                        description: Version of before an unfinished upgrade, which may still be able to lead.
+                        description: The version before an unfinished upgrade. It may still be able to lead.
                         type: string
                       asked:
                         description: spec.version and spec.image when the cluster found the data.
@@ -10751,13 +10837,13 @@ spec:
                     description: Plugin for the seal that every server was started with.
                     type: string
                   sealKeyID:
-                    description: What the servers call that key; empty is operator-generated-v1.
+                    description: Name of the static seal's current key; empty means operator-generated-v1.
                     type: string
                   previousKeyID:
-                    description: What the servers call the key before that one, which they still know.
+                    description: Name of the static seal's previous key, which the servers still have.
                     type: string
                   keyRotation:
-                    description: The static seal gets another key.
+                    description: Set while the static seal's key is being rotated.
                     nullable: true
                     type: object
                     properties:
@@ -10765,23 +10851,23 @@ spec:
                         description: Fingerprint of the new key.
                         type: string
                       keyID:
-                        description: What the servers call the new key.
+                        description: Name of the new key.
                         type: string
                       stage:
                         description: >-
                           NewKeyKnown, NewKeyUsed and NewKeyAlone while servers restart with it, then OldSecretLeaves.
                         type: string
                   sealChange:
-                    description: The data moves from one seal to another.
+                    description: Set while the data is being migrated from one seal to another.
                     nullable: true
                     type: object
                     properties:
                       after:
-                        description: spec.unseal of the seal that the data gets.
+                        description: spec.unseal of the new seal.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       before:
-                        description: spec.unseal of the seal that it had.
+                        description: spec.unseal of the old seal.
                         type: object
                         x-kubernetes-preserve-unknown-fields: true
                       credentialKeys:
@@ -10794,17 +10880,23 @@ spec:
                         description: BothSeals while servers restart with both, then NewSeal.
                         type: string
                       takenBack:
-                        description: The move was dropped, and the servers get their earlier seal again.
+                        description: true when the migration was given up, and the servers return to their earlier
+                          seal.
                         type: boolean
                   sealKeyFingerprint:
-                    description: Fingerprint of the seal key that the data is sealed with; another key is not taken
-                      for it.
+                    description: >-
+                      Fingerprint of the seal key that the data is sealed with; the operator refuses to use a different
+                      key.
                     type: string
                   policyRevision:
-                    description: Revision of the policies of the operator that OpenBao was last seen to hold.
+                    description: >-
+                      Revision of the operator's policies, as other operators of this API record it. Baokeeper does
+                      not write it.
                     type: string
                   policyReconciliation:
-                    description: Repair of the policies of the operator in OpenBao.
+                    description: >-
+                      Repair of the operator's policies, as other operators of this API record it. Baokeeper does
+                      not write it.
                     type: object
                     nullable: true
                     properties:
@@ -10841,12 +10933,14 @@ spec:
                             type: string
                             format: date-time
               adminOps:
-                description: Notes of the part that runs upgrades and backups.
+                description: >-
+                  Errors of upgrades and backups, as other operators of this API record them. Baokeeper does not write
+                  it.
                 type: object
                 nullable: true
                 properties:
                   lastError:
-                    description: Last error; absent after a pass without one.
+                    description: Last error; absent after a reconcile without an error.
                     type: object
                     nullable: true
                     properties:

@@ -54,7 +54,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: What you want.
+            description: The desired state.
             type: object
             required: [cluster]
             properties:
@@ -156,8 +156,9 @@ spec:
                       type: string
                       enum: [Retain, Delete]
               writes:
-                description: Roles, users, settings and anything else. One that needs another is tried again after
-                  it.
+                description: >-
+                  Roles, users, settings and anything else. A write that fails is tried again after the others, in
+                  case it depends on one.
                 type: array
                 maxItems: 1024
                 x-kubernetes-list-type: map
@@ -182,7 +183,7 @@ spec:
                       description: Fields whose values are in Secrets of this namespace, by the name of the field.
                       type: object
                       additionalProperties:
-                        description: Where the value of this key is.
+                        description: The source of this value.
                         type: object
                         properties:
                           secretKeyRef:
@@ -201,8 +202,7 @@ spec:
                         or rotate are always sent once.
                       type: boolean
                     revision:
-                      description: Any text, for example "2". A new one sends the request again, also one that is
-                        sent once.
+                      description: Any text, for example "2". A new value sends the request again, even with once.
                       type: string
                       maxLength: 63
                     deletionPolicy:
@@ -239,7 +239,7 @@ spec:
                       description: InSync, or the reason why it is not.
                       type: string
                     message:
-                      description: What is in the way, and the way out.
+                      description: Why the item is not in sync, and what to do.
                       type: string
                     applied:
                       description: Hash of the item as OpenBao last had it. No value of a Secret goes into it.

@@ -54,7 +54,7 @@ spec:
           metadata:
             type: object
           spec:
-            description: What you want; it cannot be changed after creation.
+            description: The restore to run. It cannot be changed after creation.
             type: object
             required: [cluster, source]
             x-kubernetes-validations:
@@ -216,7 +216,8 @@ spec:
                               description: Value of this key.
                               type: string
                           podLabels:
-                            description: Labels added to the pods of the Jobs; labels of the operator win.
+                            description: Labels added to the pods of the Jobs; they cannot override the operator's
+                              labels.
                             type: object
                             additionalProperties:
                               description: Value of this key.
@@ -233,7 +234,7 @@ spec:
                         type: string
                         maxLength: 2048
                       s3:
-                        description: Other spelling of region, usePathStyle and roleArn; what is set here wins.
+                        description: Another place for region, usePathStyle and roleArn. Values here override those.
                         type: object
                         properties:
                           region:
@@ -275,13 +276,14 @@ spec:
                         properties:
                           mode:
                             description: >-
-                              Governance (the default) lets those delete who have a special right; Compliance lets
-                              nobody.
+                              Governance (the default) lets users with a special right delete a locked snapshot; with
+                              Compliance nobody can.
                             type: string
                             default: Governance
                             enum: [Governance, Compliance]
                           retainFor:
-                            description: Time from the upload on, for example 720h for thirty days.
+                            description: How long a snapshot is locked after its upload, for example 720h for thirty
+                              days.
                             type: string
                             minLength: 1
                             maxLength: 64
@@ -394,7 +396,8 @@ spec:
                             minLength: 1
                             maxLength: 253
                           namespace:
-                            description: Namespace of the cluster; absent means that of the first site.
+                            description: Namespace of the cluster; absent means the namespace of the cluster whose
+                              peer it is.
                             type: string
                             maxLength: 63
                       before:
@@ -425,17 +428,17 @@ spec:
                     maximum: 5497558138880
                   maxSnapshotSizeBytes:
                     description: >-
-                      Largest snapshot in bytes that is fetched; the Job reserves so much scratch space, and time
-                      in proportion. Absent means 8589934592 (8 GiB), or more where expectedSize or the last backup
-                      of the cluster is larger.
+                      Largest snapshot in bytes that is fetched; the Job's scratch space and time limit grow with
+                      it. Absent means 8589934592 (8 GiB), or more where expectedSize or the last backup of the cluster
+                      is larger.
                     type: integer
                     format: int64
                     minimum: 1
                     maximum: 5497558138880
               force:
                 description: >-
-                  true restores although the cluster is unhealthy or the seal key of the snapshot is another one;
-                  the default is false.
+                  true also accepts a snapshot with another seal key, without a manifest or of a newer version, and
+                  a cluster that is not initialized or is being upgraded; the default is false.
                 type: boolean
                 default: false
               overrideOperationLock:
@@ -451,14 +454,14 @@ spec:
                 maxLength: 253
               jwtAuthRole:
                 description: >-
-                  JWT role that the restore signs in with; absent means openbao-operator-restore with selfInit.oidc,
-                  else tokenSecretRef.
+                  JWT role that the restore signs in with; absent means openbao-operator-restore if the cluster has
+                  the operator's logins. Without a role, it uses tokenSecretRef.
                 type: string
                 maxLength: 256
               tokenSecretRef:
                 description: >-
                   Secret in the same namespace whose key token holds an OpenBao token with update on sys/storage/raft/snapshot
-                  (with force, on snapshot-force); used when no JWT role is in force.
+                  (with force, on snapshot-force); it is used only when the Job has no JWT role.
                 type: object
                 x-kubernetes-map-type: atomic
                 properties:
@@ -540,7 +543,7 @@ spec:
                         type: object
                         properties:
                           labels:
-                            description: Labels added to the PVCs; those of the operator are refused.
+                            description: Labels added to the PVCs; the operator's own labels are refused.
                             type: object
                             additionalProperties:
                               description: Value of this key.
@@ -614,8 +617,8 @@ spec:
                       publicSecretName:
                         description: >-
                           Secret with tls.crt and tls.key of a public CA, as cert-manager makes it. Service <cluster>-public
-                          shows that certificate; among themselves the servers keep the one that mode names. Not with
-                          mode ACME.
+                          shows that certificate; among themselves the servers keep using the certificate of tls.mode.
+                          It cannot be combined with mode ACME.
                         type: string
                         maxLength: 253
                       acme:
@@ -658,8 +661,8 @@ spec:
                             type: string
                           caSecretRef:
                             description: >-
-                              Secret in the same namespace whose key ca.crt says who signed the certificate of the
-                              directory itself; absent means a public authority.
+                              Secret in the same namespace whose key ca.crt holds the CA of the ACME directory's own
+                              certificate; absent means a public CA.
                             type: object
                             required: [name]
                             properties:
@@ -829,9 +832,7 @@ spec:
                       fieldPath: .kms
                     properties:
                       type:
-                        description: >-
-                          How the servers unseal themselves; static (the default) uses a key in a Secret and is refused
-                          for Hardened clusters.
+                        description: How the servers unseal themselves; static (the default) uses a key in a Secret.
                         type: string
                         default: static
                         enum: [static, awskms, gcpckms, azurekeyvault, transit, kmip, ocikms, pkcs11, kms]
@@ -841,17 +842,20 @@ spec:
                         type: object
                         properties:
                           currentKey:
-                            description: Where the server reads the key; absent means file:///etc/bao/unseal/key.
+                            description: >-
+                              Where the server reads the key; absent means file:///etc/bao/unseal/key. Any other place
+                              is refused.
                             type: string
                           currentKeyID:
                             description: >-
-                              Name of the key. Another name gives the servers a new key, while they serve; absent
+                              Name of the key. Changing it rotates the key while the servers keep serving; absent
                               means the operator chooses the name.
                             type: string
                           previousKeySecretRef:
                             description: >-
-                              Secret in the same namespace whose key "key" the servers can open data with, too, so
-                              that an old snapshot can be restored; absent means the key before the last rotation.
+                              Secret in the same namespace with an earlier seal key in its entry "key". The servers
+                              can then also decrypt data with that key, so that an old snapshot can be restored; absent
+                              means the key before the last rotation.
                             type: object
                             x-kubernetes-map-type: atomic
                             properties:
@@ -1003,8 +1007,9 @@ spec:
                               credentialsSecretRef, or workload identity.
                             type: string
                       kmip:
-                        description: 'Settings of type kmip: endpoint with its members, or the older address with
-                          its own.'
+                        description: >-
+                          Settings of type kmip. Use either endpoint and the fields that need it, or the older field
+                          address and the fields that belong to it.
                         type: object
                         x-kubernetes-validations:
                         - rule: has(self.endpoint) != has(self.address) || (oldSelf.hasValue() && self == oldSelf.value())
@@ -1193,7 +1198,7 @@ spec:
                             description: true keeps the block but does not use it, as a seal migration asks for.
                             type: boolean
                           runtime:
-                            description: What the library of the vendor needs around it.
+                            description: Environment variables and paths that the vendor's library needs.
                             type: object
                             properties:
                               libraryPath:
@@ -1296,23 +1301,24 @@ spec:
                           it restarts no server.
                         type: boolean
                   probes:
-                    description: How patient Kubernetes is with the servers.
+                    description: What happens to servers that start slowly or hang.
                     type: object
                     properties:
                       hungLeader:
                         description: >-
-                          What becomes of a leader whose disk or audit device hangs; absent means Kill, so that another
-                          server leads. Report only says so. An edit restarts no server.
+                          What happens to a leader whose disk or audit device hangs; absent means Kill, so that another
+                          server leads. With Report, the leader keeps running and a condition reports it. An edit
+                          restarts no server.
                         type: string
                         enum: [Kill, Report]
                       startup:
-                        description: While a server starts.
+                        description: The startup probe of the servers.
                         type: object
                         properties:
                           failureThreshold:
                             description: >-
-                              Times 5 seconds for a server to start before it is killed, for example 240 for a large
-                              store; absent means 60, which is 5 minutes.
+                              Failed probes, 5 seconds apart, after which a starting server is killed, for example
+                              240 for a large store; absent means 60, which is 5 minutes.
                             type: integer
                             format: int32
                             minimum: 60
@@ -1328,7 +1334,7 @@ spec:
                         type: string
                         enum: [SingleStack, PreferDualStack, RequireDualStack]
                       ipFamilies:
-                        description: IP families of the Service, the first one first, for example [IPv6, IPv4].
+                        description: IP families of the Service, the primary one first, for example [IPv6, IPv4].
                         type: array
                         maxItems: 2
                         items:
@@ -1340,13 +1346,13 @@ spec:
                     type: object
                     properties:
                       labels:
-                        description: Labels added to the pods; labels of the operator win.
+                        description: Labels added to the pods; they cannot override the operator's labels.
                         type: object
                         additionalProperties:
                           description: Value of this key.
                           type: string
                       annotations:
-                        description: Annotations added to the pods; annotations of the operator win.
+                        description: Annotations added to the pods; they cannot override the operator's annotations.
                         type: object
                         additionalProperties:
                           description: Value of this key.
@@ -1939,14 +1945,14 @@ spec:
                         type: object
                         properties:
                           nodes:
-                            description: Required never puts two servers on one node; Preferred (as if absent) avoids
+                            description: Required never puts two servers on one node; Preferred (the default) avoids
                               it.
                             type: string
                             enum: [Preferred, Required]
                           zones:
                             description: >-
                               Required spreads the servers evenly over the zones, and uses only nodes that have a
-                              zone label; Preferred (as if absent) tries to.
+                              zone label; Preferred (the default) tries to.
                             type: string
                             enum: [Preferred, Required]
                       topologySpreadConstraints:
@@ -2140,7 +2146,7 @@ spec:
                                   description: Its path, for example status.hostIP.
                                   type: string
                                 apiVersion:
-                                  description: Version of that path; absent means v1.
+                                  description: API version in which the path is written; absent means v1.
                                   type: string
                             resourceFieldRef:
                               description: A request or limit of the container.
@@ -2148,7 +2154,7 @@ spec:
                               required: [resource]
                               properties:
                                 resource:
-                                  description: Which one, for example limits.memory.
+                                  description: The request or limit, for example limits.memory.
                                   type: string
                                 divisor:
                                   description: Unit of the value, for example 1Mi; absent leaves bytes and cores.
@@ -2353,10 +2359,11 @@ spec:
                           type: object
                           properties:
                             medium:
-                              description: Memory keeps it there; absent means the node's disk.
+                              description: The value Memory keeps the directory in memory; absent means the node's
+                                disk.
                               type: string
                             sizeLimit:
-                              description: Most that it may hold, for example 64Mi.
+                              description: Largest size of the directory, for example 64Mi.
                               pattern: >-
                                 ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-preserve-unknown-fields: true
@@ -2411,14 +2418,16 @@ spec:
                               description: Always, IfNotPresent or Never, as for a container.
                               type: string
                         hostPath:
-                          description: Refused. The field exists so that it is not dropped in silence.
+                          description: >-
+                            Always refused, because the pods are restricted. The field exists so that the API server
+                            does not silently drop it.
                           type: object
                           properties:
                             path:
-                              description: Refused.
+                              description: Has no use, because hostPath is refused.
                               type: string
                             type:
-                              description: Refused.
+                              description: Has no use, because hostPath is refused.
                               type: string
                   configuration:
                     description: Settings of the server that a seal plugin needs.
@@ -2499,7 +2508,9 @@ spec:
                           minLength: 1
                           maxLength: 256
                         type:
-                          description: 'Kind of device: file, syslog, socket or http.'
+                          description: >-
+                            Kind of device: file, socket or http. The type syslog cannot work, because the servers'
+                            container has no syslog.
                           type: string
                           enum: [file, syslog, socket, http]
                         description:
@@ -2513,7 +2524,7 @@ spec:
                             filePath:
                               description: >-
                                 File to append to, for example /tmp/audit.log; stdout writes to the container log,
-                                discard throws away.
+                                and discard drops the records.
                               type: string
                               minLength: 1
                             mode:
@@ -2554,8 +2565,8 @@ spec:
                                     maxLength: 128
                                   secretKeyRef:
                                     description: >-
-                                      Where its whole value is, without a line break at the end; servers read it when
-                                      they start.
+                                      Secret key that holds the header's whole value, without a trailing line break.
+                                      Servers read it when they start.
                                     type: object
                                     required: [name, key]
                                     properties:
@@ -2593,7 +2604,9 @@ spec:
                                 optionalOldSelf: true
                                 message: must be a duration such as 30s, 5m, 720h or 7d; a bare number counts seconds
                         syslogOptions:
-                          description: Settings of a device of type syslog.
+                          description: >-
+                            Settings of a device of type syslog. The servers' container has no syslog, so such a device
+                            cannot work.
                           type: object
                           properties:
                             facility:
@@ -2604,7 +2617,8 @@ spec:
                               type: string
                         options:
                           description: >-
-                            Options of the device by their OpenBao names; used when the block of the type sets nothing.
+                            Options of the device by their OpenBao names; they apply only if fileOptions, httpOptions
+                            or socketOptions sets nothing.
                           type: object
                           additionalProperties:
                             description: Any JSON value.
@@ -2612,9 +2626,9 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                   formerAuditFiles:
                     description: >-
-                      Files that audit devices of a snapshot, or of servers that are moved in, write to. Pods get
-                      an empty directory for each, because a server that can open none of the devices in its data
-                      cannot lead.
+                      Paths of audit files that are named in data from elsewhere: a snapshot, or servers that are
+                      moved in. Pods get an empty directory for each, because a server cannot lead unless it can open
+                      one of the audit devices in its data.
                     type: array
                     items:
                       description: One file, for example /vault/audit/audit.log.
@@ -2647,7 +2661,8 @@ spec:
                         image:
                           description: >-
                             OCI image that holds the binary, for example registry.example.com/plugin; version is its
-                            tag. From OpenBao 2.7 on it may have a tag and a digest of its own. Wins over command.
+                            tag. From OpenBao 2.7 on it may have a tag and a digest of its own. If both are set, command
+                            is ignored.
                           type: string
                           maxLength: 1024
                         command:
@@ -2717,7 +2732,9 @@ spec:
                             ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                           x-kubernetes-preserve-unknown-fields: true
                       claims:
-                        description: Dynamic resource claims of the pod that this container uses; rarely needed.
+                        description: >-
+                          Dynamic resource claims that this container uses. They are refused, because the pods have
+                          none.
                         type: array
                         x-kubernetes-list-type: map
                         x-kubernetes-list-map-keys: [name]
@@ -2736,7 +2753,7 @@ spec:
                   jobResources:
                     description: >-
                       Requests and limits of the short-lived pods: backups, restores, upgrades and hooks. Each amount
-                      replaces the operator's own. Set it where a LimitRange refuses those.
+                      replaces the operator's own. Set this if a LimitRange refuses the operator's amounts.
                     type: object
                     properties:
                       requests:
@@ -2798,15 +2815,17 @@ spec:
               secretsFor:
                 description: >-
                   Name of a live cluster in this namespace; kubectl baokeeper restore --path sets it. The Disposable
-                  cluster then gets that cluster's static key and no login, and a pod that gives people the secrets
-                  that the live cluster lets them read. The restore deletes itself with its copy.
+                  cluster then gets that cluster's static seal key, and none of its logins. A reader pod beside it
+                  hands out only the secrets that the live cluster lets the caller read. Afterwards the restore is
+                  deleted with its copy.
                 type: string
                 minLength: 1
                 maxLength: 253
               isolation:
                 description: >-
-                  A restored copy revokes leases and rotates passwords of the original if it can reach their systems.
-                  So a Disposable cluster gets no snapshot until its pod has shown that it is isolated.
+                  How the copy is kept away from other systems. A restored copy would revoke the original's leases
+                  and rotate its passwords, so a Disposable cluster gets no snapshot until its pod has proven that
+                  it is isolated.
                 type: object
                 properties:
                   acceptRisk:
@@ -2816,8 +2835,8 @@ spec:
                     type: boolean
                   kmsCIDRs:
                     description: >-
-                      Networks that the copy may reach where its seal would open a port to every address, for example
-                      10.0.8.0/28 for a private KMS endpoint. Such a seal needs them.
+                      Networks in which the copy may reach its KMS, for example 10.0.8.0/28 for a private endpoint.
+                      A cloud seal needs them, because the network policy would otherwise open a port to every address.
                     type: array
                     maxItems: 64
                     items:
@@ -2899,7 +2918,8 @@ spec:
                     description: Id of the run, the UID of this object.
                     type: string
                   stage:
-                    description: How far it has come; Unknown when it may have run and cannot be run again.
+                    description: >-
+                      How far the restore has come. Unknown means that it may have run, and will not be run again.
                     type: string
                     enum: [Prepared, Committed, Created, TerminalObserved, FollowThroughComplete, Unknown]
                   targetUID:
@@ -2920,7 +2940,7 @@ spec:
                     type: string
                     format: date-time
                   createdAt:
-                    description: When the created Job was stored.
+                    description: When the operator recorded that the Job exists.
                     type: string
                     format: date-time
                   terminalResult:
@@ -2928,7 +2948,7 @@ spec:
                     type: string
                     enum: [Succeeded, Failed]
                   terminalObservedAt:
-                    description: When the end was stored.
+                    description: When the operator recorded the Job's result.
                     type: string
                     format: date-time
                   followThroughCompletedAt:

@@ -48,14 +48,14 @@ spec:
           metadata:
             type: object
           spec:
-            description: What you want.
+            description: The desired state.
             type: object
             required: [targetNamespace]
             properties:
               targetNamespace:
                 description: >-
-                  Namespace to prepare; outside the namespace of the operator only the own one. It cannot be changed
-                  later.
+                  Namespace to prepare. A tenant outside the operator's namespace may name only its own namespace.
+                  It cannot be changed later.
                 type: string
                 minLength: 1
                 maxLength: 63
@@ -176,7 +176,7 @@ spec:
                 description: true once the namespace is prepared.
                 type: boolean
               lastError:
-                description: What is in the way, as a sentence.
+                description: Why the namespace is not prepared.
                 type: string
               conditions:
                 description: The condition Provisioned says whether the namespace is prepared, and why not.
