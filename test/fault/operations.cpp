@@ -81,7 +81,10 @@ namespace requests {
 using kube::text_at;
 
 /// Whether the member of the cluster's status is there after the change, and was not before.
-bool appears(const Desk& desk, const sim::Change& change, kube::Path path, std::string_view value) {
+bool appears(const Desk& desk,
+             const sim::Change& change,
+             std::initializer_list<std::string_view> path,
+             std::string_view value) {
   const auto is_there = [&](const kube::Object& object) {
     const auto& found = kube::at(kube::object_at(object, {"status"}), path);
     return value.empty() ? found.is_object() : found.is_string() && found.get_string() == value;

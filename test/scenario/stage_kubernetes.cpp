@@ -82,6 +82,7 @@ std::string Stage::kubernetes(Arguments& arguments) {
   arguments >> version;
   world_.controllers().stateful_sets.counts_unavailable =
       version >= "1.35.0" && version <= "1.35.3";
+  world_.controllers().stateful_sets.replaces_unavailable_first = version >= "1.37";
   if (version < "1.33") {
     sim::run_all_rules_for_status(world_.server);
   }

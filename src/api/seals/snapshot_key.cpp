@@ -97,13 +97,14 @@ std::string missing_key_advice(std::string_view key_id, std::string_view readabl
   return fmt::format(
       "The snapshot was sealed with key {0}. To open it, name a Secret with that key in "
       "spec.unseal.static.previousKeySecretRef, with previousKeyID: {0}; {1} says where earlier "
-      "keys are kept. {2}",
+      "keys are kept. {3} {2}",
       key_id,
       manual_page("docs/operations/seals.md#older-snapshots"),
       readable.empty()
           ? "No manifest names a key that the servers have; kubectl baokeeper backups shows the "
             "key of each snapshot."
-          : fmt::format("The newest snapshot that opens without it is {}.", readable));
+          : fmt::format("The newest snapshot that opens without it is {}.", readable),
+      kEarlierSealAdvice);
 }
 
 }  // namespace baokeeper::api

@@ -180,7 +180,7 @@ RestoreOutcome doubt_of_version(const std::string& snapshot_version,
     return unfit(
         "SnapshotTooNew",
         fmt::format("the snapshot is of version {}, and no server of version {} can become "
-                    "active with its data: upgrade the cluster first",
+                    "active with its data: the cluster needs that version first",
                     snapshot_version,
                     server_version));
   }

@@ -3,6 +3,7 @@
 // become stored beside a claim, and a Job cannot claim after that was stored.
 #include "decide_parts.hpp"
 
+#include "baokeeper/api/one_secret/copy.hpp"
 #include "baokeeper/api/restore_from/snapshot_key.hpp"
 #include "baokeeper/base/sentences.hpp"
 #include "baokeeper/resources/restore_job.hpp"
@@ -70,8 +71,13 @@ Step decide_unverified(const job::RestoreReport& report) {
 /// "" unless the servers lack the key that the snapshot names. A cluster that starts from its
 /// bucket has advice of its own.
 std::string key_advice(const api::Restore& restore, const job::RestoreReport& report) {
-  if (report.missing_seal_key_id.empty() || !restore.replaces().empty()) {
+  if (!restore.replaces().empty()) {
     return {};
+  }
+  if (report.missing_seal_key_id.empty()) {
+    const bool other_seal =
+        report.reason == "SealMismatch" && (!restore.fresh() || !api::secrets_for(restore).empty());
+    return other_seal ? fmt::format(" {}", api::kEarlierSealAdvice) : "";
   }
   return " " +
          (restore.fresh()

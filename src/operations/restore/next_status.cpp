@@ -260,7 +260,9 @@ Step came_to(const Step& step, const Outcome& outcome) {
     case Act::CreateReader:
       return change(Change::Fail, "TargetRefused", refused("the pod that reads the copy"));
     case Act::CreateTarget:
-      return change(Change::Fail, "TargetRefused", refused("the new cluster"));
+      return outcome.reason == "SealMismatch"
+                 ? change(Change::Fail, outcome.reason, outcome.message)
+                 : change(Change::Fail, "TargetRefused", refused("the new cluster"));
     case Act::GrantAccess:
       if (!outcome.reason.empty()) {
         return nothing_sent(outcome.reason, refused("the annotation that records the restore"));

@@ -348,8 +348,13 @@ Step decide_pods(const Record& record, const Observation& seen) {
     return wait("TemplateNotRendered",
                 fmt::format("The StatefulSet does not let {} through yet.", name));
   }
-  // The StatefulSet controller does not always replace a pod that never became Ready.
-  if (pod != seen.pods.end() && is_broken(seen, target) &&
+  // The StatefulSet controller does not always replace a pod that never became Ready. From 1.37 on
+  // it also keeps a Ready one while another is not, which an upgrade in a hurry does not wait for.
+  const bool held_back =
+      pod != seen.pods.end() && !pod->second.deleting && must_hurry(record, seen) &&
+      std::ranges::any_of(seen.pods, [](const auto& entry) { return !entry.second.ready; }) &&
+      servers_back(seen, upgrade.replicas, target) > voters_of(seen, upgrade.replicas) / 2;
+  if (pod != seen.pods.end() && (is_broken(seen, target) || held_back) &&
       !contains(upgrade.replaced_pods, target)) {
     return act_on(Act::DeletePod, target, fmt::format("{}{}", name, words_of(pod->second)));
   }

@@ -26,10 +26,11 @@ async::Task<Result<kube::Object>> find_seal_key(kube::Api& api,
       ErrorKind::NotFound,
       fmt::format(
           "The snapshot was sealed with key {}, and no Secret of {} has a key of that name. "
-          "Use a newer snapshot, or bring the key back: {}.",
+          "Use a newer snapshot, or bring the key back: {}. {}",
           key_id,
           cluster->key.name,
-          manual_page("docs/operations/seals.md#older-snapshots")));
+          manual_page("docs/operations/seals.md#older-snapshots"),
+          api::kEarlierSealAdvice));
 }
 
 }  // namespace baokeeper::operations

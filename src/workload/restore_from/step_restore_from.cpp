@@ -50,6 +50,9 @@ bool is_on_volume(const Pass& pass) {
 }
 
 std::string way_out(const Pass& pass, const api::Restore& restore) {
+  if (restore.status.failure_reason == "SnapshotTooNew") {
+    return restore.status.message + " This cluster is empty, so set spec.version to that version.";
+  }
   // The Job's own words advise against spec.force, which this restore does not have.
   if (restore.status.failure_reason != "SealMismatch") {
     return restore.status.message;
@@ -62,7 +65,7 @@ std::string way_out(const Pass& pass, const api::Restore& restore) {
     return fmt::format(
         "Snapshot {0} needs another seal key: {1}. The key in Secret {2} is named {3}. Take that "
         "Secret from a recovery kit with key {1}; a kit from before a rotation lacks the new key. "
-        "For an earlier key, see {4}. {5}",
+        "For an earlier key, see {4}. {6} {5}",
         restore.status.snapshot_key,
         key_id,
         secret,
@@ -75,7 +78,8 @@ std::string way_out(const Pass& pass, const api::Restore& restore) {
                          : "Only if that key is lost, give up what was written since the newest "
                            "snapshot that opens: "
                            "set spec.restoreFrom.snapshot to " +
-                               readable);
+                               readable,
+        api::kEarlierSealAdvice);
   }
   return fmt::format(
       "Snapshot {} needs another seal key. {}",

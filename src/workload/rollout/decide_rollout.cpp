@@ -173,6 +173,19 @@ const PodView* left_behind(const Observation& seen) {
   return nullptr;
 }
 
+/// A Ready pod whose turn it is, and which Kubernetes does not replace: from 1.37 on it takes no
+/// Ready pod away while another one is not Ready, even if the restart is what cures that one.
+const PodView* held_back_by_kubernetes(const Observation& seen) {
+  const StatefulSetView& set = *seen.stateful_set;
+  const auto next = seen.pods.find(set.partition);
+  const bool has_its_turn = !set.on_delete && next != seen.pods.end() && next->second.ready &&
+                            !next->second.deleting && is_outdated(set, next->first, next->second);
+  const bool all_ready =
+      std::ssize(seen.pods) >= set.replicas &&
+      std::ranges::all_of(seen.pods, [](const auto& entry) { return entry.second.ready; });
+  return has_its_turn && !all_ready && !reason_to_wait(seen, next->first) ? &next->second : nullptr;
+}
+
 /// A pod below the partition comes back with the template of before the restarts. The data may have
 /// moved to another key since then, and such a server stays sealed instead of crashing.
 bool lacks_new_key(const Observation& seen, const PodView& pod) {
@@ -317,6 +330,9 @@ RolloutDecision decide_rollout(const Observation& seen) {
   }
   if (const PodView* left = left_behind(seen)) {
     return replace(*left, "does not run with the template that it has, and gets the changed one.");
+  }
+  if (const PodView* held = held_back_by_kubernetes(seen)) {
+    return replace(*held, "is deleted for the changed template, while another pod is not Ready.");
   }
   if (set.partition == 0 && !set.on_delete) {
     return wait("RestartingPods",

@@ -41,6 +41,11 @@ std::optional<Object> key_named(const Cluster& cluster,
                                 const Object& secret,
                                 std::string_view key_id);
 
+/// A snapshot names its key but not the kind of its seal, so every message about a key that is
+/// missing ends with this.
+inline constexpr std::string_view kEarlierSealAdvice =
+    "If the snapshot is from before a seal change, set spec.unseal back to that seal first.";
+
 /// Sentences for a person whose servers lack the key `key_id`: how to give it to them, and that
 /// the snapshot `readable` opens without it, if there is one.
 std::string missing_key_advice(std::string_view key_id, std::string_view readable);

@@ -77,7 +77,7 @@ async::Task<Outcome> lend_earlier_key(const Services& services,
                                       api::PreviousKey wanted) {
   const auto data = co_await find_seal_key(services.api, live, wanted.key_id);
   if (!data) {
-    co_return data.is(ErrorKind::NotFound) ? refused(data.error().message)
+    co_return data.is(ErrorKind::NotFound) ? refused(data.error().message, "SealMismatch")
                                            : outcome_of(data.error());
   }
   kube::Object secret;

@@ -5,6 +5,7 @@
 #include "baokeeper/base/duration.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 
 namespace baokeeper::sim {
 namespace json = boost::json;
@@ -229,6 +230,12 @@ void StatefulSetController::roll(Sync& sync) {
   }
   const auto partition = static_cast<int>(
       kube::number_at(sync.set, {"spec", "updateStrategy", "rollingUpdate", "partition"}));
+  static const char* const kVersion = std::getenv("BAOKEEPER_KUBERNETES");
+  const bool is_new = kVersion != nullptr && std::string_view(kVersion) >= "1.37";
+  if ((replaces_unavailable_first || is_new) && !sync.ordered) {
+    roll_unavailable_first(sync, partition);
+    return;
+  }
   for (int ordinal = sync.start + sync.replicas - 1; ordinal >= sync.start + partition; --ordinal) {
     const auto found = sync.pods.find(ordinal);
     if (found == sync.pods.end()) {
@@ -242,6 +249,25 @@ void StatefulSetController::roll(Sync& sync) {
     if (kube::is_deleting(pod) || !is_ready(pod)) {
       return;
     }
+  }
+}
+
+void StatefulSetController::roll_unavailable_first(Sync& sync, int partition) {
+  bool all_available = std::ssize(sync.pods) == sync.replicas;
+  std::optional<int> highest;
+  for (const auto& [ordinal, pod] : sync.pods) {
+    const bool available = !kube::is_deleting(pod) && sync.is_available(pod);
+    const bool outdated = ordinal >= sync.start + partition && revision_of(pod) != sync.update &&
+                          !kube::is_deleting(pod);
+    all_available = all_available && available;
+    if (outdated && available) {
+      highest = ordinal;
+    } else if (outdated) {
+      delete_pod(pod);
+    }
+  }
+  if (all_available && highest) {
+    delete_pod(sync.pods.at(*highest));
   }
 }
 

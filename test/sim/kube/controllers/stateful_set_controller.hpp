@@ -19,6 +19,10 @@ class StatefulSetController final : public Controller {
   /// an update while any pod of the set is unavailable, the very one that the update would mend
   /// included.
   bool counts_unavailable = false;
+  /// As Kubernetes 1.37 with policy Parallel: outdated pods that are unavailable are all replaced
+  /// at once, and an available one only while every pod is. BAOKEEPER_KUBERNETES=1.37 switches it
+  /// on for a whole test program.
+  bool replaces_unavailable_first = false;
 
  private:
   struct Sync;  // one look at one set
@@ -31,6 +35,7 @@ class StatefulSetController final : public Controller {
   bool settle_replicas(Sync& sync);
   bool settle_condemned(Sync& sync);
   void roll(Sync& sync);
+  void roll_unavailable_first(Sync& sync, int partition);
   bool create_claims(Sync& sync, int ordinal);
   bool create_pod(Sync& sync, int ordinal);
   void delete_pod(const Object& pod);
