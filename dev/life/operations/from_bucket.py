@@ -44,7 +44,7 @@ def _correct(scene: Scene, message: str, mistake: str) -> None:
         site.change(restoreFrom={"ignoreNewer": newer[1]})
     elif scene.source != Source.OLD_KIT:
         raise AssertionError(f"the kit should open its snapshot, but: {message}")
-    elif "spec.version" in message and site.spec()["version"] != scene.goal.version:
+    elif f"is of version {scene.goal.version}" in message and site.spec()["version"] != scene.goal.version:
         site.change(version=scene.goal.version)
     elif f"spec.restoreFrom.snapshot to {earlier.key}" in message:
         scene.ledger.approve_loss(earlier.kept, mistake)

@@ -10,6 +10,7 @@ import http.client
 import os
 import re
 import subprocess
+import time
 import urllib.parse
 from pathlib import Path
 
@@ -35,12 +36,7 @@ class PlainConnection(Connection):
     def __init__(self, url):
         target = urllib.parse.urlsplit(url)
         self.connection = http.client.HTTPConnection(target.hostname, target.port, timeout=20)
-
-    def send(self, method, path, body=None, kind="application/json"):
-        headers = {"Authorization": f"Bearer {self.token}", "Content-Type": kind}
-        self.connection.request(method, path, body, headers)
-        answer = self.connection.getresponse()
-        return answer.status, answer.read()
+        self.used = time.monotonic()
 
     def stream(self, path):
         """The answer to a watch, to be read line by line however long it takes."""
