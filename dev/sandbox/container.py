@@ -134,6 +134,7 @@ class Container:
             stdin=subprocess.DEVNULL,
             stdout=subprocess.DEVNULL,
             stderr=subprocess.DEVNULL,
+            start_new_session=True,  # Linux shares the CPU out by session: a busy operator must not make a probe late
         )
 
 
