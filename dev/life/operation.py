@@ -13,7 +13,7 @@ class Operation:
     # What the person does, up to the checks that only this operation has. It tells the ledger which loss was approved.
     play: Callable[[Scene], None]
     seconds: int  # about how long that takes with three servers; only the planner's choices depend on it
-    row: str = ""  # the row of the operator's registry that it plays, if any
+    rows: tuple[str, ...] = ()  # the rows of the operator's registry that it plays
     needs: Callable[[State], bool] = lambda _state: True
     # The state afterwards, from the state before, the state when the kit or snapshot was taken, and the step's source.
     # The judge compares it with the real cluster.

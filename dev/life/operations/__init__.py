@@ -22,4 +22,4 @@ def registry_rows() -> list[str]:
 
 
 def rows_without_operation(rows: list[str]) -> list[str]:
-    return sorted(set(rows) - {operation.row for operation in OPERATIONS.values()})
+    return sorted(set(rows) - {row for operation in OPERATIONS.values() for row in operation.rows})

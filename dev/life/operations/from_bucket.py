@@ -9,6 +9,7 @@ import re
 import yaml
 
 from dev.life.operation import Operation
+from dev.life.operations import snapshots
 from dev.life.scene import Scene
 from dev.life.site import say
 from dev.life.state import Source, State
@@ -56,6 +57,7 @@ def _correct(scene: Scene, message: str, mistake: str) -> None:
 
 
 def start(scene: Scene) -> None:
+    snapshots.list_backups(scene)
     with scene.ledger.paused():
         mistake, lost = scene.write(), scene.in_use()
         for site in lost:
@@ -84,5 +86,5 @@ def _as_in_the_kit(now: State, then: State, source: Source) -> State:
     return then._replace(standby=0, version=now.version if needs_newer else then.version)
 
 
-FROM_BUCKET = Operation("from-bucket", start, 45, leaves=_as_in_the_kit, takes_kit=True, quorum=True,
-                        sources=(Source.BEFORE, Source.AFTER, Source.OLD_KIT))
+FROM_BUCKET = Operation("from-bucket", start, 45, rows=("restore", "backup-listing"), leaves=_as_in_the_kit, takes_kit=True,
+                        quorum=True, sources=(Source.BEFORE, Source.AFTER, Source.OLD_KIT))

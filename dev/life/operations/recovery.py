@@ -24,4 +24,4 @@ def recover(scene: Scene) -> None:
         standby.rejoin(scene)
 
 
-RECOVERY = Operation("recovery", recover, 70, row="recovery", needs=lambda state: state.servers > 1, quorum=True)
+RECOVERY = Operation("recovery", recover, 70, rows=("recovery",), needs=lambda state: state.servers > 1, quorum=True)

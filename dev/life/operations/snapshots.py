@@ -22,6 +22,13 @@ def backup(scene: Scene) -> None:
         raise AssertionError(f"the servers run {scene.goal.version}, but the manifest is {manifest}")
 
 
+def list_backups(scene: Scene) -> None:
+    """The person looks the snapshot up. The list has those of the sites that are in use."""
+    key, listed = scene.snapshot.key, scene.primary.plugin("backups", "--own")
+    if key not in listed and any(key.startswith(f"{NAMESPACE}/{site}/") for site in scene.in_use()):
+        raise AssertionError(f"the list of backups lacks {key}: {listed}")
+
+
 def _has_other_seal(scene: Scene) -> bool:
     now = scene.primary.spec().get("unseal", {})
     return now.get("type", STATIC) != scene.snapshot.unseal.get("type", STATIC)
@@ -29,16 +36,15 @@ def _has_other_seal(scene: Scene) -> bool:
 
 def _go_back_to_its_seal(scene: Scene, code: int, said: str) -> None:
     """Old snapshots need their old seal. The refusal has to say so, and must have changed nothing."""
-    if code != 1 or "seal" not in said:
-        raise AssertionError(f"a snapshot of another seal should be refused for its seal, but: {code} {said}")
-    if "previousKey" in said or "a key of that name" in said:
-        raise AssertionError(f"the snapshot needs another kind of seal, but the advice is about static keys: {said}")
+    if code != 1 or "set spec.unseal back" not in said:
+        raise AssertionError(f"a snapshot of another seal should be refused with the way out, but: {code} {said}")
     seals.move_to(scene, scene.snapshot.unseal)
 
 
 def restore(scene: Scene) -> None:
     site, snapshot = scene.primary, scene.snapshot
     words = ("--key", snapshot.key, "--yes", "--wait", "--timeout", "6m")
+    list_backups(scene)
     if _has_other_seal(scene):
         _go_back_to_its_seal(scene, *site.try_plugin("restore", *words))
     mistake = scene.write()
@@ -109,7 +115,8 @@ def _with_its_seal(now: State, then: State, _source: Source) -> State:
     return now._replace(seal=then.seal)
 
 
-BACKUP = Operation("backup", backup, 5, row="backup")
-RESTORE = Operation("restore", restore, 50, row="restore", leaves=_with_its_seal, sources=BOTH, quorum=True)
-RESTORE_TEST = Operation("restore-test", restore_test, 30, row="restore-test", sources=BOTH)
+BACKUP = Operation("backup", backup, 5, rows=("backup",))
+RESTORE = Operation("restore", restore, 50, rows=("restore", "backup-listing"),
+                    leaves=_with_its_seal, sources=BOTH, quorum=True)
+RESTORE_TEST = Operation("restore-test", restore_test, 30, rows=("restore-test",), sources=BOTH)
 ONE_SECRET = Operation("one-secret", one_secret, 30, leaves=_with_its_seal, sources=BOTH)

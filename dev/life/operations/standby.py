@@ -72,10 +72,10 @@ def _swapped(now: State, _then: State, _source: Source) -> State:
     return now._replace(servers=now.standby, standby=now.servers)
 
 
-ADD = Operation("standby-add", add, 25, row="standby", needs=lambda state: not state.standby,
+ADD = Operation("standby-add", add, 25, rows=("standby",), needs=lambda state: not state.standby,
                 leaves=lambda now, _then, _source: now._replace(standby=SERVERS), two_sites=True)
-SWITCH_OVER = Operation("switch-over", switch_over, 30, row="standby", needs=_has_one, leaves=_swapped,
+SWITCH_OVER = Operation("switch-over", switch_over, 30, rows=("standby",), needs=_has_one, leaves=_swapped,
                         quorum=True, two_sites=True)
-PROMOTION = Operation("promotion", promote, 100, row="standby", needs=_has_one, leaves=_swapped, two_sites=True)
-REMOVE = Operation("standby-remove", remove, 20, row="standby", needs=_has_one,
+PROMOTION = Operation("promotion", promote, 100, rows=("standby",), needs=_has_one, leaves=_swapped, two_sites=True)
+REMOVE = Operation("standby-remove", remove, 20, rows=("standby",), needs=_has_one,
                    leaves=lambda now, _then, _source: now._replace(standby=0), two_sites=True)

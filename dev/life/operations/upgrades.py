@@ -10,6 +10,7 @@ from dev.stage.clients import blue_green
 def _upgrade(scene: Scene, site: Site, strategy: str) -> None:
     version = scene.goal.version
     site.change(upgrade={"strategy": strategy})
+    site.plugin("upgrade", version, "--dry-run", "--timeout", "5m")
     site.plugin("upgrade", version)
 
     def is_over() -> bool:
@@ -43,5 +44,7 @@ def _next(now: State, _then: State, _source: Source) -> State:
     return now._replace(version=VERSIONS[VERSIONS.index(now.version) + 1])
 
 
-ROLLING = Operation("rolling-upgrade", rolling, 40, row="rolling-upgrade", needs=_has_next, leaves=_next, quorum=True)
-BLUE_GREEN = Operation("blue-green", side_by_side, 60, row="blue-green", needs=_has_next, leaves=_next, quorum=True)
+ROLLING = Operation("rolling-upgrade", rolling, 40, rows=("rolling-upgrade", "upgrade-check"),
+                    needs=_has_next, leaves=_next, quorum=True)
+BLUE_GREEN = Operation("blue-green", side_by_side, 60, rows=("blue-green", "upgrade-check"),
+                       needs=_has_next, leaves=_next, quorum=True)

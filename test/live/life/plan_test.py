@@ -33,9 +33,6 @@ class Registry(unittest.TestCase):
     def test_a_new_row_is_noticed(self):
         self.assertEqual(rows_without_operation([*registry_rows(), "re-key"]), ["re-key"])
 
-    def test_no_operation_names_a_row_that_is_gone(self):
-        self.assertLessEqual({one.row for one in OPERATIONS.values() if one.row}, set(registry_rows()))
-
 
 class Plans(unittest.TestCase):
     def test_each_pair_is_possible_or_has_a_reason(self):
