@@ -120,7 +120,11 @@ Step await_login(Record record, const Observation& seen) {
                         seen.login_trouble));
 }
 
-Step decide_leading(Record record, const api::PeerSite& peer, const Observation& seen) {
+/// `before`: status as it is stored, with what it was waiting for.
+Step decide_leading(Record record,
+                    const StandbyStatus& before,
+                    const api::PeerSite& peer,
+                    const Observation& seen) {
   const StandbyStatus& status = standby_of(record);
   if (seen.switch_request == status.nonce) {
     return refuse(std::move(record), seen, "This cluster is the primary: ask the standby.");
@@ -135,6 +139,14 @@ Step decide_leading(Record record, const api::PeerSite& peer, const Observation&
                                                         seen.peer_leader + " leads now.")
                                               : decide_diverged(std::move(record), seen);
   }
+  const bool member_answers = std::ranges::any_of(status.peer_servers, [&seen](const auto& member) {
+    const auto answer = seen.theirs.find(member.name);
+    return answer != seen.theirs.end() && answer->second.answered;
+  });
+  // The other site runs servers that are not in our Raft, and is only between two leaders.
+  if (before.waiting_reason == "SitesDiverged" && !member_answers && seen.peer_trouble.empty()) {
+    return wait(std::move(record), before.waiting_reason, before.waiting_for);
+  }
   if (seen.our_leader.empty() || !seen.raft) {
     return await_login(std::move(record), seen);
   }
@@ -146,7 +158,7 @@ Step decide_leading(Record record, const api::PeerSite& peer, const Observation&
                     "or read its conditions.",
                     peer.name));
   }
-  if (std::ranges::none_of(seen.theirs, [](const auto& entry) { return entry.second.answered; })) {
+  if (!member_answers) {
     return wait(
         std::move(record),
         "StandbyMissing",
@@ -336,7 +348,7 @@ Step decide(const Record& before, const Observation& seen) {
   }
   switch (status.phase) {
     case StandbyPhase::Leading:
-      return decide_leading(std::move(record), *seen.peer, seen);
+      return decide_leading(std::move(record), before.standby.value_or(status), *seen.peer, seen);
     case StandbyPhase::TakingOver:
       return decide_taking_over(std::move(record), *seen.peer, seen);
     default:

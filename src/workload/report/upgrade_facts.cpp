@@ -84,8 +84,10 @@ status::Upgrade upgrade_facts(const api::Cluster& cluster,
   if (!running || (running->version == wanted.version && running->image == wanted.image)) {
     return upgrade;
   }
-  const auto blocker = api::blocker(api::Action::Upgrade, cluster, known);
   const auto lock = lock_in_the_way(cluster);
+  api::Circumstances asking = known;
+  asking.takes_lock = !lock;  // one that an earlier upgrade has left is taken over
+  const auto blocker = api::blocker(api::Action::Upgrade, cluster, asking);
   std::string why;
   if (refused) {
     why = "a field of spec is refused; condition Degraded names it.";
