@@ -10,7 +10,7 @@ from dev.stage.clients import blue_green
 def _upgrade(scene: Scene, site: Site, strategy: str) -> None:
     version = scene.goal.version
     site.change(upgrade={"strategy": strategy})
-    site.plugin("upgrade", version, "--dry-run", "--timeout", "5m")
+    site.plugin("upgrade", version, "--dry-run")
     site.plugin("upgrade", version)
 
     def is_over() -> bool:
