@@ -159,10 +159,12 @@ Step decide_leading(Record record,
                     peer.name));
   }
   if (!member_answers) {
-    return wait(
-        std::move(record),
-        "StandbyMissing",
-        fmt::format("No server of {} answers the operator. {}", peer.name, seen.peer_trouble));
+    return wait(std::move(record),
+                "StandbyMissing",
+                fmt::format("No server of {} that is in Raft answers the operator.{}{}",
+                            peer.name,
+                            seen.peer_trouble.empty() ? "" : " ",
+                            seen.peer_trouble));
   }
   return go_on(std::move(record));
 }

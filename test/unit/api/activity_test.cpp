@@ -9,6 +9,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <span>
 #include <sstream>
 
 namespace baokeeper::api {
@@ -51,6 +52,10 @@ std::string rolling(std::string_view more, std::string_view from = "2.6.2") {
                      more);
 }
 
+std::string colours(std::string_view phase, std::string_view more = R"("elections": 0)") {
+  return fmt::format(R"("blueGreen": {{"phase": "{}", "greenVersion": "2.7.2", {}}})", phase, more);
+}
+
 constexpr const char* kFailure = R"("failure": {"reason": "PodNotReady", "message": "No."})";
 constexpr const char* kPeer = R"("standby": {"peer": {"name": "east", "namespace": "safe"}})";
 
@@ -63,11 +68,11 @@ TEST(States, AnUpgradeIsInExactlyOne) {
       {lock + rolling(R"("phase": "Pods")"), "RollingUpgrade"},
       {rolling(kFailure), "RollingStopped"},
       {rolling(kFailure, "2.6.1"), "RollingStoppedMidway"},
-      {lock + R"("blueGreen": {"phase": "Preflight"})", "BlueGreenChecks"},
-      {lock + R"("blueGreen": {"phase": "Promoting"})", "BlueGreen"},
-      {R"("blueGreen": {"phase": "Syncing"})", "BlueGreenWaits"},
-      {fmt::format(R"("blueGreen": {{"phase": "Syncing", {}}})", kFailure), "BlueGreenStopped"},
-      {R"("blueGreen": {"phase": "OfANewerRelease"})", "BlueGreenStopped"},
+      {lock + colours("Preflight"), "BlueGreenChecks"},
+      {lock + colours("Promoting"), "BlueGreen"},
+      {colours("Syncing"), "BlueGreenWaits"},
+      {colours("Syncing", kFailure), "BlueGreenStopped"},
+      {colours("OfANewerRelease"), "BlueGreenStopped"},
       {lock_of("Upgrade"), "Reserved"},
   };
   for (const auto& [status, state] : cases) {

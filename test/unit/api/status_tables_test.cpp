@@ -160,6 +160,11 @@ void expect_match(const value& schema,
   }
   EXPECT_FALSE(was_set.empty());
   was_set.erase("baokeeper::api::UpgradeStatus::waiting_reason");  // inherited; the CRD lacks it
+  for (const std::string status : {"RecoveryStatus", "StandbyStatus"}) {  // they have no timeouts
+    for (const char* member : {"paused", "paused_at", "waiting_since"}) {
+      was_set.erase("baokeeper::api::" + status + "::" + member);
+    }
+  }
   for (const auto& [member, set] : was_set) {
     EXPECT_TRUE(set) << member << " has no row in the member table";
   }
