@@ -113,3 +113,11 @@ sampled_live_stories(400 stale_cache readiness keys audit standby restore quorum
 sampled_live_stories(250 logins next_start edits_audit blue_green_rollback transit volume acme edits_settings edits_newer edits_plugins
   from_bucket blue_green sick_pods cloud_seals)
 sampled_live_stories(150 plugins read_replicas backup large_write configuration drill volume_full)
+
+# The campaign of dev/life: one seeded walk with real servers, and its plans without any.
+add_test(NAME live_life COMMAND ${Python3_EXECUTABLE} -B -m dev.life --sample)
+set_tests_properties(live_life PROPERTIES
+  LABELS "live;needs=kubernetes" TIMEOUT 1500 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+add_test(NAME live_life_plan COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/life/plan_test.py)
+set_tests_properties(live_life_plan PROPERTIES LABELS live TIMEOUT 120)
+baokeeper_in_gate(baokeeper live_life_plan)

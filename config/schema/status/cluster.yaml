@@ -30,8 +30,7 @@ Status:
       type: string
     release:
       description: >-
-        Version and image that pods are rendered with; written at creation and by upgrades, never by an edit
-        of spec.
+        Version and image that pods are rendered with; an edit of spec changes them only through an upgrade.
       type: object
       nullable: true
       properties:
@@ -45,8 +44,8 @@ Status:
           maxLength: 1024
         raftTimings:
           description: >-
-            Fast when the configuration carries the short Raft timings, Server when it leaves them to
-            OpenBao as in adopted clusters.
+            Fast if the operator configures short Raft timeouts. Server if it leaves them to OpenBao, as in
+            clusters that it took over.
           type: string
           enum: [Fast, Server]
     initialized:
@@ -56,7 +55,8 @@ Status:
       description: true when OpenBao initialised itself, so that no root token exists.
       type: boolean
     acceptedUpgradeStrategy:
-      description: Strategy in force; a change of spec is accepted only while nothing runs.
+      description: >-
+        The upgrade strategy in use. A change of spec.upgrade.strategy takes effect only between upgrades.
       type: string
       enum: [RollingUpdate, BlueGreen]
     upgradeRequests:
@@ -78,8 +78,8 @@ Status:
           type: string
     upgradeCheck:
       description: >-
-        Answer to the annotation openbao.org/check-upgrade: what the checks before an upgrade say of a version that
-        nobody has asked to run yet.
+        Result of the dry run that annotation openbao.org/check-upgrade asks for: what the pre-flight checks
+        find for that version.
       type: object
       nullable: true
       properties:
@@ -98,22 +98,16 @@ Status:
           description: Pre-flight checks and what they found.
     upgrade:
       $ref: UpgradeStatus
-      $brief: true
     blueGreen:
       $ref: BlueGreenStatus
-      $brief: true
     moveIn:
       $ref: MoveInStatus
-      $brief: true
     recovery:
       $ref: RecoveryStatus
-      $brief: true
     standby:
       $ref: StandbyStatus
-      $brief: true
     backup:
       $ref: BackupStatus
-      $brief: true
     lastBackupTime:
       description: Older form of backup.lastBackupTime.
       type: string
@@ -134,17 +128,21 @@ Status:
           type: string
           format: date-time
     operationLock:
-      description: Held while an upgrade, backup or restore runs, so that no two do at once.
+      description: >-
+        Held while an upgrade, a backup, a restore, a move or a recovery runs, so that no two of them run at
+        once.
       type: object
       nullable: true
       x-kubernetes-map-type: atomic
       properties:
         operation:
-          description: What runs.
+          description: The kind of operation that holds the lock.
           type: string
           enum: [Upgrade, Backup, Restore, MoveIn, Recovery]
         holder:
-          description: Who holds the lock, for example openbaocluster/upgrade or openbaorestore/<name>.
+          description: >-
+            Who holds the lock: openbaocluster/upgrade, openbaocluster/backup, openbaocluster/move-in,
+            openbaocluster/recovery or openbaorestore/<name>.
           type: string
         operationId:
           description: Attempt that holds it, as in status.upgrade.operationId.
@@ -188,7 +186,7 @@ Status:
           type: string
           format: date-time
         refusedAck:
-          description: Last value of spec.breakGlassAck that was not the nonce, and was answered.
+          description: Last value of spec.breakGlassAck that was refused because it was not the nonce.
           type: string
         steps:
           description: What to do, step by step.
@@ -199,15 +197,16 @@ Status:
             type: string
     workload:
       $ref: WorkloadStatus
-      $brief: true
     adminOps:
-      description: Notes of the part that runs upgrades and backups.
+      description: >-
+        Errors of upgrades and backups, as other operators of this API record them. Baokeeper does not write
+        it.
       type: object
       nullable: true
       properties:
         lastError:
           $ref: Failure
-          description: Last error; absent after a pass without one.
+          description: Last error; absent after a reconcile without an error.
     readReplicas:
       description: Servers that never vote.
       type: object
