@@ -48,7 +48,7 @@ class Plan(unittest.TestCase):
             seeds = range(plan.SMALL.one_in[tier])
             played = Counter(name for seed in seeds for name in planned(samples=plan.SMALL, seed=seed))
             self.assertEqual({played[entry.name] for entry in ENTRIES if {"sampled", tier} <= set(entry.labels)}, {1})
-            self.assertEqual(played["people_in_restore"], len(seeds))
+            self.assertEqual(played["crossings_in_restore"], len(seeds))
 
     def test_successive_seeds_play_every_story_with_real_servers(self):
         for tier in ("live", "e2e"):
