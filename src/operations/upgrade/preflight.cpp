@@ -224,6 +224,7 @@ PreflightResult preflight(const Record& record, const Observation& seen) {
   checked.target_image = upgrade.target_image;
   checked.replicas = upgrade.replicas;
   checked.midway = is_midway(record);
+  checked.rolling = seen.wish.rolling;
   checked.snapshot_first = seen.wish.snapshot_first;
   checked.step_down_jobs = seen.wish.step_down_jobs;
   checked.skip_checks = seen.wish.skip_checks;

@@ -65,6 +65,19 @@ api::UpgradeCheck check_standby(const api::StandbyStatus& status, const std::str
           "primary for those."};
 }
 
+api::UpgradeCheck check_blue_green(const api::Cluster& cluster) {
+  if (api::executor_role(cluster).empty()) {
+    return {"BlueGreen",
+            api::CheckVerdict::Refused,
+            "Jobs move the votes, and have no JWT role to log in with: run kubectl baokeeper "
+            "create-login, or set spec.upgrade.jwtAuthRole."};
+  }
+  return {"BlueGreen",
+          api::CheckVerdict::Passed,
+          "Whether a second set of servers has room and can join is checked only when the upgrade "
+          "begins, before anything changes."};
+}
+
 /// Something did not pass that may pass in a moment.
 bool may_pass_soon(const PreflightResult& result) {
   return std::any_of(result.checks.begin(), result.checks.end(), [](const api::UpgradeCheck& one) {
@@ -165,15 +178,12 @@ async::Task<Result<Done>> TrialTurn::look() {
       services_, asked, as_if_, servers_, revisions_of(services_.store, *cluster_), memory_);
   seen_ = observe(
       services_.store, *asked, as_if_, answers, memory_, repository, services_.clock.wall_now());
+  seen_.wish.step_down_jobs = seen_.wish.step_down_jobs || !seen_.wish.rolling;  // it needs none
   PreflightResult result = preflight(as_if_, seen_);
   step_ = next_step(result);
   if (step_ == TrialStep::Idle) {
     if (!seen_.wish.rolling) {
-      result.checks.push_back(
-          {"BlueGreen",
-           api::CheckVerdict::Unknown,
-           "spec.upgrade.strategy is BlueGreen. Whether a second set of servers has room and can "
-           "join is checked only when the upgrade begins, before anything changes."});
+      result.checks.push_back(check_blue_green(*asked));
     }
     answer(std::move(result.checks));
   }

@@ -9,15 +9,14 @@
 #include "../steps.hpp"
 #include "backup_facts.hpp"
 #include "measure.hpp"
+#include "operation_facts.hpp"
 #include "raft_facts.hpp"
-#include "upgrade_facts.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/base/duration.hpp"
-#include "baokeeper/resources/audit_history.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
@@ -316,39 +315,6 @@ status::Ingress ingress_facts(const Pass& pass) {
   return is_ready ? status::Ingress::Ready : status::Ingress::Awaited;
 }
 
-constexpr const char* kAuditRestarting = "restarting";
-
-/// A rolling upgrade waits for this. Only a leader opens a new device, and a 2.7 that fails there
-/// has already changed the data so that 2.6 cannot lead.
-void note_audit_devices(Pass& pass) {
-  std::string wanted = resources::audit_devices_hash(pass.cluster);
-  if (!pass.objects.rendered || wanted == pass.workload.audit_devices) {
-    return;
-  }
-  const Observation& seen = pass.observe();
-  const bool settled = pass.objects.settings_in_place && seen.stateful_set &&
-                       seen.stateful_set->status_is_current && !rollout_pending(seen);
-  // Devices that are taken back also have to leave the servers that got them.
-  pass.workload.audit_devices = settled ? std::move(wanted) : kAuditRestarting;
-}
-
-void note_operations(Pass& pass, const Observation& seen, bool idle) {
-  pass.facts.upgrade =
-      upgrade_facts(pass.cluster,
-                    pass.services.settings.openbao_repository,
-                    pass.facts.refused,
-                    {.servers = seen.stateful_set ? seen.stateful_set->replicas : 0,
-                     .restart_pending = !pass.facts.restarting.empty(),
-                     .audit_pending = pass.workload.audit_devices == kAuditRestarting});
-  if (!idle && !pass.facts.upgrade.refusal.empty()) {
-    pass.problem(pass.facts.upgrade.refusal, pass.facts.upgrade.message, true);
-  }
-  if (const api::OperationKind* kind = api::busy_operation(pass.cluster)) {
-    const api::Blocker busy = api::report_of(*kind->busy, pass.cluster);
-    pass.facts.operation = {busy.reason, busy.message()};
-  }
-}
-
 /// An upgrade that begins tells it itself, and takes one server after the other away for a moment:
 /// what lasts longer is told.
 bool is_upgrade_at_work(Pass& pass, const kube::Object& after) {
@@ -424,7 +390,6 @@ async::Task<Next> step_status(Pass& pass) {
   } else {
     note_what_lasts(pass);
   }
-  note_audit_devices(pass);
   note_operations(pass, seen, idle);
   pass.facts.backup = backup_facts(pass.cluster);
   pass.facts.ingress = ingress_facts(pass);

@@ -176,7 +176,7 @@ TEST_F(PluginOneSecret, PrintsNothingButTheValuesOnStandardOutput) {
 }
 
 TEST_F(PluginOneSecret, AFailedCopyIsDeletedAndTheFlagsAreNamed) {
-  restore = parsed(R"({"status": {"phase": "Failed", "message": "Set spec.isolation.kmsCIDRs."}})");
+  restore = parsed(R"({"status": {"phase": "Failed", "failureReason": "KMSNetworksMissing"}})");
   EXPECT_EQ(run({"--path", "secret/a", "--yes"}), kNotDone);
   EXPECT_THAT(stage.err.str(), HasSubstr("--kms-cidrs"));
   EXPECT_TRUE(deleted_last());

@@ -64,7 +64,7 @@ TEST(UpgradeFacts, WithTwoColoursItBeginsAfterTheRestartsThatAreUnderWay) {
   const auto waits =
       while_restarting(R"({"version": "2.7.2", "upgrade": {"strategy": "BlueGreen"}})");
   EXPECT_EQ(waits.state, State::Waiting);
-  EXPECT_NE(waits.message.find("begins after the last"), std::string::npos) << waits.message;
+  EXPECT_NE(waits.message.find("first restarts its servers"), std::string::npos) << waits.message;
   EXPECT_EQ(while_restarting(R"({"version": "2.7.2"})").state, State::None);
   EXPECT_EQ(while_restarting(R"({"version": "2.6.2", "upgrade": {"strategy": "BlueGreen"}})").state,
             State::None);
