@@ -116,6 +116,11 @@ def survey() -> tuple[dict[Pair, tuple[Step, ...]], dict[Pair, str]]:
     return possible, impossible
 
 
+@functools.cache
+def steps_between() -> set[Step]:
+    return {step for between in survey()[0].values() for step in between}
+
+
 def proven(course: list[Place]) -> list[Pair]:
     """The pairs that the last of these steps completes."""
     possible, found = survey()[0], []

@@ -1,10 +1,12 @@
 """Chains pairs into walks, so that a pair costs about one step instead of a new cluster and two. No servers are needed here."""
 
 import collections
+import functools
 import heapq
 import itertools
 import random
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
+from typing import NamedTuple
 
 from dev.life import pairs
 from dev.life.operations import OPERATIONS
@@ -12,7 +14,8 @@ from dev.life.pairs import CREATE, PLAIN_STEPS, STEPS, Pair, Place
 from dev.life.state import VERSIONS, State, Step, Walk
 
 LONGEST_WALK = 24  # steps. Several walks run side by side, and the last one decides when the run ends
-MOST_STEPS_BETWEEN_PAIRS = 2  # a longer detour costs more than a new cluster
+BEAM_WIDTH = 40
+DETOUR_SECONDS = 30
 MOST_STEPS_TO_FIRST_PAIR = 4
 
 
@@ -56,44 +59,60 @@ def _ways(starts: list[Place], wanted: Collection[Pair], avoided: Collection[Pai
                 heapq.heappush(waiting, (cost + _cost(following), next(order), [*course, following]))
 
 
-def _best(ways: Iterator[list[Place]], wanted: Collection[Pair]) -> list[Place]:
-    """Of the ways with the same detour, one that ends where most is left to do, as an Euler tour would."""
-    if not (first := next(ways, None)):
-        return []
-    left = collections.Counter(pair.first for pair in wanted)
-    alike = itertools.takewhile(lambda way: way[: len(first) - 1] == first[:-1], ways)
-
-    def merit(way: list[Place]) -> tuple[bool, bool, int]:
-        end, operations = way[-1], [OPERATIONS[place.last.name] for place in way[-2:]]
-        # A pair that a single server can prove waits for a walk that has only one.
-        wasteful = end.before.servers > 1 and not any(one.quorum or one.two_sites for one in operations)
-        keeps_shape = (end.now.servers, end.now.standby > 0) == (end.before.servers, end.before.standby > 0)
-        return not wasteful, keeps_shape or end.now.standby > 0, left[end.last.name]
-
-    return max([first, *alike], key=merit)
+@functools.cache
+def _worth(pair: Pair) -> int:
+    """About what it costs to play this pair later, by itself."""
+    operations = OPERATIONS[pair.first], OPERATIONS[pair.second.name]
+    servers = (3 if any(one.quorum for one in operations) else 1) + 2 * any(one.two_sites for one in operations)
+    return DETOUR_SECONDS + servers * sum(one.seconds for one in operations)
 
 
-def _walk(course: list[Place]) -> Walk:
+@functools.cache
+def _proven(*course: Place) -> frozenset[Pair]:
+    return frozenset(pairs.proven(list(course)))
+
+
+class _Draft(NamedTuple):
+    gain: int  # the worth of its pairs, less the cost of its steps
+    course: tuple[Place, ...]
+    proven: frozenset[Pair]
+
+
+def _longer(draft: _Draft, wanted: Collection[Pair], avoided: Collection[Pair]) -> Iterator[_Draft]:
+    here = draft.course[-1]
+    for step in STEPS:
+        if (place := here.after(step)) and Pair(here.last.name, step) not in avoided:
+            # Only a pair with a step between depends on the step before the last.
+            tail = draft.course[-2:] if here.last in pairs.steps_between() else (here,)
+            new = [pair for pair in _proven(*tail, place) if pair in wanted and pair not in draft.proven]
+            if new or not step.looks_back():
+                gain = draft.gain + sum(map(_worth, new)) - _cost(place)
+                yield _Draft(gain, (*draft.course, place), draft.proven.union(new))
+
+
+def _extend(way: list[Place], wanted: Collection[Pair], avoided: Collection[Pair], width: int) -> tuple[Place, ...]:
+    """A beam search: of the drafts of each length it keeps the best `width` that end in different places."""
+    best = _Draft(0, tuple(way), frozenset(pair for end in range(len(way)) for pair in pairs.proven(way[: end + 1])))
+    drafts = [best]
+    for _ in range(len(way), LONGEST_WALK):
+        longer = sorted((one for draft in drafts for one in _longer(draft, wanted, avoided)), key=lambda one: one.gain)
+        by_place = {(one.course[-1].last.name, one.course[-1].now): one for one in longer}
+        drafts = heapq.nlargest(width, by_place.values(), key=lambda one: one.gain)
+        best = max([best, *drafts], key=lambda one: one.gain)
+    return best.course
+
+
+def _walk(course: Sequence[Place]) -> Walk:
     return Walk(course[0].now, tuple(place.last for place in course))
 
 
-def next_walk(wanted: Collection[Pair], avoided: Collection[Pair] = ()) -> Walk | None:
-    """One that proves as many wanted pairs as it can, and takes no detour through an avoided one. None if there is none."""
-    left, course = set(wanted), list[Place]()
-    while left and len(course) < LONGEST_WALK:
-        if course:
-            way = _best(_ways(course[-1:], left, avoided, MOST_STEPS_BETWEEN_PAIRS), left)[1:]
-        else:
-            # Other beginnings cost more and leave unusual clusters, so they take what the plain walks have left over.
-            plain = [place for place in _beginnings() if place.last == CREATE]
-            way = (_best(_ways(plain, left, avoided, MOST_STEPS_TO_FIRST_PAIR), left)
-                   or _best(_ways(_beginnings(), left, avoided, MOST_STEPS_TO_FIRST_PAIR), left))
-        if not way:
-            break
-        for place in way:
-            course.append(place)
-            left -= set(pairs.proven(course))
-    return _walk(course) if course else None
+def next_walk(wanted: Collection[Pair], avoided: Collection[Pair] = (), width: int = BEAM_WIDTH) -> Walk | None:
+    """One that proves many wanted pairs for its cost, and takes no detour through an avoided one. None if there is none."""
+    # Other beginnings cost more and leave unusual clusters, so they take what the plain walks have left over.
+    for starts in ([place for place in _beginnings() if place.last == CREATE], _beginnings()):
+        if way := next(_ways(starts, wanted, avoided, MOST_STEPS_TO_FIRST_PAIR), None):
+            return _walk(_extend(way, wanted, avoided, width))
+    return None
 
 
 def proven_by(walk: Walk) -> set[Pair]:

@@ -45,7 +45,7 @@ class Plans(unittest.TestCase):
     def test_the_walks_have_each_pair(self):
         left, steps = set(POSSIBLE), 0
         while left:
-            planned = planner.next_walk(left)
+            planned = planner.next_walk(left, width=4)  # a narrow search only wastes steps
             self.assertIsNotNone(planned, f"no walk has {sorted(map(str, left))}")
             proven = planner.proven_by(planned) & left
             self.assertTrue(proven)
