@@ -1,6 +1,7 @@
 """The next version, both ways: docs/operations/rolling-upgrade.md and blue-green.md. A standby goes first."""
 
 from dev.life.operation import Operation
+from dev.life.operations import edits
 from dev.life.scene import Scene
 from dev.life.site import Site
 from dev.life.state import VERSIONS, Source, State
@@ -10,6 +11,11 @@ from dev.stage.clients import blue_green
 def _upgrade(scene: Scene, site: Site, strategy: str) -> None:
     version = scene.goal.version
     site.change(upgrade={"strategy": strategy})
+    if site is scene.primary and site.spec()["replicas"] != scene.goal.servers:
+        code, said = site.try_plugin("upgrade", version, "--dry-run")
+        if code != 1 or "Set spec.replicas to 3" not in said:
+            raise AssertionError(f"a rolling upgrade of two servers should be refused with the way out, but: {code} {said}")
+        edits.scale(scene)
     site.plugin("upgrade", version, "--dry-run")
     site.plugin("upgrade", version)
 
@@ -44,7 +50,11 @@ def _next(now: State, _then: State, _source: Source) -> State:
     return now._replace(version=VERSIONS[VERSIONS.index(now.version) + 1])
 
 
+def _next_with_a_quorum(now: State, then: State, source: Source) -> State:
+    return _next(now, then, source)._replace(servers=3 if now.servers == 2 else now.servers)
+
+
 ROLLING = Operation("rolling-upgrade", rolling, 40, rows=("rolling-upgrade", "upgrade-check"),
-                    needs=_has_next, leaves=_next, quorum=True)
+                    needs=_has_next, leaves=_next_with_a_quorum, quorum=True)
 BLUE_GREEN = Operation("blue-green", side_by_side, 60, rows=("blue-green", "upgrade-check"),
                        needs=_has_next, leaves=_next, quorum=True)
