@@ -162,6 +162,9 @@ bool Advice::follow_reason(const std::string& reason) {
               message.find("(its volume is empty)") != std::string::npos) &&
              !desk_.is_true(condition::kQuorumRecovery)) {
     desk_.perform(fmt::format("recover {} {}", desk_.name(), desk_.new_token()));
+  } else if (reason == "StandbyBlocked" && message.find("baokeeper recover") != std::string::npos &&
+             !desk_.is_true(condition::kQuorumRecovery)) {
+    desk_.perform(fmt::format("recover {} {}", desk_.name(), desk_.new_token()));
   } else if (reason == "AwaitingApproval") {
     desk_.perform("approve " + desk_.name());
   } else if (reason == "SitesDiverged") {

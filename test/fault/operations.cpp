@@ -156,10 +156,9 @@ void upgrade(Desk& desk) {
 void have_backups(Desk& desk) {
   desk.perform("credentials s3 accessKeyId secretAccessKey");
   if (!kube::at(desk.cluster(), {"spec", "backup"}).is_object()) {
-    desk.perform("snapshot-jobs well");
-    edit(
-        desk,
-        R"({"backup": {"schedule": "0 3 * * *", "jwtAuthRole": "backup", "target": {"bucket": "backups",
+    desk.perform("snapshot-jobs really");
+    edit(desk,
+         R"({"backup": {"schedule": "0 3 * * *", "target": {"bucket": "backups",
              "endpoint": "https://store.example:9000", "credentialsSecretRef": {"name": "s3"}}}})");
   }
 }
@@ -171,21 +170,19 @@ void back_up(Desk& desk) {
 
 void test_restore(Desk& desk) {
   have_backups(desk);
-  desk.perform("restore-jobs well");
+  desk.perform("restore-jobs really");
   edit(desk, R"({"backup": {"restoreTest": {"everySuccessfulBackups": 1, "namespace": "ns",
        "clusterTemplate": {"version": "2.6.2", "storage": {"size": "1Gi"}, "tls": {"enabled": true},
                            "unseal": {"type": "static"}}}}})");
   desk.perform(fmt::format("ask-backup {} {}", desk.name(), desk.new_token()));
 }
 
-/// The Job really restores where the story has stored a snapshot.
+/// Where the story has stored no snapshot, the restore begins all the same, and its Job fails.
 void restore(Desk& desk) {
   const bool has_snapshot = !desk.world().objects.objects().empty();
   desk.perform("credentials s3 accessKeyId secretAccessKey");
-  if (!has_snapshot) {
-    desk.perform("restore-jobs well");
-  }
-  desk.perform(fmt::format(R"(ask-restore crossed {} {})",
+  desk.perform("restore-jobs really");
+  desk.perform(fmt::format("ask-restore crossed {} {}",
                            desk.name(),
                            has_snapshot ? "newest" : R"(a/b.snap {"jwtAuthRole": "restore"})"));
 }

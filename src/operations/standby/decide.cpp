@@ -174,8 +174,12 @@ Step decide_taking_over(Record record, const api::PeerSite& peer, const Observat
     return wait(
         std::move(record),
         "StandbyBlocked",
-        "Both sites may have votes, and no leader answers. The switch-over goes on when the "
-        "link is back.");
+        fmt::format(
+            "Both sites may have votes, and no leader answers. The switch-over goes on when "
+            "the link and the servers are back. Only if too many of them are gone for good: "
+            "kubectl baokeeper recover {} -n {}",
+            seen.cluster,
+            seen.namespace_));
   }
   const bool we_lead = !seen.our_leader.empty();
   if (we_lead && !any_votes(seen.listed(peer.domain()))) {
