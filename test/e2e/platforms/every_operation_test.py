@@ -3,12 +3,14 @@
     CLUSTER_KUBERNETES=1.37 dev/e2e every_operation
 """
 
+import time
+
 from dev.stage import KUBERNETES
 from dev.stage.cases.story import main
 from dev.stage.cases.whole_life import WholeLifeStory
-from dev.stage.clients import api, recovering, upgrading
+from dev.stage.clients import api, backing_up, blue_green, recovering, restoring, upgrading
+from dev.stage.clients.cluster import NEWER_VERSION, OLDER_VERSION, VERSION
 from dev.stage.clients.writer import Writer
-from dev.stage.waiting import until
 
 
 class EveryOperation(WholeLifeStory):
@@ -23,6 +25,30 @@ class EveryOperation(WholeLifeStory):
         self.assertEqual(writer.lost(), [])
         self.assertIsNone(seen.broken())
         self.assertEqual(seen.fewest, len(before) - 1, "two servers were away at once")
+
+    def upgrade(self, vault):
+        with Writer(vault) as writer:
+            vault.change(version=VERSION)
+            upgrading.wait_at(vault, VERSION)
+        self.assertEqual(writer.lost(), [])
+        self.assertEqual(set(upgrading.versions(vault).values()), {VERSION})
+        self.assertEqual(len(upgrading.revisions(vault)), 1)
+
+    def restore(self, vault):
+        key = self.wait_backed_up(vault)
+        self.spoil(vault)
+        restoring.create(vault, "undo", self.store, key)
+        restoring.wait_over(vault, "undo", seconds=300)
+        self.check_restored(vault)
+
+    def upgrade_blue_green(self, vault):
+        blue = set(vault.identities())
+        with Writer(vault) as writer:
+            vault.change(version=NEWER_VERSION, upgrade=blue_green.SPEC)
+            blue_green.wait_at(vault, NEWER_VERSION)
+        self.assertEqual(writer.lost(), [])
+        self.assertEqual(set(upgrading.versions(vault).values()), {NEWER_VERSION})
+        self.assertFalse(blue & set(vault.identities()))
 
     def recover(self, vault):
         """From the one voter that keeps its volume."""
@@ -43,13 +69,13 @@ class EveryOperation(WholeLifeStory):
         (node,) = api.items("Node")
         for version in (api.must("GET", "/version")["gitVersion"], node["status"]["nodeInfo"]["kubeletVersion"]):
             self.assertTrue(version.startswith(f"v{KUBERNETES}."), version)
-        vault = self.begin()
-        self.live(vault)
-        vault.change(readReplicas={"replicas": 0})
-        until("the read replica to be gone", lambda: len(vault.pods()) == 3, last=vault.describe)
+        vault = self.cluster().create(3, version=OLDER_VERSION, **backing_up.spec(self.namespace, self.store))
         self.wait_ready(vault)
-        self.restart(vault)
-        self.recover(vault)
+        for operation in (self.restart, self.upgrade, self.restore, self.upgrade_blue_green, self.recover):
+            began = time.monotonic()
+            operation(vault)
+            self.wait_ready(vault)
+            self.record(**{f"{operation.__name__}_seconds": time.monotonic() - began})
 
 
 if __name__ == "__main__":
