@@ -165,6 +165,17 @@ bool Advice::follow_reason(const std::string& reason) {
   } else if (reason == "StandbyBlocked" && message.find("baokeeper recover") != std::string::npos &&
              !desk_.is_true(condition::kQuorumRecovery)) {
     desk_.perform(fmt::format("recover {} {}", desk_.name(), desk_.new_token()));
+  } else if (reason == "RecoveryBlocked" && !desk_.restores().empty()) {
+    for (const auto& restore : desk_.restores()) {
+      desk_.perform("delete OpenBaoRestore " + kube::key_of(*restore).name);
+    }
+  } else if (reason == "UpgradeNeedsQuorum") {
+    desk_.edit({{"replicas", 3}});
+  } else if (const auto pod = message.find("delete pod ");
+             reason == "StaleCache" && pod != std::string::npos) {
+    const auto name = pod + std::string_view("delete pod ").size();
+    desk_.perform("delete Pod " + message.substr(name, message.find(' ', name) - name));
+    desk_.perform("run 1m");
   } else if (reason == "AwaitingApproval") {
     desk_.perform("approve " + desk_.name());
   } else if (reason == "SitesDiverged") {

@@ -104,8 +104,11 @@ void Client::account_for_restores(const std::string& cluster, Ledger& ledger) {
   if (serving.empty() || ledger.restores.empty()) {
     return;
   }
-  const auto sent = std::ranges::find_if(
-      ledger.restores, [this](const auto& one) { return stage_.submissions() > one.second; });
+  const auto sent = std::ranges::find_if(ledger.restores, [this](const auto& one) {
+    const auto restore = stage_.world().object(kube::kOpenBaoRestores, one.first);
+    const bool waits = kube::text_at(restore, {"status", "phase"}) == "Validating";  // for another
+    return stage_.submissions() > one.second && !waits;
+  });
   const auto is_gone = [&serving](const std::string& key) { return !has_key(*serving[0], key); };
   if (sent != ledger.restores.end() && std::erase_if(ledger.keys, is_gone) > 0) {
     ledger.restores.erase(sent);

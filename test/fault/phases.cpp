@@ -114,8 +114,8 @@ std::string phase_of(scenario::World& world, const std::string& cluster) {
 std::string situation_of(scenario::World& world, const std::string& cluster) {
   using enum api::State;
   const auto parsed = api::parse_cluster(world.object(kube::kOpenBaoClusters, cluster));
-  if (!parsed) {
-    return {};
+  if (!parsed || !parsed->release()) {
+    return {};  // an edit is still a part of its first manifest
   }
   const auto first_of = [&](const auto& states) {
     for (const api::State state : states) {

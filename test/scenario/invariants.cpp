@@ -387,6 +387,10 @@ void Invariants::taken_down(const std::string& pod,
   // Where no server can lead there is no service left to keep.
   const bool up = server->participates() && can_serve;
   auto& down = down_[cluster];
+  std::erase_if(down, [&members](const auto& one) {  // a recovery has left the old servers behind
+    return std::ranges::none_of(members,
+                                [&](const auto& member) { return member.node_id == one.first; });
+  });
   // Of two voters none can go without the quorum: a cluster that grows from one is left to itself.
   if (up && voters > 2 && left < voters / 2 + 1) {
     report(fmt::format("{} was taken down, and {} of {} voters are left", pod, left, voters));

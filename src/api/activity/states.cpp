@@ -140,7 +140,7 @@ constexpr auto kWords = std::to_array<Words>({
    "has the data of an earlier cluster, and no server leads on it yet", "",
    "The cluster was applied again over its earlier volumes, and no server leads yet."},
   {State::Starting, "ClusterNotInitialized", "has not been initialized yet", "",
-   "The cluster has no data yet. A corrected version or seal applies to it directly."},
+   "The cluster has no data yet. A corrected version applies to it without an upgrade."},
   {State::Recovering, "RecoveringQuorum", "is being recovered",
    "Its new servers are starting.",
    "The new servers of a recovery are starting and joining."},

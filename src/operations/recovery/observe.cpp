@@ -175,8 +175,7 @@ std::string find_obstacle(const kube::Store& store,
   }
   for (const auto* cached : store.of_cluster(cluster.key, kube::kOpenBaoRestores)) {
     const auto restore = api::parse_restore(kube::Store::parse(*cached));
-    if (restore && restore->status.phase != api::RestorePhase::Completed &&
-        restore->status.phase != api::RestorePhase::Failed) {
+    if (restore && !restore->settled()) {
       return fmt::format(
           "OpenBaoRestore {} has not ended, and could replace the recovered data. End it, or "
           "delete it.",

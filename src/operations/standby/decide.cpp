@@ -143,9 +143,15 @@ Step decide_leading(Record record,
     const auto answer = seen.theirs.find(member.name);
     return answer != seen.theirs.end() && answer->second.answered;
   });
-  // The other site runs servers that are not in our Raft, and is only between two leaders.
-  if (before.waiting_reason == "SitesDiverged" && !member_answers && seen.peer_trouble.empty()) {
-    return wait(std::move(record), before.waiting_reason, before.waiting_for);
+  // Silence proves nothing: the other site may be between two leaders, or slow.
+  if (before.waiting_reason == "SitesDiverged" && !member_answers) {
+    return wait(std::move(record),
+                before.waiting_reason,
+                fmt::format("{0} has led without the servers here, and has not joined them since. "
+                            "No server answers as its leader now. On the site whose writes you "
+                            "give up, run kubectl baokeeper rejoin. If {0} is gone for good, "
+                            "remove spec.standby.",
+                            peer.name));
   }
   if (seen.our_leader.empty() || !seen.raft) {
     return await_login(std::move(record), seen);

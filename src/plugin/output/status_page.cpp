@@ -128,7 +128,10 @@ std::string backup_text(const Object& cluster, Time now) {
 std::string site_text(const api::StandbyStatus& role, Time now) {
   const std::string peer = role.peer ? printable(role.peer->name) : "its peer";
   if (role.phase == api::StandbyPhase::Leading) {
-    return "primary; " + peer + " follows with " + counted(std::ssize(role.peer_servers), "server");
+    const bool follows = role.waiting_reason.empty() && !role.peer_servers.empty();
+    return "primary; " + peer +
+           (follows ? " follows with " + counted(std::ssize(role.peer_servers), "server")
+                    : " is not known to follow it");
   }
   if (role.waiting_reason == "SitesDiverged") {
     return "standby of " + peer + ", but does not follow it";

@@ -16,6 +16,7 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/api/seal.hpp"
@@ -329,6 +330,26 @@ async::Task<void> keep_static_key(Pass& pass) {
   }
 }
 
+/// A standby with the wrong name for its key never unseals, so no rotation can give it another.
+void note_wrong_first_name(Pass& pass) {
+  const std::string wanted = api::wanted_key_id(pass.cluster);
+  if (!pass.seal.ready || !api::awaits_peer(pass.cluster) || wanted.empty() ||
+      wanted == pass.workload.seal_key_id) {
+    return;
+  }
+  pass.problem(
+      "SealChanged",
+      fmt::format("spec.unseal.static.currentKeyID is {}, but this standby was created with "
+                  "the key name {}, and keeps it. It has no data yet. If that name is not "
+                  "the primary's, delete the OpenBaoCluster, its PVCs and the Secrets {} "
+                  "and {}, and apply it again. Otherwise set the field back.",
+                  wanted,
+                  pass.workload.seal_key_id,
+                  api::unseal_key_name(pass.cluster),
+                  api::unseal_key_copy_name(pass.cluster)),
+      true);
+}
+
 }  // namespace
 
 async::Task<Next> step_seal_key(Pass& pass) {
@@ -339,6 +360,7 @@ async::Task<Next> step_seal_key(Pass& pass) {
   const auto former = api::with_former_seal(pass.cluster);
   if (has_key || (former && api::has_static_seal(*former))) {
     co_await keep_static_key(pass);
+    note_wrong_first_name(pass);
     const bool has_previous = co_await has_named_previous(pass);
     pass.seal.ready = pass.seal.ready && has_previous;
     if (has_key || !pass.seal.ready) {
