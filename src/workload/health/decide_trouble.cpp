@@ -1,5 +1,6 @@
 #include "decide_trouble.hpp"
 
+#include "../raft/decide_empty_volume.hpp"
 #include "../raft/decide_membership.hpp"
 #include "../return/old_names.hpp"
 #include "../storage/decide_room.hpp"
@@ -162,6 +163,21 @@ std::optional<api::Problem> lost_majority_of_volumes(const Observation& seen) {
     const auto pod = seen.pods.find(ordinal);
     const bool is_empty = pod != seen.pods.end() && pod->second.waits_for_name;
     (is_empty ? empty : others).push_back(pod_name(seen, ordinal));
+  }
+  const auto colours = api::blue_green_colours(seen.cluster);
+  const bool green_votes = colours && (colours->phase == api::BlueGreenPhase::DemotingBlue ||
+                                       colours->phase == api::BlueGreenPhase::Cleanup);
+  const std::vector<std::string> green = green_with_data(seen);
+  if (green_votes && !green.empty() && 2 * green.size() <= seen.green.pods.size()) {
+    others = green;  // the old servers are about to lose their votes, or have none
+    empty.clear();
+    for (const auto& [ordinal, pod] : seen.green.pods) {
+      if (std::ranges::count(green, pod.name) == 0) {
+        empty.push_back(pod.name);
+      }
+    }
+  } else if (others.empty()) {
+    others = green;
   }
   if (others.empty() || empty.size() < others.size()) {
     return std::nullopt;

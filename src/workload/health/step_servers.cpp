@@ -245,7 +245,9 @@ async::Task<Next> step_servers(Pass& pass) {
     }
   }
   // The upgrade asks its servers itself; here only whether one of them leads by now counts.
-  if (ask_all && (labelled_active(seen.green.pods) > 0 || active_pods(pass.observe()).empty())) {
+  const bool green_led = !servers::active_servers({&seen.green}).empty();
+  if (ask_all &&
+      (labelled_active(seen.green.pods) > 0 || green_led || active_pods(pass.observe()).empty())) {
     for (const auto& [ordinal, pod] : seen.green.pods) {
       if (servers::may_answer(pod)) {
         co_await ask(pass, pod, pass.memory.health.green_servers, false);

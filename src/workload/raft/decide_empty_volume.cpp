@@ -41,6 +41,20 @@ EmptyVolumeDecision decide_empty_volume(const Observation& seen, int ordinal) {
   return {Kind::RemovePeer, {}, {}};
 }
 
+std::vector<std::string> green_with_data(const Observation& seen) {
+  const auto colours = api::blue_green_colours(seen.cluster);
+  const bool all_had_it = colours && colours->phase >= api::BlueGreenPhase::Promoting;
+  std::vector<std::string> names;
+  for (const auto& [ordinal, pod] : seen.green.pods) {
+    const auto server = seen.green.servers.find(ordinal);
+    const bool answered = server != seen.green.servers.end() && server->second.answered;
+    if (!pod.waits_for_name && (answered ? server->second.initialized : all_had_it)) {
+      names.push_back(pod.name);
+    }
+  }
+  return names;
+}
+
 bool is_everything_lost(const Observation& seen) {
   // One that was allowed to start on an empty volume may still have been joining. Server 0 of an
   // earlier cluster created its files before that cluster was initialized.
@@ -51,7 +65,8 @@ bool is_everything_lost(const Observation& seen) {
            server->second.answered && !server->second.initialized;
   };
   const bool lived = seen.cluster.initialized() || seen.lived_before;
-  return lived && seen.stateful_set && seen.stateful_set->replicas > 0 &&
+  return lived && green_with_data(seen).empty() && seen.stateful_set &&
+         seen.stateful_set->replicas > 0 &&
          static_cast<int>(seen.pods.size()) == seen.stateful_set->replicas &&
          std::all_of(seen.pods.begin(), seen.pods.end(), [&](const auto& entry) {
            return !entry.second.deleting &&

@@ -36,4 +36,7 @@ EmptyVolumeDecision decide_empty_volume(const Observation& seen, int ordinal);
 /// new.
 bool is_everything_lost(const Observation& seen);
 
+/// The new servers of a blue-green upgrade whose volumes have, or may have, the data.
+std::vector<std::string> green_with_data(const Observation& seen);
+
 }  // namespace baokeeper::workload
