@@ -40,7 +40,7 @@ class Person:
                 say(f"{primary}: bao auth disable {mount}")
                 primary.cluster.service("-active").call("DELETE", f"sys/auth/{mount}", None, self.token)
             site.cluster.touch()  # the manual says that the operator then reads its mounts again
-        elif pod := re.search(r"delete pod (\S+) when writes may stop", message):
+        elif (pod := re.search(r"With two voters .* delete pod (\S+)", message)) and site.spec()["replicas"] == 2:
             site.delete("Pod", pod[1])
         elif "spec.standby.tokenSecretRef" in message:
             site.keep(TOKEN_SECRET, {"token": self.token.encode()})
