@@ -11,7 +11,6 @@ Scheduling:
         description: Value of this key.
         type: string
     tolerations:
-      $brief: true
       description: Taints that these pods tolerate.
       type: array
       items:
@@ -40,7 +39,6 @@ Scheduling:
             type: integer
             format: int64
     affinity:
-      $brief: true
       description: Nodes and pods to be near to or away from.
       type: object
       properties:
@@ -63,17 +61,16 @@ Scheduling:
       type: object
       properties:
         nodes:
-          description: Required never puts two servers on one node; Preferred (as if absent) avoids it.
+          description: Required never puts two servers on one node; Preferred (the default) avoids it.
           type: string
           enum: [Preferred, Required]
         zones:
           description: >-
-            Required spreads the servers evenly over the zones, and uses only nodes that have a zone label; Preferred
-            (as if absent) tries to.
+            Required spreads the servers evenly over the zones, and uses only nodes that have a zone label;
+            Preferred (the default) tries to.
           type: string
           enum: [Preferred, Required]
     topologySpreadConstraints:
-      $brief: true
       description: How these pods spread over zones and nodes.
       type: array
       items:

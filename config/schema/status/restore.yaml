@@ -38,6 +38,9 @@ RestoreStatus:
       description: When the snapshot that source.select chose was taken.
       type: string
       format: date-time
+    failureReason:
+      description: Why the restore has failed, as one word from the manual's list of reasons. It is empty in every other phase.
+      type: string
     missingSealKeyID:
       description: Name of the seal key that the snapshot needs, if the servers have no key of that name.
       type: string
@@ -59,7 +62,8 @@ RestoreStatus:
           description: Id of the run, the UID of this object.
           type: string
         stage:
-          description: How far it has come; Unknown when it may have run and cannot be run again.
+          description: >-
+            How far the restore has come. Unknown means that it may have run, and will not be run again.
           type: string
           enum: [Prepared, Committed, Created, TerminalObserved, FollowThroughComplete, Unknown]
         targetUID:
@@ -80,7 +84,7 @@ RestoreStatus:
           type: string
           format: date-time
         createdAt:
-          description: When the created Job was stored.
+          description: When the operator recorded that the Job exists.
           type: string
           format: date-time
         terminalResult:
@@ -88,7 +92,7 @@ RestoreStatus:
           type: string
           enum: [Succeeded, Failed]
         terminalObservedAt:
-          description: When the end was stored.
+          description: When the operator recorded the Job's result.
           type: string
           format: date-time
         followThroughCompletedAt:

@@ -119,6 +119,7 @@ void fail(Draft& draft, const api::Restore& restore, const Step& step) {
             ConditionStatus::True,
             "Released",
             "The restore is over and has released the cluster.");
+  draft.status.failure_reason = step.reason;
   draft.end(RestorePhase::Failed, step.message);
 }
 
@@ -259,7 +260,9 @@ Step came_to(const Step& step, const Outcome& outcome) {
     case Act::CreateReader:
       return change(Change::Fail, "TargetRefused", refused("the pod that reads the copy"));
     case Act::CreateTarget:
-      return change(Change::Fail, "TargetRefused", refused("the new cluster"));
+      return outcome.reason == "SealMismatch"
+                 ? change(Change::Fail, outcome.reason, outcome.message)
+                 : change(Change::Fail, "TargetRefused", refused("the new cluster"));
     case Act::GrantAccess:
       if (!outcome.reason.empty()) {
         return nothing_sent(outcome.reason, refused("the annotation that records the restore"));

@@ -59,12 +59,12 @@ TEST(UpgradeFacts, WithTwoColoursItBeginsAfterTheRestartsThatAreUnderWay) {
         R"({"metadata": {"namespace": "ns", "name": "c", "uid": "u"}, "spec": )" + spec +
         R"(, "status": )" + status_with() + "}";
     const auto cluster = api::parse_cluster(kube::parse_or_null(text).get_object()).value();
-    return upgrade_facts(cluster, "openbao", false, true);
+    return upgrade_facts(cluster, "openbao", false, {.restart_pending = true});
   };
   const auto waits =
       while_restarting(R"({"version": "2.7.2", "upgrade": {"strategy": "BlueGreen"}})");
   EXPECT_EQ(waits.state, State::Waiting);
-  EXPECT_NE(waits.message.find("begins after the last"), std::string::npos) << waits.message;
+  EXPECT_NE(waits.message.find("first restarts its servers"), std::string::npos) << waits.message;
   EXPECT_EQ(while_restarting(R"({"version": "2.7.2"})").state, State::None);
   EXPECT_EQ(while_restarting(R"({"version": "2.6.2", "upgrade": {"strategy": "BlueGreen"}})").state,
             State::None);

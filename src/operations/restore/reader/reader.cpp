@@ -77,7 +77,7 @@ async::Task<Outcome> lend_earlier_key(const Services& services,
                                       api::PreviousKey wanted) {
   const auto data = co_await find_seal_key(services.api, live, wanted.key_id);
   if (!data) {
-    co_return data.is(ErrorKind::NotFound) ? refused(data.error().message)
+    co_return data.is(ErrorKind::NotFound) ? refused(data.error().message, "SealMismatch")
                                            : outcome_of(data.error());
   }
   kube::Object secret;
@@ -93,7 +93,9 @@ ReaderView observe_reader(const kube::Store& store, const api::Restore& restore)
   ReaderView view;
   view.wanted = !api::secrets_for(restore).empty();
   if (view.wanted) {
-    view.live_exists = live_cluster(store, restore) != nullptr;
+    const auto live = live_cluster(store, restore);
+    view.live_exists = live != nullptr;
+    view.blocker = live ? api::blocker(api::Action::OneSecret, *live) : std::nullopt;
     const ClusterKey pod{restore.key.namespace_, api::reader_name(restore.cluster().name)};
     view.exists = store.find(kube::kPods, pod) != nullptr;
   }
