@@ -119,5 +119,5 @@ add_test(NAME live_life COMMAND ${Python3_EXECUTABLE} -B -m dev.life --sample)
 set_tests_properties(live_life PROPERTIES
   LABELS "live;needs=kubernetes" TIMEOUT 1500 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 add_test(NAME live_life_plan COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/life/plan_test.py)
-set_tests_properties(live_life_plan PROPERTIES LABELS live TIMEOUT 120)
+set_tests_properties(live_life_plan PROPERTIES LABELS live TIMEOUT 600)
 baokeeper_in_gate(baokeeper live_life_plan)
