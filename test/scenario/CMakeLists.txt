@@ -37,7 +37,7 @@ baokeeper_stories(stories_of_changes seal_other_key_one_server seal_move_setting
 baokeeper_stories(stories_of_operations backup_really restore_really upgrade_in_place upgrade_revert upgrade_one_server upgrade_revert_late
                   upgrade_costs)
 baokeeper_stories(stories_of_waiting waiting_two_servers waiting_standby_refuses waiting_restore_for_key waiting_upgrade_for_key
-                  restart_on_1_37 recover_in_blue_green)
+                  restart_on_1_37 recover_in_blue_green recover_in_move)
 baokeeper_stories(stories_of_buckets from_bucket from_bucket_corrected from_bucket_newer_snapshot drill_after_rotations
                   from_bucket_earlier_logins)
 baokeeper_stories(stories_of_two_colours blue_green_back_too_late blue_green_last_copy blue_green_promote blue_green_cleanup_lasts)

@@ -82,6 +82,12 @@ bool is_reserved(const Cluster& cluster) {
          colours != State::BlueGreenChecks && colours != State::BlueGreen;
 }
 
+bool has_taken_all_votes(const Cluster& cluster) {
+  const auto move = move_in_status(cluster);
+  return move && move->leading_since &&
+         (move->phase == BlueGreenPhase::DemotingBlue || move->phase == BlueGreenPhase::Cleanup);
+}
+
 bool wants_blue_green(const Cluster& cluster) {
   return text_at(cluster.spec, schema::kSpec.upgrade.strategy) == "BlueGreen";
 }
@@ -136,6 +142,9 @@ constexpr auto kWords = std::to_array<Words>({
   {State::MovingIn, "MovingIn", "is moving in",
    "The servers of spec.moveFrom share its data.",
    "A move from the servers of `spec.moveFrom` has not ended."},
+  {State::OldServersVote, "MovingIn", "is moving in",
+   "The servers of spec.moveFrom share its data, and may still elect a leader.",
+   "During a move, the old servers have votes."},
   {State::Returning, "ClusterNotInitialized",
    "has the data of an earlier cluster, and no server leads on it yet", "",
    "The cluster was applied again over its earlier volumes, and no server leads yet."},
@@ -215,6 +224,8 @@ bool is_in(State state, const Cluster& cluster, const Circumstances& known) {
       return are_votes_moving(cluster);
     case State::MovingIn:
       return reaches_old_servers(cluster);
+    case State::OldServersVote:
+      return reaches_old_servers(cluster) && !has_taken_all_votes(cluster);
     case State::Returning:
       return is_returning(cluster);
     case State::Starting:

@@ -43,8 +43,10 @@ constexpr std::array kRows{
   Row{Standby,              o, o, o,    o, o, o, W, o, R,    R, R, R,    o, o, W},
   Row{AwaitingSnapshot,     o, o, o,    W, W, W, W, W, W,    o, R, R,    R, R, W},
   // The old servers of a move are its way back. They share the data and its seal.
-  Row{MovingVotes,          W, o, W,    W, o, W, W, W, o,    o, r, o,    W, o, W},
-  Row{MovingIn,             o, o, o,    o, o, o, W, W, o,    o, r, o,    W, o, W},
+  Row{MovingVotes,          W, o, W,    W, o, W, W, W, o,    o, r, o,    o, o, W},
+  Row{MovingIn,             o, o, o,    o, o, o, W, W, o,    o, r, o,    o, o, W},
+  // They may still elect a leader, and a recovery could not stop them.
+  Row{OldServersVote,       o, o, o,    o, o, o, o, o, o,    o, o, o,    W, o, o},
   Row{Returning,            o, o, o,    W, W, W, W, W, W,    o, r, R,    o, R, W},
   Row{Starting,             o, o, o,    W, W, W, W, W, W,    o, r, R,    R, R, W},
   // New servers that never come to lead may be recovered from in turn.

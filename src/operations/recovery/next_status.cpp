@@ -105,6 +105,14 @@ Record with_next_generation(Record record, const Observation& seen) {
     colours.retired = record.blue_green->retired;
   }
   record.blue_green = std::move(colours);
+  if (auto& move = record.move_in; move && api::is_active(*move)) {
+    // The old servers are not in the new Raft cluster, so there is no way back to them.
+    phased::start_phase(*move, {});
+    move->phase = api::BlueGreenPhase::Idle;
+    move->completed_at = std::chrono::floor<std::chrono::seconds>(seen.now);
+    move->failure.reset();
+    move->checks.clear();
+  }
   record.upgrade.reset();
   record.break_glass.reset();
   if (record.lock && record.lock->holder != api::kBackupHolder) {

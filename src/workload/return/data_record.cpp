@@ -168,6 +168,7 @@ DataRecord record_while_returning(const api::Cluster& cluster,
   if (api::raft_generation(cluster) != api::raft_generation(as_recorded({}, before))) {
     record.status["blueGreen"] = recorded_colours(cluster);
     record.status.erase("breakGlass");
+    record.status.erase("moveIn");
   }
   copy_kept_members(cluster.status, record.status);
   if (api::is_moving_in(cluster)) {
