@@ -61,7 +61,8 @@ bool is_passing(const Step& step,
                 Record& next,
                 Memory& memory,
                 WallTime now) {
-  if (step.kind != Step::Kind::Wait && !in_vain) {
+  // A wait for a person does not pass, and the next reconcile may be minutes away.
+  if ((step.kind != Step::Kind::Wait && !in_vain) || step.reason == "AwaitingPromotion") {
     memory.waits_for.clear();
     return false;
   }

@@ -174,6 +174,9 @@ std::string refusal(const std::string& word, const std::string& name, const Clus
   if (word == "retry" && !failed) {
     return "No upgrade of " + name + " has stopped, so there is nothing to try again.";
   }
+  if (word == "promote" && colours.waiting_reason == "Paused") {
+    return name + " is paused. Resume it first: kubectl baokeeper resume " + name;
+  }
   if (word == "promote" && colours.waiting_reason != "AwaitingPromotion") {
     return "No upgrade of " + name + " waits to be promoted.";
   }
