@@ -271,7 +271,7 @@ Condition restarting(const Facts& facts) {
                         ? "; until then a restore fails whose upload takes longer than 30 s"
                         : ""));
   }
-  return make_condition(kType, ConditionStatus::False, "Idle", "No server waits for a restart.");
+  return make_condition(kType, ConditionStatus::False, "Idle", "No restart is under way.");
 }
 
 Condition restoring(const Restoring& restoring) {

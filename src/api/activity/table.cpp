@@ -142,7 +142,7 @@ std::optional<Blocker> blocker(Action action, const Cluster& cluster, const Circ
       obstacle->answer == Answer::Refused || obstacle->answer == Answer::RefusedUnlessForced;
   if (obstacle->answer == Answer::RefusedUnlessForced) {
     found.advice += found.advice.empty() ? "" : " ";
-    found.advice += "Ask again afterwards, or set spec.force in the OpenBaoRestore.";
+    found.advice += "Ask again afterwards, or with a new OpenBaoRestore that has spec.force.";
   }
   return found;
 }

@@ -14,6 +14,7 @@
 #include "baokeeper/kube/store.hpp"
 #include "baokeeper/resources/server_config.hpp"
 #include "baokeeper/servers/read.hpp"
+#include "baokeeper/servers/waiting_restore.hpp"
 
 #include <algorithm>
 #include <set>
@@ -190,6 +191,9 @@ Observation observe(const kube::Store& store,
   }
   seen.blocker = upgrade::upgrade_blocker(
       cluster, repository, &seen.blue, !pending_restart(seen.blue).empty());
+  if (!seen.blocker && !colours.green) {
+    seen.blocker = servers::waiting_restore(store, cluster);
+  }
   if (colours.green) {
     seen.green = colour_view(store, cluster, *colours.green, answers.green, memory);
   }

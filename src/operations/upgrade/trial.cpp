@@ -10,6 +10,7 @@
 #include "baokeeper/base/version.hpp"
 #include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/read.hpp"
+#include "baokeeper/servers/waiting_restore.hpp"
 
 #include <fmt/format.h>
 
@@ -153,14 +154,17 @@ async::Task<Result<Done>> TrialTurn::look() {
   }
   version_ = request_.substr(0, request_.find(' '));
   const auto asked = std::make_shared<const api::Cluster>(with_version(*cluster_, version_));
-  const auto blocker =
-      api::blocker(api::Action::Upgrade,
-                   *asked,
-                   {.servers = servers::running_replicas(services_.store, *cluster_)});
-  if (blocker && !comes_with_the_edit(*blocker)) {
+  auto blocker = api::blocker(api::Action::Upgrade,
+                              *asked,
+                              {.servers = servers::running_replicas(services_.store, *cluster_)});
+  if (!blocker || comes_with_the_edit(*blocker)) {
+    blocker = servers::waiting_restore(services_.store, *cluster_);
+  }
+  if (blocker) {
+    const char* then = blocker->refused ? "" : " Check the upgrade again afterwards.";
     answer({{blocker->refused ? "UpgradePossible" : "NothingElseUnderWay",
              api::CheckVerdict::Refused,
-             blocker->message()}});
+             blocker->message() + then}});
     co_return Done{};
   }
   if (record_.standby && api::follows_peer(*cluster_)) {

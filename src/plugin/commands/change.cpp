@@ -90,7 +90,8 @@ bool may_ask_for(World& world, api::Action action, const kube::Object& cluster) 
     return false;
   }
   if (blocker) {
-    world.out << paragraph("", printable(blocker->message()) + " This begins afterwards.", 0);
+    world.out << paragraph(
+        "", printable(blocker->message()) + " Your request waits until then.", 0);
   }
   return true;
 }

@@ -4,6 +4,7 @@
 #include "upgrade_facts.hpp"
 
 #include "baokeeper/resources/audit_history.hpp"
+#include "baokeeper/servers/waiting_restore.hpp"
 
 namespace baokeeper::workload {
 namespace {
@@ -34,7 +35,8 @@ void note_operations(Pass& pass, const Observation& seen, bool idle) {
                     pass.facts.refused,
                     {.servers = seen.stateful_set ? seen.stateful_set->replicas : 0,
                      .restart_pending = !pass.facts.restarting.empty(),
-                     .audit_pending = pass.workload.audit_devices == kAuditRestarting});
+                     .audit_pending = pass.workload.audit_devices == kAuditRestarting},
+                    servers::waiting_restore(pass.services.store, pass.cluster));
   if (!idle && !pass.facts.upgrade.refusal.empty()) {
     pass.problem(pass.facts.upgrade.refusal, pass.facts.upgrade.message, true);
   }

@@ -66,7 +66,8 @@ status::Upgrade under_way(const api::Cluster& cluster, const api::UpgradeStatus&
 status::Upgrade upgrade_facts(const api::Cluster& cluster,
                               std::string_view repository,
                               bool refused,
-                              const api::Circumstances& known) {
+                              const api::Circumstances& known,
+                              const std::optional<api::Blocker>& restore) {
   if (const auto progress = api::upgrade_status(cluster)) {
     return under_way(cluster, *progress);
   }
@@ -87,7 +88,10 @@ status::Upgrade upgrade_facts(const api::Cluster& cluster,
   const auto lock = lock_in_the_way(cluster);
   api::Circumstances asking = known;
   asking.takes_lock = !lock;  // one that an earlier upgrade has left is taken over
-  const auto blocker = api::blocker(api::Action::Upgrade, cluster, asking);
+  auto blocker = api::blocker(api::Action::Upgrade, cluster, asking);
+  if (!blocker) {
+    blocker = restore;
+  }
   std::string why;
   if (refused) {
     why = "a field of spec is refused; condition Degraded names it.";

@@ -119,7 +119,7 @@ TEST(Table, ARefusalIsReportedBeforeAWait) {
   const Cluster cluster = cluster_with(rolling(R"("phase": "Pods")"), R"("paused": true)");
   const Blocker found = blocker(Action::Restore, cluster).value_or(Blocker{});
   EXPECT_EQ(found.state, State::RollingUpgrade);
-  EXPECT_THAT(found.message(), HasSubstr("set spec.force"));
+  EXPECT_THAT(found.message(), HasSubstr("has spec.force"));
   const auto forced = blocker(Action::Restore, cluster, {.forced = true});
   EXPECT_TRUE(forced && forced->state == State::Paused && !forced->refused);
 }
