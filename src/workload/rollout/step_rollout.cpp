@@ -93,6 +93,19 @@ std::string purpose_of(const status::WorkloadStatus& workload) {
   return "with changed settings";
 }
 
+void ask_for_step_down(Pass& pass, int leader) {
+  note_waiting(pass, {});
+  pass.problem("SealChanged",
+               fmt::format("With two servers, {} has to hand over before it restarts, or the move "
+                           "to the new seal could stop halfway. The operator could not make it do "
+                           "so. With a token of your own in BAO_TOKEN, run: kubectl baokeeper "
+                           "exec {} -n {} -- bao operator step-down",
+                           pass.observe().pod_name(leader),
+                           pass.cluster.key.name,
+                           pass.cluster.key.namespace_),
+               true);
+}
+
 /// How far a restart has come, for whoever watches one that is only routine.
 std::string progress_of(const Pass& pass, const Observation& seen) {
   const auto done = std::count_if(seen.pods.begin(), seen.pods.end(), [&](const auto& entry) {
@@ -149,17 +162,25 @@ async::Task<Next> step_rollout(Pass& pass) {
   }
   const bool hands_over = decision.kind == RolloutDecisionKind::HandOver;
   const bool leads_on = pass.timed_out("HandOver", hands_over ? "asked" : "", kHandOverPatience);
-  if (hands_over && !leads_on) {
+  if (hands_over && (!leads_on || must_hand_over(seen))) {
     PodView leader = seen.pods.at(decision.partition);
     const HandOver outcome = co_await step_down(pass, std::move(leader), "Restart");
     if (outcome == HandOver::Asked) {
       pass.memory.rollout.restart_hand_over.asked_at = pass.services.clock.wall_now();
     }
-    if (outcome != HandOver::Refused) {
+    // Between two refusals lies a pause, in which the request to a person has to stand.
+    const bool needs_person =
+        must_hand_over(pass.observe()) &&
+        (leads_on || (outcome == HandOver::NotNow && pass.problems.is_reported("SealChanged")));
+    if (outcome != HandOver::Refused && !needs_person) {
       note_waiting(pass, {});
       pass.facts.restarting += " The leader is the last, and hands over to another server first.";
       co_return Next::Continue;
     }
+  }
+  if (hands_over && must_hand_over(pass.observe())) {
+    ask_for_step_down(pass, decision.partition);
+    co_return Next::Continue;
   }
   if (hands_over) {
     decision.kind = RolloutDecisionKind::Lower;

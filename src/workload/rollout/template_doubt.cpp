@@ -4,6 +4,7 @@
 #include "../health/decide_trouble.hpp"
 
 #include "baokeeper/api/key_rotation.hpp"
+#include "baokeeper/api/seal_change.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/servers/judge.hpp"
 
@@ -103,6 +104,11 @@ bool may_lead(const Observation& seen, const PodView& pod) {
 
 }  // namespace
 
+bool must_hand_over(const Observation& seen) {
+  const auto change = api::seal_change(seen.cluster.status);
+  return change && change->both && seen.stateful_set->replicas == 2;
+}
+
 bool has_crashed(const PodView& pod) {
   return !pod.ready && !pod.ended_by_node &&
          ((pod.last_exit && *pod.last_exit != 0) || !pod.end_reason.empty());
@@ -184,7 +190,7 @@ std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int nex
   }
   // Another key or seal asks no more of a leader. It hands over by itself when it ends, which takes
   // half as long, and is back ten seconds earlier.
-  const bool needs_no_more = api::gets_other_seal(seen.cluster.status) &&
+  const bool needs_no_more = api::gets_other_seal(seen.cluster.status) && !must_hand_over(seen) &&
                              last->second.memory_limit == newest_limit(seen, next);
   if (needs_no_more) {
     return std::nullopt;

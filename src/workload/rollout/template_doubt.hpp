@@ -28,4 +28,10 @@ std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int nex
 /// lead, and nobody would if it got that template, too.
 RolloutDecision nobody_else_leads(const Observation& seen, int last);
 
+/// Whether the leader may not restart before another server leads. A leader that ends hands over by
+/// itself, and its successor begins to move the data to the new seal. With two servers the quorum
+/// ends in the middle of that, and afterwards no key opens either volume.
+/// REQUIRES: there is a StatefulSet.
+bool must_hand_over(const Observation& seen);
+
 }  // namespace baokeeper::workload
