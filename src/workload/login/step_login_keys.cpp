@@ -299,7 +299,9 @@ async::Task<Next> step_login_keys(Pass& pass) {
   }
   Problems& problems = pass.problems;
   auto& next_try = pass.memory.login.next_keys_try;
-  const std::string basis = std::exchange(pass.memory.login.keys_basis, keys_basis(pass));
+  // The recovery login follows from another Secret once the seal is, or is no longer, static.
+  const std::string basis = std::exchange(pass.memory.login.keys_basis,
+                                          keys_basis(pass) + recovery_secret_name(pass.cluster));
   if (!basis.empty() && basis != pass.memory.login.keys_basis) {
     next_try = pass.services.clock.now();  // spec was edited
   }
