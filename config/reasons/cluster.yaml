@@ -21,6 +21,12 @@ reasons:
   Idle:
     under: [Upgrading=False, BackingUp=False, Restoring=False, Reconciling=False, Restarting=False]
     means: &Idle Nothing of this kind is under way.
+  WaitingForTurn:
+    under: [RequestsWaiting=True]
+    means: >-
+      A restore, a restart, a backup or an edit [waits](../operations/waiting.md) for what the message names, and begins by itself
+      afterwards. The condition is absent while nothing waits.
+    do: Before you resume or promote, take back what you no longer want.
   NotStalled:
     under: [Stalled=False]
     means: *Idle

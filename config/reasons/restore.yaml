@@ -33,8 +33,8 @@ reasons:
   WaitingForPod:
     under: [Event, OpenBaoRestore]
     means: &WaitingForPod >-
-      A server is not ready. Beforehand a restore waits up to two minutes, unless forced. Afterwards a server that stays sealed beside a
-      leader is restarted after 20 s.
+      A server is not ready, or servers are restarting. Beforehand a restore waits up to two minutes, unless forced. Afterwards a server
+      that stays sealed beside a leader is restarted after 20 s.
     do: &WaitingForPod-do If it lasts, check the named pod.
   VoterHealthUnavailable:
     under: [Event, OpenBaoRestore]

@@ -668,6 +668,7 @@
 /* VotersMissing */ {.under = " Ready=False Reconciling=True Degraded=True Stalled=True Event ", .blocks_ready = true},
 /* VotersNotSettled */ {.under = " Upgrading=False Degraded=True ", .recovery = "docs/recovery/votes-not-moved.md"},
 /* WaitingForPod */ {.under = " Event OpenBaoRestore "},
+/* WaitingForTurn */ {.under = " RequestsWaiting=True "},
 /* WatchEnded */ {.under = " Request "},
 /* Withdrawn */ {.under = " status.backup.restoreTest "},
 /* WorkloadNotOwned */ {.under = " Upgrading=False Degraded=True ", .recovery = "docs/recovery/blue-does-not-go.md"},

@@ -46,7 +46,10 @@ std::string next_step(const Object& cluster, const View& view, const std::string
       return "nothing to do: the cluster is being deleted. " +
              condition_of(cluster, "Available").message;
     case State::Paused:
-      return "when you are done with your own work: " + command_for("resume", view.name, flags);
+      return (view.operations.empty() ? "when you are done with your own work: "
+                                      : "when you are done with your own work, and want all that "
+                                        "waits above to begin: ") +
+             command_for("resume", view.name, flags);
     case State::Unknown:
       return "the operator has not looked at this cluster yet. If that lasts for a minute: "
              "kubectl baokeeper doctor" +
@@ -68,6 +71,12 @@ std::string next_step(const Object& cluster, const View& view, const std::string
     return "put right what " + warning->type +
            " names above; the operator then goes on by itself. More about it: " +
            command_for("doctor", view.name, flags);
+  }
+  const bool restarts = holds(cluster, "Restarting") && view.replicas < 3;
+  if (view.state == State::Down && restarts) {
+    return "nothing to do for now: with fewer than three servers, nobody is served while one "
+           "restarts. If it lasts: kubectl describe pod NAME" +
+           flags;
   }
   if (view.state == State::Down) {
     return "look at the servers that are not ready: kubectl describe pod NAME" + flags;

@@ -235,7 +235,8 @@ std::vector<Operation> operations_of(const Object& cluster, const std::string& f
   }
   const api::Condition upgrading = condition_of(cluster, "Upgrading");
   if (found.empty() && upgrading.reason == "UpgradePending") {
-    found.push_back(from_condition(upgrading, "upgrade"));
+    // The condition was False before the edit too, so its time is not that of the wait.
+    found.push_back({.kind = "upgrade", .waits_for = text(upgrading.message)});
   }
   if (status.backup.active) {
     found.push_back(backup(*status.backup.active));
@@ -254,6 +255,10 @@ std::vector<Operation> operations_of(const Object& cluster, const std::string& f
   }
   if (holds(cluster, "Restarting")) {
     found.push_back(from_condition(condition_of(cluster, "Restarting"), "restart"));
+  }
+  if (holds(cluster, "RequestsWaiting")) {
+    found.push_back(
+        {.kind = "waiting", .what = text(condition_of(cluster, "RequestsWaiting").message)});
   }
   const auto observed = number_at(cluster, schema::kOpenBaoCluster.status.observedGeneration);
   const bool seen = observed >= number_at(cluster, {"metadata", "generation"});

@@ -150,7 +150,10 @@ void set_readiness(const api::Cluster& cluster,
   }
   const api::Problem work = goes_on ? work_of(facts) : api::Problem{};
   if (goes_on) {
-    set(condition::kStalled, ConditionStatus::False, "NotStalled", "Nothing waits for a person.");
+    set(condition::kStalled,
+        ConditionStatus::False,
+        "NotStalled",
+        "Nothing has gone wrong that only a person can mend.");
   } else {
     set(condition::kStalled, ConditionStatus::True, stalled.reason, stalled.message);
   }

@@ -403,6 +403,12 @@ kube::Object summarize(const api::Cluster& cluster, const Facts& facts, std::str
   set_app_armor(cluster, facts, conditions, now);
   set(held(facts));
   set(restarting(facts));
+  if (facts.waiting.empty()) {
+    api::remove_condition(conditions, condition::kRequestsWaiting);
+  } else {
+    set(make_condition(
+        condition::kRequestsWaiting, ConditionStatus::True, "WaitingForTurn", facts.waiting));
+  }
   if (facts.moving.state != MovingIn::State::None) {
     set(moving_in(facts.moving));
   }

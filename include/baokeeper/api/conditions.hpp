@@ -51,6 +51,7 @@ inline constexpr std::string_view kImagesVerified = "ImagesVerified";
 inline constexpr std::string_view kPaused = "Paused";
 inline constexpr std::string_view kRestoring = "Restoring";
 inline constexpr std::string_view kRestarting = "Restarting";
+inline constexpr std::string_view kRequestsWaiting = "RequestsWaiting";  // only while any does
 inline constexpr std::string_view kMovingIn = "MovingIn";  // only where spec.moveFrom is, or was
 inline constexpr std::string_view kQuorumRecovery = "QuorumRecovery";  // from the first request on
 inline constexpr std::string_view kStandby = "Standby";                // only with a peer

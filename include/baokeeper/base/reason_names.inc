@@ -668,6 +668,7 @@
 "VotersMissing",
 "VotersNotSettled",
 "WaitingForPod",
+"WaitingForTurn",
 "WatchEnded",
 "Withdrawn",
 "WorkloadNotOwned",

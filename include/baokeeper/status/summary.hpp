@@ -152,6 +152,7 @@ struct Facts {
   bool shrinks = false;        // more servers run than spec asks for
   bool settings_fail = false;  // a server crashes with changed settings: `restarting` says it
   bool seal_changes = false;   // the data gets another seal, or the static seal another key
+  std::string waiting;         // sentences about requests that something holds back
   api::Problem operation;      // any that the registry calls busy; most are told in more detail
   MovingIn moving;
   Recovery recovery;

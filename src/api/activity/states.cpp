@@ -113,7 +113,7 @@ bool stands_before_upgrade(State state, const Cluster& cluster, const Circumstan
 struct Words {
   State state;
   Reason reason;
-  std::string_view what;  // {0} is the peer's name, {1} its namespace; the same in `advice`
+  std::string_view what;  // {0}: the peer's name, {1}: its namespace, {2}: a restore that waits
   std::string_view advice;
   std::string_view meaning;
 };
@@ -150,6 +150,9 @@ constexpr auto kWords = std::to_array<Words>({
    "The cluster was applied again over its earlier volumes, and no server leads yet."},
   {State::Starting, "ClusterNotInitialized", "has not been initialized yet", "",
    "The cluster has no data yet. A corrected version applies to it without an upgrade."},
+  {State::Surveying, "RecoveringQuorum", "has no leader, and a recovery was asked for",
+   "A restore needs a leader, so finish the recovery, and then ask again.",
+   "A recovery surveys the volumes, or waits for your approval."},
   {State::Recovering, "RecoveringQuorum", "is being recovered",
    "Its new servers are starting.",
    "The new servers of a recovery are starting and joining."},
@@ -196,6 +199,9 @@ constexpr auto kWords = std::to_array<Words>({
   {State::RestartFirst, "RestartInProgress",
    "first restarts its servers with changed settings", "",
    "Servers have yet to restart for `spec.audit`, or with strategy `BlueGreen` for any setting."},
+  {State::RestoreFirst, "RestoreInProgress", "is restored first, by OpenBaoRestore {2}",
+   "Delete that if you no longer want it.",
+   "An OpenBaoRestore waits for its turn, and no upgrade has begun."},
 });
 // clang-format on
 
@@ -230,6 +236,9 @@ bool is_in(State state, const Cluster& cluster, const Circumstances& known) {
       return is_returning(cluster);
     case State::Starting:
       return !cluster.initialized() && !is_returning(cluster) && !awaits_snapshot(cluster);
+    case State::Surveying:
+      return recovery_phase(cluster) == RecoveryPhase::Survey ||
+             recovery_phase(cluster) == RecoveryPhase::AwaitingApproval;
     case State::Recovering:
       return recovery_phase(cluster) >= RecoveryPhase::Recovering;
     case State::HasStandby:
@@ -258,6 +267,8 @@ bool is_in(State state, const Cluster& cluster, const Circumstances& known) {
     case State::SealPluginFirst:
     case State::RestartFirst:
       return stands_before_upgrade(state, cluster, known);
+    case State::RestoreFirst:
+      return !known.waiting_restore.empty();
   }
   return false;
 }
@@ -273,13 +284,14 @@ std::string lock_message(const OperationLock& lock) {
                      lock.message);
 }
 
-Blocker report_of(State state, const Cluster& cluster) {
+Blocker report_of(State state, const Cluster& cluster, const Circumstances& known) {
   const auto& words = cluster_states::kWords.at(static_cast<std::size_t>(state));
   const PeerSite peer = peer_site(cluster).value_or(PeerSite{});
   Blocker told{.state = state,
                .refused = false,
                .reason = words.reason,
-               .what = fmt::format(fmt::runtime(words.what), peer.name, peer.namespace_),
+               .what = fmt::format(
+                   fmt::runtime(words.what), peer.name, peer.namespace_, known.waiting_restore),
                .advice = fmt::format(fmt::runtime(words.advice), peer.name, peer.namespace_)};
   if (const auto lock = state == State::Reserved ? operation_lock(cluster) : std::nullopt) {
     told.advice = lock_message(*lock);

@@ -49,6 +49,8 @@ constexpr std::array kRows{
   Row{OldServersVote,       o, o, o,    o, o, o, o, o, o,    o, o, o,    W, o, o},
   Row{Returning,            o, o, o,    W, W, W, W, W, W,    o, r, R,    o, R, W},
   Row{Starting,             o, o, o,    W, W, W, W, W, W,    o, r, R,    R, R, W},
+  // No server leads, so a restore could only hold up the recovery until it has failed.
+  Row{Surveying,            o, o, o,    o, o, o, o, o, o,    o, R, o,    o, o, o},
   // New servers that never come to lead may be recovered from in turn.
   Row{Recovering,           o, o, o,    o, o, o, W, W, o,    o, w, o,    o, R, o},
   Row{HasStandby,           o, o, o,    o, o, o, W, o, o,    o, o, o,    o, R, o},
@@ -76,6 +78,8 @@ constexpr std::array kRows{
   Row{Shrinking,            o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o},
   Row{SealPluginFirst,      o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o},
   Row{RestartFirst,         o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o},
+  // An upgrade refuses restores, so it would fail one that was told to wait.
+  Row{RestoreFirst,         o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o},
 };
 // clang-format on
 
@@ -137,7 +141,7 @@ std::optional<Blocker> blocker(Action action, const Cluster& cluster, const Circ
   if (!obstacle) {
     return std::nullopt;
   }
-  Blocker found = report_of(obstacle->state, cluster);
+  Blocker found = report_of(obstacle->state, cluster, known);
   found.refused =
       obstacle->answer == Answer::Refused || obstacle->answer == Answer::RefusedUnlessForced;
   if (obstacle->answer == Answer::RefusedUnlessForced) {

@@ -87,7 +87,7 @@ Step decide_obstacle(const Record& record, const Observation& seen) {
       break;
     case RestoreView::State::Active:
       return blocked("RestoreInProgress",
-                     fmt::format("OpenBaoRestore {} is under way.", seen.restore.name));
+                     fmt::format("OpenBaoRestore {} has not ended.", seen.restore.name));
     case RestoreView::State::Unknown:
       return blocked("RestoreUnknown",
                      "The operator could not read from the API server whether a restore runs, so "

@@ -14,7 +14,6 @@
 #include "baokeeper/kube/store.hpp"
 #include "baokeeper/resources/server_config.hpp"
 #include "baokeeper/servers/read.hpp"
-#include "baokeeper/servers/waiting_restore.hpp"
 
 #include <algorithm>
 #include <set>
@@ -189,11 +188,7 @@ Observation observe(const kube::Store& store,
   for (auto& [ordinal, claim] : seen.blue.claims) {
     claim.nearly_full = upgrade::lacks_room(seen.blue.pods, answers.rooms, ordinal);
   }
-  seen.blocker = upgrade::upgrade_blocker(
-      cluster, repository, &seen.blue, !pending_restart(seen.blue).empty());
-  if (!seen.blocker && !colours.green) {
-    seen.blocker = servers::waiting_restore(store, cluster);
-  }
+  seen.blocker = upgrade::upgrade_blocker(cluster, repository, &store);
   if (colours.green) {
     seen.green = colour_view(store, cluster, *colours.green, answers.green, memory);
   }

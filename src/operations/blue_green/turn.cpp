@@ -54,6 +54,12 @@ bool is_in_vain(const Step& step, const Outcome& outcome, const Record& record, 
   return next == record;
 }
 
+bool waits_for_person(const Step& step, const Record& next) {
+  return step.reason == "AwaitingPromotion" || step.reason == "BreakGlassRequired" ||
+         (is_begun(next) && next.blue_green->failure &&
+          next.blue_green->way_back == api::WayBack::Open);
+}
+
 /// Whether `next` may stay unwritten, because all that it adds is a wait that has only begun.
 bool is_passing(const Step& step,
                 bool in_vain,
@@ -62,7 +68,7 @@ bool is_passing(const Step& step,
                 Memory& memory,
                 WallTime now) {
   // A wait for a person does not pass, and the next reconcile may be minutes away.
-  if ((step.kind != Step::Kind::Wait && !in_vain) || step.reason == "AwaitingPromotion") {
+  if ((step.kind != Step::Kind::Wait && !in_vain) || waits_for_person(step, next)) {
     memory.waits_for.clear();
     return false;
   }
@@ -198,12 +204,8 @@ Rest BlueGreenTurn::rest() {
     memory_.waits = 0;
     return {};
   }
-  const bool for_person = step_.reason == "AwaitingPromotion" ||
-                          step_.reason == "BreakGlassRequired" ||
-                          (is_begun(next_) && next_.blue_green->failure &&
-                           next_.blue_green->way_back == api::WayBack::Open);
   async::Duration question = kNever;
-  if (for_person) {
+  if (waits_for_person(step_, next_)) {
     question = kForPerson;
   } else if (is_under_way(next_) && !is_held_back()) {
     question = next_question(memory_.waits++);

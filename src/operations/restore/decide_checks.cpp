@@ -31,14 +31,22 @@ Step refuse_all(const std::vector<api::FieldProblem>& problems) {
 /// elect another one only if they are a majority without it.
 std::optional<Step> await_servers(const api::Restore& restore, const Observation& seen) {
   constexpr std::chrono::minutes kPatience{2};
-  const WallTime end = restore.status.start_time.value_or(WallTime{}) + kPatience;
-  if (seen.away.empty() || restore.force() || seen.now >= end) {
+  const WallTime end =
+      std::max(restore.status.start_time.value_or(WallTime{}), seen.blocked_at) + kPatience;
+  const bool all_there = seen.away.empty() && !seen.restarts;
+  if ((all_there && !seen.edited) || restore.force() || seen.now >= end) {
     return std::nullopt;
   }
-  Step waiting = blocked("WaitingForPod",
-                         fmt::format("The restore waits up to two minutes for {} to become Ready, "
-                                     "because it is safer with every server there.",
-                                     seen.away));
+  if (all_there) {
+    Step moment = wait();
+    moment.until = seen.now + std::chrono::seconds{1};
+    return moment;
+  }
+  Step waiting = blocked(
+      "WaitingForPod",
+      fmt::format("The restore waits up to two minutes for {}, because it is safer with every "
+                  "server there.",
+                  seen.restarts ? "the servers to restart" : seen.away + " to become Ready"));
   waiting.until = std::min<WallTime>(end, seen.now + std::chrono::seconds{2});
   return waiting;
 }

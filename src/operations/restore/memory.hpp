@@ -20,7 +20,8 @@ struct Memory {
   std::map<std::string, async::TimePoint> sealed_since;   // by the pod's UID
   std::map<std::string, async::TimePoint> serving_since;  // by PodView::start()
   std::optional<async::TimePoint> login_failing_since;
-  std::string waits_for;  // the message of the wait that is on, and since when
+  async::WallTime blocked_at{};  // when it last waited for a state of the cluster, or for the lock
+  std::string waits_for;         // the message of the wait that is on, and since when
   async::TimePoint waits_since{};
 };
 

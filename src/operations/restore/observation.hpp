@@ -89,7 +89,10 @@ struct Observation {
   // Asked only while the restore is being checked.
   std::optional<api::FieldProblem> secret;  // or a ServiceAccount that the Job lacks
   lock::Existence lock_holder = lock::Existence::Unknown;
-  std::string away;  // a server that is not Ready while most are; empty: none
+  bool restarts = false;  // servers restart, or are about to
+  bool edited = false;    // it is not known yet whether the last edit of the cluster restarts them
+  WallTime blocked_at{};  // as in Memory
+  std::string away;       // a server that is not Ready while most are; empty: none
   // Of the cluster that it makes, with clusterTemplate.
   std::optional<api::FieldProblem> in_the_way;  // asked only before it is reserved
   std::optional<servers::ClaimView> claim;      // of its first volume

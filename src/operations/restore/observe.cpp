@@ -5,10 +5,12 @@
 #include "reader/reader.hpp"
 #include "volume_history.hpp"
 
+#include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/resources/restore_job.hpp"
+#include "baokeeper/servers/circumstances.hpp"
 #include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/read.hpp"
 
@@ -114,6 +116,17 @@ std::string server_away(const kube::Store& store, const api::Cluster& cluster) {
     }
   }
   return servers::is_majority(ready, replicas) ? away : std::string();
+}
+
+void observe_restarts(const kube::Store& store, const api::Cluster& cluster, Observation& seen) {
+  if (api::is_blocked(api::Action::Restart, cluster)) {
+    return;
+  }
+  const auto set = servers::read_set(store, cluster, api::serving_revision(cluster));
+  const bool set_is_current = !set.stateful_set || set.stateful_set->status_is_current;
+  seen.edited = !set_is_current ||
+                number_at(cluster.status, schema::kStatus.observedGeneration) < cluster.generation;
+  seen.restarts = set_is_current && !servers::pending_restart(set).empty();
 }
 
 void observe_history(const kube::Store& store, const api::Restore& restore, Observation& seen) {
@@ -259,6 +272,10 @@ Observation observe(const kube::Store& store,
   } else {
     seen.blocker = api::restore_blocker(restore, *cluster);
     seen.away = server_away(store, *cluster);
+    if (!restore.fresh() && restore.replaces().empty()) {
+      observe_restarts(store, *cluster, seen);
+    }
+    seen.blocked_at = memory.blocked_at;
     if (restore.status.phase == api::RestorePhase::Unknown) {
       seen.executors = any_executors(store, *cluster);
     }

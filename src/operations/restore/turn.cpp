@@ -211,6 +211,9 @@ bool RestoreTurn::has_only_begun() {
 bool RestoreTurn::conclude(const Outcome& outcome) {
   done_ = outcome.done();
   came_ = came_to(step_, outcome);
+  if (step_.change == Change::Block && step_.reason != "WaitingForPod") {
+    memory_.blocked_at = seen_.now;
+  }
   next_ = next_status(*restore_, step_, outcome, seen_);
   return next_ != restore_->status && !has_only_begun();
 }

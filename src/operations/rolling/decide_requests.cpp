@@ -67,6 +67,12 @@ std::optional<bool> later_has_led(const Record& record,
           (record.release && is_newer(record.release->version, version)));
 }
 
+bool is_untouched(const Record& record, const Observation& seen) {
+  const api::UpgradeStatus& upgrade = *record.upgrade;
+  return record.release && record.release->version == upgrade.from_version &&
+         record.release->image == upgrade.from_image && !release_that_overtook(record, seen);
+}
+
 Step release_or_idle(const Record& record) {
   return upgrade_has_lock(record) ? act(Act::ReleaseLock) : idle();
 }
@@ -154,9 +160,7 @@ std::optional<Step> decide_retarget(const Record& record, const Observation& see
   if (is_target(upgrade, seen.wish)) {
     return std::nullopt;
   }
-  const bool untouched = record.release && record.release->version == upgrade.from_version &&
-                         record.release->image == upgrade.from_image &&
-                         !release_that_overtook(record, seen);
+  const bool untouched = is_untouched(record, seen);
   if (is_start(upgrade, seen.wish)) {
     if (untouched) {
       return clear_away(record, seen)
@@ -197,6 +201,11 @@ Step decide_failed(const Record& record, const Observation& seen) {
           : "The upgrade stopped. To go on, set spec.version to another version.");
   if (!seen.spec_problem.empty()) {
     return stay;
+  }
+  // Another attempt is a new upgrade if no server was changed, and is refused as one would be.
+  const bool asked_again = !is_target(upgrade, seen.wish) || !pending_retry(record, seen).empty();
+  if (asked_again && seen.blocker && seen.blocker->refused && is_untouched(record, seen)) {
+    return clear_away(record, seen).value_or(note(Note::Abandon, -1, seen.blocker->message()));
   }
   if (const auto step = decide_retarget(record, seen)) {
     const bool said = step->kind == Step::Kind::Fail && upgrade.failure->reason == step->reason;

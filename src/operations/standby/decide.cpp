@@ -32,7 +32,9 @@ Step refuse(Record record, const Observation& seen, const std::string& why) {
   status.nonce = recovery::new_nonce(seen.cluster_uid, status.nonce, seen.now);
   status.switch_requested_at.reset();
   status.message = why;
-  return go_on(std::move(record), "SwitchOverRefused", why + " Nothing has changed.");
+  return go_on(std::move(record),
+               "SwitchOverRefused",
+               why + " Nothing has changed, and the request is dropped.");
 }
 
 bool any_votes(const std::vector<bao::RaftServer>& entries) {

@@ -3,6 +3,7 @@
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/resources/audit_history.hpp"
+#include "baokeeper/servers/circumstances.hpp"
 
 namespace baokeeper::operations::upgrade {
 
@@ -25,22 +26,21 @@ Registration registration_change(const api::Cluster& cluster, std::string_view f
                                                          : Registration::Begins;
 }
 
+api::Circumstances circumstances(const kube::Store& store, const api::Cluster& cluster) {
+  return servers::upgrade_circumstances(store, cluster, resources::audit_restart_pending(cluster));
+}
+
 std::optional<api::Blocker> upgrade_blocker(const api::Cluster& cluster,
                                             std::string_view repository,
-                                            const ServerSet* set,
-                                            bool restart_pending) {
+                                            const kube::Store* store) {
   const auto running = cluster.release();
   const api::Release wanted = api::wanted_release(cluster, repository);
   if (!running || (running->version == wanted.version && running->image == wanted.image)) {
     return std::nullopt;
   }
-  return api::blocker(
-      api::Action::Upgrade,
-      cluster,
-      {.servers = set != nullptr && set->stateful_set ? set->stateful_set->replicas : 0,
-       .restart_pending = restart_pending,
-       .audit_pending = resources::audit_restart_pending(cluster),
-       .takes_lock = true});
+  auto known = store != nullptr ? circumstances(*store, cluster) : api::Circumstances{.servers = 0};
+  known.takes_lock = true;
+  return api::blocker(api::Action::Upgrade, cluster, known);
 }
 
 Wish wish_of(const api::Cluster& cluster, std::string_view repository) {

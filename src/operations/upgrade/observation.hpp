@@ -11,6 +11,7 @@
 #include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/kube/store.hpp"
 #include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/plugins.hpp"
 #include "baokeeper/servers/seal_failure.hpp"
@@ -151,12 +152,13 @@ SnapshotSight snapshot_sight(const BeforeStart& asked,
 /// Between servers of `from` and those of spec.version.
 Registration registration_change(const api::Cluster& cluster, std::string_view from);
 
+api::Circumstances circumstances(const kube::Store& store, const api::Cluster& cluster);
+
 /// Why the upgrade that spec asks for does not begin, apart from the lock; nothing where spec asks
-/// for none. `set`: the servers that serve, where they were read.
+/// for none. Without `store`, only the cluster's own object is looked at.
 std::optional<api::Blocker> upgrade_blocker(const api::Cluster& cluster,
                                             std::string_view repository,
-                                            const ServerSet* set = nullptr,
-                                            bool restart_pending = false);
+                                            const kube::Store* store = nullptr);
 
 /// spec as an upgrade reads it. `repository` is the image's where spec.image is empty.
 Wish wish_of(const api::Cluster& cluster, std::string_view repository);

@@ -12,7 +12,6 @@
 #include "baokeeper/resources/executor.hpp"
 #include "baokeeper/resources/server_config.hpp"
 #include "baokeeper/servers/read.hpp"
-#include "baokeeper/servers/waiting_restore.hpp"
 #include "baokeeper/status/workload_status.hpp"
 
 #include <algorithm>
@@ -197,10 +196,7 @@ Observation observe(const kube::Store& store,
   if (seen.stateful_set && seen.stateful_set->deleting) {
     seen.stateful_set.reset();
   }
-  seen.blocker = upgrade_blocker(cluster, repository, &seen);
-  if (!seen.blocker && !record.upgrade) {
-    seen.blocker = servers::waiting_restore(store, cluster);
-  }
+  seen.blocker = upgrade_blocker(cluster, repository, &store);
   if (seen.stateful_set && answers.difference.before == seen.stateful_set->current_revision &&
       answers.difference.after == seen.stateful_set->update_revision) {
     seen.difference = answers.difference.kind;

@@ -10,7 +10,6 @@
 #include "baokeeper/base/version.hpp"
 #include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/read.hpp"
-#include "baokeeper/servers/waiting_restore.hpp"
 
 #include <fmt/format.h>
 
@@ -43,9 +42,16 @@ Record as_if_begun(Record record, const api::Cluster& asked, const api::Release&
   return record;
 }
 
-/// The operator does these by itself as soon as the version is edited, so the checks can be made.
-bool comes_with_the_edit(const api::Blocker& blocker) {
-  return blocker.state == api::State::SealPluginFirst;
+/// What would stand in the way of the edit that makes `asked`.
+std::optional<api::Blocker> blocker_of_edit(const kube::Store& store, const api::Cluster& asked) {
+  api::Circumstances known = circumstances(store, asked);
+  // The edit takes the place of an upgrade that stopped before it changed a server. And the
+  // operator gives the servers the seal's plugin as soon as the version is edited.
+  const bool rolling = text_at(asked.spec, schema::kSpec.upgrade.strategy) != "BlueGreen";
+  known.own = rolling && api::is_in(api::State::RollingStopped, asked)
+                  ? api::State::RollingStopped
+                  : api::State::SealPluginFirst;
+  return api::blocker(api::Action::Upgrade, asked, known);
 }
 
 /// A standby's servers only restart, and the one rule is that of operations/standby.
@@ -154,13 +160,7 @@ async::Task<Result<Done>> TrialTurn::look() {
   }
   version_ = request_.substr(0, request_.find(' '));
   const auto asked = std::make_shared<const api::Cluster>(with_version(*cluster_, version_));
-  auto blocker = api::blocker(api::Action::Upgrade,
-                              *asked,
-                              {.servers = servers::running_replicas(services_.store, *cluster_)});
-  if (!blocker || comes_with_the_edit(*blocker)) {
-    blocker = servers::waiting_restore(services_.store, *cluster_);
-  }
-  if (blocker) {
+  if (const auto blocker = blocker_of_edit(services_.store, *asked)) {
     const char* then = blocker->refused ? "" : " Check the upgrade again afterwards.";
     answer({{blocker->refused ? "UpgradePossible" : "NothingElseUnderWay",
              api::CheckVerdict::Refused,

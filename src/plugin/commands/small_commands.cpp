@@ -1,6 +1,8 @@
 // pause, resume, restart, exec: one edit or one call each.
 #include "../openbao/session.hpp"
+#include "../output/text.hpp"
 #include "../run.hpp"
+#include "../view.hpp"
 #include "change.hpp"
 #include "follow.hpp"
 
@@ -27,6 +29,10 @@ int set_paused(World& world, const Request& request, bool paused) {
   Object spec;
   put_at(spec, schema::kSpec.paused) = paused;
   const std::string flags = repeated_flags(request);
+  const std::string waiting = condition_of(*cluster, "RequestsWaiting").message;
+  if (!paused && !waiting.empty()) {
+    world.out << paragraph("", printable(waiting), 0);
+  }
   return change_spec(world,
                      request,
                      *cluster,
@@ -59,8 +65,14 @@ int run_restart(World& world, const Request& request) {
   const std::string flags = repeated_flags(request);
   const std::string more =
       request.has("wait") ? "" : "\nFollow it: " + command_for("status", name, flags) + " -w";
-  const int code = change_spec(
-      world, request, *cluster, spec, "The servers of " + name + " restart one by one." + more);
+  const std::string gap = number_at(*cluster, schema::kOpenBaoCluster.spec.replicas, 3) < 3
+                              ? " With fewer than three servers, nobody is served meanwhile."
+                              : "";
+  const int code = change_spec(world,
+                               request,
+                               *cluster,
+                               spec,
+                               "The servers of " + name + " restart one by one." + gap + more);
   if (code != kDone || !request.has("wait")) {
     return code;
   }

@@ -1,10 +1,16 @@
 #include "operation_facts.hpp"
 
 #include "../rollout/decide_rollout.hpp"
+#include "../seal/decide_seal_change.hpp"
 #include "upgrade_facts.hpp"
+#include "waiting_facts.hpp"
 
+#include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/key_rotation.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/seal.hpp"
 #include "baokeeper/resources/audit_history.hpp"
-#include "baokeeper/servers/waiting_restore.hpp"
+#include "baokeeper/servers/circumstances.hpp"
 
 namespace baokeeper::workload {
 namespace {
@@ -25,18 +31,61 @@ void note_audit_devices(Pass& pass) {
   pass.workload.audit_devices = settled ? std::move(wanted) : kAuditRestarting;
 }
 
+api::Circumstances circumstances_of(const Pass& pass) {
+  const auto running = pass.cluster.release();
+  const auto wanted = api::wanted_release(pass.cluster, pass.services.settings.openbao_repository);
+  if (!running || (running->version == wanted.version && running->image == wanted.image)) {
+    return {};
+  }
+  return servers::upgrade_circumstances(
+      pass.services.store, pass.cluster, pass.workload.audit_devices == kAuditRestarting);
+}
+
+/// While the cluster is paused or upgraded, an edit does not even reach the template.
+bool lacks_restart_at(const Pass& pass) {
+  const auto* set = pass.services.store.find(
+      kube::kStatefulSets, {pass.cluster.key.namespace_, api::stateful_set_name(pass.cluster)});
+  return set != nullptr &&
+         kube::annotation_of(kube::object_at(kube::Store::parse(*set), {"spec", "template"}),
+                             api::kRestartAtAnnotation) != pass.cluster.restart_at();
+}
+
+/// A cluster that is being created or recovered has no servers yet that could be compared.
+Requests requests_of(const Pass& pass, const Observation& seen) {
+  const api::Cluster& cluster = pass.cluster;
+  if (!pass.workload.initialized || api::are_servers_fenced(cluster)) {
+    return {};
+  }
+  Requests asked;
+  asked.servers = seen.stateful_set ? seen.stateful_set->replicas : 0;
+  if (api::is_blocked(api::Action::Restore, cluster)) {
+    asked.restores = servers::waiting_restores(pass.services.store, cluster);
+  }
+  if (api::is_blocked(api::Action::Restart, cluster)) {
+    // In a rolling upgrade, pods with an older template are that upgrade's own work.
+    const bool upgrades = !object_at(cluster.status, schema::kStatus.upgrade).empty();
+    asked.restart = (!upgrades && rollout_pending(seen)) || lacks_restart_at(pass);
+  }
+  const std::string key = api::wanted_key_id(cluster);
+  const bool other_key =
+      !key.empty() && !pass.workload.seal_key.empty() && key != pass.workload.seal_key_id;
+  asked.other_seal = !pass.workload.seal_change && !pass.workload.key_rotation &&
+                     (other_key || pass.seal_waits ||
+                      seal_of_data(cluster, pass.workload) != api::seal_name(cluster));
+  // At other times, status.backup says why one waits.
+  asked.backup = cluster.paused() && !api::manual_trigger(cluster).empty();
+  return asked;
+}
+
 }  // namespace
 
 void note_operations(Pass& pass, const Observation& seen, bool idle) {
   note_audit_devices(pass);
-  pass.facts.upgrade =
-      upgrade_facts(pass.cluster,
-                    pass.services.settings.openbao_repository,
-                    pass.facts.refused,
-                    {.servers = seen.stateful_set ? seen.stateful_set->replicas : 0,
-                     .restart_pending = !pass.facts.restarting.empty(),
-                     .audit_pending = pass.workload.audit_devices == kAuditRestarting},
-                    servers::waiting_restore(pass.services.store, pass.cluster));
+  pass.facts.upgrade = upgrade_facts(pass.cluster,
+                                     pass.services.settings.openbao_repository,
+                                     pass.facts.refused,
+                                     circumstances_of(pass));
+  pass.facts.waiting = waiting_message(pass.cluster, requests_of(pass, seen));
   if (!idle && !pass.facts.upgrade.refusal.empty()) {
     pass.problem(pass.facts.upgrade.refusal, pass.facts.upgrade.message, true);
   }

@@ -66,8 +66,7 @@ status::Upgrade under_way(const api::Cluster& cluster, const api::UpgradeStatus&
 status::Upgrade upgrade_facts(const api::Cluster& cluster,
                               std::string_view repository,
                               bool refused,
-                              const api::Circumstances& known,
-                              const std::optional<api::Blocker>& restore) {
+                              const api::Circumstances& known) {
   if (const auto progress = api::upgrade_status(cluster)) {
     return under_way(cluster, *progress);
   }
@@ -88,10 +87,7 @@ status::Upgrade upgrade_facts(const api::Cluster& cluster,
   const auto lock = lock_in_the_way(cluster);
   api::Circumstances asking = known;
   asking.takes_lock = !lock;  // one that an earlier upgrade has left is taken over
-  auto blocker = api::blocker(api::Action::Upgrade, cluster, asking);
-  if (!blocker) {
-    blocker = restore;
-  }
+  const auto blocker = api::blocker(api::Action::Upgrade, cluster, asking);
   std::string why;
   if (refused) {
     why = "a field of spec is refused; condition Degraded names it.";

@@ -11,11 +11,9 @@
 namespace baokeeper::workload {
 
 /// `repository`: of the server's image where spec.image is empty. `refused`: spec cannot work.
-/// `restore`: what servers::waiting_restore says.
 status::Upgrade upgrade_facts(const api::Cluster& cluster,
                               std::string_view repository,
                               bool refused,
-                              const api::Circumstances& known = {},
-                              const std::optional<api::Blocker>& restore = std::nullopt);
+                              const api::Circumstances& known = {});
 
 }  // namespace baokeeper::workload

@@ -180,8 +180,9 @@ bool needs_dropped_seal(const Observation& seen, const status::WorkloadStatus& s
 std::string why_no_restarts(const Observation& seen) {
   if (const auto blocker = api::blocker(api::Action::ChangeSeal, seen.cluster)) {
     return api::peer_site(seen.cluster)
-               ? "the other site of spec.standby could not unseal afterwards. Delete the standby, "
-                 "remove spec.standby here, and create it anew with the new seal"
+               ? "the other site of spec.standby could not unseal afterwards. Delete the standby "
+                 "and "
+                 "remove spec.standby here. When the change has ended, create a new standby"
                : "the cluster " + blocker->what;
   }
   for (const auto& [ordinal, pod] : seen.pods) {

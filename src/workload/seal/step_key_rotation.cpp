@@ -11,6 +11,7 @@
 #include "seal_credentials.hpp"
 #include "seal_key_copy.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/resources/server_config.hpp"
 #include "baokeeper/telemetry/log.hpp"
@@ -212,7 +213,8 @@ async::Task<bool> advance_rotation(Pass& pass) {
                  fmt::format("spec.unseal.static.currentKeyID asks for the new unseal key {}. The "
                              "rotation waits: {}.",
                              wanted,
-                             why));
+                             why),
+                 api::is_in(api::State::HasStandby, pass.cluster));
   }
   if (!asked) {
     co_return true;

@@ -13,6 +13,7 @@
 #include "decide_seal_change.hpp"
 #include "seal_credentials.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/seal.hpp"
@@ -51,8 +52,9 @@ async::Task<bool> read_unseal_before(Pass& pass) {
 /// The pass goes on with the seal that the servers have; what waits is told when it lasts.
 void go_on_with(Pass& pass, const kube::Object& unseal, const std::string& message) {
   pass.cluster = api::with_seal(pass.cluster, unseal);
+  pass.seal_waits = true;
   if (pass.debounce(kSealChanged, message, kTroublePatience)) {
-    pass.problem(kSealChanged, message);
+    pass.problem(kSealChanged, message, api::is_in(api::State::HasStandby, pass.cluster));
   }
   pass.poll_after(kLookAgain);
 }

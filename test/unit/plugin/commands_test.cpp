@@ -249,6 +249,23 @@ TEST_F(PluginCommands, RestartTakesTheOlderSpellingAway) {
       "");
 }
 
+TEST_F(PluginCommands, RestartOfTwoServersSaysThatNobodyIsServed) {
+  there_is(with(ready_cluster(), {"spec", "replicas"}, "2"));
+  patches_work();
+  EXPECT_EQ(stage.run({"restart", "vault"}), kDone);
+  EXPECT_NE(stage.out.str().find("nobody is served"), std::string::npos) << stage.out.str();
+}
+
+TEST_F(PluginCommands, ResumeNamesWhatItSetsOff) {
+  there_is(
+      with(with(ready_cluster(), {"spec", "paused"}, "true"),
+           {"status", "conditions"},
+           R"([{"type": "RequestsWaiting", "status": "True", "message": "Restore r waits."}])"));
+  patches_work();
+  EXPECT_EQ(stage.run({"resume", "vault"}), kDone);
+  EXPECT_NE(stage.out.str().find("Restore r waits."), std::string::npos) << stage.out.str();
+}
+
 TEST_F(PluginCommands, ExecKeepsTheTokenOutOfTheCommandLine) {
   there_is(ready_cluster());
   stage.kubectl.answer("get pods --selector=openbao-active=true", Answer{0, "pod/vault-1\n", {}});

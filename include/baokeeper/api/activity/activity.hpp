@@ -31,6 +31,7 @@ BOOST_DEFINE_ENUM_CLASS(State,
                         OldServersVote,
                         Returning,
                         Starting,
+                        Surveying,
                         Recovering,
                         HasStandby,
                         RollingChecks,
@@ -48,7 +49,8 @@ BOOST_DEFINE_ENUM_CLASS(State,
                         TwoServers,
                         Shrinking,
                         SealPluginFirst,
-                        RestartFirst)
+                        RestartFirst,
+                        RestoreFirst)
 
 // The columns of the table, in their order. table.cpp says what each is.
 BOOST_DEFINE_ENUM_CLASS(Action,
@@ -84,6 +86,7 @@ struct Circumstances {
   std::optional<std::int64_t> servers{};  // of the StatefulSet; without it, those that are Ready
   bool restart_pending = false;           // some pod lacks the newest template
   bool audit_pending = false;             // some server lacks the devices of spec.audit
+  std::string waiting_restore{};          // an OpenBaoRestore that has not taken the lock yet
   bool forced = false;                    // spec.force of a restore
   /// The asker takes the lock itself, or overrides it, and finds out whether its holder is gone.
   bool takes_lock = false;
@@ -118,7 +121,7 @@ std::optional<Blocker> blocker(Action action,
 /// The same without the cost of a message.
 bool is_blocked(Action action, const Cluster& cluster, const Circumstances& known = {});
 /// What people are told of a cluster in this state.
-Blocker report_of(State state, const Cluster& cluster);
+Blocker report_of(State state, const Cluster& cluster, const Circumstances& known = {});
 
 /// For the manual.
 std::string_view meaning(State state);

@@ -2,6 +2,8 @@
 
 #include "../../upgrade/between_versions.hpp"
 
+#include "baokeeper/servers/circumstances.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -42,8 +44,13 @@ Finding check_jobs(const Record&, const Observation& seen) {
 }
 
 Finding check_settled(const Record&, const Observation& seen) {
-  std::string why = pending_restart(seen.blue);
-  return why.empty() ? Finding{} : Finding{Refused, std::move(why)};
+  // They would be restarted in the middle of the upgrade.
+  const std::string why = servers::pending_restart(seen.blue);
+  if (why.empty()) {
+    return {};
+  }
+  return {Refused,
+          why + " Restarts go on by themselves, one by one; the upgrade begins after the last."};
 }
 
 Finding check_room(const Record&, const Observation& seen) {
@@ -110,26 +117,6 @@ constexpr std::array<CheckRow, 5> kChecks{{
 }  // namespace
 
 std::span<const CheckRow> checks() { return kChecks; }
-
-std::string pending_restart(const ServerSet& blue) {
-  const auto& workload = blue.stateful_set;
-  if (!workload || workload->update_revision.empty()) {
-    return {};
-  }
-  if (!workload->status_is_current) {
-    return "Blue's StatefulSet was changed just now, and which pods that concerns is not known "
-           "yet.";
-  }
-  for (const auto& [ordinal, pod] : blue.pods) {
-    if (!pod.revision.empty() && pod.revision != workload->update_revision) {
-      return fmt::format(
-          "{} is to restart for a changed template. Restarts go on by themselves, one by one; the "
-          "upgrade begins after the last.",
-          pod.name);
-    }
-  }
-  return {};
-}
 
 /// Blue, as the checks of every upgrade read it.
 static upgrade::Checked blue_of(const Record& record, const Observation& seen) {

@@ -28,8 +28,4 @@ std::span<const CheckRow> checks();
 /// REQUIRES: record.blue_green is active
 phased::PreflightResult preflight(const Record& record, const Observation& seen);
 
-/// Why Blue's servers are not yet what their StatefulSet's template says, as a sentence; "" when
-/// they are, as far as is known. They would be restarted in the middle of an upgrade.
-std::string pending_restart(const ServerSet& blue);
-
 }  // namespace baokeeper::operations::blue_green

@@ -1,0 +1,53 @@
+// Reads the servers and the restores of a cluster from the cache, for the table of api/activity.
+#include "baokeeper/servers/circumstances.hpp"
+
+#include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/servers/read.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::servers {
+
+std::string pending_restart(const ServerSet& set) {
+  const auto& workload = set.stateful_set;
+  if (!workload || workload->update_revision.empty()) {
+    return {};
+  }
+  if (!workload->status_is_current) {
+    return "The StatefulSet was changed just now, and which pods that concerns is not known yet.";
+  }
+  for (const auto& [ordinal, pod] : set.pods) {
+    if (!pod.revision.empty() && pod.revision != workload->update_revision) {
+      return fmt::format("{} is to restart for a changed template.", pod.name);
+    }
+  }
+  return {};
+}
+
+std::vector<api::Restore> waiting_restores(const kube::Store& store, const api::Cluster& cluster) {
+  std::vector<api::Restore> found;
+  for (const auto* cached : store.of_cluster(cluster.key, kube::kOpenBaoRestores)) {
+    auto restore = api::parse_restore(kube::Store::parse(*cached));
+    if (!restore || restore->deleting || restore->settled()) {
+      continue;
+    }
+    const auto phase = restore->status.phase.value_or(api::RestorePhase::Pending);
+    if (phase == api::RestorePhase::Pending || phase == api::RestorePhase::Validating) {
+      found.push_back(std::move(restore).value());
+    }
+  }
+  return found;
+}
+
+api::Circumstances upgrade_circumstances(const kube::Store& store,
+                                         const api::Cluster& cluster,
+                                         bool audit_pending) {
+  const ServerSet set = read_set(store, cluster, api::serving_revision(cluster));
+  const auto restores = waiting_restores(store, cluster);
+  return {.servers = set.stateful_set ? set.stateful_set->replicas : 0,
+          .restart_pending = !pending_restart(set).empty(),
+          .audit_pending = audit_pending,
+          .waiting_restore = restores.empty() ? std::string() : restores.front().key.name};
+}
+
+}  // namespace baokeeper::servers
