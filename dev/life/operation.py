@@ -14,6 +14,8 @@ class Operation:
     play: Callable[[Scene], None]
     seconds: int  # about how long that takes with three servers; only the planner's choices depend on it
     rows: tuple[str, ...] = ()  # the rows of the operator's registry that it plays
+    # The top-level fields of spec that ask for it. The tests that edit every field leave these to the campaign.
+    fields: tuple[str, ...] = ()
     needs: Callable[[State], bool] = lambda _state: True
     # The state afterwards, from the state before, the state when the kit or snapshot was taken, and the step's source.
     # The judge compares it with the real cluster.

@@ -27,6 +27,7 @@ import time
 import unittest
 
 from dev import ROOT
+from dev.life.operations import FIELDS
 from dev.stage.clients import api
 from dev.stage.services import sandbox
 from dev.stage.waiting import TimedOut, until
@@ -52,7 +53,7 @@ FOR_GOOD = (
     "controllerJWTMode",
 )
 # They begin something, which has stories of its own.
-STARTS = ("backup", "upgrade", "restore", "maintenance", "runtime", "paused", "breakGlassAck")
+STARTS = (*FIELDS, "restore", "maintenance", "runtime", "paused", "breakGlassAck")
 FOR_AUDIT = re.compile(r"logs(-\d+)?|BAOKEEPER_AUDIT_FILES")
 KINDS = ("StatefulSet", "Service", "NetworkPolicy", "Ingress", "PodDisruptionBudget")
 

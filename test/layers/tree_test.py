@@ -5,6 +5,7 @@ import posixpath
 import re
 import unittest
 
+from dev.life.operations import registry_rows
 from test.docs import pages
 
 PAGE = pages.text("docs/architecture.md")
@@ -16,7 +17,10 @@ class Tree(unittest.TestCase):
         self.assertEqual({folder: size for folder, size in sizes.items() if size > 40}, {})
 
     def test_the_architecture_names_every_module_and_feature(self):
+        """The folder of an operation needs no mention if it has the name of its row in the registry."""
+        registered = {pages.ROOT / "src/operations" / row.replace("-", "_") for row in registry_rows()}
         folders = [path for top in ("src", "src/workload", "src/operations") for path in (pages.ROOT / top).iterdir()]
+        folders = [path for path in folders if path not in registered]
         self.assertEqual([path.name for path in folders if path.is_dir() and f"`{path.name}`" not in PAGE], [])
 
     def test_the_files_that_it_names_exist(self):

@@ -3,6 +3,7 @@
 import unittest
 
 from dev import ROOT
+from dev.life import operations
 from test.live.edits import GROUPS, not_played
 from test.live.edits.table import fields_of
 
@@ -25,7 +26,7 @@ def stands_for(entry, field):
 
 class Table(unittest.TestCase):
     fields = listed_fields()
-    excused = (*not_played.NOT_IN_CONFIGURATION, *not_played.REASONS)
+    excused = (*not_played.NOT_IN_CONFIGURATION, *not_played.REASONS, *operations.FIELDS)
     played = frozenset(
         field
         for group in GROUPS.values()
@@ -41,7 +42,8 @@ class Table(unittest.TestCase):
             and field not in self.played
             and not any(stands_for(entry, field) for entry in self.excused)
         ]
-        self.assertEqual(missing, [], "add a row in test/live/edits, or a reason in not_played.py")
+        advice = "add a row in test/live/edits, a reason in not_played.py, or the field to its Operation in dev/life/operations"
+        self.assertEqual(missing, [], advice)
 
     def test_every_reason_is_about_a_field_without_a_row(self):
         unplayed = [name for name, holds in self.fields.items() if holds and name not in self.played]

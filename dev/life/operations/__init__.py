@@ -14,6 +14,7 @@ OPERATIONS = {
     for found in vars(importlib.import_module(f"{__name__}.{module.name}")).values()
     if isinstance(found, Operation)
 }
+FIELDS = tuple(sorted({field for operation in OPERATIONS.values() for field in operation.fields}))
 
 
 def registry_rows() -> list[str]:

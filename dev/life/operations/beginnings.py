@@ -39,4 +39,4 @@ def move_in(scene: Scene) -> None:
 
 
 CREATE = Operation("create", create, 15, begins=True)
-MOVE_IN = Operation("move-in", move_in, 90, rows=("move-in",), begins=True, quorum=True)
+MOVE_IN = Operation("move-in", move_in, 90, rows=("move-in",), fields=("moveFrom",), begins=True, quorum=True)

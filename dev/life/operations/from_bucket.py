@@ -86,5 +86,5 @@ def _as_in_the_kit(now: State, then: State, source: Source) -> State:
     return then._replace(standby=0, version=now.version if needs_newer else then.version)
 
 
-FROM_BUCKET = Operation("from-bucket", start, 45, rows=("restore", "backup-listing"), leaves=_as_in_the_kit, takes_kit=True,
-                        quorum=True, sources=(Source.BEFORE, Source.AFTER, Source.OLD_KIT))
+FROM_BUCKET = Operation("from-bucket", start, 45, rows=("restore", "backup-listing"), fields=("restoreFrom",),
+                        leaves=_as_in_the_kit, takes_kit=True, quorum=True, sources=(Source.BEFORE, Source.AFTER, Source.OLD_KIT))

@@ -115,7 +115,7 @@ def _with_its_seal(now: State, then: State, _source: Source) -> State:
     return now._replace(seal=then.seal)
 
 
-BACKUP = Operation("backup", backup, 5, rows=("backup",))
+BACKUP = Operation("backup", backup, 5, rows=("backup",), fields=("backup",))
 RESTORE = Operation("restore", restore, 50, rows=("restore", "backup-listing"),
                     leaves=_with_its_seal, sources=BOTH, quorum=True)
 RESTORE_TEST = Operation("restore-test", restore_test, 30, rows=("restore-test",), sources=BOTH)

@@ -54,7 +54,7 @@ def _next_with_a_quorum(now: State, then: State, source: Source) -> State:
     return _next(now, then, source)._replace(servers=3 if now.servers == 2 else now.servers)
 
 
-ROLLING = Operation("rolling-upgrade", rolling, 40, rows=("rolling-upgrade", "upgrade-check"),
+ROLLING = Operation("rolling-upgrade", rolling, 40, rows=("rolling-upgrade", "upgrade-check"), fields=("upgrade",),
                     needs=_has_next, leaves=_next_with_a_quorum, quorum=True)
 BLUE_GREEN = Operation("blue-green", side_by_side, 60, rows=("blue-green", "upgrade-check"),
                        needs=_has_next, leaves=_next, quorum=True)

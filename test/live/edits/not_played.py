@@ -1,16 +1,17 @@
 """Fields of spec that have no row in the table of edits, each with the reason.
 
 An entry stands for the field and all below it; one that ends with * for every field that begins so.
+The fields that ask for an operation are not here: its file in dev/life/operations names them.
 """
 
 # The servers' configuration file has nothing of these.
 NOT_IN_CONFIGURATION = """
-    backup breakGlassAck controllerJWTMode deletionPolicy gateway image imagePullSecrets
-    imageVerification ingress initContainer jobPodMetadata jobResources maintenance moveFrom network
+    breakGlassAck controllerJWTMode deletionPolicy gateway image imagePullSecrets
+    imageVerification ingress initContainer jobPodMetadata jobResources maintenance network
     operatorImageVerification paused podMetadata probes profile readReplicas reconcilePolicies
     recoveryKeys replicas resources restore runtime securityContext service serviceAccount storage
-    upgrade version workloadHardening clientConfig env scheduling trust volumes
-    restoreFrom management
+    version workloadHardening clientConfig env scheduling trust volumes
+    management
     configuration.extraListeners[].from
     configuration.raft.autopilot observability.metrics.scrapeProfile
     observability.metrics.serviceMonitor tls.extraSANs tls.rotationPeriod
