@@ -43,7 +43,7 @@ def bring_images(version):
         added += ["--ro-bind", str(HERE / program), f"/{program}"]
     added += ["--ro-bind", str(HERE / "bao-config-init"), "/bao-init-config"]
     added += ["--ro-bind", str(PROGRAMS / "baokeeper"), "/baokeeper"]
-    for tool in ("cat", "cp", "sed", "sleep", "cksum"):
+    for tool in ("cat", "cp", "sed", "sleep"):
         added += ["--ro-bind", os.path.realpath(shutil.which(tool)), f"/bin/{tool}"]
     images.made_from_openbao[INIT_IMAGE] = added
     # The wrapper is a script here.
