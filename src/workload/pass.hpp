@@ -144,7 +144,7 @@ async::Task<Result<bao::Token>> operator_token(Pass& pass, bao::Endpoint at);
 async::Task<Result<servers::OperatorLogin>> operator_login(Pass& pass, bao::Endpoint at);
 
 /// At the end of a pass: how far the move to another seal is.
-void note_seal_change(Pass& pass);
+async::Task<void> note_seal_change(Pass& pass);
 /// The part of that which says whether the data has the new seal by now.
 void note_seal_of_data(Pass& pass);
 void note_key_rotation(Pass& pass);

@@ -8,6 +8,8 @@
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/raft/other_site.hpp"
+#include "baokeeper/api/raft/standby.hpp"
+#include "baokeeper/api/restore_from/backup_after_seal.hpp"
 #include "baokeeper/api/restore_from/snapshot_key.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/manual.hpp"
@@ -179,6 +181,19 @@ void describe_kit(World& world, const api::Cluster& cluster, const KitOrder& ord
       "", "Whoever has the file can read all data. Keep it outside Kubernetes and the bucket.", 0);
 }
 
+void warn_without_snapshot(World& world, const api::Cluster& cluster, const std::string& flags) {
+  const bool new_seal = api::lacks_backup_with_new_seal(cluster);
+  if (!new_seal && (api::backup_status(cluster).last_backup || api::follows_peer(cluster))) {
+    return;
+  }
+  const std::string why =
+      new_seal ? "No backup has succeeded since the seal was changed, and this kit opens no older "
+                 "snapshot. Keep the earlier kit."
+               : "Status shows no backup yet, and a kit without a snapshot brings nothing back.";
+  world.err << paragraph(
+      "", why + " Take one now: " + command_for("backup", cluster.key.name, flags) + " --wait", 0);
+}
+
 }  // namespace
 
 int run_recovery_kit(World& world, const Request& request) {
@@ -210,6 +225,7 @@ int run_recovery_kit(World& world, const Request& request) {
   }
   world.out << "Wrote " << path << "\n";
   describe_kit(world, *cluster, order);
+  warn_without_snapshot(world, *cluster, repeated_flags(request));
   if (const auto noted = annotate(world, name, kRecoveryKitAnnotation, order.annotation);
       !noted.ok()) {
     world.err << paragraph(

@@ -408,7 +408,7 @@ async::Task<Next> step_status(Pass& pass) {
       (pass.objects.rendered && !undecided) || pass.facts.refused || pass.facts.paused;
   note_seal_plugin(pass);
   note_seal_access(pass);
-  note_seal_change(pass);
+  co_await note_seal_change(pass);
   note_key_rotation(pass);
   pass.facts.seal_changes = pass.workload.seal_change || pass.workload.key_rotation;
   pass.facts.edit_may_mend = edit_may_mend(pass);

@@ -243,15 +243,6 @@ async::Task<bool> learn_key_location(Pass& pass) {
   co_return true;
 }
 
-/// Outside of a move, a server that is Ready with today's settings proves which seal the data has.
-void note_proven_seal(Pass& pass) {
-  if (pass.workload.initialized && !api::has_static_seal(pass.cluster) &&
-      newest_template_unseals(pass.observe())) {
-    pass.workload.seal = api::seal_name(pass.cluster);
-    pass.workload.seal_key_location = api::seal_key_location(pass.cluster);
-  }
-}
-
 /// The recovery key of a cluster that the operator initialised; nothing where people have it.
 async::Task<std::optional<Sensitive<std::string>>> kept_recovery_key(Pass& pass) {
   const auto read = co_await read_secret(pass, api::root_token_name(pass.cluster));
@@ -440,56 +431,6 @@ async::Task<Next> step_unseal(Pass& pass) {
     }
   }
   co_return Next::Continue;
-}
-
-void note_seal_of_data(Pass& pass) {
-  const auto& change = pass.workload.seal_change;
-  if (!change || !pass.objects.settings_in_place) {
-    return;
-  }
-  const Observation& seen = pass.observe();
-  const api::Cluster next = api::with_seal(pass.cluster, change->after);
-  const std::string name = api::seal_name(next);
-  if (change->both && data_has_new_seal(seen)) {
-    const bool is_static = name == "static";
-    pass.workload.seal = is_static ? std::string() : name;
-    pass.workload.seal_key_location = api::seal_key_location(next);
-    if (is_static && pass.memory.seal.key_known) {
-      pass.workload.seal_key = seal_key_fingerprint(pass.cluster, pass.memory.seal.key);
-    }
-  }
-}
-
-void note_seal_change(Pass& pass) {
-  auto& change = pass.workload.seal_change;
-  if (!pass.objects.settings_in_place) {
-    return;
-  }
-  if (!change) {
-    note_proven_seal(pass);
-    return;
-  }
-  const Observation& seen = pass.observe();
-  const std::string name = api::seal_name(api::with_seal(pass.cluster, change->after));
-  note_seal_of_data(pass);
-  if (!all_serve_with_newest(seen)) {
-    return;
-  }
-  if (change->both) {
-    change->both = false;
-    pass.requeue_after(std::chrono::milliseconds{100});
-    return;
-  }
-  change.reset();
-  telemetry::audit(
-      "SealChangeCompleted", pass.cluster.key.namespace_, pass.cluster.key.name, {{"seal", name}});
-  pass.event(false,
-             "SealChangeCompleted",
-             "Reconcile",
-             fmt::format("The data is sealed with {}, and every server starts with that alone. "
-                         "Keep the key of an earlier seal as long as you keep a snapshot from its "
-                         "time.",
-                         name));
 }
 
 }  // namespace baokeeper::workload

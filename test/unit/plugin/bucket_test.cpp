@@ -82,6 +82,26 @@ TEST_F(PluginBucket, TheKeyGoesIntoAPrivateFileAndNowhereElse) {
   EXPECT_THAT(seen, Not(HasSubstr(base64_encode(kKey))));
 }
 
+TEST_F(PluginBucket, TheKitWarnsUntilASnapshotHasTheNewSeal) {
+  secret("vault-unseal-key");
+  secret("s3");
+  kube::make_at(cluster, {"metadata", "annotations"})["openbao.org/trigger-backup"] =
+      "new-seal-2026-12-24T12:00:00Z";
+  put_at(cluster, kCluster.status.backup.lastBackupTime) = "2026-12-24T11:00:00Z";
+  EXPECT_EQ(run({"recovery-kit", "vault", "-o", file}), kDone);
+  EXPECT_THAT(stage.err.str(), HasSubstr("since the seal was changed"));
+}
+
+TEST_F(PluginBucket, TheKitDoesNotWarnWhenASnapshotHasTheNewSeal) {
+  secret("vault-unseal-key");
+  secret("s3");
+  kube::make_at(cluster, {"metadata", "annotations"})["openbao.org/trigger-backup"] =
+      "new-seal-2026-12-24T12:00:00Z";
+  put_at(cluster, kCluster.status.backup.lastBackupTime) = "2026-12-24T12:00:05Z";
+  EXPECT_EQ(run({"recovery-kit", "vault", "-o", file}), kDone);
+  EXPECT_EQ(stage.err.str(), "");
+}
+
 TEST_F(PluginBucket, AnEarlierKitIsNotOverwritten) {
   secret("vault-unseal-key");
   secret("s3");
