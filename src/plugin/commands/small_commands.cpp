@@ -33,6 +33,14 @@ int set_paused(World& world, const Request& request, bool paused) {
   if (!paused && !waiting.empty()) {
     world.out << paragraph("", printable(waiting), 0);
   }
+  if (const auto upgrade = condition_of(*cluster, "Upgrading");
+      !paused && upgrade.reason == "UpgradePending") {
+    world.out << paragraph("",
+                           "An upgrade waits, to version " +
+                               printable(text_at(*cluster, schema::kOpenBaoCluster.spec.version)) +
+                               ".",
+                           0);
+  }
   return change_spec(world,
                      request,
                      *cluster,

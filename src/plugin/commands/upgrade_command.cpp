@@ -88,6 +88,15 @@ int dry_run(World& world,
       kTimedOut);
 }
 
+/// After an upgrade that stopped before it changed a server, another version is a new upgrade.
+std::string refusal_of_new_attempt(const Object& cluster) {
+  const auto parsed = api::parse_cluster(cluster);
+  const auto blocker = parsed && api::is_in(api::State::RollingStopped, *parsed)
+                           ? api::blocker(api::Action::Upgrade, *parsed)
+                           : std::nullopt;
+  return blocker && blocker->refused ? blocker->message() : std::string();
+}
+
 int to_version(World& world,
                const Request& request,
                const std::string& name,
@@ -137,7 +146,11 @@ int to_version(World& world,
   if (begins && !may_ask_for(world, api::Action::Upgrade, *cluster)) {
     return kNotDone;
   }
-  const bool back = is_newer(text_at(*cluster, schema::kOpenBaoCluster.spec.version), version);
+  if (const auto why = returns ? std::string() : refusal_of_new_attempt(*cluster); !why.empty()) {
+    return fail(world, printable(why) + " Nothing was changed.");
+  }
+  const bool back = is_newer(text_at(*cluster, schema::kOpenBaoCluster.spec.version), version) &&
+                    !is_newer(version, running);
   const std::string done =
       name + (back ? " goes back to " : " goes to ") + version +
       ". The operator checks first, and changes nothing where a check fails." +
@@ -164,7 +177,10 @@ std::string refusal_of_move(const std::string& word,
 }
 
 /// What there is to answer; "" where the word would do nothing.
-std::string refusal(const std::string& word, const std::string& name, const ClusterStatus& status) {
+std::string refusal(const std::string& word,
+                    const std::string& name,
+                    const ClusterStatus& status,
+                    const std::string& flags) {
   if (is_active(status.move_in) || status.move_in.failure) {
     return refusal_of_move(word, name, status.move_in);
   }
@@ -175,7 +191,7 @@ std::string refusal(const std::string& word, const std::string& name, const Clus
     return "No upgrade of " + name + " has stopped, so there is nothing to try again.";
   }
   if (word == "promote" && colours.waiting_reason == "Paused") {
-    return name + " is paused. Resume it first: kubectl baokeeper resume " + name;
+    return name + " is paused. Resume it first: " + command_for("resume", name, flags);
   }
   if (word == "promote" && colours.waiting_reason != "AwaitingPromotion") {
     return "No upgrade of " + name + " waits to be promoted.";
@@ -203,7 +219,13 @@ int say(World& world, const Request& request, const std::string& word, const std
     return kNotDone;
   }
   const ClusterStatus status = read_status(*cluster);
-  if (const auto words = refusal(word, name, status); !words.empty()) {
+  const std::string flags = repeated_flags(request);
+  if (word == "rollback" && condition_of(*cluster, "Upgrading").reason == "UpgradePending") {
+    return fail(world,
+                "The upgrade of " + name + " has not begun. To take the request back: " +
+                    command_for("upgrade", name, " " + harmless(status.release.version) + flags));
+  }
+  if (const auto words = refusal(word, name, status, flags); !words.empty()) {
     return fail(world, words);
   }
   Object spec;

@@ -57,7 +57,8 @@ std::string seal_message(const PodView& pod) {
   return fmt::format(
       "Pod {} cannot start, because the seal of spec.unseal does not open the data: {} Servers "
       "that "
-      "run go on, also through an election. Restart none of them before that is mended; then this "
+      "run go on, also through an election, if they are a majority. Restart none of them before "
+      "that is mended; then this "
       "one starts by itself.",
       pod.name,
       as_sentence(seal_error(pod)));

@@ -25,7 +25,11 @@ std::string waiting_message(const api::Cluster& cluster, const Requests& request
     }
   }
   if (requests.restart) {
-    note(Action::Restart, {}, "a restart of the servers");
+    const bool for_seal = api::is_in(api::State::ChangingSeal, cluster) ||
+                          api::is_in(api::State::RotatingKey, cluster);
+    note(Action::Restart,
+         {},
+         for_seal ? "the remaining restarts for the new seal or key" : "a restart of the servers");
   }
   if (requests.servers > 0 && requests.servers != cluster.replicas()) {
     note(requests.servers < cluster.replicas() ? Action::Grow : Action::Shrink,

@@ -106,6 +106,37 @@ TEST_F(PluginCommands, DryRunSaysWhenTheOperatorIsTooOldToAnswer) {
   EXPECT_NE(stage.err.str().find("older than this plugin"), std::string::npos);
 }
 
+/// A mistyped version that no registry has.
+kube::Object with_stopped_upgrade() {
+  return with(with(with(ready_cluster(), {"spec", "version"}, R"("2.7.98")"),
+                   {"status", "release"},
+                   R"({"version":"2.6.2","image":"openbao:2.6.2"})"),
+              {"status", "upgrade"},
+              R"({"fromVersion":"2.6.2","fromImage":"openbao:2.6.2","targetVersion":"2.7.98",
+                  "failure":{"reason":"ImagePullFailed","message":"No."}})");
+}
+
+TEST_F(PluginCommands, ACorrectedVersionIsNoWayBack) {
+  there_is(with_stopped_upgrade());
+  patches_work();
+  EXPECT_EQ(stage.run({"upgrade", "vault", "2.7.2"}), kDone);
+  EXPECT_NE(stage.out.str().find("vault goes to 2.7.2"), std::string::npos) << stage.out.str();
+}
+
+TEST_F(PluginCommands, ACorrectedVersionIsRefusedForTwoServers) {
+  there_is(with(with_stopped_upgrade(), {"spec", "replicas"}, "2"));
+  EXPECT_EQ(stage.run({"upgrade", "vault", "2.7.2"}), kNotDone);
+  EXPECT_NE(stage.err.str().find("two servers"), std::string::npos) << stage.err.str();
+}
+
+TEST_F(PluginCommands, RollbackOfAnUpgradeThatHasNotBegunNamesTheVersionThatRuns) {
+  there_is(with(ready_cluster(),
+                {"status", "conditions"},
+                R"([{"type": "Upgrading", "status": "False", "reason": "UpgradePending"}])"));
+  EXPECT_EQ(stage.run({"upgrade", "rollback", "vault"}), kNotDone);
+  EXPECT_NE(stage.err.str().find("upgrade vault 2.6.2"), std::string::npos) << stage.err.str();
+}
+
 TEST_F(PluginCommands, RollbackOfARollingUpgradeAsksForTheVersionOfBefore) {
   there_is(
       with(ready_cluster(),
