@@ -37,7 +37,8 @@ baokeeper_stories(stories_of_changes seal_other_key_one_server seal_move_setting
 baokeeper_stories(stories_of_operations backup_really restore_really upgrade_in_place upgrade_revert upgrade_one_server upgrade_revert_late
                   upgrade_costs)
 baokeeper_stories(stories_of_waiting waiting_two_servers waiting_standby_refuses waiting_restore_for_key waiting_upgrade_for_key
-                  waiting_requests_are_named waiting_after_stopped_upgrade waiting_restore_in_survey seal_move_two_servers
+                  waiting_requests_are_named waiting_after_stopped_upgrade waiting_restore_in_survey waiting_restore_while_growing
+                  seal_move_two_servers
                   restart_on_1_37 recover_in_blue_green recover_in_move)
 baokeeper_stories(stories_of_buckets from_bucket from_bucket_corrected from_bucket_newer_snapshot drill_after_rotations
                   from_bucket_earlier_logins)

@@ -337,7 +337,10 @@ async::Task<Next> step_objects(Pass& pass) {
   pass.rollout.on_delete = false;
   pass.objects.rendered = true;
   if (pass.workload.initialized && !is_frozen(pass.cluster)) {
-    pass.workload.replicas = static_cast<int>(pass.cluster.replicas());
+    // Operations wait for as many servers as this says, so it leaves out those that wait for them.
+    const bool grows = !api::is_blocked(api::Action::Grow, pass.cluster);
+    pass.workload.replicas = static_cast<int>(
+        grows ? pass.cluster.replicas() : std::min(pass.cluster.replicas(), inputs.replicas));
   }
   co_return Next::Continue;
 }
