@@ -24,7 +24,9 @@ void Crossing::ask() {
   if (request_.is_asked_once && blocker_ && blocker_->refused) {
     const async::TimePoint since = blocked_since_;
     desk_.perform("run 2s");
-    stayed_refused_ = blocker_ && blocker_->refused && blocked_since_ == since;
+    // The votes move within one reconcile, so a request may first be seen when they have moved.
+    stayed_refused_ = blocker_ && blocker_->refused && blocked_since_ == since &&
+                      blocker_->state != api::State::SwitchingOver;
   }
 }
 

@@ -58,6 +58,18 @@ std::vector<std::string> recoveries_in(const std::string& events) {
   return found;
 }
 
+/// Whether the trouble that `events` call over has given way to another one for the old operator.
+/// It then stays Degraded, and has no Event for the end of the first.
+bool has_given_way(scenario::Stage& stage, const std::string& cluster, const std::string& events) {
+  const std::string start = "Normal Recovered " + cluster + ": ";
+  const auto from = events.find(start) + start.size();
+  const std::string reason = events.substr(from, events.find(' ', from) - from);
+  const std::string later =
+      events_of_copy(stage, {"run 7m", "conditions " + cluster + " Degraded"});
+  const auto degraded = later.find("Degraded=True ");
+  return degraded != std::string::npos && later.find(reason, degraded) == std::string::npos;
+}
+
 class Successor : public testing::TestWithParam<std::string> {};
 
 TEST_P(Successor, CallsNoTroubleOverThatIsStillThere) {
@@ -71,6 +83,9 @@ TEST_P(Successor, CallsNoTroubleOverThatIsStillThere) {
     }
     const auto events = events_of_copy(stage, {"restart-operator", "run 30s"});
     for (const auto& recovery : recoveries_in(events)) {
+      if (command.starts_with("edit " + recovery + " ") && has_given_way(stage, recovery, events)) {
+        continue;
+      }
       // What a person has just mended, the old operator may only notice with its next safety pass.
       EXPECT_THAT(recoveries_in(events_of_copy(stage, {"run 7m"})), testing::Contains(recovery))
           << "after command " << number << ", " << command << ", a new operator says:\n"

@@ -22,8 +22,9 @@ TEST(Upgrade, CostsFewRequests) {
   const auto trace = stage.perform("version c 2.7.2") + stage.perform("until c upgrade over");
   ASSERT_NE(trace.find("UpgradeComplete"), std::string::npos) << trace;
   // Events are not among them here; three nodes pull, where the node of bench/ is one.
-  // Three of them write the new version into the record on the PVCs.
-  EXPECT_LE(stage.world().life().api.requests() - before, 35U);
+  // Three of them write the new version into the record on the PVCs, and one is for reading who
+  // votes afterwards.
+  EXPECT_LE(stage.world().life().api.requests() - before, 36U);
   const auto writes = stage.world().writes();
   const auto of_status = std::count_if(writes.begin(), writes.end(), [](const auto& write) {
     return write.subresource == "status";
