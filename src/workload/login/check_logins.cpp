@@ -22,6 +22,9 @@ constexpr std::chrono::minutes kTimeToFollowKeys{11};
 /// After a start from the bucket it tries at once.
 constexpr std::chrono::seconds kTimeToReplaceKeys{30};
 
+/// Nothing tells the operator that a person has disabled a mount, so it looks.
+constexpr std::chrono::minutes kBetweenChecksOfStrangers{5};
+
 struct ReadMounts {
   std::vector<MountTrust> shown;
   std::vector<std::string> unread;
@@ -108,6 +111,10 @@ void record_strangers(Pass& pass, const std::vector<Stranger>& found) {
     } else {
       memory.check_at = std::min(memory.check_at.value_or(from), from);
     }
+  }
+  if (!messages.empty()) {
+    const async::TimePoint again = now + kBetweenChecksOfStrangers;
+    memory.check_at = std::min(memory.check_at.value_or(again), again);
   }
   memory.counts_from = std::move(counts_from);
   memory.strangers = fmt::to_string(fmt::join(messages, " "));

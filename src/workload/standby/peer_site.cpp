@@ -51,7 +51,14 @@ async::Task<Result<Done>> create_site_login(Pass& pass, bao::Endpoint leader, st
       std::exchange(pass.workload.login_mount, api::site_login_mount(pass.cluster));
   const auto keys = co_await create_login(pass, std::move(leader), bao::Token(std::move(token)));
   if (!keys) {
-    pass.workload.login_mount = before;
+    const std::string mount = std::exchange(pass.workload.login_mount, before);
+    if (keys.error().message.find("is tainted") != std::string::npos) {
+      co_return make_error(
+          keys.error().kind,
+          fmt::format("The removal of auth/{0} was interrupted, so the operator cannot create its "
+                      "logins there. Run bao auth disable {0} on the primary again.",
+                      mount));
+    }
     co_return make_error(
         keys.error().kind,
         fmt::format("The operator cannot create its logins with the token in Secret {}: {}. Put an "
