@@ -439,12 +439,21 @@ void Invariants::see_step_down(const sim::BaoCall& call) {
     report(fmt::format("{} was asked to step down, and does not lead", call.server));
     return;
   }
+  see_successors(call);
   const auto now = world_.clock.now();
   const auto last = last_step_down_.find(server->spec.cluster);
   if (last != last_step_down_.end() && now - last->second < kBetweenStepDowns) {
     report(fmt::format("{} was asked to step down within 12 s of another", call.server));
   }
   last_step_down_[server->spec.cluster] = now;
+}
+
+void Invariants::see_successors(const sim::BaoCall& call) {
+  const auto* server = call.path == "sys/step-down" ? world_.fleet.find(call.server) : nullptr;
+  if (server != nullptr && sim::Fleet::is_active(*server) &&
+      std::ranges::count(server->data().group->configuration(), true, &sim::Member::voter) < 2) {
+    report(fmt::format("{} was asked to step down, and no other server votes", call.server));
+  }
 }
 
 void Invariants::see_submission(const sim::BaoCall& call) {

@@ -13,7 +13,7 @@
 //   spec.upgrade.preUpgradeSnapshot asks for lies in the store, with its manifest
 // - a running pod gets another image only under the upgrade's own lock
 // - the leader is taken down last where it leads from ordinal 0, unless leadership moved
-// - sys/step-down goes to servers that lead, and never twice within 12 s
+// - sys/step-down goes to leaders that are not the only voter, and never twice within 12 s
 // - a snapshot is sent to a server only while a restore of its cluster holds the cluster and has
 //   claimed, at most once for each restore, and while no read replica runs
 // - no read replica that has a vote is taken down
@@ -41,6 +41,8 @@ class Invariants {
   void look();
   /// A call of an executor Job that reaches its server.
   void see_step_down(const sim::BaoCall& call);
+  /// The part of that which also holds for an operator that forgets its last step-down in a crash.
+  void see_successors(const sim::BaoCall& call);
   /// The same, of the request that replaces all data.
   void see_submission(const sim::BaoCall& call);
   /// A request of the operator to the API server.

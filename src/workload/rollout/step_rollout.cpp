@@ -3,6 +3,7 @@
 #include "../objects/live_set.hpp"
 #include "../raft/decide_shrink.hpp"
 #include "../raft/following.hpp"
+#include "../raft/read_peers.hpp"
 #include "../raft/step_down.hpp"
 #include "../seal/seal_health.hpp"
 #include "../steps.hpp"
@@ -19,6 +20,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace baokeeper::workload {
 namespace {
@@ -66,6 +68,29 @@ bool waits_for_shrink(Pass& pass, const Observation& seen) {
       seen.pods, [](const auto& entry) { return entry.second.labelled_leaving; });
   const std::string progress = shrinks ? fmt::format("{} {}", running, leaving) : "";
   return !pass.timed_out(kShrinkFirst, progress, kLongestStep) && shrinks;
+}
+
+/// A server that has just joined gets its vote some seconds after it follows. A leader that steps
+/// down before that has no successor, and one that restarts takes the quorum with it. Votes that do
+/// not come, or cannot be read, do not hold the restart back: it may be what cures them.
+async::Task<RolloutDecision> await_votes(Pass& pass, RolloutDecision decision) {
+  constexpr std::chrono::minutes kLongestWait{2};
+  std::string joining;
+  // A leader that is not Ready would only let the question time out.
+  if (decision.kind == RolloutDecisionKind::HandOver &&
+      pass.observe().pods.at(decision.partition).ready) {
+    co_await read_peers(pass);
+    const auto peers = std::exchange(pass.memory.raft.peers, {});
+    joining = server_without_vote(pass.observe(), peers);
+  }
+  if (!pass.timed_out("VotesFirst", joining, kLongestWait) && !joining.empty()) {
+    decision = {RolloutDecisionKind::Wait,
+                0,
+                0,
+                "ServerNotBack",
+                fmt::format("The leader is the last, and waits until {} votes.", joining)};
+  }
+  co_return decision;
 }
 
 /// The pod that `decision` would restart, or null.
@@ -155,6 +180,7 @@ async::Task<Next> step_rollout(Pass& pass) {
       leads_again(pass, seen, decision.partition)) {
     decision = nobody_else_leads(seen, decision.partition);
   }
+  decision = co_await await_votes(pass, std::move(decision));
   if (decision.kind == RolloutDecisionKind::Wait && restart_goes_first(seen)) {
     decision.message +=
         " The servers beyond spec.replicas leave after the restart, or when the change that needs "

@@ -7,6 +7,7 @@
 #include "baokeeper/api/seal_change.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/servers/judge.hpp"
+#include "baokeeper/servers/read.hpp"
 
 #include <fmt/format.h>
 
@@ -206,6 +207,14 @@ std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int nex
                     leader->name));
   }
   return std::nullopt;
+}
+
+std::string server_without_vote(const Observation& seen, const std::vector<servers::Peer>& peers) {
+  const auto found = std::ranges::find_if(peers, [&seen](const servers::Peer& peer) {
+    const auto ordinal = servers::ordinal_of(peer.name, seen.name);
+    return !peer.voter && ordinal && *ordinal < seen.stateful_set->replicas;
+  });
+  return found == peers.end() ? std::string() : found->name;
 }
 
 RolloutDecision nobody_else_leads(const Observation& seen, int last) {

@@ -6,6 +6,8 @@
 #include "decide_rollout.hpp"
 
 #include <optional>
+#include <string>
+#include <vector>
 
 namespace baokeeper::workload {
 
@@ -23,6 +25,9 @@ std::optional<RolloutDecision> doubt_of_template(const Observation& seen, int ne
 /// `next` is the last server without the newest template, and no server with it has led for long
 /// enough, or one has crashed with it lately.
 std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int next);
+
+/// A server of the StatefulSet that is among `peers` and does not vote; "" for none.
+std::string server_without_vote(const Observation& seen, const std::vector<servers::Peer>& peers);
 
 /// Server `last` handed over, and leads again each time: those with the newest template cannot
 /// lead, and nobody would if it got that template, too.
