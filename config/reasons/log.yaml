@@ -2,7 +2,7 @@ title: Waits and the audit log
 reasons:
   InitAnswerLost:
     under: [log]
-    means: The answer to `sys/init` was lost, so the first server starts over on an empty volume.
+    means: The answer to `sys/init` was lost or never came, so the first server starts over on an empty volume.
   SealRefused:
     under: [log]
     means: The seal took no keys, so the first server starts over on an empty volume.

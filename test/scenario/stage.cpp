@@ -138,7 +138,11 @@ void Stage::start_operator() {
     };
     life.bao.on_call([this, prepared = life.bao.hook()](const sim::BaoCall& call) {
       const auto fault = prepared ? prepared(call) : sim::BaoFault::None;
+      invariants_.see_successors(call);
       const bool initializes = call.path == "sys/init" && call.mutating;
+      if (initializes && std::exchange(hangs_at_init_, false)) {
+        world_.fleet.find(call.server)->hung = true;
+      }
       term_sent_ = term_sent_ || (term_at_init_ && initializes);
       term_at_init_ = term_at_init_ && !initializes;
       const bool lost = call.mutating && call.path == lose_answer_of_;

@@ -123,6 +123,7 @@ class Stage {
   TakenOverCommands taken_over_{*this};
   PeopleCommands people_{*this, world_, invariants_};
   std::function<void(OperatorLife&)> prepare_;
+  bool hangs_at_init_ = false;
   std::string lose_answer_of_;                 // a path of OpenBao
   std::size_t requests_told_ = 0;              // by `cost`
   std::map<std::string, std::size_t> hashes_;  // that were shown

@@ -300,14 +300,16 @@ std::string Stage::initialize(Arguments& arguments) {
   return {};
 }
 
-/// spoil init-answer | unseal-answer | term-at-init | self-init PATH | image IMAGE | secret [NAME]:
-/// what goes wrong at the servers and nodes, or while they are asked. The Secret's name is said to
-/// be taken, though nothing is there, until `spoil secret` names none.
+/// spoil init-answer | init-hangs | unseal-answer | term-at-init | self-init PATH | image IMAGE |
+/// secret [NAME]: what goes wrong at the servers and nodes, or while they are asked. The Secret's
+/// name is said to be taken, though nothing is there, until `spoil secret` names none.
 std::string Stage::spoil(Arguments& arguments) {
   std::string what, argument;
   arguments >> what >> argument;
   if (what == "init-answer") {
     lose_answer_of_ = "sys/init";  // of the next one, whichever life of the operator sends it
+  } else if (what == "init-hangs") {
+    hangs_at_init_ = true;
   } else if (what == "unseal-answer") {
     lose_answer_of_ = "sys/unseal";
   } else if (what == "secret") {

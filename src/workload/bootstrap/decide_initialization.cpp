@@ -68,6 +68,36 @@ InitializationDecision wait_for_server(const Observation& seen) {
           fmt::format("Waiting for the server in pod {} to answer.", pod->second.name)};
 }
 
+/// OpenBao can deadlock in sys/init, and no probe ends that. What it has written by then may not
+/// open again, so a restart alone is no cure. A Ready pod has a server that works for somebody.
+bool hangs_in_initialization(const Observation& seen) {
+  constexpr std::chrono::minutes kLongestInitialization{2};
+  const auto pod = seen.pods.find(0);
+  const auto sent = parse_rfc3339(
+      kube::text_at(seen.cluster.status, {"workload", "initialization", "startedAt"}));
+  return pod != seen.pods.end() && pod->second.running && !pod->second.ready &&
+         pod->second.restarts == 0 && sent && pod->second.created_at <= *sent &&
+         seen.now - *sent >= kLongestInitialization && !seen.cluster.self_init() &&
+         is_never_used(seen) && !others_may_have_data(seen);
+}
+
+InitializationDecision decide_on_silence(const Observation& seen, TokenSecret secret) {
+  if (!hangs_in_initialization(seen)) {
+    return wait_for_server(seen);
+  }
+  if (secret == TokenSecret::Unread) {
+    return {InitializationDecisionKind::ReadSecret, {}, {}};
+  }
+  if (secret != TokenSecret::Missing) {
+    return wait_for_server(seen);
+  }
+  return {InitializationDecisionKind::StartOver,
+          "InitAnswerLost",
+          fmt::format("{} has not answered since the operator asked it to initialize. Nobody has "
+                      "keys to it, and it holds no data.",
+                      seen.pod_name(0))};
+}
+
 /// A cluster of this name lived here before: its volumes decide. Whoever is active among its
 /// servers has everything, and one whose volume is empty waits for that one.
 InitializationDecision decide_on_old_volumes(const Observation& seen) {
@@ -118,7 +148,7 @@ InitializationDecision decide_initialization(const Observation& seen, TokenSecre
   }
   const auto server = seen.servers.find(0);
   if (server == seen.servers.end() || !server->second.answered) {
-    return wait_for_server(seen);
+    return decide_on_silence(seen, secret);
   }
   const std::string name = cluster.key.name;
   const std::string pod = api::pod_name(cluster, 0);
