@@ -101,8 +101,15 @@ LogicalWrite plan_auth(const Storage& storage,
                        std::string_view path,
                        const json::object& data) {
   const auto mount = path.substr(5, path.find('/', 5) - 5);
-  if (!storage.get(fmt::format("sys/auth/{}", mount), applied)) {
+  const auto entry = storage.get(fmt::format("sys/auth/{}", mount), applied);
+  if (!entry) {
     return refuse(404, fmt::format("no handler for route \"{}\"", path));
+  }
+  if (entry->is_object() && entry->get_object().contains("tainted")) {  // its removal has begun
+    return refuse(404,
+                  fmt::format("no handler for route \"{}\" on namespace \"\". route entry or "
+                              "namespace is tainted.",
+                              path));
   }
   if (path.ends_with("/config") && data.contains("token_reviewer_jwt")) {
     json::object shown = data;  // the server never gives the token back
