@@ -186,7 +186,8 @@ Operation backup(const api::ActiveBackup& active) {
 Operation from_condition(const api::Condition& condition, std::string kind) {
   return {.kind = std::move(kind),
           .waits_for = text(condition.message),
-          .since = text(condition.last_transition_time)};
+          .since = text(condition.last_transition_time),
+          .is_progress = true};
 }
 
 /// An operation of the registry that has no view of its own here.

@@ -29,6 +29,7 @@ struct Operation {
   std::string problem;    // the same as a sentence
   /// What the person should do, with the command; "" where it goes on by itself.
   std::string next;
+  bool is_progress = false;  // `waits_for` says how far it has come, whether it waits or not
 };
 
 struct Warning {

@@ -84,7 +84,10 @@ std::string running_text(const Operation& operation, Time now) {
   if (operation.waits_for.empty()) {
     return paragraph(operation.kind, head + (age.empty() ? "" : ", for " + age), kIndent);
   }
-  const std::string waits = (age.empty() ? "waits: " : "waits " + age + ": ") + operation.waits_for;
+  const std::string label = operation.is_progress
+                                ? (age.empty() ? "" : "began " + age + " ago: ")
+                                : (age.empty() ? "waits: " : "waits " + age + ": ");
+  const std::string waits = label + operation.waits_for;
   return head.empty() ? paragraph(operation.kind, waits, kIndent)
                       : paragraph(operation.kind, head, kIndent) + paragraph("", waits, kIndent);
 }
