@@ -1,9 +1,6 @@
 // Reads the servers and the restores of a cluster from the cache, for the table of api/activity.
 #include "baokeeper/servers/circumstances.hpp"
 
-#include "baokeeper/api/blue_green.hpp"
-#include "baokeeper/servers/read.hpp"
-
 #include <fmt/format.h>
 
 namespace baokeeper::servers {
@@ -39,13 +36,19 @@ std::vector<api::Restore> waiting_restores(const kube::Store& store, const api::
   return found;
 }
 
+bool wants_other_release(const api::Cluster& cluster, std::string_view repository) {
+  const auto running = cluster.release();
+  const api::Release wanted = api::wanted_release(cluster, repository);
+  return running && (running->version != wanted.version || running->image != wanted.image);
+}
+
 api::Circumstances upgrade_circumstances(const kube::Store& store,
                                          const api::Cluster& cluster,
+                                         const ServerSet& serving,
                                          bool audit_pending) {
-  const ServerSet set = read_set(store, cluster, api::serving_revision(cluster));
   const auto restores = waiting_restores(store, cluster);
-  return {.servers = set.stateful_set ? set.stateful_set->replicas : 0,
-          .restart_pending = !pending_restart(set).empty(),
+  return {.servers = serving.stateful_set ? serving.stateful_set->replicas : 0,
+          .restart_pending = !pending_restart(serving).empty(),
           .audit_pending = audit_pending,
           .waiting_restore = restores.empty() ? std::string() : restores.front().key.name};
 }

@@ -8,6 +8,7 @@
 #include "baokeeper/servers/server_set.hpp"
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace baokeeper::servers {
@@ -18,10 +19,14 @@ std::string pending_restart(const ServerSet& set);
 /// The restores of `cluster` that have not taken the lock yet.
 std::vector<api::Restore> waiting_restores(const kube::Store& store, const api::Cluster& cluster);
 
-/// It parses pods and restores, so ask only when an upgrade is wanted. `audit_pending` is passed in
-/// because only those who render the configuration know it.
+/// Whether spec asks for another version or image than the servers run.
+bool wants_other_release(const api::Cluster& cluster, std::string_view repository);
+
+/// `serving` are the servers that serve. It parses restores, so ask only when an upgrade is wanted.
+/// `audit_pending` is passed in because only those who render the configuration know it.
 api::Circumstances upgrade_circumstances(const kube::Store& store,
                                          const api::Cluster& cluster,
+                                         const ServerSet& serving,
                                          bool audit_pending);
 
 }  // namespace baokeeper::servers

@@ -82,6 +82,23 @@ bool is_reserved(const Cluster& cluster) {
          colours != State::BlueGreenChecks && colours != State::BlueGreen;
 }
 
+/// status names a holder for programs: "openbaocluster/backup", "openbaorestore/NAME".
+std::string holder_in_words(const OperationLock& lock) {
+  constexpr std::string_view kRestore = "openbaorestore/";
+  if (lock.holder.starts_with(kRestore)) {
+    return "OpenBaoRestore " + lock.holder.substr(kRestore.size());
+  }
+  for (const auto& [holder, words] : {std::pair{kBackupHolder, "a backup"},
+                                      {kUpgradeHolder, "an upgrade"},
+                                      {kMoveHolder, "the move of spec.moveFrom"},
+                                      {kRecoveryHolder, "a recovery"}}) {
+    if (lock.holder == holder) {
+      return words;
+    }
+  }
+  return fmt::format("operation {} of {}", lock.operation, lock.holder);
+}
+
 bool has_taken_all_votes(const Cluster& cluster) {
   const auto move = move_in_status(cluster);
   return move && move->leading_since &&
@@ -276,9 +293,8 @@ bool is_in(State state, const Cluster& cluster, const Circumstances& known) {
 bool is_locked(const Cluster& cluster) { return !cluster_states::locked_for(cluster).empty(); }
 
 std::string lock_message(const OperationLock& lock) {
-  return fmt::format("{} has reserved the cluster ({}) since {}.{}{}",
-                     lock.holder,
-                     lock.operation,
+  return fmt::format("The cluster has been reserved for {} since {}.{}{}",
+                     cluster_states::holder_in_words(lock),
                      format_rfc3339(lock.acquired_at),
                      lock.message.empty() ? "" : " ",
                      lock.message);

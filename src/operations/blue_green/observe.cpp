@@ -188,7 +188,7 @@ Observation observe(const kube::Store& store,
   for (auto& [ordinal, claim] : seen.blue.claims) {
     claim.nearly_full = upgrade::lacks_room(seen.blue.pods, answers.rooms, ordinal);
   }
-  seen.blocker = upgrade::upgrade_blocker(cluster, repository, &store);
+  seen.blocker = upgrade::upgrade_blocker(cluster, repository, &store, seen.blue);
   if (colours.green) {
     seen.green = colour_view(store, cluster, *colours.green, answers.green, memory);
   }

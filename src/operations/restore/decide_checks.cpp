@@ -52,7 +52,7 @@ std::optional<Step> await_servers(const api::Restore& restore, const Observation
 }
 
 std::string waits_for(const api::OperationLock& lock) {
-  return "The restore waits: " + lock::held_by(lock).message;
+  return "The restore waits. " + lock::held_by(lock).message;
 }
 
 }  // namespace
@@ -94,7 +94,8 @@ Step decide_checks(const api::Restore& restore, const Observation& seen) {
   }
   if (!seen.cluster->hold.empty() && seen.cluster->hold != restore.uid) {
     return blocked("OperationLockBlocked",
-                   "The restore waits: another one has reserved the cluster.");
+                   "The restore waits until another OpenBaoRestore of this cluster has ended. "
+                   "Condition Restoring of the cluster names it.");
   }
   Step taking = act(Act::TakeLock, Change::Prepare);
   const auto& lock = seen.cluster->lock;

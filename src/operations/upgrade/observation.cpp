@@ -26,19 +26,22 @@ Registration registration_change(const api::Cluster& cluster, std::string_view f
                                                          : Registration::Begins;
 }
 
-api::Circumstances circumstances(const kube::Store& store, const api::Cluster& cluster) {
-  return servers::upgrade_circumstances(store, cluster, resources::audit_restart_pending(cluster));
+api::Circumstances circumstances(const kube::Store& store,
+                                 const api::Cluster& cluster,
+                                 const servers::ServerSet& serving) {
+  return servers::upgrade_circumstances(
+      store, cluster, serving, resources::audit_restart_pending(cluster));
 }
 
 std::optional<api::Blocker> upgrade_blocker(const api::Cluster& cluster,
                                             std::string_view repository,
-                                            const kube::Store* store) {
-  const auto running = cluster.release();
-  const api::Release wanted = api::wanted_release(cluster, repository);
-  if (!running || (running->version == wanted.version && running->image == wanted.image)) {
+                                            const kube::Store* store,
+                                            const servers::ServerSet& serving) {
+  if (!servers::wants_other_release(cluster, repository)) {
     return std::nullopt;
   }
-  auto known = store != nullptr ? circumstances(*store, cluster) : api::Circumstances{.servers = 0};
+  auto known =
+      store != nullptr ? circumstances(*store, cluster, serving) : api::Circumstances{.servers = 0};
   known.takes_lock = true;
   return api::blocker(api::Action::Upgrade, cluster, known);
 }

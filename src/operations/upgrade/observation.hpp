@@ -152,13 +152,16 @@ SnapshotSight snapshot_sight(const BeforeStart& asked,
 /// Between servers of `from` and those of spec.version.
 Registration registration_change(const api::Cluster& cluster, std::string_view from);
 
-api::Circumstances circumstances(const kube::Store& store, const api::Cluster& cluster);
+api::Circumstances circumstances(const kube::Store& store,
+                                 const api::Cluster& cluster,
+                                 const servers::ServerSet& serving);
 
 /// Why the upgrade that spec asks for does not begin, apart from the lock; nothing where spec asks
-/// for none. Without `store`, only the cluster's own object is looked at.
+/// for none. Without `store` and `serving`, only the cluster's own object is looked at.
 std::optional<api::Blocker> upgrade_blocker(const api::Cluster& cluster,
                                             std::string_view repository,
-                                            const kube::Store* store = nullptr);
+                                            const kube::Store* store = nullptr,
+                                            const servers::ServerSet& serving = {});
 
 /// spec as an upgrade reads it. `repository` is the image's where spec.image is empty.
 Wish wish_of(const api::Cluster& cluster, std::string_view repository);

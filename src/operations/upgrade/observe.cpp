@@ -196,7 +196,7 @@ Observation observe(const kube::Store& store,
   if (seen.stateful_set && seen.stateful_set->deleting) {
     seen.stateful_set.reset();
   }
-  seen.blocker = upgrade_blocker(cluster, repository, &store);
+  seen.blocker = upgrade_blocker(cluster, repository, &store, seen);
   if (seen.stateful_set && answers.difference.before == seen.stateful_set->current_revision &&
       answers.difference.after == seen.stateful_set->update_revision) {
     seen.difference = answers.difference.kind;

@@ -44,7 +44,8 @@ Record as_if_begun(Record record, const api::Cluster& asked, const api::Release&
 
 /// What would stand in the way of the edit that makes `asked`.
 std::optional<api::Blocker> blocker_of_edit(const kube::Store& store, const api::Cluster& asked) {
-  api::Circumstances known = circumstances(store, asked);
+  api::Circumstances known =
+      circumstances(store, asked, servers::read_set(store, asked, api::serving_revision(asked)));
   // The edit takes the place of an upgrade that stopped before it changed a server. And the
   // operator gives the servers the seal's plugin as soon as the version is edited.
   const bool rolling = text_at(asked.spec, schema::kSpec.upgrade.strategy) != "BlueGreen";

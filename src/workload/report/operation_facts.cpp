@@ -32,13 +32,13 @@ void note_audit_devices(Pass& pass) {
 }
 
 api::Circumstances circumstances_of(const Pass& pass) {
-  const auto running = pass.cluster.release();
-  const auto wanted = api::wanted_release(pass.cluster, pass.services.settings.openbao_repository);
-  if (!running || (running->version == wanted.version && running->image == wanted.image)) {
+  if (!servers::wants_other_release(pass.cluster, pass.services.settings.openbao_repository)) {
     return {};
   }
-  return servers::upgrade_circumstances(
-      pass.services.store, pass.cluster, pass.workload.audit_devices == kAuditRestarting);
+  return servers::upgrade_circumstances(pass.services.store,
+                                        pass.cluster,
+                                        pass.observe(),
+                                        pass.workload.audit_devices == kAuditRestarting);
 }
 
 /// While the cluster is paused or upgraded, an edit does not even reach the template.

@@ -5,6 +5,7 @@
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/servers/circumstances.hpp"
 
 #include <fmt/format.h>
 
@@ -27,7 +28,7 @@ void note_lock(const api::OperationLock& lock, status::Upgrade& upgrade) {
   upgrade.lock_reason = lock.operation == "Backup"    ? Reason("HeldByBackup")
                         : lock.operation == "Restore" ? Reason("HeldByRestore")
                                                       : Reason("HeldByOperation");
-  upgrade.lock_message = "The upgrade waits: " + api::lock_message(lock);
+  upgrade.lock_message = "The upgrade waits. " + api::lock_message(lock);
 }
 
 status::Upgrade under_way(const api::Cluster& cluster, const api::UpgradeStatus& progress) {
@@ -81,7 +82,7 @@ status::Upgrade upgrade_facts(const api::Cluster& cluster,
   status::Upgrade upgrade;
   const auto running = cluster.release();
   const api::Release wanted = api::wanted_release(cluster, repository);
-  if (!running || (running->version == wanted.version && running->image == wanted.image)) {
+  if (!running || !servers::wants_other_release(cluster, repository)) {
     return upgrade;
   }
   const auto lock = lock_in_the_way(cluster);
@@ -96,8 +97,7 @@ status::Upgrade upgrade_facts(const api::Cluster& cluster,
     return upgrade;
   } else if (lock && !blocker->refused && blocker->state != api::State::Paused) {
     note_lock(*lock, upgrade);
-    why = fmt::format("{} has reserved the cluster; condition OperationLockBlocked says more.",
-                      lock->holder);
+    why = fmt::format("the cluster {}. Condition OperationLockBlocked says more.", blocker->what);
   } else {
     why = fmt::format(
         "the cluster {}.{}{}", blocker->what, blocker->advice.empty() ? "" : " ", blocker->advice);

@@ -43,7 +43,7 @@ TEST(UpgradeFacts, AnUpgradeThatHasNotBegunSaysWhy) {
       {R"({"version": "2.7.2"})",
        R"("operationLock": {"operation": "Restore", "holder": "openbaorestore/r"})",
        false,
-       "openbaorestore/r has reserved the cluster"},
+       "the cluster is being restored"},
       {R"({"version": "2.6.2", "image": "mine:1", "paused": true})", "", false, "mine:1"},
   };
   for (const auto& row : reasons) {
@@ -77,7 +77,7 @@ TEST(UpgradeFacts, WhoHasTheLockAndSinceWhen) {
   const auto upgrade = facts(R"({"version": "2.7.2"})", status_with(lock));
   EXPECT_EQ(upgrade.lock_reason, "HeldByBackup");
   EXPECT_EQ(upgrade.lock_message,
-            "The upgrade waits: openbaocluster/backup has reserved the cluster (Backup) since "
+            "The upgrade waits. The cluster has been reserved for a backup since "
             "2026-11-28T03:00:00Z. Nightly.");
   EXPECT_EQ(facts(R"({"version": "2.6.2"})", status_with(lock)).lock_reason, "")
       << "nobody wants it";
