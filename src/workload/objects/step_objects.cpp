@@ -72,6 +72,19 @@ std::optional<api::UpgradeStatus> accepted_upgrade(const Pass& pass) {
   return accepted ? upgrade : std::nullopt;
 }
 
+/// How many servers a StatefulSet ran that is gone. Those beyond spec.replicas may still vote, and
+/// only the shrink can take them out: it deletes a server's volume before its pod.
+std::int64_t servers_left_behind(const Observation& seen) {
+  int highest = -1;
+  for (const auto& [ordinal, claim] : seen.claims) {
+    highest = !claim.deleting && seen.cluster.has_uid(claim.owner_uid) ? ordinal : highest;
+  }
+  for (const auto& [ordinal, pod] : seen.pods) {
+    highest = pod.deleting ? highest : std::max(highest, ordinal);
+  }
+  return highest + 1;
+}
+
 /// All at once at first: those that wait for server 0 get their nodes and volumes meanwhile. As
 /// many as an earlier cluster of this name had; never fewer than run, unless one has left; as many
 /// as an upgrade began with until it ends, because a new server would start with the version that
@@ -110,7 +123,8 @@ std::int64_t replicas_to_run(const Pass& pass, const LiveSet& live, const Observ
     }
     ++replicas;
   }
-  return replicas;
+  const bool may_vote = !live.view && !api::is_in(api::State::Standby, pass.cluster);
+  return may_vote ? std::max(replicas, servers_left_behind(seen)) : replicas;
 }
 
 /// Which pods get the template that is rendered, from this ordinal up.
