@@ -52,9 +52,12 @@ std::optional<Step> not_ready_to_restart(const api::Restore& restore, const Obse
   return std::nullopt;
 }
 
-/// The next of the servers that status.restart lists, whoever leads last. While there is a leader,
-/// each has to serve again before the next goes, unless they can only come back together; without
-/// a leader there is no service left to keep. Nothing: all were restarted.
+/// One that is down goes first, because the quorum may not bear another. The leader goes last.
+int turn_of(const Server& server) { return !server.serves() ? 0 : server.active ? 2 : 1; }
+
+/// The next of the servers that status.restart lists. While there is a leader, each has to serve
+/// again before the next goes, unless they can only come back together; without a leader there is
+/// no service left to keep. Nothing: all were restarted.
 std::optional<Step> restart_next(const api::Restore& restore, const Observation& seen) {
   const auto& pods = restore.status.restart->pods;
   const bool together = has_data_of_another_cluster(restore, seen);
@@ -66,7 +69,7 @@ std::optional<Step> restart_next(const api::Restore& restore, const Observation&
       return pod.name == server.name && pod.uid == server.uid;
     });
     if (before != pods.end() && !server.deleting) {
-      next = next == nullptr || (next->active && !server.active) ? &server : next;
+      next = next == nullptr || turn_of(server) < turn_of(*next) ? &server : next;
       continue;
     }
     ++done;
@@ -92,6 +95,15 @@ std::optional<Step> restart_next(const api::Restore& restore, const Observation&
 }
 
 Step decide_resume(const api::Restore& restore, const Observation& seen) {
+  const auto empty = std::ranges::find(seen.servers, true, &Server::waits_for_name);
+  if (empty != seen.servers.end()) {
+    return report("WaitingForPod",
+                  fmt::format("{} has lost its volume, and cannot join while the restore holds the "
+                              "cluster. Use Abandon instead of Resume, and set spec.paused to "
+                              "false. When the cluster is Ready, restart its servers with a new "
+                              "spec.runtime.restartAt.",
+                              empty->name));
+  }
   if (auto next = restart_next(restore, seen)) {
     return *next;
   }
