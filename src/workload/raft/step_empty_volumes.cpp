@@ -7,6 +7,7 @@
 #include "read_peers.hpp"
 #include "remove_peer.hpp"
 
+#include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/duration.hpp"
 
@@ -47,6 +48,13 @@ bool awaits_its_turn(const Observation& seen, const PodView& pod) {
   const bool answers = server != seen.servers.end() && server->second.answered;
   return pod.found_no_data && pod.running && !pod.ready && !answers && started &&
          seen.now - *started > kTimeToAnswer;
+}
+
+/// A rollback ends only when every server of Blue votes, so one that lost its volume has to join.
+bool goes_back_to_blue(const api::Cluster& cluster) {
+  const auto colours = api::blue_green_colours(cluster);
+  return colours && (colours->phase == api::BlueGreenPhase::RollingBack ||
+                     colours->phase == api::BlueGreenPhase::RollbackCleanup);
 }
 
 void admit(Pass& pass, const std::string& name) {
@@ -142,7 +150,8 @@ async::Task<Next> step_empty_volumes(Pass& pass) {
     pass.requeue_after(async::Duration::zero());  // the loss was accepted, and a snapshot comes
     co_return Next::Stop;
   }
-  if (lost || !pass.workload.initialized || !votes_as_ever(pass.cluster)) {
+  if (lost || !pass.workload.initialized ||
+      !(votes_as_ever(pass.cluster) || goes_back_to_blue(pass.cluster))) {
     co_return Next::Continue;
   }
   pass.memory.raft.peers.clear();
