@@ -22,6 +22,10 @@ reasons:
   OldServersUnnamed:
     under: [Degraded=True]
     means: The addresses do not match [Raft's names](../operations/move-in.md#names-and-networks).
+  MoveVolumeLost:
+    under: [Degraded=True, Stalled=True, Event]
+    means: A new server has lost its volume and cannot join again, because the votes are moving, or because it has another seal by now. The old servers have all data.
+    do: Take the move back with `requests.rollback`, and begin again with `requests.retry`.
   VersionsDiffer:
     under: [Degraded=True, Stalled=True, Event]
     means: &VersionsDiffer The old servers have another version or seal than spec.

@@ -252,6 +252,7 @@
 /* MoveReleaseApproved */ {.under = " Event "},
 /* MoveStarted */ {.under = " Event "},
 /* MoveTakenBack */ {.under = " MovingIn=False Event "},
+/* MoveVolumeLost */ {.under = " Degraded=True Stalled=True Event "},
 /* MovingIn */ {.under = " Reconciling=True Ready=False OpenBaoRestore "},
 /* MultipleLeaders */ {.under = " OpenBaoLeader=False "},
 /* NameUnknown */ {.under = " Request "},

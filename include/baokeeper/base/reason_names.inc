@@ -252,6 +252,7 @@
 "MoveReleaseApproved",
 "MoveStarted",
 "MoveTakenBack",
+"MoveVolumeLost",
 "MovingIn",
 "MultipleLeaders",
 "NameUnknown",

@@ -239,6 +239,9 @@ Step decide_phase(const MoveInStatus& status, const Observation& seen) {
   if (const auto step = joined || needs_their_votes ? decide_keys(status, seen) : std::nullopt) {
     return *step;
   }
+  if (const auto step = joined ? decide_lost_volume(status, seen) : std::nullopt) {
+    return *step;
+  }
   switch (status.phase) {
     case BlueGreenPhase::Preflight:
       return decide_checks(seen);
@@ -286,7 +289,8 @@ Step report_if_overdue(Step step, const MoveInStatus& status, const Observation&
       .start = status.phase_started_at, .timeout = row.deadline, .grace = std::nullopt};
   const bool late =
       phased::check_deadline(status, deadline, seen.now) == phased::DeadlineState::Exceeded;
-  const bool needs_edit = needs_other_keys(step) || step.reason == kVersionsDiffer;
+  const bool needs_edit =
+      needs_other_keys(step) || step.reason == kVersionsDiffer || step.reason == kVolumeLost;
   if (told || (!checked && !needs_edit && !late)) {
     return step;
   }

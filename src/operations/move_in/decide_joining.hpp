@@ -32,7 +32,13 @@ bool data_has_our_seal(const api::MoveInStatus& status, const Observation& seen)
 Step wait_for_leader(const Observation& seen);
 
 inline constexpr Reason kVersionsDiffer = "VersionsDiffer";
+inline constexpr Reason kVolumeLost = "MoveVolumeLost";
 /// A newer version of ours that leads once would keep the old servers from leading ever again.
 std::optional<Step> decide_versions(const api::MoveInStatus& status, const Observation& seen);
+
+/// A server joins only servers with its own kind of seal. So one that loses its volume between the
+/// restart with its own seal and the first new leader never gets the data again. Nor does one that
+/// loses it while the votes move, because an empty server must not start where it may have a vote.
+std::optional<Step> decide_lost_volume(const api::MoveInStatus& status, const Observation& seen);
 
 }  // namespace baokeeper::operations::move_in

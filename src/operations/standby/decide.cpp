@@ -197,7 +197,21 @@ Step decide_taking_over(Record record, const api::PeerSite& peer, const Observat
                    seen.our_leader + " leads, and only the servers here vote.");
   }
   if (!seen.deleting && !seen.switch_request.empty()) {
-    return move_peers(std::move(record), all_ours_listed(seen, true) ? "demote" : "promote");
+    const bool all_vote = all_ours_listed(seen, true);
+    for (const auto& [ordinal, pod] : seen.ours.pods) {
+      if (!all_vote && pod.waits_for_name) {
+        return wait(
+            std::move(record),
+            "StandbyBlocked",
+            fmt::format("{} has lost its volume, and cannot join while the votes move. Take "
+                        "the switch-over back, and ask again when this cluster is Ready: "
+                        "kubectl annotate openbaocluster {} -n {} openbao.org/switch-over-",
+                        pod.name,
+                        seen.cluster,
+                        seen.namespace_));
+      }
+    }
+    return move_peers(std::move(record), all_vote ? "demote" : "promote");
   }
   return we_lead || is_vote_due(seen)
              ? move_peers(std::move(record), "repair-consensus")
