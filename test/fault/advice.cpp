@@ -113,6 +113,13 @@ bool Advice::follow() {
       desk_.perform("delete OpenBaoRestore " + kube::key_of(*restore).name);  // a tool created it
       return true;
     }
+    const auto* released = api::find(said, "RecoveryReleased");
+    if (released != nullptr &&
+        released->message.find("Abandon instead of Resume, and") != std::string::npos &&
+        followed_["Abandon"]++ == 0) {
+      desk_.perform(fmt::format("acknowledge {} Abandon", kube::key_of(*restore).name));
+      return true;
+    }
   }
   for (const auto type : {condition::kPaused,
                           condition::kRestoring,
@@ -155,6 +162,8 @@ bool Advice::follow_reason(const std::string& reason) {
     desk_.edit({{"paused", false}});
   } else if (reason == "AwaitingPromotion" || reason == "AwaitingRelease") {
     request("promote");
+  } else if (reason == "MoveVolumeLost") {
+    request("rollback");
   } else if (reason == "MoveTakenBack" && kube::at(cluster, {"spec", "moveFrom"}).is_object()) {
     request("retry");
   } else if (reason == "QuorumLost" &&
@@ -165,6 +174,8 @@ bool Advice::follow_reason(const std::string& reason) {
   } else if (reason == "StandbyBlocked" && message.find("baokeeper recover") != std::string::npos &&
              !desk_.is_true(condition::kQuorumRecovery)) {
     desk_.perform(fmt::format("recover {} {}", desk_.name(), desk_.new_token()));
+  } else if (reason == "StandbyBlocked" && message.ends_with("openbao.org/switch-over-")) {
+    annotate(api::kSwitchOverAnnotation, "null");
   } else if (reason == "RecoveryBlocked" && !desk_.restores().empty()) {
     for (const auto& restore : desk_.restores()) {
       desk_.perform("delete OpenBaoRestore " + kube::key_of(*restore).name);

@@ -131,6 +131,24 @@ void change_replicas(Desk& desk, int by) {
   desk.edit({{"replicas", std::max<std::int64_t>(replicas + by, 1)}});
 }
 
+/// A server needs a new volume while none of spec's size can be had, and a person asks for less.
+/// Three servers bear the loss of a volume, and to fewer some are added. Later there is room again.
+void correct_unbound_claim(Desk& desk) {
+  const kube::Object storage = kube::object_at(desk.cluster(), {"spec", "storage"});
+  const auto servers = servers_of(desk);
+  desk.perform("volumes 512Mi");
+  if (servers.size() < 3) {
+    change_replicas(desk, 2);
+  } else {
+    desk.perform("wipe " + pod_of(*servers[servers[2] == leader_of(desk) ? 1 : 2]));
+  }
+  desk.perform("run 5s");
+  edit(desk, R"({"storage": {"size": "512Mi"}})");
+  desk.perform("run 20s");
+  desk.perform("volumes 1Ti");
+  desk.edit({{"storage", storage}});
+}
+
 bool grows(const Desk& desk, const sim::Change& change) {
   const auto replicas = [](const kube::Object& object) {
     return kube::number_at(object, {"spec", "replicas"});
@@ -242,7 +260,7 @@ Request request_for(api::Action action) {
     case api::Action::Repair:
       return {.ask = make_cache_stale, .event = "has old data in its cache."};
     case api::Action::Recreate:
-      return {};  // it needs a pod or PVC that has never worked, which no running story has
+      return {.ask = correct_unbound_claim, .event = "PVCMadeAnew"};
     case api::Action::StepDown:
       return {.ask = fill_leader, .event = "LeadershipHandedOver"};
     case api::Action::Grow:

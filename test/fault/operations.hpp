@@ -27,7 +27,7 @@ void PrintTo(const Operation& operation, std::ostream* out);
 const std::vector<Operation>& operations();
 
 struct Request {
-  /// Asks for the action, or brings about what calls for it. Null where nobody can.
+  /// Asks for the action, or brings about what calls for it.
   void (*ask)(Desk& desk) = nullptr;
   /// The action has begun with this change of an object, or with an Event that has these words.
   bool (*begins)(const Desk& desk, const sim::Change& change) = nullptr;

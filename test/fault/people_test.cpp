@@ -190,8 +190,7 @@ TEST_P(EveryAction, IsAskedForInEveryPhase) {
   std::set<std::string> missing;
   for (const std::string& phase : GetParam().named_phases()) {
     for (const api::Action action : api::kAllActions) {
-      if (request_for(action).ask != nullptr &&
-          sample_from_environment().has_kind(asking_for(action))) {
+      if (sample_from_environment().has_kind(asking_for(action))) {
         missing.insert(pair_of({{asking_for(action), 0}, {}, 0, phase}));
       }
     }

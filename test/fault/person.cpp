@@ -131,9 +131,6 @@ bool Person::can(Spoil::Kind kind) const {
   if (!kube::annotation_of(cluster, api::kSealKeyAcceptedAnnotation).empty()) {
     return false;  // somebody has overruled the check of the key, and this person has no other key
   }
-  if (const auto action = action_of(kind)) {
-    return request_for(*action).ask != nullptr;
-  }
   const bool edited = spec_before_ || !restore_.empty();
   switch (kind) {
     case Spoil::Kind::AppliedAgain:

@@ -76,8 +76,13 @@ bool goes_with_namespace(World& world, const sim::Change& change) {
 
 Invariants::Invariants(World& world) : world_(world) {
   observer_ = world_.server.store().observe([this](const sim::Change& change) {
+    const auto& finalizers = kube::at(*change.object, {"metadata", "finalizers"});
+    if (finalizers.is_array() && std::ranges::count(finalizers.get_array(), "orphan") > 0) {
+      leave_pods_.emplace(kube::uid_of(*change.object));
+    }
     if (by_hand_ == 0 && change.type == sim::Change::Type::Deleted &&
-        change.ref.resource == kube::kStatefulSets) {
+        change.ref.resource == kube::kStatefulSets &&
+        !leave_pods_.contains(std::string(kube::uid_of(*change.object)))) {
       see_workload_go(change);
     }
     if (change.type == sim::Change::Type::Deleted &&

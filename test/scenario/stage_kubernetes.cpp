@@ -133,6 +133,7 @@ std::string Stage::volumes(Arguments& arguments) {
   for (std::string name; arguments >> name;) {
     claims.unknown_classes.insert(name);
   }
+  claims.try_again();
   return {};
 }
 

@@ -55,7 +55,8 @@ void ClaimController::reconcile(const Ref& ref) {
   }
   const bool bound = kube::text_at(claim, {"status", "phase"}) == "Bound";
   const auto wanted = kube::at(claim, {"spec", "resources", "requests", "storage"});
-  if (!can_be_met(claim)) {
+  // A pod gets its node only when its volume is certain.
+  if (!can_be_met(claim) && (bound || !in_use(ref))) {
     return;
   }
   if (!bound) {

@@ -20,6 +20,8 @@ class ClaimController final : public Controller {
   std::set<std::string> unknown_classes;
   /// No volume can be larger, whether it is new or grows; "" = any can be had.
   std::string largest;
+  /// A provisioner keeps trying, so call this when more can be had.
+  void try_again() { notice_existing(); }
   bool can_be_met(const Object& claim) const;
 
  private:
