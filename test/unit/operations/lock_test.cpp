@@ -48,7 +48,7 @@ TEST(Lock, AnotherHoldersIsTakenOnlyWhenItProvablyIsNoMore) {
     EXPECT_EQ(decision.held->operation, "Backup");
     EXPECT_EQ(decision.held->holder, "openbaocluster/backup");
     EXPECT_EQ(decision.held->since, kThen);
-    EXPECT_NE(decision.held->message.find("openbaocluster/backup"), std::string::npos);
+    EXPECT_NE(decision.held->message.find("for a backup"), std::string::npos);
     EXPECT_NE(decision.held->message.find("Scheduled."), std::string::npos);
   }
   const auto taken = acquire(backup(), kMine, Existence::Gone, kNow);

@@ -93,7 +93,7 @@ TEST(UpgradeStart, ALockOfAnotherIsWaitedForAndNamed) {
   const Step step = decide(record, healthy());
   EXPECT_EQ(step.kind, StepKind::Wait);
   EXPECT_EQ(step.reason, "OperationLockBlocked");
-  EXPECT_NE(step.message.find("openbaocluster/backup"), std::string::npos);
+  EXPECT_NE(step.message.find("for a backup"), std::string::npos);
   Observation gone = healthy();
   gone.lock_holder = lock::Existence::Gone;
   EXPECT_EQ(decide(record, gone).act, Act::AcquireLock);
