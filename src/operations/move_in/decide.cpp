@@ -3,6 +3,7 @@
 #include "../phased/deadline.hpp"
 #include "../phased/pause.hpp"
 #include "../requests.hpp"
+#include "decide_back.hpp"
 #include "decide_joining.hpp"
 #include "phases.hpp"
 #include "preflight.hpp"
@@ -175,60 +176,6 @@ Step decide_cleanup(const MoveInStatus& status, const Observation& seen) {
         " The operator had their unseal keys, which are the recovery keys now: condition MovingIn "
         "says how to make new ones.";
   }
-  return step;
-}
-
-Step decide_rolling_back(const MoveInStatus& status, const Observation& seen) {
-  const auto leader = leader_in(seen);
-  if (!seen.raft || !leader) {
-    return wait_for_leader(seen);
-  }
-  if (data_has_our_seal(status, seen)) {  // an election came first
-    return advance(BlueGreenPhase::Promoting);
-  }
-  const auto ids = our_ids(seen);
-  const bool any_due =
-      std::ranges::any_of(ids, [&](const std::string& id) { return is_vote_due(seen, id); });
-  return !leader->ours && !any_due
-             ? advance(BlueGreenPhase::RollbackCleanup)
-             : move_peers("repair-consensus", "Votes and leadership go back to the old servers.");
-}
-
-Step decide_removal(const MoveInStatus& status, const Observation& seen) {
-  const auto leader = leader_in(seen);
-  if (!seen.raft || !leader) {
-    return wait_for_leader(seen);
-  }
-  if (leader->ours || any_votes(seen, true)) {
-    return advance(BlueGreenPhase::RollingBack);
-  }
-  if (any_listed(seen, true)) {
-    return move_peers("remove-peers", "The new servers leave Raft.");
-  }
-  if (!status.removing) {
-    return note(Note::BeginRemoval, "No new server is in Raft any more, so they are deleted.");
-  }
-  if (seen.initialized) {
-    return wait("RollbackCleanupPeerRemovalFailed",
-                "The operator notes that this cluster has no data any more.");
-  }
-  if (seen.ours.stateful_set) {
-    return seen.ours.stateful_set->deleting
-               ? wait("RollbackCleanupPeerRemovalFailed", "The StatefulSet is ending.")
-               : act(Act::DeleteWorkload, "Delete the StatefulSet of the new servers.");
-  }
-  if (!seen.ours.pods.empty()) {
-    return wait("RollbackCleanupPeerRemovalFailed", "The new servers' pods are ending.");
-  }
-  const bool any_volume =
-      std::ranges::any_of(seen.ours.claims, [](const auto& entry) { return entry.second.ours; });
-  if (any_volume) {
-    return act(Act::DeleteVolumes, "Delete the volumes of the new servers.");
-  }
-  Step step;
-  step.kind = Step::Kind::GiveUp;
-  step.reason = "RollbackRequested";
-  step.message = "The old servers serve as before, and the new ones are gone.";
   return step;
 }
 

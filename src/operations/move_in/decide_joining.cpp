@@ -195,10 +195,11 @@ std::optional<Step> decide_versions(const api::MoveInStatus& status, const Obser
 }
 
 std::optional<Step> decide_lost_volume(const MoveInStatus& status, const Observation& seen) {
-  if (!leader_in(seen) || data_has_our_seal(status, seen)) {
+  const auto leader = leader_in(seen);
+  if (!leader || data_has_our_seal(status, seen)) {
     return std::nullopt;
   }
-  const bool awaits_votes = status.phase == BlueGreenPhase::Promoting && !all_ours_vote(seen);
+  const bool awaits_votes = status.phase >= BlueGreenPhase::Promoting && !leader->ours;
   for (const auto& [ordinal, pod] : seen.ours.pods) {
     const auto server = seen.ours.servers.find(ordinal);
     const bool is_empty =

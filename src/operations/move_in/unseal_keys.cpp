@@ -81,7 +81,11 @@ async::Task<KeysTaken> open_server(const Services& services,
     co_return KeysTaken::NotAsked;
   }
   // One that has just joined opens as soon as it has received enough of the data.
-  co_return !error && !seal->migration ? KeysTaken::Yes : KeysTaken::Refused;
+  if (!error && !seal->migration) {
+    co_return KeysTaken::Yes;
+  }
+  // A server whose pod has ended meanwhile says nothing about the keys.
+  co_return view.answered ? KeysTaken::Refused : KeysTaken::NotAsked;
 }
 
 }  // namespace
