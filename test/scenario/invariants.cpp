@@ -396,8 +396,12 @@ void Invariants::taken_down(const std::string& pod,
     return std::ranges::none_of(members,
                                 [&](const auto& member) { return member.node_id == one.first; });
   });
-  // Of two voters none can go without the quorum: a cluster that grows from one is left to itself.
-  if (up && voters > 2 && left < voters / 2 + 1) {
+  // Of two voters none can go without the quorum. That is no excuse where a third is about to vote.
+  const bool third_comes =
+      voters == 2 && std::ranges::any_of(members, [&](const auto& member) {
+        return !member.voter && member.wished_voter && member.node_id != pod && !member.down_since;
+      });
+  if (up && (voters > 2 || third_comes) && left < voters / 2 + 1) {
     report(fmt::format("{} was taken down, and {} of {} voters are left", pod, left, voters));
   }
   if (up && !down.empty() && !down.contains(pod)) {

@@ -20,7 +20,8 @@ struct HandOverMemory {
 /// Kept between passes.
 struct RolloutMemory {
   HandOverMemory restart_hand_over;
-  bool blind_restarts = false;  // the operator cannot log in to see who follows
+  std::string volumes_of_voters;  // UIDs of the claims when every server was last seen to vote
+  bool blind_restarts = false;    // the operator cannot log in to see who follows
   std::map<std::string, async::TimePoint> cache_restarts;  // by pod: the last one for a stale cache
 };
 

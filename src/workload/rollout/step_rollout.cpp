@@ -1,5 +1,6 @@
 // Restarts servers for a changed template, one by one, never more than the quorum bears. Effects of
 // decide_rollout.hpp.
+#include "../health/active_server.hpp"
 #include "../objects/live_set.hpp"
 #include "../raft/decide_shrink.hpp"
 #include "../raft/following.hpp"
@@ -70,29 +71,6 @@ bool waits_for_shrink(Pass& pass, const Observation& seen) {
   return !pass.timed_out(kShrinkFirst, progress, kLongestStep) && shrinks;
 }
 
-/// A server that has just joined gets its vote some seconds after it follows. A leader that steps
-/// down before that has no successor, and one that restarts takes the quorum with it. Votes that do
-/// not come, or cannot be read, do not hold the restart back: it may be what cures them.
-async::Task<RolloutDecision> await_votes(Pass& pass, RolloutDecision decision) {
-  constexpr std::chrono::minutes kLongestWait{2};
-  std::string joining;
-  // A leader that is not Ready would only let the question time out.
-  if (decision.kind == RolloutDecisionKind::HandOver &&
-      pass.observe().pods.at(decision.partition).ready) {
-    co_await read_peers(pass);
-    const auto peers = std::exchange(pass.memory.raft.peers, {});
-    joining = server_without_vote(pass.observe(), peers);
-  }
-  if (!pass.timed_out("VotesFirst", joining, kLongestWait) && !joining.empty()) {
-    decision = {RolloutDecisionKind::Wait,
-                0,
-                0,
-                "ServerNotBack",
-                fmt::format("The leader is the last, and waits until {} votes.", joining)};
-  }
-  co_return decision;
-}
-
 /// The pod that `decision` would restart, or null.
 const PodView* next_to_restart(const Observation& seen, const RolloutDecision& decision) {
   const bool deletes = decision.kind == RolloutDecisionKind::Delete;
@@ -103,6 +81,39 @@ const PodView* next_to_restart(const Observation& seen, const RolloutDecision& d
       pod != seen.pods.end() &&
       (deletes || (lowers && pod->second.revision != seen.stateful_set->update_revision));
   return restarts ? &pod->second : nullptr;
+}
+
+/// A server that has just joined gets its vote some seconds after it follows. Until all have
+/// theirs, a restart can take the quorum away, and a leader that steps down has no successor. Votes
+/// that do not come, or cannot be read, do not hold the restart back: it may be what cures them.
+async::Task<RolloutDecision> await_votes(Pass& pass, RolloutDecision decision) {
+  constexpr std::chrono::minutes kLongestWait{2};
+  const Observation& seen = pass.observe();
+  const PodView* next = next_to_restart(seen, decision);
+  const auto leader = active_pod(seen);
+  std::string volumes;
+  for (const auto& [ordinal, claim] : seen.claims) {
+    volumes += claim.uid;
+  }
+  std::string joining;
+  // A leader that is not Ready would only let the question time out.
+  if (next != nullptr && next->ready && leader && leader->ready &&
+      volumes != pass.memory.rollout.volumes_of_voters) {
+    co_await read_peers(pass);
+    const auto peers = std::exchange(pass.memory.raft.peers, {});
+    joining = server_without_vote(pass.observe(), peers);
+    if (joining.empty() && !peers.empty()) {
+      pass.memory.rollout.volumes_of_voters = std::move(volumes);
+    }
+  }
+  if (!pass.timed_out("VotesFirst", joining, kLongestWait) && !joining.empty()) {
+    decision = {RolloutDecisionKind::Wait,
+                0,
+                0,
+                "ServerNotBack",
+                fmt::format("The next one waits until {} votes.", joining)};
+  }
+  co_return decision;
 }
 
 /// Another key or seal takes several rounds of restarts, which would look like a loop otherwise.
