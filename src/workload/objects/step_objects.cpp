@@ -124,7 +124,9 @@ std::int64_t replicas_to_run(const Pass& pass, const LiveSet& live, const Observ
     ++replicas;
   }
   const bool may_vote = !live.view && !api::is_in(api::State::Standby, pass.cluster);
-  return may_vote ? std::max(replicas, servers_left_behind(seen)) : replicas;
+  const std::int64_t left = may_vote ? servers_left_behind(seen) : 0;
+  // The last of them may have lost both pod and volume, and still be in Raft.
+  return left > replicas ? std::max<std::int64_t>(left, pass.workload.replicas) : replicas;
 }
 
 /// Which pods get the template that is rendered, from this ordinal up.

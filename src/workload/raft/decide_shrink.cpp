@@ -6,6 +6,7 @@
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/servers/judge.hpp"
+#include "baokeeper/servers/read.hpp"
 
 #include <fmt/format.h>
 
@@ -110,6 +111,21 @@ bool holds_without(const Observation& seen, const Servers& servers, const std::s
   return up >= voters / 2 + 1;
 }
 
+/// A voter that no pod stands for does not come back by itself. "" where there is none.
+std::string advice_for_voter_without_pod(const Observation& seen) {
+  for (const auto& peer : seen.peers) {
+    const auto ordinal = servers::ordinal_of(peer.name, seen.name);
+    if (peer.voter && ordinal && *ordinal >= seen.stateful_set->replicas) {
+      return fmt::format(
+          " {} votes and has no pod. Set spec.replicas to {}, and lower it again when the cluster "
+          "is Ready.",
+          peer.name,
+          *ordinal + 1);
+    }
+  }
+  return {};
+}
+
 /// The pod is down, and the changed template is not the cause. A restart would wait for it forever.
 bool is_down_anyway(const Observation& seen, const PodView& pod) {
   const StatefulSetView& set = *seen.stateful_set;
@@ -142,8 +158,11 @@ ShrinkDecision remove_next(const Observation& seen, const Servers& servers, int 
     next = holds ? other : next;
   }
   if (!holds) {
-    return {
-        Kind::Wait, next, fmt::format("Without {} the quorum would be lost.", servers.name(next))};
+    return {Kind::Wait,
+            next,
+            fmt::format("Without {} the quorum would be lost.{}",
+                        servers.name(next),
+                        advice_for_voter_without_pod(seen))};
   }
   if (servers.peer(next)->leader) {
     return {Kind::StepDown, next, {}};
