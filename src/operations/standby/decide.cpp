@@ -199,7 +199,7 @@ Step decide_taking_over(Record record, const api::PeerSite& peer, const Observat
   if (!seen.deleting && !seen.switch_request.empty()) {
     const bool all_vote = all_ours_listed(seen, true);
     for (const auto& [ordinal, pod] : seen.ours.pods) {
-      if (!all_vote && pod.waits_for_name) {
+      if (!(all_vote && we_lead) && pod.waits_for_name) {
         return wait(
             std::move(record),
             "StandbyBlocked",
@@ -212,6 +212,18 @@ Step decide_taking_over(Record record, const api::PeerSite& peer, const Observat
       }
     }
     return move_peers(std::move(record), all_vote ? "demote" : "promote");
+  }
+  // Autopilot may never take the vote of a server that is away, and this one cannot start with it.
+  for (const auto& [ordinal, pod] : seen.ours.pods) {
+    const auto* entry = seen.raft->find(pod.name);
+    if (!we_lead && pod.waits_for_name && entry != nullptr && entry->voter) {
+      Step step = go_on(std::move(record),
+                        "ServerRemoved",
+                        pod.name + " has lost its volume, and was removed from Raft.");
+      step.act = Act::RemovePeer;
+      step.subject = pod.name;
+      return step;
+    }
   }
   return we_lead || is_vote_due(seen)
              ? move_peers(std::move(record), "repair-consensus")
