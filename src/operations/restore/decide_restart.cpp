@@ -97,7 +97,7 @@ std::optional<Step> restart_next(const api::Restore& restore, const Observation&
 Step decide_resume(const api::Restore& restore, const Observation& seen) {
   const auto empty = std::ranges::find(seen.servers, true, &Server::waits_for_name);
   if (empty != seen.servers.end()) {
-    return report("WaitingForPod",
+    return report("RecoveryBlocked",
                   fmt::format("{} has lost its volume, and cannot join while the restore holds the "
                               "cluster. Use Abandon instead of Resume, and set spec.paused to "
                               "false. When the cluster is Ready, restart its servers with a new "
