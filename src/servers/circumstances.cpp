@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <map>
+
 namespace baokeeper::servers {
 
 std::string pending_restart(const ServerSet& set) {
@@ -22,16 +24,23 @@ std::string pending_restart(const ServerSet& set) {
 }
 
 std::vector<api::Restore> waiting_restores(const kube::Store& store, const api::Cluster& cluster) {
-  std::vector<api::Restore> found;
+  std::multimap<std::string, api::Restore> by_age;
   for (const auto* cached : store.of_cluster(cluster.key, kube::kOpenBaoRestores)) {
-    auto restore = api::parse_restore(kube::Store::parse(*cached));
+    kube::Object object = kube::Store::parse(*cached);
+    std::string created(kube::text_at(object, {"metadata", "creationTimestamp"}));
+    auto restore = api::parse_restore(std::move(object));
     if (!restore || restore->deleting || restore->settled()) {
       continue;
     }
     const auto phase = restore->status.phase.value_or(api::RestorePhase::Pending);
     if (phase == api::RestorePhase::Pending || phase == api::RestorePhase::Validating) {
-      found.push_back(std::move(restore).value());
+      by_age.emplace(std::move(created), std::move(restore).value());
     }
+  }
+  std::vector<api::Restore> found;
+  found.reserve(by_age.size());
+  for (auto& [created, restore] : by_age) {
+    found.push_back(std::move(restore));
   }
   return found;
 }

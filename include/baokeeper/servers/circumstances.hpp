@@ -16,7 +16,7 @@ namespace baokeeper::servers {
 /// Why the servers of `set` may have yet to restart for a changed template; "" where they have not.
 std::string pending_restart(const ServerSet& set);
 
-/// The restores of `cluster` that have not taken the lock yet.
+/// The restores of `cluster` that have not taken the lock yet, in the order of their turns.
 std::vector<api::Restore> waiting_restores(const kube::Store& store, const api::Cluster& cluster);
 
 /// Whether spec asks for another version or image than the servers run.
