@@ -80,6 +80,12 @@ Invariants::Invariants(World& world) : world_(world) {
     if (finalizers.is_array() && std::ranges::count(finalizers.get_array(), "orphan") > 0) {
       leave_pods_.emplace(kube::uid_of(*change.object));
     }
+    if (change.ref.resource == kube::kOpenBaoRestores &&
+        kube::at(*change.object, {"status", "submissionClaim"}).is_object()) {
+      const auto target = text_at(*change.object, {"spec", "cluster"});
+      last_claim_[fmt::format("{}/{}", change.ref.key.namespace_, target)] =
+          kube::uid_of(*change.object);
+    }
     if (by_hand_ == 0 && change.type == sim::Change::Type::Deleted &&
         change.ref.resource == kube::kStatefulSets &&
         !leave_pods_.contains(std::string(kube::uid_of(*change.object)))) {
@@ -478,8 +484,12 @@ void Invariants::see_submission(const sim::BaoCall& call) {
   const std::string ns = server->spec.cluster.substr(0, slash);
   const auto cluster =
       world_.server.object({kube::kOpenBaoClusters, {ns, server->spec.cluster.substr(slash + 1)}});
-  const std::string hold(kube::annotation_of(cluster, api::kRestoreHoldAnnotation));
-  bool claimed = false;
+  // A person may delete the cluster between the claim and the request, which nothing can stop.
+  const bool deleted = cluster.empty() || kube::is_deleting(cluster);
+  const std::string hold =
+      deleted ? last_claim_[server->spec.cluster]
+              : std::string(kube::annotation_of(cluster, api::kRestoreHoldAnnotation));
+  bool claimed = deleted;
   for (const auto& object : world_.server.store().list(kube::kOpenBaoRestores, ns)) {
     claimed = claimed || (kube::uid_of(*object) == hold &&
                           kube::at(*object, {"status", "submissionClaim"}).is_object());

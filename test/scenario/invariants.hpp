@@ -81,6 +81,7 @@ class Invariants {
   /// By cluster: pods that we took down, with the start of the server that was meant.
   std::map<std::string, std::map<std::string, unsigned>> down_;
   std::map<std::string, async::TimePoint> last_step_down_;
+  std::map<std::string, std::string> last_claim_;  // by cluster: the UID of the restore
   std::set<std::string> leave_pods_;  // UIDs of what was deleted without its dependents
   /// By cluster: when Stalled was carried over to the edit that spec has now.
   std::map<std::string, async::TimePoint> stalled_again_;

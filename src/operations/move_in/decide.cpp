@@ -345,6 +345,9 @@ Step decide_active(const Record& record, const Observation& seen) {
   const bool holds = status.phase == BlueGreenPhase::DemotingBlue && status.leading_since &&
                      !status.release_approved_at;
   if (holds && !asked && next.kind == Step::Kind::Wait) {  // backups run meanwhile
+    if (!seen.initialized) {  // until then, nobody else reports a quorum that is lost
+      return report_if_overdue(next, status, seen);
+    }
     return mine && next.reason == kRelease ? act(Act::ReleaseLock, next.message) : next;
   }
   if (!mine && status.phase >= BlueGreenPhase::Promoting) {
