@@ -123,7 +123,9 @@ Operation moving_in(const ClusterStatus& cluster, std::string_view name, const s
                 "\nor go back: " + rollback;
   } else if (status.failure) {
     set_failure(made, *status.failure);
-    const bool only_back = made.reason == "MoveVolumeLost" || made.reason == "VersionsDiffer";
+    const bool only_back =
+        made.reason == "MoveVolumeLost" ||
+        (made.reason == "VersionsDiffer" && status.phase != api::BlueGreenPhase::Preflight);
     made.next = only_back ? "go back: " + rollback +
                                 "\nthen begin again: " + command_for("upgrade retry", name, flags)
                           : "put right what the reason names; the move then goes on by itself" +
