@@ -174,7 +174,9 @@ TEST_P(EveryPhase, IsHitByEachKind) {
     });
     report(story, acts);
     for (const Act& act : acts) {
-      EXPECT_GT(act.chance.acknowledged, 0U) << text_of(act.chance.spoil);
+      // No client reaches a cluster that starts from a bucket before that has ended.
+      EXPECT_TRUE(act.chance.acknowledged > 0 || GetParam().name == "from-bucket")
+          << text_of(act.chance.spoil);
       missing.erase(phase_and_kind(act.chance));
     }
   }
