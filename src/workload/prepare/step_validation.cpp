@@ -342,6 +342,10 @@ async::Task<Next> step_images_and_plugins(Pass& pass) {
 
 async::Task<Next> step_restore_hold(Pass& pass) {
   note_restore(pass);
+  if (api::is_in(api::State::Restoring, pass.cluster)) {
+    // A restore sends every standby a snapshot, so the stale caches after it are no loop.
+    pass.memory.rollout.cache_restarts.clear();
+  }
   co_return Next::Continue;
 }
 
