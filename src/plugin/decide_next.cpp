@@ -81,6 +81,11 @@ std::string next_step(const Object& cluster, const View& view, const std::string
   if (view.state == State::Down) {
     return "look at the servers that are not ready: kubectl describe pod NAME" + flags;
   }
+  if (!view.operations.empty() && view.operations.front().kind == "change" &&
+      !view.operations.front().is_progress) {
+    return "if this lasts, the operator does not run, and what is shown here is old: " +
+           command_for("doctor", view.name, flags);
+  }
   if (!view.operations.empty() || view.state != State::Ready) {
     return "nothing to do: it goes on by itself. To wait for the end: " +
            command_for("status", view.name, flags) + " --wait";

@@ -64,7 +64,9 @@ State state_of(const Object& cluster, const View& view) {
   const bool begun = flag_at(cluster, schema::kOpenBaoCluster.status.initialized);
   const bool serves = holds(cluster, "Available") || (begun && holds(cluster, "OpenBaoLeader"));
   if (!view.operations.empty() && view.operations.front().stopped) {
-    return serves ? State::NeedsYou : State::Down;
+    // The operator reports this only while an old server leads.
+    const bool old_ones_serve = !begun && view.operations.front().reason == "MoveVolumeLost";
+    return serves || old_ones_serve ? State::NeedsYou : State::Down;
   }
   if (!serves) {
     return wrong || begun ? State::Down : State::Starting;
