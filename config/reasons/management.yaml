@@ -79,7 +79,11 @@ reasons:
   PolicyMissing:
     under: [OpenBaoConfiguration, Event]
     means: The write names a policy that OpenBao does not have.
-    do: Declare the policy, or correct its name.
+    do: Declare the policy, correct its name, or set `allowMissingPolicies`.
+  EnforcementMissing:
+    under: [OpenBaoConfiguration, Event]
+    means: The write would open a new way to log in, and the MFA enforcement that is to protect it is not in sync.
+    do: Correct the enforcement. The item follows by itself.
   Drifted:
     under: [OpenBaoConfiguration, Event]
     means: OpenBao differs from the manifest, and `spec.drift` is Report.
@@ -136,3 +140,7 @@ reasons:
   ItemDeleted:
     under: [Event]
     means: An item with `deletionPolicy` Delete is gone from OpenBao. For a mount the Event names the snapshot.
+  ItemReturned:
+    under: [OpenBaoConfiguration, Event]
+    means: The operator had deleted the item, and a restore of an older snapshot has brought it back. It is not deleted again by itself.
+    do: Delete it in OpenBao, or declare it again. Once it is in sync you can remove it, with or without `deletionPolicy`.

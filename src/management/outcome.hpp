@@ -23,7 +23,7 @@ struct Outcome {
     return !good() && !waits() && reason != "ClusterMissing" && reason != "ManagementOff" &&
            reason != "MountMissing" && reason != "PolicyMissing" && reason != "ValueMissing" &&
            reason != "RefusedByOpenBao" && reason != "AccessObjectRefused" &&
-           reason != "RateLimited" && reason != "SecretRefused";
+           reason != "RateLimited" && reason != "SecretRefused" && reason != "EnforcementMissing";
   }
   bool operator==(const Outcome&) const = default;
 };

@@ -44,9 +44,12 @@ async::Task<Result<Done>> patch_declared(const Services& services,
 async::Task<Result<Done>> report(const Services& services,
                                  Declared& declared,
                                  Outcome outcome,
-                                 std::optional<kube::json::array> items) {
+                                 std::optional<kube::json::array> items,
+                                 std::optional<kube::json::array> deleted) {
+  const bool same_deleted =
+      !deleted || *deleted == kube::array_at(declared.object, {"status", "deleted"});
   const bool same_items = !items || *items == kube::array_at(declared.object, {"status", "items"});
-  if (same_items && declared.observed() && declared.outcome() == outcome) {
+  if (same_items && same_deleted && declared.observed() && declared.outcome() == outcome) {
     co_return Done{};
   }
   const std::int64_t generation = generation_of(declared.object);
@@ -72,6 +75,9 @@ async::Task<Result<Done>> report(const Services& services,
   status["conditions"] = api::to_json(conditions);
   if (items) {
     status["items"] = std::move(*items);
+  }
+  if (!same_deleted) {
+    status["deleted"] = std::move(*deleted);
   }
   co_return co_await patch_declared(services, declared, std::move(patch), "status");
 }

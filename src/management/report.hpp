@@ -35,7 +35,8 @@ async::Task<Result<Done>> patch_declared(const Services& services,
 async::Task<Result<Done>> report(const Services& services,
                                  Declared& declared,
                                  Outcome outcome,
-                                 std::optional<kube::json::array> items = {});
+                                 std::optional<kube::json::array> items = {},
+                                 std::optional<kube::json::array> deleted = std::nullopt);
 
 void emit_event(const Services& services, const Declared& declared, bool warning, Outcome what);
 

@@ -225,7 +225,9 @@ DeclaredWrite:
   required: [path]
   properties:
     path:
-      description: Path of the API without /v1/, for example auth/userpass/users/alice.
+      description: >-
+        Path of the API without /v1/, for example auth/userpass/users/alice. Where each request makes another secret ID,
+        token or certificate, #LABEL at its end tells several items apart.
       type: string
       minLength: 1
       maxLength: 512
@@ -279,13 +281,20 @@ DeclaredWrite:
       required: [mount]
       properties:
         mount:
-          description: Path of the PKI mount that signs, for example pki.
+          description: >-
+            Path of the PKI mount that signs, for example pki. With a slash at its start it begins in OpenBao's root
+            namespace, for example /pki or /security/pki.
           type: string
           minLength: 1
           maxLength: 256
         data:
           $ref: FreeValues
           description: 'Fields of the request to sign-intermediate, for example ttl: 43800h, or issuer_ref: root-2027.'
+    allowMissingPolicies:
+      description: >-
+        true sends the request although it names a policy that OpenBao does not have yet; absent means that it waits
+        for the policy.
+      type: boolean
     once:
       description: >-
         true sends the request once, and not at all where the path has a value. Requests that generate or rotate

@@ -75,6 +75,11 @@ DeclaredStatus:
       type: array
       items:
         $ref: ItemStatus
+    deleted:
+      description: The last 256 items that the operator has deleted. It reports one that a restore brings back.
+      type: array
+      items:
+        $ref: ItemStatus
     conditions:
       $ref: Conditions
       description: The condition Ready says whether OpenBao has all items as declared, and names the first that differs.

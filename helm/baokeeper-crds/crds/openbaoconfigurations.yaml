@@ -179,7 +179,9 @@ spec:
                   required: [path]
                   properties:
                     path:
-                      description: Path of the API without /v1/, for example auth/userpass/users/alice.
+                      description: >-
+                        Path of the API without /v1/, for example auth/userpass/users/alice. Where each request makes
+                        another secret ID, token or certificate, #LABEL at its end tells several items apart.
                       type: string
                       minLength: 1
                       maxLength: 512
@@ -286,7 +288,9 @@ spec:
                       required: [mount]
                       properties:
                         mount:
-                          description: Path of the PKI mount that signs, for example pki.
+                          description: >-
+                            Path of the PKI mount that signs, for example pki. With a slash at its start it begins
+                            in OpenBao's root namespace, for example /pki or /security/pki.
                           type: string
                           minLength: 1
                           maxLength: 256
@@ -297,6 +301,11 @@ spec:
                           additionalProperties:
                             description: A value of any type.
                             x-kubernetes-preserve-unknown-fields: true
+                    allowMissingPolicies:
+                      description: >-
+                        true sends the request although it names a policy that OpenBao does not have yet; absent means
+                        that it waits for the policy.
+                      type: boolean
                     once:
                       description: >-
                         true sends the request once, and not at all where the path has a value. Requests that generate
@@ -322,6 +331,61 @@ spec:
                 format: int64
               items:
                 description: One line for each item of spec, and for each that has left it and is not deleted yet.
+                type: array
+                items:
+                  description: One policy, mount or write.
+                  type: object
+                  properties:
+                    kind:
+                      description: Policy, Mount or Write.
+                      type: string
+                    name:
+                      description: Name of the policy, or path of the mount or write.
+                      type: string
+                    namespace:
+                      description: Namespace of OpenBao that it is in; absent means the root namespace.
+                      type: string
+                    state:
+                      description: >-
+                        InSync, Unverified where OpenBao does not show all of it, or the reason why it is not in sync.
+                      type: string
+                    message:
+                      description: What could not be compared, or why the item is not in sync and what to do.
+                      type: string
+                    applied:
+                      description: Hash of the item as OpenBao last had it. No value of a Secret goes into it.
+                      type: string
+                    fields:
+                      description: Fields of the item that the manifest has set. One that leaves the manifest is reset.
+                      type: array
+                      items:
+                        description: Name of a field.
+                        type: string
+                    revision:
+                      description: >-
+                        The item's revision when OpenBao last had it. Only another one makes a key or a password again.
+                      type: string
+                    reported:
+                      description: >-
+                        Under drift Report, hashes of the fields of an item that has never been in sync. They tell
+                        which field a later edit changes. No value of a Secret goes into them.
+                      type: array
+                      items:
+                        description: Name and hash of a field.
+                        type: string
+                    uuid:
+                      description: OpenBao's identifier of the mount. No other mount of that path is deleted.
+                      type: string
+                    deletionPolicy:
+                      description: Delete when the item is to be deleted once it leaves the manifest.
+                      type: string
+                    snapshotRequestedAt:
+                      description: When the operator asked for the snapshot that must exist before the mount is deleted.
+                      type: string
+                      format: date-time
+              deleted:
+                description: >-
+                  The last 256 items that the operator has deleted. It reports one that a restore brings back.
                 type: array
                 items:
                   description: One policy, mount or write.

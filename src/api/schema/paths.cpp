@@ -2106,6 +2106,7 @@ constexpr DeclaredWrite::DeclaredWrite(const Field* up, const char* own_name) : 
   , aliases(this, "aliases")
   , toSecret(this, "toSecret")
   , signedBy(this, "signedBy")
+  , allowMissingPolicies(this, "allowMissingPolicies")
   , once(this, "once")
   , revision(this, "revision")
   , deletionPolicy(this, "deletionPolicy")
@@ -2141,6 +2142,7 @@ constinit const ItemStatus kItemStatus(nullptr, "");
 constexpr DeclaredStatus::DeclaredStatus(const Field* up, const char* own_name) : Block(up, own_name)
   , observedGeneration(this, "observedGeneration")
   , items(this, "items")
+  , deleted(this, "deleted")
   , conditions(this, "conditions")
 {}
 constinit const DeclaredStatus kDeclaredStatus(nullptr, "");

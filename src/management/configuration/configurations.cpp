@@ -57,18 +57,16 @@ async::Task<Outcome> sync_item(Comparison& run, Item item, Line& line) {
     line.applied.clear();
     co_return std::move(*twice);
   }
-  if (item.kind == Kind::Policy) {
-    co_return co_await sync_policy(run, std::move(item), line);
-  }
-  if (item.kind == Kind::Mount) {
-    co_return co_await sync_mount(run, std::move(item), line);
+  if (item.kind != Kind::Write) {
+    co_return co_await sync_policy_or_mount(run, std::move(item), line);
   }
   co_return co_await sync_write(run, std::move(item), line);
 }
 
 bool may_need_a_later_item(const Outcome& outcome) {
   return outcome.reason == "RefusedByOpenBao" || outcome.reason == "ValueMissing" ||
-         outcome.reason == "PolicyMissing" || outcome.reason == "CannotIssue";
+         outcome.reason == "PolicyMissing" || outcome.reason == "CannotIssue" ||
+         outcome.reason == "EnforcementMissing";
 }
 
 /// An item that fails may need one that comes later, so it gets another try. It begins at
@@ -91,8 +89,9 @@ async::Task<void> sync_items(Comparison& run, std::vector<Item> items, Progress&
         co_return;
       }
       progress.done = std::max(progress.done, index + 1);
-      wrote_later =
-          wrote_later || (!refused.empty() && outcome.good() && run.pass.writes != writes);
+      const bool is_news = run.pass.writes != writes ||
+                           (line.name.starts_with(kEnforcements) && !line.outcome.good());
+      wrote_later = wrote_later || (!refused.empty() && outcome.good() && is_news);
       if (may_need_a_later_item(outcome)) {
         refused.push_back(index);
       }
@@ -150,8 +149,8 @@ async::Task<void> remove_left(Comparison& run, std::vector<Line> before) {
   });
   for (const Line& line : before) {
     // If that fails, a later item at this path resets these fields, as if they had left it.
-    if (line.kind == Kind::Write && !line.deletes && !line.applied.empty()) {
-      [[maybe_unused]] const auto released = co_await release_write(run, line);
+    if (!line.deletes && !line.applied.empty()) {
+      [[maybe_unused]] const auto released = co_await release_item(run, line);
     }
   }
   std::erase_if(before, [](const Line& line) { return !line.deletes; });
@@ -220,6 +219,8 @@ async::Task<void> compare_configuration(Pass& pass,
   for (const Item& item : items) {
     if (item.name.starts_with("sys/quotas/rate-limit/")) {
       pass.memory.quotas.insert(item.name.substr(item.name.rfind('/') + 1));
+    } else if (item.name.starts_with(kEnforcements)) {
+      run.enforcements.push_back(item);
     }
   }
   run.owners = owners_of(pass);
@@ -227,7 +228,11 @@ async::Task<void> compare_configuration(Pass& pass,
   pass.unconfirmed = &declared;
   co_await sync_items(run, items, progress);
   progress.lines = pass.stopped_by_quota ? run.lines : std::vector<Line>();
+  run.deleted = read_lines(array_at(declared.object, schema::kOpenBaoConfiguration.status.deleted));
   co_await remove_left(run, before);
+  if (!deleting) {
+    co_await find_returned(run);
+  }
   pass.unconfirmed = nullptr;
   if (pass.stopped) {
     co_return;
@@ -236,7 +241,8 @@ async::Task<void> compare_configuration(Pass& pass,
   const Outcome outcome = summary(run.lines);
   const bool is_news = outcome != declared.outcome();
   if (!deleting || !run.lines.empty()) {
-    written = co_await report(services, declared, outcome, to_json(run.lines));
+    written =
+        co_await report(services, declared, outcome, to_json(run.lines), to_json(run.deleted));
   }
   if (written && is_news && !outcome.good() && !outcome.waits()) {
     emit_event(services, declared, true, outcome);

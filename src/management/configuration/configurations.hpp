@@ -28,6 +28,8 @@ struct Comparison {
   std::map<std::string, Mounts> mounts;  // by namespace; emptied when one changes
   Resolved resolved;                     // all its items are in one namespace
   Owners owners;
+  std::vector<Item> enforcements;  // of MFA
+  std::vector<Line> deleted;       // status.deleted
   bool awaits_snapshot = false;
 
   async::Task<Result<const Mounts*>> mounts_of(Place place);
@@ -44,15 +46,16 @@ async::Task<Result<std::string>> locate_listed(
     Pass& pass, std::string root, Listed item, std::string accessor, std::string former_id);
 
 // Each brings one item into OpenBao, and notes in `line` what status has to remember.
-async::Task<Outcome> sync_policy(Comparison& run, Item item, Line& line);
-async::Task<Outcome> sync_mount(Comparison& run, Item item, Line& line);
+async::Task<Outcome> sync_policy_or_mount(Comparison& run, Item item, Line& line);
 async::Task<Outcome> sync_write(Comparison& run, Item item, Line& line);
 
-/// Of a write that has left the manifest and stays in OpenBao: a later item at its path resets none
+/// Of an item that has left the manifest and stays in OpenBao: a later item at its path resets none
 /// of its fields.
-async::Task<Result<Done>> release_write(Comparison& run, Place place);
+async::Task<Result<Done>> release_item(Comparison& run, Place place);
 
 /// Deletes what has left the manifest. Nothing when it is gone.
 async::Task<std::optional<Outcome>> remove_item(Comparison& run, Line& line);
+/// Adds a line for each deleted item that a restore has brought back.
+async::Task<void> find_returned(Comparison& run);
 
 }  // namespace baokeeper::management

@@ -53,12 +53,14 @@ Item make_item(Kind kind,
                const kube::Object& element,
                const schema::Text& policy) {
   constexpr std::size_t kDigestDigits = 16;
-  Item item{
-      {kind,
-       namespace_name(text_at(configuration, schema::kOpenBaoConfiguration.spec.namespace_)),
-       kind == Kind::Write ? name_of_write(name, object_at(element, schema::kDeclaredWrite.data))
-                           : plain_name(name)},
-      element};
+  Item item{place_named(kind,
+                        namespace_name(
+                            text_at(configuration, schema::kOpenBaoConfiguration.spec.namespace_)),
+                        name),
+            element};
+  item.name = kind == Kind::Write
+                  ? name_of_write(item.name, object_at(element, schema::kDeclaredWrite.data))
+                  : plain_name(name);
   item.deletes = text_at(element, policy) == kDelete;
   erase_at(item.written, policy);
   item.digest = sha256_hex(kube::canonical_text(item.written)).substr(0, kDigestDigits);
@@ -74,7 +76,12 @@ void put_text(kube::Object& object, const schema::Text& field, std::string_view 
 }  // namespace
 
 std::string Place::text() const {
-  return fmt::format("{} {}{}", lower(name_of(kind)), root(), name);
+  return fmt::format("{} {}{}{}", lower(name_of(kind)), root(), name, label);
+}
+
+Place place_named(Kind kind, std::string_view ns, std::string_view name) {
+  const std::size_t end = std::min(kind == Kind::Write ? name.find('#') : name.size(), name.size());
+  return {kind, std::string(ns), std::string(name.substr(0, end)), std::string(name.substr(end))};
 }
 
 std::string Place::endpoint() const {
@@ -121,18 +128,18 @@ std::vector<Item> read_items(const kube::Object& configuration) {
   return items;
 }
 
-std::vector<Line> read_lines(const kube::Object& configuration) {
+std::vector<Line> read_lines(const kube::json::array& stored) {
   const auto& key = schema::kItemStatus;
   std::vector<Line> lines;
-  for (const auto& element : array_at(configuration, schema::kOpenBaoConfiguration.status.items)) {
+  for (const auto& element : stored) {
     const kube::Object& object = element.is_object() ? element.get_object() : kube::Object();
     const auto* kind = std::ranges::find(kKindNames, text_at(object, key.kind));
     if (kind == kKindNames.end()) {
       continue;
     }
-    Line line{{static_cast<Kind>(kind - kKindNames.begin()),
-               std::string(text_at(object, key.namespace_)),
-               std::string(text_at(object, key.name))}};
+    Line line{place_named(static_cast<Kind>(kind - kKindNames.begin()),
+                          text_at(object, key.namespace_),
+                          text_at(object, key.name))};
     line.outcome = {Reason::from_text(text_at(object, key.state)),
                     std::string(text_at(object, key.message))};
     line.applied = text_at(object, key.applied);
@@ -161,7 +168,7 @@ kube::json::array to_json(const std::vector<Line>& lines) {
     kube::Object object;
     put_text(object, key.kind, name_of(line.kind));
     put_text(object, key.namespace_, line.ns);
-    put_text(object, key.name, line.name);
+    put_text(object, key.name, line.name + line.label);
     put_text(object, key.state, line.outcome.reason.text());
     put_text(object, key.message, line.outcome.message);
     put_text(object, key.applied, line.applied);
@@ -194,6 +201,9 @@ std::optional<Outcome> why_refused(const Place& place, bool deletes) {
     return refused(
         "This is no path. Write names between single slashes, without ? # % \\ * and without a "
         "space at either end.");
+  }
+  if (!place.label.empty() && !api::is_plain_path(place.label.substr(1))) {
+    return refused("Write letters, digits and hyphens after the #, as in pki/issue/web#shop.");
   }
   if (place.kind == Kind::Write && place.name.starts_with("auth/token/create")) {
     return refused(

@@ -21,6 +21,7 @@ struct Place {
   Kind kind = Kind::Policy;
   std::string ns;  // "" is the root namespace
   std::string name;
+  std::string label;  // "#shop": it tells apart the writes to one path
 
   /// "policy admin", for messages.
   std::string text() const;
@@ -28,9 +29,14 @@ struct Place {
   std::string root() const { return ns.empty() ? ns : ns + "/"; }
   /// The path at which it is written and deleted, with its namespace.
   std::string endpoint() const;
+  /// What its record and the marks in a Secret know it by.
+  std::string key() const { return endpoint() + label; }
   bool operator==(const Place&) const = default;
   auto operator<=>(const Place&) const = default;
 };
+
+/// `name`: as status has it, with its label.
+Place place_named(Kind kind, std::string_view ns, std::string_view name);
 
 struct Item : Place {
   kube::Object written;  // the element of spec, without its deletionPolicy
@@ -51,10 +57,12 @@ struct Line : Place {
   std::optional<api::WallTime> snapshot_requested;
 };
 
+inline constexpr std::string_view kEnforcements = "identity/mfa/login-enforcement/";
+
 /// Quotas, policies, mounts, and then the other writes: namespaces, settings of mounts, the rest,
 /// and rotations.
 std::vector<Item> read_items(const kube::Object& configuration);
-std::vector<Line> read_lines(const kube::Object& configuration);
+std::vector<Line> read_lines(const kube::json::array& stored);
 kube::json::array to_json(const std::vector<Line>& lines);
 
 /// ItemInvalid for what is the operator's own, belongs in another list, or is no plain path.

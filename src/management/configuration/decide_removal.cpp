@@ -29,7 +29,7 @@ bool is_as_sent(const Place& place, const kube::Object& secret, const Record& re
   return record.generated.empty() && std::ranges::all_of(secret, [&](const auto& field) {
            const auto sent = record.sent.find(std::string(field.key()));
            return sent != record.sent.end() &&
-                  sent->second == hash_of_field(place.endpoint(), field.key(), field.value());
+                  sent->second == hash_of_field(place.key(), field.key(), field.value());
          });
 }
 

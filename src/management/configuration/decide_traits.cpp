@@ -250,6 +250,11 @@ bool generates(const PathTraits& traits, const kube::Object& fields) {
   return traits.once && !(traits.takes_key && brings_key);
 }
 
+bool makes_another_each_time(const PathTraits& traits) {
+  return traits.makes == Makes::CustomSecretId ||
+         (!traits.only_in_answer.empty() && !is_authority(traits) && !traits.takes_key);
+}
+
 bool rotates_password(std::string_view path) {
   return fmt::format("{}/", path).find(fmt::format("{}/", kRotateRoot)) != std::string::npos;
 }

@@ -65,6 +65,8 @@ bool ignores_case(const Mount& mount, std::string_view path);
 inline bool is_authority(const PathTraits& traits) {
   return traits.makes == Makes::RootCa || traits.makes == Makes::IntermediateCa;
 }
+/// Whether several items can have this path, because none of them changes what another has made.
+bool makes_another_each_time(const PathTraits& traits);
 bool rotates_password(std::string_view path);
 /// Whether OpenBao answers a read so where the path has no value.
 bool means_no_value(const Error& error, const PathTraits& traits);

@@ -13,7 +13,8 @@ namespace baokeeper::management {
 /// No configuration can have this name.
 inline constexpr std::string_view kReleased = "-";
 
-/// It holds hashes, never values.
+/// It holds hashes, never values. A policy or a mount has one too, with the names of its settings
+/// in `seen`.
 struct Record {
   bool exists = false;
   std::string uuid;  // of the mount
@@ -65,7 +66,8 @@ struct WriteView {
   std::optional<Outcome> lost_password;  // it is told once the other fields are in sync
   std::string uuid;                      // of the mount
   std::string mount;                     // its path
-  std::string write_at;                  // within the namespace
+  std::string mount_type;
+  std::string write_at;  // within the namespace
   PathTraits traits;
   Endpoint endpoint;
   std::optional<kube::Object> live;  // the answer's data; nothing where there is none
@@ -73,7 +75,7 @@ struct WriteView {
   Record record;
 
   std::string hash_of(std::string_view field, const kube::json::value& value) const {
-    return hash_of_field(item.endpoint(), field, value);
+    return hash_of_field(item.key(), field, value);
   }
   std::string_view revision() const;
   /// OpenBao has the item at another revision: a person has asked for it, or restored a snapshot.

@@ -1,5 +1,6 @@
 #include "finalizer.hpp"
 
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/duration.hpp"
 
 namespace baokeeper::management {
@@ -46,7 +47,8 @@ async::Task<Result<Done>> set_finalizer(const Services& services, Declared& decl
 }
 
 std::vector<Line> stored_lines(const kube::Object& configuration) {
-  std::vector<Line> lines = read_lines(configuration);
+  std::vector<Line> lines =
+      read_lines(array_at(configuration, schema::kOpenBaoConfiguration.status.items));
   for (const Item& item : read_items(configuration)) {
     for (Line& line : lines) {
       line.deletes = line.deletes && (item.deletes || static_cast<const Place&>(line) != item);

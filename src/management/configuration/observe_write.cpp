@@ -239,19 +239,19 @@ async::Task<Result<Done>> store_record(Pass& pass, WriteView& view, Record recor
   if (record == view.record) {
     co_return Done{};
   }
-  const auto stored = co_await pass.write(record_path(view.item.endpoint()), record.to_json());
+  const auto stored = co_await pass.write(record_path(view.item.key()), record.to_json());
   CO_RETURN_IF_ERROR(stored);
   view.record = std::move(record);
   co_return Done{};
 }
 
 async::Task<Result<Done>> take_record_back(Pass& pass, WriteView& view) {
-  const auto unsent = pass.memory.unsent.find(view.item.endpoint());
+  const auto unsent = pass.memory.unsent.find(view.item.key());
   if (unsent != pass.memory.unsent.end() && view.record.pending) {
     const auto stored = co_await store_record(pass, view, Record::from_json(unsent->second));
     CO_RETURN_IF_ERROR(stored);
   }
-  pass.memory.unsent.erase(view.item.endpoint());
+  pass.memory.unsent.erase(view.item.key());
   co_return Done{};
 }
 
@@ -271,7 +271,13 @@ Problem observe_write(Comparison& run, WriteView& view) {
   }
   view.uuid = mount->uuid();
   view.mount = mount->path;
+  view.mount_type = mount->type();
   view.traits = traits_of(*mount, view.item.name);
+  if (!view.item.label.empty() && !makes_another_each_time(view.traits)) {
+    co_return Outcome{"ItemInvalid",
+                      "A label after # is only for a path that gives another secret ID, token or "
+                      "certificate at each request. Remove it; no name in OpenBao can have a #."};
+  }
   const bool is_in_kv = mount->kv_version() != 0;
   auto problem = co_await read_fields(run, view, *mount);
   if (!problem) {
@@ -280,7 +286,7 @@ Problem observe_write(Comparison& run, WriteView& view) {
   if (problem) {
     co_return problem;
   }
-  const auto record = co_await read_record(run.pass, view.item.endpoint());
+  const auto record = co_await read_record(run.pass, view.item.key());
   if (!record) {
     co_return refused_by_openbao("read its record", record.error());
   }

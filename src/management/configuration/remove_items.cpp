@@ -40,7 +40,7 @@ async::Task<Result<Contents>> contents_of(Pass& pass, Line line, Mount mount) {
   }
   const PathTraits traits = traits_of(mount, line.name);
   if (is_authority(traits)) {
-    const auto record = co_await read_record(pass, line.endpoint());
+    const auto record = co_await read_record(pass, line.key());
     CO_RETURN_IF_ERROR(record);
     co_return record->made.empty() ? Contents::Replaceable : Contents::Data;
   }
@@ -59,7 +59,7 @@ async::Task<Result<Contents>> contents_of(Pass& pass, Line line, Mount mount) {
     co_return kube::at(*shown, {"deletion_allowed"}) == false ? Contents::Protected
                                                               : Contents::Data;
   }
-  const auto stored = co_await pass.read(record_path(line.endpoint()));
+  const auto stored = co_await pass.read(record_path(line.key()));
   if (!stored) {
     co_return stored.is(ErrorKind::NotFound) ? Result<Contents>(Contents::Data) : stored.error();
   }
@@ -86,8 +86,8 @@ async::Task<SnapshotStep> await_snapshot(Comparison& run, Line& line) {
   co_return step;
 }
 
-/// A write that is declared again is then a new one.
-async::Task<Result<Done>> forget_write(Pass& pass, std::string endpoint) {
+/// An item that is declared again is then a new one.
+async::Task<Result<Done>> forget_item(Pass& pass, std::string endpoint) {
   const std::string path = record_path(endpoint);
   const auto stored = co_await pass.read(path);
   if (!stored) {
@@ -127,7 +127,7 @@ async::Task<Result<Afterwards>> delete_and_read(Pass& pass, std::string path, bo
 
 async::Task<Result<Afterwards>> delete_write(Pass& pass, Line line, Mount mount) {
   if (const PathTraits traits = traits_of(mount, line.name); traits.makes != Makes::Other) {
-    const auto record = co_await read_record(pass, line.endpoint());
+    const auto record = co_await read_record(pass, line.key());
     CO_RETURN_IF_ERROR(record);
     if (!record->made.empty()) {
       auto ending = is_authority(traits)
@@ -182,14 +182,23 @@ async::Task<std::optional<Outcome>> delete_item(Comparison& run,
   if (deleted && *deleted == Afterwards::Unchanged) {
     deleted = make_error(ErrorKind::Invalid, "OpenBao accepted the request, and still has it");
   }
-  if (deleted && line.kind == Kind::Write) {
-    const auto forgotten = co_await forget_write(run.pass, line.endpoint());
+  if (deleted) {
+    const auto forgotten = co_await forget_item(run.pass, line.key());
     deleted = forgotten ? deleted : forgotten.error();
   }
   if (!deleted) {
     Outcome refused = refused_by_openbao("delete it", deleted.error());
     refused.message += " To keep it, declare it again without deletionPolicy.";
     co_return refused;
+  }
+  if (*deleted == Afterwards::Gone) {
+    run.deleted.push_back(line);
+  }
+  if (const Claim* user = run.owners.user_of_policy(line)) {
+    evidence +=
+        fmt::format(" OpenBaoConfiguration {} still names it in {}, where it grants nothing now.",
+                    user->configuration,
+                    user->place.name);
   }
   run.event(false,
             "ItemDeleted",
@@ -204,14 +213,14 @@ async::Task<std::optional<Outcome>> delete_item(Comparison& run,
 
 }  // namespace
 
-async::Task<Result<Done>> release_write(Comparison& run, Place place) {
-  auto record = co_await read_record(run.pass, place.endpoint());
+async::Task<Result<Done>> release_item(Comparison& run, Place place) {
+  auto record = co_await read_record(run.pass, place.key());
   CO_RETURN_IF_ERROR(record);
   if (!record->exists || record->owner == kReleased) {
     co_return Done{};
   }
   record->owner = kReleased;
-  co_return co_await run.pass.write(record_path(place.endpoint()), record->to_json());
+  co_return co_await run.pass.write(record_path(place.key()), record->to_json());
 }
 
 async::Task<std::optional<Outcome>> remove_item(Comparison& run, Line& line) {
@@ -225,7 +234,9 @@ async::Task<std::optional<Outcome>> remove_item(Comparison& run, Line& line) {
     mount = is_mount ? (*mounts)->at(line.name) : (*mounts)->serving(line.name);
   }
   if (is_mount && (mount == nullptr || mount->uuid() != line.uuid)) {
-    co_return std::nullopt;  // it is gone, and what has its path now is somebody else's
+    // It is gone, and what has its path now is somebody else's.
+    [[maybe_unused]] const auto released = co_await release_item(run, line);
+    co_return std::nullopt;
   }
   Result<Contents> contents = Contents::Replaceable;
   std::optional<Mount> serving;
@@ -237,7 +248,8 @@ async::Task<std::optional<Outcome>> remove_item(Comparison& run, Line& line) {
     co_return refused_by_openbao("read it", contents.error());
   }
   if (*contents == Contents::Gone) {  // transit would refuse to delete it again
-    const auto forgotten = co_await forget_write(run.pass, line.endpoint());
+    run.deleted.push_back(line);
+    const auto forgotten = co_await forget_item(run.pass, line.key());
     co_return forgotten ? std::optional<Outcome>()
                         : refused_by_openbao("delete its record", forgotten.error());
   }

@@ -1,8 +1,10 @@
-// Policies and mounts: read, decide, write.
+// Policies and mounts: read, decide, write. Status remembers what the manifest has set. One that
+// was sent also gets a record in OpenBao, which is read only where status has nothing.
 #include "configurations.hpp"
 #include "decide_endpoint.hpp"
 #include "decide_mount.hpp"
 #include "decide_policy.hpp"
+#include "writes.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
 
@@ -55,41 +57,7 @@ async::Task<Outcome> complete_mount(Comparison& run, Item item, Line& line, bool
                                                        : value_not_taken(after->differing);
 }
 
-}  // namespace
-
-async::Task<Result<const Mounts*>> Comparison::mounts_of(Place place) {
-  if (!mounts.contains(place.ns)) {
-    auto read = co_await pass.mounts(place.root());
-    if (read.is(ErrorKind::NotFound)) {
-      co_return make_error(ErrorKind::NotFound,
-                           fmt::format("OpenBao has no namespace {}. Correct spec.namespace, or "
-                                       "declare a write to sys/namespaces/NAME",
-                                       place.ns));
-    }
-    CO_RETURN_IF_ERROR(read);
-    mounts[place.ns] = std::move(read).value();
-  }
-  co_return &mounts[place.ns];
-}
-
-void Comparison::event(bool warning,
-                       Reason reason,
-                       const Place& place,
-                       std::string_view what) const {
-  emit_event(pass.services,
-             declared,
-             warning,
-             {std::move(reason), fmt::format("{}: {}", place.text(), what)});
-}
-
-void Comparison::drift_corrected(const Place& place) const {
-  event(true,
-        "DriftCorrected",
-        place,
-        "OpenBao differed from the manifest, and has it as declared again.");
-}
-
-async::Task<Outcome> sync_policy(Comparison& run, Item item, Line& line) {
+async::Task<Outcome> sync_policy(Comparison& run, Item item, Line& line, bool may_create) {
   const auto mounts = co_await run.mounts_of(item);  // it proves that the namespace is one
   if (!mounts) {
     co_return refused_by_openbao("read the policy", mounts.error());
@@ -110,7 +78,8 @@ async::Task<Outcome> sync_policy(Comparison& run, Item item, Line& line) {
   }
   if (!step.differing.empty()) {
     const auto edited = edited_since_reported(item, line);
-    if (!may_overwrite(item, line, run.corrects, shown.ok()) && !edited.contains("rules")) {
+    if (!may_overwrite(item, line, run.corrects, shown.ok() || !may_create) &&
+        !edited.contains("rules")) {
       co_return drifted(shown ? fmt::format("has other {}", fmt::join(step.differing, ", "))
                               : "no longer has this policy");
     }
@@ -141,7 +110,7 @@ async::Task<Outcome> sync_policy(Comparison& run, Item item, Line& line) {
   co_return in_sync();
 }
 
-async::Task<Outcome> sync_mount(Comparison& run, Item item, Line& line) {
+async::Task<Outcome> sync_mount(Comparison& run, Item item, Line& line, bool may_create) {
   if (const kube::Object& config = object_at(item.written, schema::kDeclaredMount.config);
       !config.empty()) {
     const auto document = co_await run.pass.schema("sys/mounts/any/tune");
@@ -156,6 +125,9 @@ async::Task<Outcome> sync_mount(Comparison& run, Item item, Line& line) {
   const auto step = co_await look_at_mount(run, item, line);
   if (!step) {
     co_return refused_by_openbao("read the mounts", step.error());
+  }
+  if (step->action == MountStep::Action::Enable && !may_create) {
+    co_return drifted("no longer has this mount");
   }
   Outcome outcome = step->outcome;
   if (step->action != MountStep::Action::Report) {
@@ -195,6 +167,69 @@ async::Task<Outcome> sync_mount(Comparison& run, Item item, Line& line) {
   if (outcome.good()) {
     line.applied = item.digest;
     line.fields = mount_fields(item);
+  }
+  co_return outcome;
+}
+
+}  // namespace
+
+async::Task<Result<const Mounts*>> Comparison::mounts_of(Place place) {
+  if (!mounts.contains(place.ns)) {
+    auto read = co_await pass.mounts(place.root());
+    if (read.is(ErrorKind::NotFound)) {
+      co_return make_error(ErrorKind::NotFound,
+                           fmt::format("OpenBao has no namespace {}. Correct spec.namespace, or "
+                                       "declare a write to sys/namespaces/NAME",
+                                       place.ns));
+    }
+    CO_RETURN_IF_ERROR(read);
+    mounts[place.ns] = std::move(read).value();
+  }
+  co_return &mounts[place.ns];
+}
+
+void Comparison::event(bool warning,
+                       Reason reason,
+                       const Place& place,
+                       std::string_view what) const {
+  emit_event(pass.services,
+             declared,
+             warning,
+             {std::move(reason), fmt::format("{}: {}", place.text(), what)});
+}
+
+void Comparison::drift_corrected(const Place& place) const {
+  event(true,
+        "DriftCorrected",
+        place,
+        "OpenBao differed from the manifest, and has it as declared again.");
+}
+
+async::Task<Outcome> sync_policy_or_mount(Comparison& run, Item item, Line& line) {
+  const bool is_edited = !line.applied.empty() && line.applied != item.digest;
+  const std::string owner = run.declared.ref().key.name;
+  Result<Record> record = Record();
+  if (line.applied.empty()) {
+    record = co_await read_record(run.pass, item.key());
+  }
+  if (!record) {
+    co_return refused_by_openbao("read its record", record.error());
+  }
+  const bool was_sent = record->exists && record->owner == owner;
+  if (was_sent) {
+    line.fields = record->seen;
+    line.uuid = record->uuid;
+  }
+  const std::size_t writes = run.pass.writes;
+  const bool may_create = run.corrects || !was_sent;
+  auto syncing = item.kind == Kind::Policy ? sync_policy(run, item, line, may_create)
+                                           : sync_mount(run, item, line, may_create);
+  Outcome outcome = co_await std::move(syncing);
+  if (outcome.good() && (is_edited || run.pass.writes != writes)) {
+    // Status has the same, so a failure here is none of the item.
+    const Record now{.exists = true, .uuid = line.uuid, .owner = owner, .seen = line.fields};
+    [[maybe_unused]] const auto stored =
+        co_await run.pass.write(record_path(item.key()), now.to_json());
   }
   co_return outcome;
 }

@@ -2,6 +2,7 @@
 // it has made, and its Secret.
 #include "answers/decide_authority.hpp"
 #include "decide_body.hpp"
+#include "decide_enforcement.hpp"
 #include "decide_fields.hpp"
 #include "names/decide_aliases.hpp"
 #include "writes.hpp"
@@ -25,7 +26,7 @@ Problem find_missing_policy(Comparison& run, const WriteView& view) {
                     line.outcome.reason == "ValueMissing";
            });
   });
-  if (names.empty()) {
+  if (names.empty() || flag_at(view.item.written, schema::kDeclaredWrite.allowMissingPolicies)) {
     co_return std::nullopt;
   }
   const auto known = co_await pass.list(view.item.root() + "sys/policies/acl");
@@ -36,10 +37,10 @@ Problem find_missing_policy(Comparison& run, const WriteView& view) {
     if (name != "default" && std::ranges::find(*known, name) == known->end()) {
       co_return Outcome{
           "PolicyMissing",
-          fmt::format(
-              "OpenBao has no policy {}. Declare it in spec.policies, or correct its name.{}",
-              name,
-              view.live ? " Until then the item keeps the rights that it had." : "")};
+          fmt::format("OpenBao has no policy {}. Declare it in spec.policies, correct its name, or "
+                      "set allowMissingPolicies.{}",
+                      name,
+                      view.live ? " Until then the item keeps the rights that it had." : "")};
     }
   }
   co_return std::nullopt;
@@ -56,6 +57,9 @@ Problem why_it_waits(Comparison& run, const WriteView& view, bool once) {
   if (rotation_waits(run, view.traits.rotates)) {
     co_return Outcome{"ValueMissing",
                       "The password is rotated once the settings that have it are in sync."};
+  }
+  if (auto unprotected = why_login_waits(view, run.enforcements, run.lines)) {
+    co_return unprotected;
   }
   if (!signer_of(view).empty()) {
     co_return co_await check_signer(run, view);
@@ -125,7 +129,7 @@ async::Task<Result<Done>> send_write(Comparison& run, WriteView& view, WriteStep
   } else if (step.once || view.has_new_password) {
     Record pending = step.record;
     pending.pending = true;
-    pass.memory.held_answers.erase(view.item.endpoint());
+    pass.memory.held_answers.erase(view.item.key());
     noted = co_await store_record(pass, view, std::move(pending));
   }
   CO_RETURN_IF_ERROR(noted);
@@ -134,7 +138,7 @@ async::Task<Result<Done>> send_write(Comparison& run, WriteView& view, WriteStep
   }
   const auto answer = co_await send_request(pass, view, step);
   if (!answer && !is_unknown_outcome(answer.error().kind) && !answer.is(ErrorKind::ServerError)) {
-    pass.memory.unsent[view.item.endpoint()] = record_before.to_json();
+    pass.memory.unsent[view.item.key()] = record_before.to_json();
     const auto taken_back = co_await take_record_back(pass, view);
     CO_RETURN_IF_ERROR(taken_back);
   }

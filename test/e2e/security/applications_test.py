@@ -131,6 +131,27 @@ class Applications(Story):
         so = lambda: (found := api.get("Secret", self.shop, name)) and secret_value(found, "password").decode() == password
         until(f"Secret {name} to have the value", so, 120, last=lambda: self.log()[-3000:])
 
+    def push_and_delete(self, token):
+        self.access.merge(spec={"push": ["tls/*"]})
+        self.access.wait_ready()
+        spec = {
+            "secretStoreRefs": [{"name": self.access.name}],
+            "selector": {"secret": {"name": "shop-tls"}},
+            "deletionPolicy": "Delete",
+            "refreshInterval": "2s",
+            "data": [{"match": {"remoteRef": {"remoteKey": f"{self.shop}/tls/web"}}}],
+        }
+        read = lambda part: self.vault.leader_endpoint().call("GET", f"secret/{part}/{self.shop}/tls/web", None, token)
+        log = lambda: self.log()[-3000:]
+        accesses.keep_password(self.shop, "shop-tls", "first")
+        push = {"apiVersion": "external-secrets.io/v1alpha1", "kind": "PushSecret", "metadata": {"name": "tls", "namespace": self.shop}}
+        gitops.kubectl("apply", "-f", "-", given=[{**push, "spec": spec}])
+        until("the secret to be pushed", lambda: api.at(read("data")[1], "data", "data") == {"password": "first"}, 60, last=log)
+        accesses.keep_password(self.shop, "shop-tls", "second")
+        until("the change to be pushed", lambda: api.at(read("data")[1], "data", "data") == {"password": "second"}, 60, last=log)
+        gitops.kubectl("delete", "-n", self.shop, "pushsecret", "tls", "--timeout=60s")
+        self.assertEqual(read("metadata")[0], 404)
+
     def test_external_secrets(self):
         """On a cluster that never had a root token. External Secrets is installed after the operator has started."""
         controller = self.start_external_secrets()
@@ -152,6 +173,8 @@ class Applications(Story):
         refused = lambda: any(f"{self.bank}/db" in line and "permission denied" in line for line in self.log().splitlines())
         until("the other tenant's secret to be refused", refused, 60, last=lambda: self.log()[-3000:])
         self.assertIsNone(api.get("Secret", self.shop, "foreign"))
+
+        self.push_and_delete(alice)
 
         self.access.remove()
         until("the SecretStore to be gone", lambda: not store(), 60)

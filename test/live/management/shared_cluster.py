@@ -103,14 +103,14 @@ class SharedCluster(Witnessed):
         self._remember_words()
 
     @contextlib.contextmanager
-    def status_lost(self) -> Iterator[None]:
+    def status_lost(self, **edited: Any) -> Iterator[None]:
         """As when the object comes back from a backup without status, under an operator that remembers nothing."""
         spec = api.at(self.configuration.get(), "spec")
         with world.without_operator():
             self.configuration.merge(metadata={"finalizers": None})
             self.configuration.remove()
             yield
-            self.configuration.apply(**spec)
+            self.configuration.apply(**{**spec, **edited})
         self.compare()
 
     # --- what the operator says -------------------------------------------------------------

@@ -2331,6 +2331,7 @@ struct DeclaredWrite : Block {
   ListOf<DeclaredAlias> aliases;
   DeclaredWriteToSecret toSecret;
   DeclaredWriteSignedBy signedBy;
+  Flag allowMissingPolicies;
   Flag once;
   Text revision;
   Text deletionPolicy;
@@ -2369,6 +2370,7 @@ struct DeclaredStatus : Block {
   constexpr DeclaredStatus(const Field*, const char*);
   Integer observedGeneration;
   ListOf<ItemStatus> items;
+  ListOf<ItemStatus> deleted;
   ListOf<Condition> conditions;
 };
 extern const DeclaredStatus kDeclaredStatus;

@@ -81,7 +81,7 @@ kube::Object values_put_back(const WriteView& view,
 bool is_of_former_item(const Comparison& run, const WriteView& view, const Mark& mark) {
   const std::string own = fmt::format("{}:{}", run.pass.cluster->key.name, view.item.root());
   return mark.by.starts_with(own) &&
-         !run.owners.declares({Kind::Write, view.item.ns, mark.by.substr(own.size())});
+         !run.owners.declares(place_named(Kind::Write, view.item.ns, mark.by.substr(own.size())));
 }
 
 /// Of a key that no read shows.
@@ -170,12 +170,12 @@ void hold_answer(Pass& pass, const WriteView& view, const kube::Object& answer) 
                                 : view.traits.makes == Makes::IntermediateCa ? "key_id"
                                 : is_login                                   ? "accessor"
                                                                              : "secret_id_accessor";
-  pass.memory.held_answers[view.item.endpoint()] = {
+  pass.memory.held_answers[view.item.key()] = {
       view.record.revision, std::string(kube::text_at(data, {made})), std::move(values)};
 }
 
 Problem settle_answer(Pass& pass, WriteView& view) {
-  const std::string endpoint = view.item.endpoint();
+  const std::string endpoint = view.item.key();
   std::optional<HeldAnswer> held;
   if (const auto found = pass.memory.held_answers.find(endpoint);
       found != pass.memory.held_answers.end() && found->second.revision == view.record.revision) {

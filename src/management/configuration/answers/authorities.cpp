@@ -25,7 +25,7 @@ async::Task<Result<bool>> is_still_signer(Pass& pass, const WriteView& view, kub
   if (id.empty() || id == view.record.signer) {
     co_return !id.empty();
   }
-  const auto signer = co_await pass.read(view.item.root() + path);
+  const auto signer = co_await pass.read(path);
   CO_RETURN_IF_ERROR(signer);
   co_return is_signed_by(view.live.value_or(kube::Object()), *signer);
 }
@@ -50,9 +50,9 @@ async::Task<Result<std::string>> certify_key(Comparison& run,
   auto issuers = co_await pass.list_details(mount + "/issuers");
   CO_RETURN_IF_ERROR(issuers);
   if (issuer_with_key(*issuers, key_id, view.record.replaced).empty()) {
-    const auto answer = co_await pass.ask(
-        fmt::format("{}{}/sign-intermediate", view.item.root(), signing_issuer(view)),
-        signing_request(view, kube::text_at(*request, {"data", "csr"})));
+    const auto answer =
+        co_await pass.ask(signing_issuer(view) + "/sign-intermediate",
+                          signing_request(view, kube::text_at(*request, {"data", "csr"})));
     CO_RETURN_IF_ERROR(answer);
     tell_shortened_life(run, view, *answer);
     kube::Object chain;
@@ -137,7 +137,7 @@ async::Task<Result<Done>> read_imported_issuer(Pass& pass, WriteView& view) {
 }
 
 Problem check_signer(Comparison& run, const WriteView& view) {
-  kube::json::value id = kube::json::string(Reference{false, signing_issuer(view)}.text());
+  kube::json::value id = kube::json::string(Reference{false, signing_issuer(view), true}.text());
   if (auto missing = co_await resolve_references(run, view.item, id)) {
     if (missing->reason != "RefusedByOpenBao") {
       missing = {"ValueMissing",
@@ -146,8 +146,7 @@ Problem check_signer(Comparison& run, const WriteView& view) {
     }
     co_return missing;
   }
-  const auto document =
-      co_await run.pass.schema(view.item.root() + signer_of(view) + "/root/sign-intermediate");
+  const auto document = co_await run.pass.schema(signer_of(view) + "/root/sign-intermediate");
   if (!document) {
     co_return refused_by_openbao("read the schema", document.error());
   }
@@ -155,7 +154,7 @@ Problem check_signer(Comparison& run, const WriteView& view) {
 }
 
 async::Task<Result<Done>> make_intermediate(Comparison& run, WriteView& view, kube::Object body) {
-  const auto signer = co_await run.pass.read(view.item.root() + signing_issuer(view));
+  const auto signer = co_await run.pass.read(signing_issuer(view));
   CO_RETURN_IF_ERROR(signer);
   const auto id = co_await certify_key(run, view, std::move(body));
   CO_RETURN_IF_ERROR(id);
@@ -214,7 +213,7 @@ Problem check_issuer(Pass& pass, WriteView& view) {
   if (view.record.signer.empty() || signer_of(view).empty()) {
     co_return std::nullopt;
   }
-  const auto signers = co_await pass.list_details(view.item.root() + signer_of(view) + "/issuers");
+  const auto signers = co_await pass.list_details(signer_of(view) + "/issuers");
   if (!signers) {
     co_return refused_by_openbao("list the issuers of " + signer_of(view), signers.error());
   }
@@ -237,8 +236,7 @@ Problem check_issuer(Pass& pass, WriteView& view) {
   if (serial.empty() || signers->empty()) {
     co_return std::nullopt;
   }
-  const auto entry =
-      co_await pass.read(fmt::format("{}{}/cert/{}", view.item.root(), signer_of(view), serial));
+  const auto entry = co_await pass.read(fmt::format("{}/cert/{}", signer_of(view), serial));
   if (!entry && !entry.is(ErrorKind::NotFound)) {
     co_return refused_by_openbao("read its certificate at " + signer_of(view), entry.error());
   }

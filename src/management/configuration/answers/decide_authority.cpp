@@ -17,7 +17,9 @@
 namespace baokeeper::management {
 
 std::string signer_of(const WriteView& view) {
-  return plain_name(text_at(view.item.written, schema::kDeclaredWrite.signedBy.mount));
+  const std::string_view given = text_at(view.item.written, schema::kDeclaredWrite.signedBy.mount);
+  const std::string mount = plain_name(given);
+  return mount.empty() || given.starts_with('/') ? mount : view.item.root() + mount;
 }
 
 std::optional<Outcome> why_it_cannot_be_signed(const WriteView& view) {
@@ -28,7 +30,8 @@ std::optional<Outcome> why_it_cannot_be_signed(const WriteView& view) {
     return Outcome{"ItemInvalid",
                    "signedBy: write the path as MOUNT/intermediate/generate/internal."};
   }
-  if (!api::is_declarable_path(signer_of(view)) || signer_of(view) == view.mount) {
+  if (!api::is_declarable_path(signer_of(view)) ||
+      signer_of(view) == view.item.root() + view.mount) {
     return Outcome{"ItemInvalid", "signedBy.mount: write the path of another PKI mount."};
   }
   return std::nullopt;

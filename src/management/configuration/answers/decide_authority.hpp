@@ -8,7 +8,7 @@ namespace baokeeper::management {
 
 /// ItemInvalid for signedBy at a path that makes no intermediate CA.
 std::optional<Outcome> why_it_cannot_be_signed(const WriteView& view);
-/// The mount that signs, within the namespace; empty without signedBy.
+/// The mount that signs, with its namespace; empty without signedBy.
 std::string signer_of(const WriteView& view);
 
 /// `list`: the answer of MOUNT/issuers. Empty where the item has no issuer.

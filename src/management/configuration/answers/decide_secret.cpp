@@ -52,7 +52,7 @@ std::string as_secret_text(const kube::json::value& value) {
 }  // namespace
 
 Mark mark_of(std::string_view cluster, const Item& item) {
-  return {.by = fmt::format("{}:{}", cluster, item.endpoint())};
+  return {.by = fmt::format("{}:{}", cluster, item.key())};
 }
 
 std::string KeptSecret::value(std::string_view key) const {

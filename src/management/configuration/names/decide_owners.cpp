@@ -1,7 +1,10 @@
 #include "decide_owners.hpp"
 
+#include "../../decide_values.hpp"
 #include "decide_aliases.hpp"
 #include "decide_names.hpp"
+
+#include "baokeeper/api/schema/paths.hpp"
 
 #include <fmt/format.h>
 
@@ -26,7 +29,7 @@ std::string alias_key(const Item& item, const Alias& alias) {
 
 Outcome declared_twice(const Claim& first, const Claim& own, std::string_view what) {
   const std::string where =
-      first.place == own.place ? "" : fmt::format(", as {}", first.place.name);
+      first.place == own.place ? "" : fmt::format(", as {}", first.place.name + first.place.label);
   return {
       "ItemDeclaredTwice",
       first.configuration == own.configuration
@@ -48,7 +51,18 @@ void Owners::add(const kube::Object& configuration) {
     for (const Alias& alias : declared_aliases(item).value_or(std::vector<Alias>())) {
       aliases_.try_emplace(alias_key(item, alias), claim);
     }
+    const kube::Object& data = object_at(item.written, schema::kDeclaredWrite.data);
+    for (const std::string_view field : {"token_policies", "policies"}) {
+      for (const std::string& name : words_of(kube::at(data, {field}))) {
+        policy_users_.try_emplace(Place{Kind::Policy, item.ns, folded(name)}, claim);
+      }
+    }
   }
+}
+
+const Claim* Owners::user_of_policy(const Place& policy) const {
+  const auto found = policy_users_.find(policy);
+  return found == policy_users_.end() ? nullptr : &found->second;
 }
 
 bool Owners::declares(const Place& place) const {

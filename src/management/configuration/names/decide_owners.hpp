@@ -25,6 +25,8 @@ class Owners {
   bool has_other_spelling(const Place& place) const;
   /// A write that needs this mount; null where there is none.
   const Claim* write_below(const Place& mount) const;
+  /// A write that grants this policy; null where there is none.
+  const Claim* user_of_policy(const Place& policy) const;
   /// ItemDeclaredTwice unless `claim` is the first to the item and to each of its aliases.
   std::optional<Outcome> why_declared_twice(const Item& item,
                                             const Claim& claim,
@@ -34,6 +36,7 @@ class Owners {
   /// By their place in lower case, the oldest first.
   std::map<Place, std::vector<Claim>> items_;
   std::map<std::string, Claim> aliases_;
+  std::map<Place, Claim> policy_users_;
 };
 
 }  // namespace baokeeper::management

@@ -28,8 +28,9 @@ std::string replaced_in_text(std::string_view text, const Replacement& replaceme
     result += text.substr(0, at);
     const std::string_view path = trimmed_view(text.substr(colon + 1, end - colon - 1));
     const bool is_literal = at > 0 && text[at - 1] == '$';
-    result += is_literal ? std::string(text.substr(at + 1, end - at))
-                         : replacement({kind == "accessor", plain_name(path)});
+    result += is_literal
+                  ? std::string(text.substr(at + 1, end - at))
+                  : replacement({kind == "accessor", plain_name(path), path.starts_with('/')});
     text.remove_prefix(end + 1);
   }
   return result + std::string(text);
@@ -57,7 +58,7 @@ kube::json::value replaced_everywhere(kube::json::value whole, const Replacement
 }  // namespace
 
 std::string Reference::text() const {
-  return fmt::format("${{{}:{}}}", is_accessor ? "accessor" : "id", path);
+  return fmt::format("${{{}:{}{}}}", is_accessor ? "accessor" : "id", from_root ? "/" : "", path);
 }
 
 std::set<Reference> references_in(const kube::json::value& value) {

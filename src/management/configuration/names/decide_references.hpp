@@ -14,6 +14,7 @@ namespace baokeeper::management {
 struct Reference {
   bool is_accessor = false;
   std::string path;
+  bool from_root = false;  // it began with a slash, and so may begin with namespaces
 
   /// As a manifest writes it.
   std::string text() const;

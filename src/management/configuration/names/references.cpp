@@ -23,25 +23,53 @@ async::Task<Result<std::string>> read_id(Pass& pass, std::string root, IdSource 
   co_return shown ? std::string(kube::text_at(*shown, {source.field})) : std::string();
 }
 
-async::Task<std::optional<Outcome>> resolve_one(Comparison& run, Place place, Reference reference) {
-  const auto mounts = co_await run.mounts_of(place);
-  if (!mounts) {
-    co_return refused_by_openbao("read the mounts", mounts.error());
+struct Target {
+  Place place;
+  std::optional<Mount> mount;
+};
+
+/// A namespace and a mount cannot have the same path, so each name that no mount has is a
+/// namespace.
+async::Task<Result<Target>> find_target(Comparison& run, std::string ns, Reference reference) {
+  Place place{Kind::Write, reference.from_root ? "" : ns, reference.path};
+  for (bool is_own = true;; is_own = false) {
+    const auto mounts = co_await run.mounts_of(place);
+    if (!is_own && mounts.is(ErrorKind::NotFound)) {
+      co_return Target();
+    }
+    CO_RETURN_IF_ERROR(mounts);
+    if (const Mount* mount =
+            reference.is_accessor ? (*mounts)->at(place.name) : (*mounts)->serving(place.name)) {
+      co_return Target{place, *mount};
+    }
+    const std::size_t slash = place.name.find('/');
+    const std::string first = place.name.substr(0, slash);
+    if (!reference.from_root || slash == std::string::npos || !api::is_plain_path(first) ||
+        is_one_of(first, {"auth", "sys", "identity"})) {
+      co_return Target();
+    }
+    place = {Kind::Write, place.root() + first, place.name.substr(slash + 1)};
   }
-  const Mount* mount =
-      reference.is_accessor ? (*mounts)->at(reference.path) : (*mounts)->serving(reference.path);
-  if (mount == nullptr) {
+}
+
+async::Task<std::optional<Outcome>> resolve_one(Comparison& run, Place place, Reference reference) {
+  const auto target = co_await find_target(run, place.ns, reference);
+  if (!target) {
+    co_return refused_by_openbao("read the mounts", target.error());
+  }
+  const std::optional<Mount>& mount = target->mount;
+  if (!mount) {
     co_return Outcome{"ValueMissing",
-                      fmt::format("{}: this namespace of OpenBao has no such mount. Declare it in "
-                                  "spec.mounts, or correct the path; that of an auth method begins "
-                                  "with auth/. No reference reaches another namespace.",
+                      fmt::format("{}: OpenBao has no such mount. Declare it in spec.mounts, or "
+                                  "correct the path. That of an auth method begins with auth/, and "
+                                  "one in another namespace with / and that namespace.",
                                   reference.text())};
   }
   if (reference.is_accessor) {
     run.resolved[reference] = kube::text_at(mount->entry, {"accessor"});
     co_return std::nullopt;
   }
-  const auto source = source_of_id(*mount, reference.path);
+  const auto source = source_of_id(*mount, target->place.name);
   if (!source || !api::is_declarable_path(reference.path)) {
     co_return Outcome{
         "ItemInvalid",
@@ -49,7 +77,7 @@ async::Task<std::optional<Outcome>> resolve_one(Comparison& run, Place place, Re
                     "name, or of an OIDC client, an AppRole role, or a PKI issuer or key.",
                     reference.text())};
   }
-  const auto id = co_await read_id(run.pass, place.root(), *source);
+  const auto id = co_await read_id(run.pass, target->place.root(), *source);
   if (!id) {
     co_return refused_by_openbao("read " + reference.path, id.error());
   }

@@ -1,0 +1,81 @@
+"""What the operator still knows of policies, mounts and deletions after status was lost, or a snapshot restored."""
+
+from dev.stage.clients import api
+from dev.stage.clients.cluster import NEWER_VERSION
+from test.live.management.shared_cluster import READER, SharedCluster, main, write
+
+DELETE = {"deletionPolicy": "Delete"}
+SLASHES = "allow_slashes_in_identity_templates"
+
+
+class Remembered(SharedCluster):
+    def test_a_setting_that_leaves_together_with_status_is_reset(self):
+        self.declare(policies=[{**READER, "config": {SLASHES: True}}], mounts=[{"path": "kv", "type": "kv", "config": {"max_lease_ttl": "1h"}}])
+        with self.status_lost(policies=[READER], mounts=[{"path": "kv", "type": "kv"}]):
+            pass
+        self.assertFalse(self.read("sys/policies/acl/reader").get(SLASHES))
+        self.assertEqual(self.read("sys/mounts")["kv/"]["config"]["max_lease_ttl"], 0)
+        self.assert_rests()
+
+    def test_a_setting_of_an_item_that_has_left_is_nobodys(self):
+        self.declare(mounts=[{"path": "kv", "type": "kv", "config": {"max_lease_ttl": "1h"}}])
+        self.declare()
+        self.declare(mounts=[{"path": "kv", "type": "kv"}])
+        self.assertEqual(self.read("sys/mounts")["kv/"]["config"]["max_lease_ttl"], 3600)
+
+    def test_report_does_not_undo_a_deletion_after_status_was_lost(self):
+        self.use("kv")
+        self.declare(policies=[READER], drift="Report")
+        self.ask("DELETE", "sys/policies/acl/reader")
+        self.ask("DELETE", "sys/mounts/kv")
+        with self.status_lost():
+            pass
+        for name in ("reader", "kv"):
+            self.assertIn("no longer has", self.assert_state(name, "Drifted"))
+        self.assertEqual((self.read("sys/policies/acl/reader"), "kv/" in self.read("sys/mounts")), (None, False))
+        self.declare(policies=[READER], drift="Correct")
+        self.wait_event("MountRecreated", "mount kv")
+
+    def test_what_a_restore_brings_back_is_told_and_stays(self):
+        self.use("auth/approle")
+        role = write("auth/approle/role/ci")
+        answer = {"name": "ci", "keys": ["role_id", "secret_id"]}
+        writes = [write("auth/approle/role/old", **DELETE), write("auth/approle/role/ci/secret-id", toSecret=answer, **DELETE),
+                  write("identity/mfa/method/totp/name/phone", {"issuer": "Example"}, **DELETE)]
+        self.declare(role, *writes, policies=[{**READER, **DELETE}], mounts=[*self.mounts, {"path": "kv", "type": "kv", **DELETE}])
+        snapshot = self.server.snapshot(self.token)
+        self.declare(role)
+        self.assert_rests()
+        self.restore(snapshot)
+        for name in ("reader", "kv", *(one["path"] for one in writes)):
+            self.assert_state(name, "ItemReturned")
+        self.assertEqual(self.log_in("approle/login", **self.secret("ci")), [])
+
+        self.ask("DELETE", "sys/mounts/kv")
+        self.declare(role, *writes, policies=[READER])
+        self.declare(role)
+        self.assertEqual((self.keys("auth/approle/role"), self.log_in("approle/login", **self.secret("ci"))), (["ci"], None))
+        self.assertIsNotNone(self.read("sys/policies/acl/reader"))
+        self.assert_rests()
+
+    def test_what_a_person_makes_after_a_deletion_is_theirs(self):
+        self.declare(policies=[{**READER, **DELETE}])
+        self.declare()
+        self.ask("POST", "sys/policies/acl/reader", {"policy": READER["rules"]})
+        self.assert_rests()
+        self.assertEqual(api.at(self.configuration.get(), "status", "deleted"), [{"kind": "Policy", "name": "reader"}])
+
+    def test_the_deletion_of_a_policy_names_a_role_that_still_has_it(self):
+        self.use("auth/approle")
+        role = write("auth/approle/role/ci", {"token_policies": ["reader"]})
+        self.declare(role, policies=[{**READER, **DELETE}])
+        self.declare(role)
+        self.wait_event("ItemDeleted", "still names it in auth/approle/role/ci")
+
+
+class OnTheNewerVersion(Remembered):
+    version = NEWER_VERSION
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,91 @@
+"""Several answers of one path, and items that need another namespace, a later policy or an MFA enforcement."""
+
+from dev.stage.clients import accesses, api
+from dev.stage.clients.cluster import NEWER_VERSION
+from test.live.management.shared_cluster import READER, ROOT_CA, SharedCluster, main, write
+
+ROLE = write("auth/approle/role/ci", {"token_policies": ["reader"]})
+METHOD, ENFORCEMENT = "identity/mfa/method/totp/name/phone", "identity/mfa/login-enforcement/people"
+
+
+def secret_id(label, **more):
+    return write(f"auth/approle/role/ci/secret-id#{label}", toSecret={"name": label, "keys": ["role_id", "secret_id"]}, **more)
+
+
+class Several(SharedCluster):
+    def test_each_label_has_a_secret_id_of_its_own(self):
+        self.use("auth/approle")
+        self.policies = [READER]
+        self.declare(ROLE, secret_id("one"), secret_id("two", deletionPolicy="Delete"))
+        one, two = self.secret("one"), self.secret("two")
+        self.assertNotEqual(one["secret_id"], two["secret_id"])
+        with self.status_lost():
+            pass
+        self.assert_rests()
+        self.declare(ROLE, secret_id("one", revision="2"), secret_id("two", deletionPolicy="Delete"))
+        logins = lambda: [self.log_in("approle/login", **each) for each in (one, two, self.secret("one"))]
+        self.assertEqual(logins(), [None, ["reader"], ["reader"]])
+        self.declare(ROLE, secret_id("one", revision="2"))
+        self.assertEqual(logins(), [None, None, ["reader"]])
+
+    def test_each_label_has_a_certificate_of_its_own(self):
+        self.use("pki")
+        issued = [write(f"pki/issue/web#{name}", {"common_name": f"{name}.example", "ttl": "1h"},
+                        toSecret={"name": name, "keys": ["certificate", "private_key"]}) for name in ("shop", "blog")]
+        self.declare(write("pki/root/generate/internal", ROOT_CA), write("pki/roles/web", {"allow_any_name": True, "key_type": "ec"}), *issued)
+        self.assertNotEqual(self.secret("shop")["private_key"], self.secret("blog")["private_key"])
+        self.assert_rests()
+
+    def test_a_label_is_refused_where_two_items_would_be_one_thing(self):
+        self.use("auth/approle", "pki", "kv")
+        paths = ("auth/approle/role/ci#a", "pki/root/generate/internal#a", "kv/app#a")
+        self.declare(*(write(path, {"ttl": "1h"}) for path in paths), reason="ItemInvalid")
+        for path in paths:
+            self.assertIn("label", self.assert_state(path, "ItemInvalid"))
+        self.assertEqual(self.keys("auth/approle/role") + self.keys("pki/issuers") + self.keys("kv"), [])
+
+    def test_a_namespace_uses_the_ca_and_an_accessor_of_the_root_namespace(self):
+        self.use("pki", "auth/userpass")
+        root = write("pki/root/generate/internal", {**ROOT_CA, "ttl": "700h"})
+        back = {"name": "back", "rules": 'path "${accessor:/team/pki}" { capabilities = ["read"] }'}
+        self.declare(write("sys/namespaces/team"), root)
+        self.addCleanup(self.call, "DELETE", "sys/namespaces/team")
+        team = accesses.Configuration(self.vault, "team")
+        signed = write("pki/intermediate/generate/internal", {"common_name": "Team", "key_type": "ec"},
+                       signedBy={"mount": "/pki", "data": {"ttl": "100h"}})
+        own = {"name": "own", "rules": 'path "${accessor:/auth/userpass}" { capabilities = ["read"] }'}
+        team.apply(namespace="team", policies=[own], mounts=[{"path": "pki", "type": "pki"}], writes=[signed])
+        team.wait_ready()
+        self.assertEqual(self.read("team/pki/issuer/default")["ca_chain"][-1], self.read("pki/issuer/default")["certificate"])
+        self.assertIn(self.read("sys/auth")["userpass/"]["accessor"], self.read("team/sys/policies/acl/own")["policy"])
+        self.declare(write("sys/namespaces/team"), root, policies=[back])
+        self.assertIn(self.read("team/sys/mounts")["pki/"]["accessor"], self.read("sys/policies/acl/back")["policy"])
+        self.assert_rests()
+        self.declare(policies=[{**back, "rules": back["rules"].replace("team", "nobody")}], reason="ValueMissing")
+
+    def test_a_role_may_name_a_policy_that_comes_later(self):
+        self.use("auth/approle")
+        self.declare(ROLE, reason="PolicyMissing")
+        self.declare({**ROLE, "allowMissingPolicies": True})
+        self.assertEqual(self.read(ROLE["path"])["token_policies"], ["reader"])
+
+    def test_nobody_logs_in_before_the_enforcement_is_there(self):
+        self.use("auth/userpass", "auth/other=userpass")
+        password, source = self.password("bob")
+        users = [write(f"auth/{mount}/users/bob", dataFrom=source) for mount in ("userpass", "other")]
+        enforcement = write(ENFORCEMENT, {"mfa_method_ids": [f"${{id:{METHOD}}}"], "auth_method_accessors": ["${accessor:auth/userpass}"]})
+        self.declare(enforcement, *users, reason="ValueMissing")
+        self.assertIn(ENFORCEMENT, self.assert_state("auth/userpass/users/bob", "EnforcementMissing"))
+        self.assertEqual([self.keys(f"auth/{mount}/users") for mount in ("userpass", "other")], [[], ["bob"]])
+        self.declare(*users, enforcement, write(METHOD, {"issuer": "Example"}))
+        answer = self.call("POST", "auth/userpass/login/bob", {"password": password}, token="")[1]
+        self.assertFalse(api.at(answer, "auth", "client_token"))
+        self.assertEqual(self.keys("auth/userpass/users"), ["bob"])
+
+
+class OnTheNewerVersion(Several):
+    version = NEWER_VERSION
+
+
+if __name__ == "__main__":
+    main()
