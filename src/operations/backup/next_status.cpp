@@ -42,7 +42,8 @@ void end(Record& next) {
 void succeed(Record& next, const job::SnapshotReport& report, WallTime now) {
   auto& backup = next.backup;
   end(next);
-  backup.last_backup = whole_seconds(now);
+  // A clock that was set back must not make it look as if the last attempt had no success.
+  backup.last_backup = std::max(whole_seconds(now), backup.last_attempt.value_or(WallTime{}));
   backup.last_backup_name = report.key;
   backup.last_backup_size = static_cast<std::int64_t>(report.size);
   backup.last_backup_duration =

@@ -50,7 +50,7 @@ std::optional<Step> restart_outsider(const Observation& seen) {
     const auto pod = seen.ours.pods.find(ordinal);
     if (server.answered && !server.initialized && pod != seen.ours.pods.end() &&
         !pod->second.deleting && peer_of(seen, pod->second.name) == nullptr &&
-        seen.now - pod->second.created_at > kTimeToJoin) {
+        seen.seen_for.contains(ordinal) && seen.seen_for.at(ordinal) > kTimeToJoin) {
       return restart_to_join(
           ordinal,
           fmt::format("{} has not joined, and starts again with the addresses in spec.moveFrom.",

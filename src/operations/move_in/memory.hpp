@@ -25,6 +25,7 @@ struct Memory : upgrade::Memory {
   KeysView keys;                                // where spec.moveFrom names unseal keys
   std::string refused_keys;                     // version of the Secret whose keys opened nobody
   std::map<std::string, KeysTaken> keys_taken;  // by PodView::start()
+  std::map<std::string, async::TimePoint> first_seen;  // our pods, by their UID
 };
 
 }  // namespace baokeeper::operations::move_in

@@ -80,6 +80,8 @@ struct Observation {
   KeysView keys;              // of people who open the old servers by hand
   bool keys_refused = false;  // these, as they are now
   std::map<int, KeysTaken> keys_taken;
+  /// How long this operator has seen each of our pods. The API server's clock may differ from ours.
+  std::map<int, std::chrono::seconds> seen_for;
 };
 
 /// Who leads: one of ours by its ordinal, or an old one by its place in the list. Nothing unless

@@ -59,6 +59,12 @@ async::Task<Result<Done>> MoveTurn::look() {
   co_await read_secrets(services_, *cluster_, memory_);
   servers_ = endpoints_of(services_, *cluster_, memory_);
   seen_ = co_await observe(services_, cluster_, record_, servers_, memory_);
+  const async::TimePoint now = services_.clock.now();
+  auto known = std::exchange(memory_.first_seen, {});
+  for (const auto& [ordinal, pod] : seen_.ours.pods) {
+    const auto since = memory_.first_seen[pod.uid] = known.try_emplace(pod.uid, now).first->second;
+    seen_.seen_for[ordinal] = std::chrono::floor<std::chrono::seconds>(now - since);
+  }
   // Spec may have changed while the servers were asked.
   auto now_known = known_in(services_, cluster_->key, memory_);
   if (!now_known || now_known->resource_version != cluster_->resource_version) {

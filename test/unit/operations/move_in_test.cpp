@@ -201,6 +201,7 @@ TEST_F(Move, RestartsOnlyAServerThatStaysOutsideAndHasNoData) {
   server.sealed = true;
   server.initialized = false;
   seen.ours.pods[1].created_at = seen.now - std::chrono::minutes(3);
+  seen.seen_for[1] = std::chrono::minutes(3);
   EXPECT_EQ(step().kind, Step::Kind::Wait) << "a large snapshot may be on its way";
   std::erase_if(seen.raft->servers, [](const auto& peer) { return peer.node_id == "c-1"; });
   EXPECT_EQ(step().act, Act::RestartServer);
@@ -208,8 +209,8 @@ TEST_F(Move, RestartsOnlyAServerThatStaysOutsideAndHasNoData) {
   server.initialized = true;
   EXPECT_EQ(step().kind, Step::Kind::Wait);
   server.initialized = false;
-  seen.ours.pods[1].created_at = seen.now;
-  EXPECT_EQ(step().kind, Step::Kind::Wait);
+  seen.seen_for[1] = std::chrono::seconds(1);
+  EXPECT_EQ(step().kind, Step::Kind::Wait) << "the pod only looks old to a clock that is ahead";
 }
 
 TEST_F(Move, OpensNewServersWithThePeoplesKeysTwice) {
