@@ -249,7 +249,9 @@ async::Task<Result<Salt>> possible_salt(Pass& pass, bao::Endpoint leader, bao::T
   const auto policy = co_await pass.services.bao.read_at(
       std::move(leader), std::move(token), "sys/policies/acl/" + name, {});
   for (const auto* read : {&role, &policy}) {
-    if (!*read && is_transient(read->error().kind)) {
+    // Only OpenBao's own word makes the salt a public one, and not an answer that says nothing.
+    if (!*read && !read->is(ErrorKind::NotFound) && !read->is(ErrorKind::Forbidden) &&
+        !read->is(ErrorKind::Invalid)) {
       co_return read->error();
     }
   }
