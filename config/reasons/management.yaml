@@ -113,7 +113,7 @@ reasons:
     do: Look in OpenBao. Then remove the item, or give it a new `revision` to send it again.
   Vanished:
     under: [OpenBaoConfiguration, Event]
-    means: What was made once, such as a CA or a secret ID, is no longer in OpenBao. It is not made again by itself.
+    means: What was made once, such as a CA or a secret ID, is no longer in OpenBao, or another key is in its place. It is not made again by itself.
     do: Restore it from a snapshot, or give the item a new `revision` to make another.
   ValueLost:
     under: [OpenBaoConfiguration, Event]

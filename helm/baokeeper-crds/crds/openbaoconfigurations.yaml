@@ -376,6 +376,11 @@ spec:
                     uuid:
                       description: OpenBao's identifier of the mount. No other mount of that path is deleted.
                       type: string
+                    made:
+                      description: >-
+                        Fingerprint of the key or CA that the item stands for. It tells when OpenBao has another one
+                        in its place.
+                      type: string
                     deletionPolicy:
                       description: Delete when the item is to be deleted once it leaves the manifest.
                       type: string
@@ -430,6 +435,11 @@ spec:
                         type: string
                     uuid:
                       description: OpenBao's identifier of the mount. No other mount of that path is deleted.
+                      type: string
+                    made:
+                      description: >-
+                        Fingerprint of the key or CA that the item stands for. It tells when OpenBao has another one
+                        in its place.
                       type: string
                     deletionPolicy:
                       description: Delete when the item is to be deleted once it leaves the manifest.

@@ -2134,6 +2134,7 @@ constexpr ItemStatus::ItemStatus(const Field* up, const char* own_name) : Block(
   , revision(this, "revision")
   , reported(this, "reported")
   , uuid(this, "uuid")
+  , made(this, "made")
   , deletionPolicy(this, "deletionPolicy")
   , snapshotRequestedAt(this, "snapshotRequestedAt")
 {}

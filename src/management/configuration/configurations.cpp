@@ -1,6 +1,7 @@
 #include "configurations.hpp"
 
 #include "../access/accesses.hpp"
+#include "decide_enforcement.hpp"
 #include "decide_traits.hpp"
 #include "finalizer.hpp"
 
@@ -90,7 +91,8 @@ async::Task<void> sync_items(Comparison& run, std::vector<Item> items, Progress&
       }
       progress.done = std::max(progress.done, index + 1);
       const bool is_news = run.pass.writes != writes ||
-                           (line.name.starts_with(kEnforcements) && !line.outcome.good());
+                           (!run.protections.empty() && line.name.starts_with("identity/") &&
+                            (!line.outcome.good() || !was_applied));
       wrote_later = wrote_later || (!refused.empty() && outcome.good() && is_news);
       if (may_need_a_later_item(outcome)) {
         refused.push_back(index);
@@ -219,11 +221,10 @@ async::Task<void> compare_configuration(Pass& pass,
   for (const Item& item : items) {
     if (item.name.starts_with("sys/quotas/rate-limit/")) {
       pass.memory.quotas.insert(item.name.substr(item.name.rfind('/') + 1));
-    } else if (item.name.starts_with(kEnforcements)) {
-      run.enforcements.push_back(item);
     }
   }
   run.owners = owners_of(pass);
+  run.protections = protections_among(items);
   pass.manifests_were_edited();  // from now on
   pass.unconfirmed = &declared;
   co_await sync_items(run, items, progress);

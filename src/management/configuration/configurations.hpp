@@ -28,8 +28,8 @@ struct Comparison {
   std::map<std::string, Mounts> mounts;  // by namespace; emptied when one changes
   Resolved resolved;                     // all its items are in one namespace
   Owners owners;
-  std::vector<Item> enforcements;  // of MFA
-  std::vector<Line> deleted;       // status.deleted
+  std::vector<Item> protections;  // see protections_among()
+  std::vector<Line> deleted;      // status.deleted
   bool awaits_snapshot = false;
 
   async::Task<Result<const Mounts*>> mounts_of(Place place);

@@ -1,7 +1,6 @@
 #include "decide_enforcement.hpp"
 
 #include "../decide_values.hpp"
-#include "names/decide_references.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
 
@@ -18,26 +17,31 @@ bool opens_login(const WriteView& view) {
          (view.mount_type != "approle" || view.traits.makes != Makes::Other);
 }
 
-bool may_protect(const Item& enforcement, const WriteView& view) {
-  const kube::Object& data = object_at(enforcement.written, schema::kDeclaredWrite.data);
-  const kube::json::value& accessors = kube::at(data, {"auth_method_accessors"});
-  const std::set<Reference> mounts = references_in(accessors);
-  const auto types = words_of(kube::at(data, {"auth_method_types"}));
-  // A member of a group, or an entity, may log in at any mount. A plain accessor may be any too.
-  const bool may_be_any = !is_zero(kube::at(data, {"identity_group_ids"})) ||
-                          !is_zero(kube::at(data, {"identity_entity_ids"})) ||
-                          words_of(accessors).size() > mounts.size() ||
-                          (mounts.empty() && types.empty());
-  return may_be_any || std::ranges::count(types, view.mount_type) > 0 ||
-         std::ranges::any_of(mounts, [&view](const Reference& one) {
-           return one.path == (one.from_root ? view.item.root() : "") + view.mount;
-         });
+bool is_enforcement(const Item& item) {
+  return item.kind == Kind::Write && item.name.starts_with("identity/mfa/login-enforcement/");
+}
+
+bool names_identities(const Item& item) {
+  const kube::Object& data = object_at(item.written, schema::kDeclaredWrite.data);
+  return is_enforcement(item) && (!is_zero(kube::at(data, {"identity_group_ids"})) ||
+                                  !is_zero(kube::at(data, {"identity_entity_ids"})));
 }
 
 }  // namespace
 
+std::vector<Item> protections_among(const std::vector<Item>& items) {
+  const bool by_identity = std::ranges::any_of(items, names_identities);
+  std::vector<Item> protections;
+  std::ranges::copy_if(items, std::back_inserter(protections), [by_identity](const Item& item) {
+    return is_enforcement(item) ||
+           (by_identity && item.kind == Kind::Write &&
+            (item.name.starts_with("identity/group") || item.name.starts_with("identity/entity")));
+  });
+  return protections;
+}
+
 std::optional<Outcome> why_login_waits(const WriteView& view,
-                                       const std::vector<Item>& enforcements,
+                                       const std::vector<Item>& protections,
                                        const std::vector<Line>& lines) {
   // An edit of what is there may take a right away, and so never waits. The LDAP login shows
   // settings before it has any.
@@ -46,15 +50,14 @@ std::optional<Outcome> why_login_waits(const WriteView& view,
   if (!is_new || !opens_login(view)) {
     return std::nullopt;
   }
-  for (const Item& enforcement : enforcements) {
-    const Line line = line_of(enforcement, lines);
-    if (!(line.outcome.good() && line.applied == enforcement.digest) &&
-        may_protect(enforcement, view)) {
+  for (const Item& needed : protections) {
+    const Line line = line_of(needed, lines);
+    if (!line.outcome.good() || line.applied != needed.digest) {
       return Outcome{
           "EnforcementMissing",
           fmt::format("It is sent once {} is in sync, so that nobody logs in without MFA "
                       "before that.",
-                      enforcement.name)};
+                      needed.name)};
     }
   }
   return std::nullopt;

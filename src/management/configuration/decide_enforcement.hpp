@@ -6,9 +6,13 @@
 
 namespace baokeeper::management {
 
-/// EnforcementMissing while one of `enforcements` that may concern this write is not in sync.
+/// The enforcements, and all groups, entities and aliases if an enforcement names any of those.
+std::vector<Item> protections_among(const std::vector<Item>& items);
+
+/// EnforcementMissing while one of `protections` is not in sync. It does not matter which mount an
+/// enforcement names, because that may be its mistake.
 std::optional<Outcome> why_login_waits(const WriteView& view,
-                                       const std::vector<Item>& enforcements,
+                                       const std::vector<Item>& protections,
                                        const std::vector<Line>& lines);
 
 }  // namespace baokeeper::management

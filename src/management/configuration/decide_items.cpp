@@ -144,6 +144,7 @@ std::vector<Line> read_lines(const kube::json::array& stored) {
                     std::string(text_at(object, key.message))};
     line.applied = text_at(object, key.applied);
     line.uuid = text_at(object, key.uuid);
+    line.made = text_at(object, key.made);
     line.revision = text_at(object, key.revision);
     const auto reported = words_of(at(object, key.reported));
     line.reported = {reported.begin(), reported.end()};
@@ -173,6 +174,7 @@ kube::json::array to_json(const std::vector<Line>& lines) {
     put_text(object, key.message, line.outcome.message);
     put_text(object, key.applied, line.applied);
     put_text(object, key.uuid, line.uuid);
+    put_text(object, key.made, line.made);
     put_text(object, key.revision, line.revision);
     if (!line.reported.empty()) {
       put_at(object, key.reported) = kube::json::array(line.reported.begin(), line.reported.end());

@@ -53,11 +53,10 @@ struct Line : Place {
   std::string revision;            // at that time
   std::set<std::string> reported;  // see hashes_of_fields()
   std::string uuid;
+  std::string made;  // see fingerprint_of()
   bool deletes = false;
   std::optional<api::WallTime> snapshot_requested;
 };
-
-inline constexpr std::string_view kEnforcements = "identity/mfa/login-enforcement/";
 
 /// Quotas, policies, mounts, and then the other writes: namespaces, settings of mounts, the rest,
 /// and rotations.

@@ -33,11 +33,16 @@ bool has_new_secret_id(const WriteView& view) {
                     view.hash_of("secret_id", kube::at(view.fields, {"secret_id"}))));
 }
 
-/// Status knows that a key was made, and OpenBao does not: its mount was deleted, or an older
-/// snapshot restored. Another key under the same name would hide that loss.
+/// Status or the record of a former mount knows that a key was made, and this mount does not: it
+/// is a new one, or an older snapshot was restored. Another key under the same name would hide
+/// that.
 bool has_lost_its_record(const WriteView& view) {
+  if (view.traits.makes_key) {
+    return has_lost_its_key(view);
+  }
   return generates(view.traits, view.fields) && view.traits.rotates.empty() &&
-         view.traits.makes != Makes::CustomSecretId && view.is_unchanged_since_applied() &&
+         view.traits.makes != Makes::CustomSecretId &&
+         (view.is_unchanged_since_applied() || view.of_former_mount) &&
          (view.record.exists ? view.is_revised() : !view.live);
 }
 
@@ -115,6 +120,12 @@ Outcome vanished() {
       "again by itself. Restore it, remove the item, or give it a new revision to make another."};
 }
 
+bool has_lost_its_key(const WriteView& view) {
+  const bool was_sent = view.record.exists && view.owns_record() && !view.is_revised();
+  return view.traits.makes_key && !view.live &&
+         (was_sent || view.is_unchanged_since_applied() || view.of_former_mount);
+}
+
 WriteStep decide_once(const WriteView& view) {
   const Record& record = view.record;
   if (record.exists && !view.is_revised() && !is_unfinished_intermediate(view) &&
@@ -134,6 +145,9 @@ WriteStep decide_once(const WriteView& view) {
     step.record.replaced = is_authority(view.traits) && view.live
                                ? kube::text_at(*view.live, {"issuer_id"})
                                : std::string_view(record.made);
+  }
+  if (is_authority(view.traits) && !record.made.empty()) {
+    step.record.earlier.insert(record.made);
   }
   step.record.made.clear();
   step.record.delivered.clear();

@@ -205,9 +205,7 @@ WriteStep decide_write(const WriteView& view) {
     return {.outcome = outcome_at_rest(recorded, found), .record = recorded.record};
   }
   const bool was_sent = record.exists && view.owns_record();
-  // A key under the same name would hide that the ciphertexts of the former one are lost.
-  if (missing && view.traits.makes_key && !view.is_revised() &&
-      (was_sent || view.is_unchanged_since_applied())) {
+  if (missing && has_lost_its_key(view)) {
     return {.outcome = vanished(), .record = record};
   }
   const bool existed = !missing || !can_be_read || was_sent;

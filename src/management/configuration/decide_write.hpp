@@ -33,11 +33,12 @@ struct Record {
   std::map<std::string, std::string> delivered;  // values of the answer that went into a Secret
   std::string
       made;  // the issuer's ID; the key's, for an outside signer; or the secret ID's accessor
-  std::string replaced;      // ... and of the one before it
-  std::string signer;        // the ID of the issuer that has signed it
-  bool found = false;        // it was there, so the request was never sent
-  bool pending = false;      // a request that is sent once may be on its way
-  bool never_shown = false;  // the path had no value right after the write
+  std::string replaced;           // ... and of the one before it
+  std::set<std::string> earlier;  // all CAs that it has made before this one
+  std::string signer;             // the ID of the issuer that has signed it
+  bool found = false;             // it was there, so the request was never sent
+  bool pending = false;           // a request that is sent once may be on its way
+  bool never_shown = false;       // the path had no value right after the write
 
   static Record from_json(const kube::Object& stored);
   kube::Object to_json() const;
@@ -73,6 +74,8 @@ struct WriteView {
   std::optional<kube::Object> live;  // the answer's data; nothing where there is none
   std::int64_t secret_version = 0;   // the newest in KV version 2, even if that is deleted
   Record record;
+  /// What this item had sent, at this revision, to a mount that has been replaced since.
+  std::optional<Record> of_former_mount;
 
   std::string hash_of(std::string_view field, const kube::json::value& value) const {
     return hash_of_field(item.key(), field, value);
@@ -107,6 +110,8 @@ Record record_after(const WriteView& view, const WriteStep& step, const kube::Ob
 
 /// Of what a request has made, and OpenBao no longer has.
 Outcome vanished();
+/// Of a transit key. One under the same name would hide that the former's ciphertexts are lost.
+bool has_lost_its_key(const WriteView& view);
 /// For decide_write(): the same for a request that is sent once.
 WriteStep decide_once(const WriteView& view);
 /// The record once OpenBao has all fields of the manifest.

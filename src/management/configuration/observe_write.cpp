@@ -291,6 +291,10 @@ Problem observe_write(Comparison& run, WriteView& view) {
     co_return refused_by_openbao("read its record", record.error());
   }
   view.record = record->uuid == view.uuid ? *record : record->passwords_only();
+  if (record->exists && record->uuid != view.uuid && record->revision == view.revision() &&
+      !record->pending && run.owners.is_declared_by(view.item, record->owner)) {
+    view.of_former_mount = *record;
+  }
   auto read = co_await take_record_back(run.pass, view);
   if (read) {
     read = co_await read_live(run.pass, view);

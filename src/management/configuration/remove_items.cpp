@@ -42,7 +42,8 @@ async::Task<Result<Contents>> contents_of(Pass& pass, Line line, Mount mount) {
   if (is_authority(traits)) {
     const auto record = co_await read_record(pass, line.key());
     CO_RETURN_IF_ERROR(record);
-    co_return record->made.empty() ? Contents::Replaceable : Contents::Data;
+    co_return record->made.empty() && record->earlier.empty() ? Contents::Replaceable
+                                                              : Contents::Data;
   }
   if (!traits.holds_data) {
     co_return Contents::Replaceable;
@@ -129,6 +130,10 @@ async::Task<Result<Afterwards>> delete_write(Pass& pass, Line line, Mount mount)
   if (const PathTraits traits = traits_of(mount, line.name); traits.makes != Makes::Other) {
     const auto record = co_await read_record(pass, line.key());
     CO_RETURN_IF_ERROR(record);
+    for (const std::string& id : record->earlier) {
+      const auto ended = co_await delete_issuer(pass, line.root() + mount.path, id);
+      CO_RETURN_IF_ERROR(ended);
+    }
     if (!record->made.empty()) {
       auto ending = is_authority(traits)
                         ? delete_issuer(pass, line.root() + mount.path, record->made)

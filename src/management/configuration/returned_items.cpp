@@ -49,13 +49,19 @@ async::Task<Result<bool>> is_there(Comparison& run, Line line) {
   co_return co_await has_write(run.pass, line, *mount);
 }
 
-/// Each item once, the newest last, and none that a manifest declares again.
-std::vector<Line> worth_remembering(const std::vector<Line>& deleted, const Owners& owners) {
+/// Each item once, the newest last, and none that is declared and in OpenBao again.
+std::vector<Line> worth_remembering(const Comparison& run) {
+  const std::vector<Line>& deleted = run.deleted;
+  const auto is_wanted_again = [&run](const Place& place) {
+    const auto own =
+        std::ranges::find_if(run.lines, [&place](const Place& one) { return one == place; });
+    return run.owners.declares(place) && (own == run.lines.end() || !own->applied.empty());
+  };
   std::vector<Line> kept;
   std::set<Place> seen;
   for (auto line = deleted.rbegin(); line != deleted.rend() && kept.size() < kMostRemembered;
        ++line) {
-    if (!owners.declares(*line) && !why_refused(*line, false) && seen.insert(*line).second) {
+    if (!is_wanted_again(*line) && !why_refused(*line, false) && seen.insert(*line).second) {
       kept.emplace_back(Line{static_cast<const Place&>(*line)}).uuid = line->uuid;
     }
   }
@@ -69,12 +75,15 @@ async::Task<void> find_returned(Comparison& run) {
   if (run.deleted.empty()) {
     co_return;
   }
-  run.deleted = worth_remembering(run.deleted, run.owners);
+  run.deleted = worth_remembering(run);
   // No path has a #, so no item has this record.
   const std::string key = "#deleted/" + run.declared.ref().key.name;
   const auto record = co_await read_record(run.pass, key);
   Record now{.exists = true};
   for (Line line : run.deleted) {
+    if (run.owners.declares(line)) {
+      continue;  // it has its own line, and may be made at any moment
+    }
     Result<bool> is_back = record ? Result<bool>(false) : record.error();
     if (record && !record->seen.contains(line.text())) {
       is_back = co_await is_there(run, line);

@@ -1,5 +1,5 @@
 // Policies and mounts: read, decide, write. Status remembers what the manifest has set. One that
-// was sent also gets a record in OpenBao, which is read only where status has nothing.
+// was sent also gets a record in OpenBao, which outlives status and comes back with a restore.
 #include "configurations.hpp"
 #include "decide_endpoint.hpp"
 #include "decide_mount.hpp"
@@ -208,26 +208,24 @@ void Comparison::drift_corrected(const Place& place) const {
 async::Task<Outcome> sync_policy_or_mount(Comparison& run, Item item, Line& line) {
   const bool is_edited = !line.applied.empty() && line.applied != item.digest;
   const std::string owner = run.declared.ref().key.name;
-  Result<Record> record = Record();
-  if (line.applied.empty()) {
-    record = co_await read_record(run.pass, item.key());
-  }
+  const auto record = co_await read_record(run.pass, item.key());
   if (!record) {
     co_return refused_by_openbao("read its record", record.error());
   }
   const bool was_sent = record->exists && record->owner == owner;
   if (was_sent) {
-    line.fields = record->seen;
-    line.uuid = record->uuid;
+    line.fields.insert(record->seen.begin(), record->seen.end());
+    line.uuid = line.uuid.empty() ? record->uuid : line.uuid;
   }
   const std::size_t writes = run.pass.writes;
-  const bool may_create = run.corrects || !was_sent;
+  const bool may_create = run.corrects || !was_sent || is_edited;
   auto syncing = item.kind == Kind::Policy ? sync_policy(run, item, line, may_create)
                                            : sync_mount(run, item, line, may_create);
   Outcome outcome = co_await std::move(syncing);
-  if (outcome.good() && (is_edited || run.pass.writes != writes)) {
+  const Record now{.exists = true, .uuid = line.uuid, .owner = owner, .seen = line.fields};
+  if (outcome.good() && now != *record &&
+      (record->exists || is_edited || run.pass.writes != writes)) {
     // Status has the same, so a failure here is none of the item.
-    const Record now{.exists = true, .uuid = line.uuid, .owner = owner, .seen = line.fields};
     [[maybe_unused]] const auto stored =
         co_await run.pass.write(record_path(item.key()), now.to_json());
   }

@@ -1,6 +1,7 @@
 // One write: it is compared, sent if it differs, and read back. Then come its aliases, the CA that
 // it has made, and its Secret.
 #include "answers/decide_authority.hpp"
+#include "answers/decide_fingerprint.hpp"
 #include "decide_body.hpp"
 #include "decide_enforcement.hpp"
 #include "decide_fields.hpp"
@@ -58,7 +59,7 @@ Problem why_it_waits(Comparison& run, const WriteView& view, bool once) {
     co_return Outcome{"ValueMissing",
                       "The password is rotated once the settings that have it are in sync."};
   }
-  if (auto unprotected = why_login_waits(view, run.enforcements, run.lines)) {
+  if (auto unprotected = why_login_waits(view, run.protections, run.lines)) {
     co_return unprotected;
   }
   if (!signer_of(view).empty()) {
@@ -136,7 +137,12 @@ async::Task<Result<Done>> send_write(Comparison& run, WriteView& view, WriteStep
   if (!signer_of(view).empty()) {
     co_return co_await make_intermediate(run, view, std::move(step.body));
   }
-  const auto answer = co_await send_request(pass, view, step);
+  auto answer = co_await send_request(pass, view, step);
+  if (answer && kube::at(*answer, {"auth", "mfa_requirement"}).is_object()) {
+    answer = make_error(ErrorKind::Invalid,
+                        "an MFA enforcement covers this login, and the operator has no second "
+                        "factor. Use a mount and an entity that no enforcement names");
+  }
   if (!answer && !is_unknown_outcome(answer.error().kind) && !answer.is(ErrorKind::ServerError)) {
     pass.memory.unsent[view.item.key()] = record_before.to_json();
     const auto taken_back = co_await take_record_back(pass, view);
@@ -198,7 +204,9 @@ async::Task<Outcome> sync_fields(Comparison& run, WriteView& view, Line& line) {
               "recorded. Destroy it at the role's secret-id/destroy.");
   }
   line.applied = view.item.digest;
-  line.revision = view.revision();
+  if (std::exchange(line.revision, std::string(view.revision())) != view.revision()) {
+    line.made.clear();
+  }
   std::erase_if(line.fields, [&view](const std::string& field) {
     return field != kAliasesField || !view.item.name.starts_with("identity/");
   });
@@ -271,6 +279,12 @@ async::Task<Outcome> sync_write(Comparison& run, Item item, Line& line) {
   if (!problem && view.record.pending && view.is_once()) {
     problem = co_await settle_answer(run.pass, view);
   }
+  // A manifest that chooses among a mount's SSH CAs changes the one that config/ca shows.
+  const bool chooses = view.mount_type == "ssh" &&
+                       run.owners.declares({Kind::Write, item.ns, view.mount + "/config/issuers"});
+  if (!problem && !chooses) {
+    problem = why_it_is_another_key(view);
+  }
   auto aliases = declared_aliases(item);
   if (!problem && aliases) {
     problem = co_await resolve_aliases(run, item, *aliases);
@@ -286,6 +300,7 @@ async::Task<Outcome> sync_write(Comparison& run, Item item, Line& line) {
   if (!outcome.good()) {
     co_return outcome;
   }
+  line.made = fingerprint_of(view);
   problem = co_await sync_aliases(run, view, line, std::move(aliases), existed);
   if (!problem) {
     problem = co_await check_what_it_made(run, view);

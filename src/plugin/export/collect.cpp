@@ -40,6 +40,7 @@ class Collector {
                                       const std::vector<std::string>& names,
                                       std::vector<Item>& list);
   void read_policies();
+  void allow_missing_policies();
   void read_endpoint(const std::string& path, const Endpoint& endpoint);
   void read_items(const std::string& folder,
                   std::vector<BaoQuery> queries,
@@ -52,6 +53,7 @@ class Collector {
   const Source& source_;
   Manifest& manifest_;
   const std::function<void(const std::string&)>& progress_;
+  std::vector<std::string> policies_;  // all names, sorted; empty where they cannot be listed
   Collected collected_;
   std::vector<Mount> mounts_;
   References references_;
@@ -92,6 +94,7 @@ void Collector::read_policies() {
     return;
   }
   auto names = sorted_keys(listed);
+  policies_ = names;
   std::erase_if(names, [](const auto& name) { return !is_own_policy(name); });
   const auto queries = queries_below(folder, names, manifest_.policies);
   const auto replies = session_.read(queries);
@@ -201,6 +204,21 @@ void Collector::mention_namespaces() {
   }
 }
 
+/// In an empty cluster, a role would otherwise wait for a policy that this one does not have
+/// either.
+void Collector::allow_missing_policies() {
+  for (Item& item : manifest_.writes) {
+    const Object data = object_at(item.fields, schema::kDeclaredWrite.data);
+    for (const std::string_view field : {"token_policies", "policies"}) {
+      for (const std::string& name : strings_in(kube::array_at(data, {field}))) {
+        if (!policies_.empty() && !std::ranges::binary_search(policies_, name)) {
+          put_at(item.fields, schema::kDeclaredWrite.allowMissingPolicies) = true;
+        }
+      }
+    }
+  }
+}
+
 Collected Collector::run() {
   const auto lists = session_.read(std::vector<BaoQuery>{{"sys/mounts"}, {"sys/auth"}});
   for (const auto& list : lists) {
@@ -237,6 +255,7 @@ Collected Collector::run() {
   if (!collected_.failure) {
     read_entities_of_logins(*std::ranges::find(endpoints(), "entity/name/", &Endpoint::path));
   }
+  allow_missing_policies();
   references_.put_into(manifest_);
   return std::move(collected_);
 }

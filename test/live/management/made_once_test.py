@@ -25,6 +25,7 @@ class MadeOnce(SharedCluster):
             root(**more),
             write("ssh/config/ca", SSH_CA, **more),
             write("transit/keys/k", {"deletion_allowed": True}, **more),
+            write("transit/keys/once", once=True, **more),
             write("kv/app", dataFrom={"password": {"generate": {}}}, **more),
         ]
 
@@ -43,6 +44,8 @@ class MadeOnce(SharedCluster):
         for mount in self.mounts:
             self.ask("DELETE", f"sys/mounts/{mount['path']}")
         self.compare()
+        with self.status_lost():
+            pass
         self.assert_none_is_made_again(certificate)
 
     def test_an_older_snapshot_gets_no_new_keys(self):
@@ -62,6 +65,43 @@ class MadeOnce(SharedCluster):
             pass
         self.assert_state("transit/keys/k", "Vanished")
         self.assertEqual(self.keys("transit/keys"), [])
+
+    def test_another_key_under_the_same_name_is_told(self):
+        self.use("pki", "ssh", "transit")
+        key = write("transit/keys/k", {"type": "ed25519", "deletion_allowed": True})
+        items = [root(), write("ssh/config/ca", SSH_CA), key]
+        self.declare(*items)
+        self.ask("POST", "transit/keys/k/rotate", {})
+        self.ask("POST", "transit/keys/k/config", {"min_decryption_version": 2})
+        self.compare()
+        self.assert_rests()
+        snapshot = self.server.snapshot(self.token)
+        self.declare()
+        for mount in self.mounts:
+            self.ask("DELETE", f"sys/mounts/{mount['path']}")
+        self.declare(*items)
+        certificate = self.secret("root")
+        self.restore(snapshot)
+        for item in items[:2]:
+            self.assertIn("another key", self.assert_state(item["path"], "Vanished"))
+        self.assertEqual(self.secret("root"), certificate)
+
+        self.declare(key)
+        self.ask("DELETE", "transit/keys/k")
+        self.ask("POST", "transit/encrypt/k", {"plaintext": "YQ=="})
+        self.compare()
+        self.assertIn("another key", self.assert_state(key["path"], "Vanished"))
+        self.declare(write(key["path"], revision="2"))
+
+    def test_a_second_root_is_renewed_and_does_not_become_the_default(self):
+        self.use("pki")
+        keys = set()
+        for revision in ("1", "2"):
+            self.declare(root(), write("pki/root/rotate/internal", {**ROOT_CA, "issuer_name": "second"}, revision=revision))
+            keys.add(self.issuer("pki", "second")["key_id"])
+            self.assertEqual(self.issuer("pki")["issuer_name"], "root")
+        self.assertEqual(len(keys), 2)
+        self.assert_rests()
 
     def test_a_renewed_root_signs_and_its_intermediate_asks_to_follow(self):
         self.use("pki", "issuing=pki")

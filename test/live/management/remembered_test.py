@@ -17,6 +17,15 @@ class Remembered(SharedCluster):
         self.assertEqual(self.read("sys/mounts")["kv/"]["config"]["max_lease_ttl"], 0)
         self.assert_rests()
 
+    def test_a_setting_that_a_restore_brings_back_is_reset_again(self):
+        self.declare(policies=[{**READER, "config": {SLASHES: True}}], mounts=[{"path": "kv", "type": "kv", "config": {"max_lease_ttl": "1h"}}])
+        snapshot = self.server.snapshot(self.token)
+        self.declare(policies=[READER], mounts=[{"path": "kv", "type": "kv"}])
+        self.restore(snapshot)
+        self.assertFalse(self.read("sys/policies/acl/reader").get(SLASHES))
+        self.assertEqual(self.read("sys/mounts")["kv/"]["config"]["max_lease_ttl"], 0)
+        self.assert_rests()
+
     def test_a_setting_of_an_item_that_has_left_is_nobodys(self):
         self.declare(mounts=[{"path": "kv", "type": "kv", "config": {"max_lease_ttl": "1h"}}])
         self.declare()
@@ -44,6 +53,8 @@ class Remembered(SharedCluster):
                   write("identity/mfa/method/totp/name/phone", {"issuer": "Example"}, **DELETE)]
         self.declare(role, *writes, policies=[{**READER, **DELETE}], mounts=[*self.mounts, {"path": "kv", "type": "kv", **DELETE}])
         snapshot = self.server.snapshot(self.token)
+        self.declare(role)
+        self.declare(role, write("auth/approle/role/old", {"misspelt": 1}), reason="UnknownField")
         self.declare(role)
         self.assert_rests()
         self.restore(snapshot)

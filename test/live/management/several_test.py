@@ -12,6 +12,10 @@ def secret_id(label, **more):
     return write(f"auth/approle/role/ci/secret-id#{label}", toSecret={"name": label, "keys": ["role_id", "secret_id"]}, **more)
 
 
+def enforcement(**targets):
+    return write(ENFORCEMENT, {"mfa_method_ids": [f"${{id:{METHOD}}}"], **targets})
+
+
 class Several(SharedCluster):
     def test_each_label_has_a_secret_id_of_its_own(self):
         self.use("auth/approle")
@@ -70,17 +74,26 @@ class Several(SharedCluster):
         self.assertEqual(self.read(ROLE["path"])["token_policies"], ["reader"])
 
     def test_nobody_logs_in_before_the_enforcement_is_there(self):
-        self.use("auth/userpass", "auth/other=userpass")
+        self.use("auth/userpass")
         password, source = self.password("bob")
-        users = [write(f"auth/{mount}/users/bob", dataFrom=source) for mount in ("userpass", "other")]
-        enforcement = write(ENFORCEMENT, {"mfa_method_ids": [f"${{id:{METHOD}}}"], "auth_method_accessors": ["${accessor:auth/userpass}"]})
-        self.declare(enforcement, *users, reason="ValueMissing")
-        self.assertIn(ENFORCEMENT, self.assert_state("auth/userpass/users/bob", "EnforcementMissing"))
-        self.assertEqual([self.keys(f"auth/{mount}/users") for mount in ("userpass", "other")], [[], ["bob"]])
-        self.declare(*users, enforcement, write(METHOD, {"issuer": "Example"}))
+        bob, method = write("auth/userpass/users/bob", dataFrom=source), write(METHOD, {"issuer": "Example"})
+        by_mount = lambda mount: enforcement(auth_method_accessors=[f"${{accessor:auth/{mount}}}"])
+        self.declare(method, by_mount("misspelt"), bob, reason="ValueMissing")
+        self.assertIn(ENFORCEMENT, self.assert_state(bob["path"], "EnforcementMissing"))
+
+        group, by_group = "identity/group/name/staff", enforcement(identity_group_ids=["${id:identity/group/name/staff}"])
+        self.declare(method, write(group), by_group)
+        self.declare(method, write(group, {"member_entity_ids": ["${id:identity/entity/name/nobody}"]}), by_group, bob, reason="ValueMissing")
+        self.assertIn(group, self.assert_state(bob["path"], "EnforcementMissing"))
+        self.assertEqual(self.keys("auth/userpass/users"), [])
+
+        self.declare(bob, by_mount("userpass"), method)
         answer = self.call("POST", "auth/userpass/login/bob", {"password": password}, token="")[1]
         self.assertFalse(api.at(answer, "auth", "client_token"))
         self.assertEqual(self.keys("auth/userpass/users"), ["bob"])
+        login = write("auth/userpass/login/bob", dataFrom=source, toSecret={"name": "token", "keys": ["client_token"]})
+        self.declare(bob, by_mount("userpass"), method, login, reason="RefusedByOpenBao")
+        self.assertIn("MFA", self.assert_state(login["path"], "RefusedByOpenBao"))
 
 
 class OnTheNewerVersion(Several):

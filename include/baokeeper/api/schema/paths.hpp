@@ -2361,6 +2361,7 @@ struct ItemStatus : Block {
   Text revision;
   List reported;
   Text uuid;
+  Text made;
   Text deletionPolicy;
   Text snapshotRequestedAt;
 };

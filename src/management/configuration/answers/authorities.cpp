@@ -92,7 +92,10 @@ async::Task<Result<Done>> put_into_service(Pass& pass, const WriteView& view, st
   if (done && !name.empty() && kube::text_at(*issuers, {"key_info", id, "issuer_name"}) != name) {
     done = co_await rename_issuer(pass, fmt::format("{}/issuer/{}", mount, id), name);
   }
-  if (done && !kube::flag_at(*issuers, {"key_info", id, "is_default"})) {
+  // A mount's second root CA is the default only where a person has chosen it.
+  const bool is_default = !view.item.name.starts_with(view.mount + "/root/rotate/") ||
+                          kube::flag_at(*issuers, {"key_info", former, "is_default"});
+  if (done && is_default && !kube::flag_at(*issuers, {"key_info", id, "is_default"})) {
     kube::Object body;
     body["default"] = id;
     done = co_await pass.write(mount + "/config/issuers", std::move(body));

@@ -63,8 +63,7 @@ std::string issuer_made(const kube::Object& list, const std::string& made) {
 }
 
 bool is_renewal(const WriteView& view, const Record& record) {
-  return is_authority(view.traits) && !record.replaced.empty() &&
-         !view.item.name.starts_with(view.mount + "/root/rotate/");
+  return is_authority(view.traits) && !record.replaced.empty();
 }
 
 std::string issuer_with_key(const kube::Object& list,

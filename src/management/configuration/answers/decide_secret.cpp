@@ -175,7 +175,8 @@ PasswordStep decide_password(const WriteView& view,
   }
   const PasswordHome home = home_of(view, field);
   // After a restore, or with another mount, only status knows that there was one.
-  const bool was_made = record.generated.contains(field) || view.line.applied == view.item.digest ||
+  const bool was_made = view.of_former_mount.value_or(record).generated.contains(field) ||
+                        view.line.applied == view.item.digest ||
                         (view.line.fields.contains(field) && !record.sent.contains(field));
   const bool is_asked_for = view.is_revised() && !view.is_unchanged_since_applied();
   if (was_made && !record.pending && !is_asked_for && (value.empty() || home.secret.empty())) {

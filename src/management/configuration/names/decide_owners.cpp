@@ -70,6 +70,12 @@ bool Owners::declares(const Place& place) const {
   return found != items_.end() && std::ranges::count(found->second, place, &Claim::place) > 0;
 }
 
+bool Owners::is_declared_by(const Place& place, std::string_view configuration) const {
+  const auto found = items_.find(in_lower_case(place));
+  return found != items_.end() &&
+         std::ranges::count(found->second, configuration, &Claim::configuration) > 0;
+}
+
 bool Owners::has_other_spelling(const Place& place) const {
   const auto found = items_.find(in_lower_case(place));
   return found != items_.end() &&

@@ -22,6 +22,7 @@ class Owners {
   void add(const kube::Object& configuration);
 
   bool declares(const Place& place) const;
+  bool is_declared_by(const Place& place, std::string_view configuration) const;
   bool has_other_spelling(const Place& place) const;
   /// A write that needs this mount; null where there is none.
   const Claim* write_below(const Place& mount) const;
