@@ -71,7 +71,7 @@ reasons:
   UnknownField:
     under: [OpenBaoConfiguration, Event]
     means: The server's schema has no such field or path. Nothing of the item was sent.
-    do: Correct the spelling.
+    do: Correct the spelling, remove the field, or set `spec.unknownFields` to Ignore.
   ValueMissing:
     under: [OpenBaoConfiguration, Event]
     means: A Secret of `dataFrom`, its key, or what a reference names is missing.
@@ -129,7 +129,7 @@ reasons:
     do: Add `signedBy` to an intermediate CA, or give the item a new `revision`.
   WriteWarning:
     under: [Event]
-    means: OpenBao warned when it made a key or a certificate, or a write changed a field that the manifest does not name.
+    means: OpenBao warned when it made a key or a certificate, a write changed a field that the manifest does not name, or an unknown field was left out.
   DeletionWaits:
     under: [OpenBaoConfiguration]
     means: The item has left the manifest. It is deleted after a snapshot, and once the other items are in sync.

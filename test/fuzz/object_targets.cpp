@@ -143,7 +143,8 @@ void declared_access(std::string_view bytes) {
 /// Each item also stands in for what OpenBao answers about it.
 void declared_configuration(std::string_view bytes) {
   const kube::Object configuration = object_in(bytes);
-  (void)management::summary(management::read_lines(kube::array_at(configuration, {"status", "items"})));
+  (void)management::summary(
+      management::read_lines(kube::array_at(configuration, {"status", "items"})));
   for (const management::Item& item : management::read_items(configuration)) {
     (void)management::why_refused(item, item.deletes);
     const management::Line line{item};

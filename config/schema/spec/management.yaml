@@ -332,6 +332,12 @@ DeclaredSpec:
         applied either way. Absent means Correct.
       type: string
       enum: [Correct, Report]
+    unknownFields:
+      description: >-
+        What happens to a field that the server's schema does not have. Refuse sends nothing of its item. Ignore leaves the
+        field out, as OpenBao would, and names it in status. Absent means Refuse.
+      type: string
+      enum: [Refuse, Ignore]
     policies:
       description: ACL policies. They are written first.
       type: array

@@ -2117,6 +2117,7 @@ constexpr DeclaredSpec::DeclaredSpec(const Field* up, const char* own_name) : Bl
   , cluster(this, "cluster")
   , namespace_(this, "namespace")
   , drift(this, "drift")
+  , unknownFields(this, "unknownFields")
   , policies(this, "policies")
   , mounts(this, "mounts")
   , writes(this, "writes")

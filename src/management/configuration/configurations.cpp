@@ -6,6 +6,7 @@
 #include "finalizer.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <numeric>
@@ -58,10 +59,20 @@ async::Task<Outcome> sync_item(Comparison& run, Item item, Line& line) {
     line.applied.clear();
     co_return std::move(*twice);
   }
-  if (item.kind != Kind::Write) {
-    co_return co_await sync_policy_or_mount(run, std::move(item), line);
+  run.ignored.clear();
+  const bool is_new = line.applied != item.digest;
+  auto syncing = item.kind == Kind::Write ? sync_write(run, item, line)
+                                          : sync_policy_or_mount(run, item, line);
+  const Outcome outcome = co_await std::move(syncing);
+  if (run.ignored.empty() || !outcome.good()) {
+    co_return outcome;
   }
-  co_return co_await sync_write(run, std::move(item), line);
+  const std::string told = fmt::format("OpenBao has no field {} here, so that has no effect.",
+                                       fmt::join(run.ignored, ", "));
+  if (is_new) {
+    run.event(true, "WriteWarning", item, told);
+  }
+  co_return Outcome{"Unverified", outcome.message.empty() ? told : told + " " + outcome.message};
 }
 
 bool may_need_a_later_item(const Outcome& outcome) {

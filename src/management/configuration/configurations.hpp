@@ -4,6 +4,7 @@
 
 #include "../pass.hpp"
 #include "../report.hpp"
+#include "decide_endpoint.hpp"
 #include "decide_items.hpp"
 #include "names/decide_names.hpp"
 #include "names/decide_owners.hpp"
@@ -31,8 +32,13 @@ struct Comparison {
   std::vector<Item> protections;  // see protections_among()
   std::vector<Line> deleted;      // status.deleted
   bool awaits_snapshot = false;
+  std::set<std::string> ignored;  // the unknown fields of the item that is being compared
 
   async::Task<Result<const Mounts*>> mounts_of(Place place);
+  /// UnknownField, or else it takes such fields out of `given`, as spec.unknownFields has it.
+  std::optional<Outcome> check_fields(const Endpoint& endpoint,
+                                      kube::Object& given,
+                                      std::string_view where);
   void event(bool warning, Reason reason, const Place& place, std::string_view what) const;
   void drift_corrected(const Place& place) const;
 };

@@ -81,14 +81,26 @@ std::optional<Outcome> Endpoint::why_unknown(const kube::Object& given,
           fmt::format("{}: OpenBao has no field {} here. Write {}.", where, name, meant)};
     }
     if (!open) {
-      return Outcome{"UnknownField",
-                     fmt::format("{}: OpenBao has no field {} here, and would ignore it. Remove "
-                                 "it; bao path-help lists those that it has.",
-                                 where,
-                                 name)};
+      return Outcome{
+          "UnknownField",
+          fmt::format(
+              "{}: OpenBao has no field {} here, and would ignore it. Remove "
+              "it, or set spec.unknownFields to Ignore. bao path-help lists those that it has.",
+              where,
+              name)};
     }
   }
   return std::nullopt;
+}
+
+std::set<std::string> Endpoint::ignored_among(const kube::Object& given) const {
+  std::set<std::string> ignored;
+  for (const auto& field : given) {
+    if (!open && !fields.contains(field.key())) {
+      ignored.emplace(field.key());
+    }
+  }
+  return ignored;
 }
 
 kube::json::value Endpoint::default_of(std::string_view field) const {

@@ -57,6 +57,12 @@ Outcome outcome_when_missing(const WriteView& view) {
   if (!view.endpoint.readable || (record.never_shown && view.traits.makes == Makes::Other)) {
     return {"Unverified", "OpenBao accepted the request, and does not show its effect."};
   }
+  if (view.traits.makes != Makes::Other && !is_authority(view.traits)) {
+    return {"Vanished",
+            "OpenBao no longer has this secret ID or token: it has expired, was used up or "
+            "destroyed, or an older snapshot was restored. Give the item a new revision to make "
+            "another, or remove it."};
+  }
   return vanished();
 }
 

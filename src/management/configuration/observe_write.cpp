@@ -91,7 +91,8 @@ Problem read_fields(Comparison& run, WriteView& view, Mount mount) {
   co_return co_await read_secrets(run.pass, view);
 }
 
-Problem read_endpoint(Pass& pass, WriteView& view, bool is_in_kv) {
+Problem read_endpoint(Comparison& run, WriteView& view, bool is_in_kv) {
+  Pass& pass = run.pass;
   if (view.traits.kv_version != 0) {
     view.endpoint.readable = true;
     co_return std::nullopt;
@@ -113,7 +114,10 @@ Problem read_endpoint(Pass& pass, WriteView& view, bool is_in_kv) {
         "UnknownField",
         fmt::format(
             "path: its mount takes no write there. bao path-help lists the paths that it has{}.",
-            is_in_kv ? "; a secret of KV version 2 is below MOUNT/data/" : "")};
+            is_in_kv ? "; a secret of KV version 2 is below MOUNT/data/"
+            : view.endpoint.readable
+                ? "; a manifest cannot ask for what only a read gives, such as leased credentials"
+                : "")};
   }
   // A transit key also takes the fields of its config.
   if (!view.traits.changed_at.empty()) {
@@ -126,13 +130,15 @@ Problem read_endpoint(Pass& pass, WriteView& view, bool is_in_kv) {
   }
   drop_names_of_path(view);
   use_names_of_request(view);
-  kube::Object checked = view.fields;
   if (at(view.item.written, schema::kDeclaredWrite.signedBy).is_object()) {
-    checked.erase("issuer_name");  // the operator gives it to the issuer after the import
+    // The operator gives it to the issuer after the import.
+    view.endpoint.fields.emplace("issuer_name", kube::Object());
   }
-  if (auto unknown = view.endpoint.why_unknown(checked, "data")) {
+  if (auto unknown = run.check_fields(view.endpoint, view.fields, "data")) {
     co_return unknown;
   }
+  std::erase_if(view.generated,
+                [&view](const auto& field) { return !view.fields.contains(field); });
   co_return why_it_cannot_be_signed(view);
 }
 
@@ -281,7 +287,7 @@ Problem observe_write(Comparison& run, WriteView& view) {
   const bool is_in_kv = mount->kv_version() != 0;
   auto problem = co_await read_fields(run, view, *mount);
   if (!problem) {
-    problem = co_await read_endpoint(run.pass, view, is_in_kv);
+    problem = co_await read_endpoint(run, view, is_in_kv);
   }
   if (problem) {
     co_return problem;

@@ -111,15 +111,16 @@ async::Task<Outcome> sync_policy(Comparison& run, Item item, Line& line, bool ma
 }
 
 async::Task<Outcome> sync_mount(Comparison& run, Item item, Line& line, bool may_create) {
-  if (const kube::Object& config = object_at(item.written, schema::kDeclaredMount.config);
+  if (kube::Object config = object_at(item.written, schema::kDeclaredMount.config);
       !config.empty()) {
     const auto document = co_await run.pass.schema("sys/mounts/any/tune");
     if (!document) {
       co_return refused_by_openbao("read the schema", document.error());
     }
-    if (auto unknown = Endpoint(*document).why_unknown(config, "config")) {
+    if (auto unknown = run.check_fields(Endpoint(*document), config, "config")) {
       co_return std::move(*unknown);
     }
+    put_at(item.written, schema::kDeclaredMount.config) = std::move(config);
   }
   const bool had_mount = !line.uuid.empty();
   const auto step = co_await look_at_mount(run, item, line);
@@ -186,6 +187,19 @@ async::Task<Result<const Mounts*>> Comparison::mounts_of(Place place) {
     mounts[place.ns] = std::move(read).value();
   }
   co_return &mounts[place.ns];
+}
+
+std::optional<Outcome> Comparison::check_fields(const Endpoint& endpoint,
+                                                kube::Object& given,
+                                                std::string_view where) {
+  if (text_at(declared.object, schema::kOpenBaoConfiguration.spec.unknownFields) != "Ignore") {
+    return endpoint.why_unknown(given, where);
+  }
+  for (const std::string& field : endpoint.ignored_among(given)) {
+    given.erase(field);
+    ignored.insert(fmt::format("{}.{}", where, field));
+  }
+  return std::nullopt;
 }
 
 void Comparison::event(bool warning,

@@ -151,7 +151,7 @@ async::Task<Result<Done>> send_write(Comparison& run, WriteView& view, WriteStep
   CO_RETURN_IF_ERROR(answer);
   if (step.once && view.record.pending) {
     hold_answer(pass, view, *answer);
-    tell_shortened_life(run, view, *answer);
+    tell_warnings(run, view, *answer);
     co_return Done{};
   }
   auto read = co_await read_live(pass, view);

@@ -67,7 +67,8 @@ async::Task<Result<Done>> make_intermediate(Comparison& run, WriteView& view, ku
 async::Task<Result<Done>> delete_issuer(Pass& pass, std::string mount, std::string id);
 /// A renewed CA first takes the place of the former one.
 Problem check_issuer(Pass& pass, WriteView& view);
-/// Tells OpenBao's warning that a certificate ends sooner than was asked for.
-void tell_shortened_life(const Comparison& run, const WriteView& view, const kube::Object& answer);
+/// Tells OpenBao's warning that a certificate ends sooner than was asked for, or that it made
+/// nothing.
+void tell_warnings(const Comparison& run, const WriteView& view, const kube::Object& answer);
 
 }  // namespace baokeeper::management

@@ -183,6 +183,13 @@ class Export(LiveStory):
         self.apply(self.vault, yaml.safe_load(exported.stdout)["spec"])
         self.assertEqual(ask(self.vault, "LIST", "identity/mfa/method")["key_info"], before)
 
+    def test_a_role_with_a_policy_that_is_gone_fits_an_empty_namespace(self):
+        self.start(self.vault)
+        ask(self.vault, "POST", "sys/namespaces/empty", {})
+        ask(self.vault, "POST", "identity/group/name/staff", {"policies": ["gone"]})
+        self.apply(self.vault, {**yaml.safe_load(self.export(self.vault).stdout)["spec"], "namespace": "empty"})
+        self.assertEqual(ask(self.vault, "GET", "empty/identity/group/name/staff")["policies"], ["gone"])
+
     def test_a_namespace_has_only_its_own(self):
         self.start(self.vault)
         post = lambda path, body: ask(self.vault, "POST", path, body)

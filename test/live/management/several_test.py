@@ -1,4 +1,4 @@
-"""Several answers of one path, and items that need another namespace, a later policy or an MFA enforcement."""
+"""Several answers of one path, and items that need another namespace, a later policy, an unknown field or an MFA enforcement."""
 
 from dev.stage.clients import accesses, api
 from dev.stage.clients.cluster import NEWER_VERSION
@@ -72,6 +72,27 @@ class Several(SharedCluster):
         self.declare(ROLE, reason="PolicyMissing")
         self.declare({**ROLE, "allowMissingPolicies": True})
         self.assertEqual(self.read(ROLE["path"])["token_policies"], ["reader"])
+
+    def test_unknown_fields_are_left_out_and_named_when_the_manifest_asks(self):
+        self.mounts = [{"path": "auth/approle", "type": "approle", "config": {"max_lease_ttl": "2h", "colour": "red"}}]
+        role = write(ROLE["path"], {"token_ttl": "1h", "bound_cidr": "10.0.0.0/8"})
+        self.declare(role, reason="UnknownField")
+        self.assertNotIn("approle/", self.read("sys/auth"))
+        self.declare(role, unknownFields="Ignore")
+        self.assertIn("data.bound_cidr", self.assert_state(ROLE["path"], "Unverified"))
+        self.assertIn("config.colour", self.assert_state("auth/approle", "Unverified"))
+        self.wait_event("WriteWarning", "bound_cidr")
+        self.assertEqual((self.read(ROLE["path"])["token_ttl"], self.read("sys/auth/approle/tune")["max_lease_ttl"]), (3600, 7200))
+        self.assert_rests()
+        self.declare(role, unknownFields="Refuse", reason="UnknownField")
+
+    def test_a_second_enrolment_tells_why_it_has_no_answer(self):
+        ids = {"method_id": f"${{id:{METHOD}}}", "entity_id": "${id:identity/entity/name/bob}"}
+        enrol = write("identity/mfa/method/totp/admin-generate", ids, toSecret={"name": "bob-totp", "keys": ["url"]})
+        needed = [write(METHOD, {"issuer": "Example"}), write("identity/entity/name/bob")]
+        self.declare(*needed, enrol)
+        self.declare(*needed, {**enrol, "revision": "2"}, reason="ValueLost")
+        self.wait_event("WriteWarning", "already has a secret")
 
     def test_nobody_logs_in_before_the_enforcement_is_there(self):
         self.use("auth/userpass")

@@ -2343,6 +2343,7 @@ struct DeclaredSpec : Block {
   Text cluster;
   Text namespace_;
   Text drift;
+  Text unknownFields;
   ListOf<DeclaredPolicy> policies;
   ListOf<DeclaredMount> mounts;
   ListOf<DeclaredWrite> writes;

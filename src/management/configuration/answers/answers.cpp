@@ -102,7 +102,8 @@ std::optional<Outcome> why_it_is_lost(const WriteView& view,
     return Outcome{
         "ValueLost",
         fmt::format("toSecret.keys: no answer with {} has reached the Secret, and OpenBao "
-                    "does not show it. Correct the key, or give the item a new revision "
+                    "does not show it. See Event WriteWarning if there is one, correct the key, or "
+                    "give the item a new revision "
                     "to make another.",
                     key)};
   }

@@ -54,7 +54,7 @@ async::Task<Result<std::string>> certify_key(Comparison& run,
         co_await pass.ask(signing_issuer(view) + "/sign-intermediate",
                           signing_request(view, kube::text_at(*request, {"data", "csr"})));
     CO_RETURN_IF_ERROR(answer);
-    tell_shortened_life(run, view, *answer);
+    tell_warnings(run, view, *answer);
     kube::Object chain;
     chain["certificate"] = signed_chain(*answer);
     const auto imported = co_await pass.write(mount + "/intermediate/set-signed", std::move(chain));
@@ -153,7 +153,8 @@ Problem check_signer(Comparison& run, const WriteView& view) {
   if (!document) {
     co_return refused_by_openbao("read the schema", document.error());
   }
-  co_return Endpoint(*document).why_unknown(view.signing, "signedBy.data");
+  kube::Object signing = view.signing;  // OpenBao ignores the same fields
+  co_return run.check_fields(Endpoint(*document), signing, "signedBy.data");
 }
 
 async::Task<Result<Done>> make_intermediate(Comparison& run, WriteView& view, kube::Object body) {
@@ -248,9 +249,12 @@ Problem check_issuer(Pass& pass, WriteView& view) {
   co_return why_it_cannot_issue(issuer, pass.services.clock.wall_now());
 }
 
-void tell_shortened_life(const Comparison& run, const WriteView& view, const kube::Object& answer) {
+void tell_warnings(const Comparison& run, const WriteView& view, const kube::Object& answer) {
   for (const std::string& warning : words_of(kube::at(answer, {"warnings"}))) {
-    if (warning.find("TTL") != std::string::npos) {
+    // An answer without data has only this to say why.
+    if (warning.find("TTL") != std::string::npos ||
+        (!view.traits.only_in_answer.empty() && kube::object_at(answer, {"data"}).empty() &&
+         view.traits.makes == Makes::Other)) {
       run.event(true, "WriteWarning", view.item, "OpenBao says: " + without_secrets(warning, view));
     }
   }
