@@ -76,6 +76,11 @@ bool is_zero(const value& value) {
                                                           normal_form(scalar_text(value)) == "0"));
 }
 
+std::chrono::seconds seconds_in(const value& value) {
+  const auto duration = parse_duration(normal_form(scalar_text(value)) + "s");
+  return duration ? std::chrono::floor<std::chrono::seconds>(*duration) : std::chrono::seconds();
+}
+
 bool shows_all(const kube::Object& wanted, const kube::Object& shown) {
   return std::ranges::all_of(wanted, [&shown](const auto& field) {
     return means_same(field.value(), kube::at(shown, {field.key()}));

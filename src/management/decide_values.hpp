@@ -4,6 +4,7 @@
 
 #include "baokeeper/kube/object.hpp"
 
+#include <chrono>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,9 @@ bool means_same(const kube::json::value& wanted, const kube::json::value& shown)
 
 /// Whether it is null, false, zero or empty.
 bool is_zero(const kube::json::value& value);
+
+/// Of a duration as OpenBao takes it; 0 for anything else.
+std::chrono::seconds seconds_in(const kube::json::value& value);
 
 /// Whether `shown` has every field of `wanted` with the same meaning.
 bool shows_all(const kube::Object& wanted, const kube::Object& shown);

@@ -24,7 +24,7 @@ constexpr std::string_view kListQuery = "?list=true";
 
 /// Names may have spaces and any letters. No name has a question mark.
 std::string escaped(std::string_view path) {
-  const std::size_t end = path.size() - (path.ends_with(kListQuery) ? kListQuery.size() : 0);
+  const std::size_t end = std::min(path.find('?'), path.size());
   return percent_encoded(path.substr(0, end), "/@=+:") + std::string(path.substr(end));
 }
 

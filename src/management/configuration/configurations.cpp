@@ -31,20 +31,6 @@ Owners owners_of(const Pass& pass) {
   return owners;
 }
 
-/// Whether another spelling of this item's name is the same item.
-async::Task<bool> is_case_ignored(Comparison& run, Place item) {
-  const auto mounts = co_await run.mounts_of(item);
-  const Mount* mount = mounts ? (*mounts)->serving(item.name) : nullptr;
-  if (item.kind != Kind::Write || mount == nullptr || !ignores_case(*mount, item.name)) {
-    co_return item.kind == Kind::Policy;
-  }
-  if (mount->type() != "ldap") {
-    co_return true;
-  }
-  const auto config = co_await run.pass.read(item.root() + mount->path + "/config");
-  co_return !config || !kube::flag_at(*config, {"case_sensitive_names"});
-}
-
 async::Task<Outcome> sync_item(Comparison& run, Item item, Line& line) {
   if (auto refused = why_refused(item, item.deletes)) {
     co_return std::move(*refused);
@@ -288,6 +274,19 @@ void sort_by_urgency(Pass& pass, std::vector<ObjectKey>& keys) {
 }
 
 }  // namespace
+
+async::Task<bool> is_case_ignored(Comparison& run, Place item) {
+  const auto mounts = co_await run.mounts_of(item);
+  const Mount* mount = mounts ? (*mounts)->serving(item.name) : nullptr;
+  if (item.kind != Kind::Write || mount == nullptr || !ignores_case(*mount, item.name)) {
+    co_return item.kind == Kind::Policy;
+  }
+  if (mount->type() != "ldap") {
+    co_return true;
+  }
+  const auto config = co_await run.pass.read(item.root() + mount->path + "/config");
+  co_return !config || !kube::flag_at(*config, {"case_sensitive_names"});
+}
 
 async::Task<void> reconcile_configurations(Pass& pass) {
   const Declarations& declarations = pass.services.declarations;

@@ -43,6 +43,9 @@ struct Comparison {
   void drift_corrected(const Place& place) const;
 };
 
+/// Whether another spelling of this item's name is the same item.
+async::Task<bool> is_case_ignored(Comparison& run, Place item);
+
 /// Replaces the references in `value`, or says why one cannot be.
 async::Task<std::optional<Outcome>> resolve_references(Comparison& run,
                                                        Place place,

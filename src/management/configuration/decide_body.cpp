@@ -100,7 +100,8 @@ std::set<std::string> former_fields(const WriteView& view) {
     }
   }
   std::erase_if(before, [&view](const std::string& field) {
-    return names_field(view, view.fields, field) || view.generated.contains(field) ||
+    return names_field(view, view.fields, field) || names_field(view, view.of_relatives, field) ||
+           view.generated.contains(field) ||
            view.record.generated.contains(field) ||  // OpenBao may have its only copy
 
            view.endpoint.parameters.contains(field) ||

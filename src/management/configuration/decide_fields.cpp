@@ -133,6 +133,22 @@ std::optional<Outcome> why_it_would_erase(const WriteView& view, const kube::Obj
   return std::nullopt;
 }
 
+std::optional<Outcome> why_part_contradicts(const WriteView& view, std::string_view whole) {
+  for (const auto& own : object_at(view.item.written, schema::kDeclaredWrite.data)) {
+    for (const auto& other : view.of_relatives) {
+      if (!whole.empty() && without_token_prefix(own.key()) == without_token_prefix(other.key()) &&
+          !means_same(own.value(), other.value())) {
+        return Outcome{
+            "ItemDeclaredTwice",
+            fmt::format("data.{}: the write to {} declares another value. Remove one of the two.",
+                        std::string_view(own.key()),
+                        whole)};
+      }
+    }
+  }
+  return std::nullopt;
+}
+
 std::vector<std::string> added_policies(const WriteView& view) {
   std::vector<std::string> names;
   for (const std::string_view field : {"token_policies", "policies"}) {
@@ -162,6 +178,16 @@ std::string without_secrets(std::string_view message, const WriteView& view) {
         std::fill_n(hidden.begin() + static_cast<std::ptrdiff_t>(at), piece, true);
       }
     }
+  }
+  // Where OpenBao has escaped a character, the pieces beside it are too short to be found.
+  const auto is_in_word = [message](std::size_t at) {
+    return message[at] != ' ' && (message[at] != '"' || (at > 0 && message[at - 1] == '\\'));
+  };
+  for (std::size_t at = 1; at < message.size(); ++at) {
+    hidden[at] = hidden[at] || (hidden[at - 1] && is_in_word(at));
+  }
+  for (std::size_t at = message.size(); at-- > 1;) {
+    hidden[at - 1] = hidden[at - 1] || (hidden[at] && is_in_word(at - 1));
   }
   std::string masked;
   for (std::size_t at = 0; at < message.size(); ++at) {

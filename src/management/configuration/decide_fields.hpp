@@ -29,4 +29,8 @@ std::vector<std::string> added_policies(const WriteView& view);
 /// `message` without the values that came from Secrets: OpenBao's errors may repeat them.
 std::string without_secrets(std::string_view message, const WriteView& view);
 
+/// ItemDeclaredTwice where the item at `whole`, of which this is a part, has another value of a
+/// field.
+std::optional<Outcome> why_part_contradicts(const WriteView& view, std::string_view whole);
+
 }  // namespace baokeeper::management

@@ -263,8 +263,8 @@ Outcome summary(const std::vector<Line>& lines) {
     return {"InSync",
             unverified == 0
                 ? "OpenBao has every item as declared."
-                : fmt::format("OpenBao has every item as declared, as far as it can be read back. "
-                              "status.items has {} that cannot, with state Unverified.",
+                : fmt::format("OpenBao has every item as declared, except for what is Unverified. "
+                              "status.items has {} with that state, and says why.",
                               unverified)};
   }
   const auto first = std::ranges::min_element(lines, {}, [](const Line& line) {

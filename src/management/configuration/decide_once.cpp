@@ -6,6 +6,7 @@
 #include "decide_spelling.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
+#include "baokeeper/base/duration.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -107,6 +108,17 @@ Outcome outcome_when_sent(const WriteView& view, const Record& record) {
             fmt::format("OpenBao {}does not show {}.",
                         record.found ? "had this before the manifest, and " : "",
                         fmt::join(hidden, ", "))};
+  }
+  if (view.traits.takes_key && !view.live->contains("public_key")) {
+    return {"Unverified",
+            "OpenBao does not show the seed, so another key of this name goes unseen."};
+  }
+  if (const auto end = shortened_end(view, record)) {
+    return {
+        "Unverified",
+        fmt::format("The CA ends at {}, sooner than its ttl asks. Raise max_lease_ttl of the mount "
+                    "that has signed it, and give the item a new revision.",
+                    format_rfc3339(*end))};
   }
   const bool is_secret_id =
       view.traits.makes == Makes::SecretId || view.traits.makes == Makes::CustomSecretId;

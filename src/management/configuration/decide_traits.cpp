@@ -207,6 +207,10 @@ PathTraits traits_of(const Mount& mount, std::string_view path) {
                 at("transit", "keys/+/import");
   if (at("transit", "keys/+/config keys/+/import") || at("userpass", "users/+/policies")) {
     traits.shown_at = path.substr(0, path.rfind('/'));
+  } else if (at("ssh", "issuers/import/+")) {
+    traits.shown_at = fmt::format("{}/issuer{}", mount.path, path.substr(path.rfind('/')));
+  } else if (at("system", "config/ui/headers/+")) {
+    traits.shown_at = fmt::format("{}?multivalue=true", path);
   } else if (at("transit", "keys/+")) {
     traits.changed_at = fmt::format("{}/config", path);
     traits.makes_key = true;
@@ -248,6 +252,19 @@ bool generates(const PathTraits& traits, const kube::Object& fields) {
   const bool brings_key =
       fields.contains("private_key") || fields.contains("key") || fields.contains("url");
   return traits.once && !(traits.takes_key && brings_key);
+}
+
+std::string whole_of(const Mount& mount, std::string_view path) {
+  const bool is_part =
+      (is_at(mount, path, "approle", "role/+/+") && !path.ends_with("secret-id")) ||
+      is_at(mount, path, "userpass", "users/+/policies") ||
+      is_at(mount, path, "transit", "keys/+/config");
+  return std::string(is_part ? path.substr(0, path.rfind('/')) : "");
+}
+
+std::string_view without_token_prefix(std::string_view field) {
+  constexpr std::string_view kPrefix = "token_";
+  return field.substr(field.starts_with(kPrefix) ? kPrefix.size() : 0);
 }
 
 bool makes_another_each_time(const PathTraits& traits) {

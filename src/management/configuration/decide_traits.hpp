@@ -65,6 +65,10 @@ bool ignores_case(const Mount& mount, std::string_view path);
 inline bool is_authority(const PathTraits& traits) {
   return traits.makes == Makes::RootCa || traits.makes == Makes::IntermediateCa;
 }
+/// For a path that sets only some fields of another, such as users/NAME/policies: that other one.
+std::string whole_of(const Mount& mount, std::string_view path);
+/// policies and token_policies are one field there.
+std::string_view without_token_prefix(std::string_view field);
 /// Whether several items can have this path, because none of them changes what another has made.
 bool makes_another_each_time(const PathTraits& traits);
 bool rotates_password(std::string_view path);

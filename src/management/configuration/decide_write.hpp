@@ -60,6 +60,7 @@ struct WriteView {
   bool corrects = true;
   std::string configuration;             // its name
   kube::Object fields;                   // of data and dataFrom
+  kube::Object of_relatives;             // see Owners::data_of_relatives()
   kube::Object signing;                  // signedBy.data
   std::set<std::string> from_secrets;    // names
   std::set<std::string> generated;       // names of those that have `generate`

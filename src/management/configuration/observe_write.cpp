@@ -284,6 +284,10 @@ Problem observe_write(Comparison& run, WriteView& view) {
                       "A label after # is only for a path that gives another secret ID, token or "
                       "certificate at each request. Remove it; no name in OpenBao can have a #."};
   }
+  view.of_relatives = run.owners.data_of_relatives(*mount, view.item);
+  if (auto twice = why_part_contradicts(view, whole_of(*mount, view.item.name))) {
+    co_return twice;
+  }
   const bool is_in_kv = mount->kv_version() != 0;
   auto problem = co_await read_fields(run, view, *mount);
   if (!problem) {

@@ -216,6 +216,24 @@ async::Task<std::optional<Outcome>> delete_item(Comparison& run,
   co_return std::nullopt;
 }
 
+/// Empty where it can be deleted at its path.
+async::Task<Result<std::string>> why_write_stays(Comparison& run, Line line, Mounts mounts) {
+  const auto record = co_await read_record(run.pass, line.key());
+  CO_RETURN_IF_ERROR(record);
+  const Mount* serving = mounts.serving(line.name);
+  if (const Mount* own = mounts.with_uuid(record->uuid); own != nullptr && own != serving) {
+    co_return fmt::format(
+        "Nothing is deleted, because its mount has moved to {}. Delete {} there, unless you have "
+        "declared it there.",
+        own->path,
+        record->made.empty() ? "it" : record->made);
+  }
+  co_return serving == nullptr && record->uuid.empty()
+      ? "Nothing is deleted, because no mount serves its path. If that mount has moved, delete it "
+        "there."
+      : "";
+}
+
 }  // namespace
 
 async::Task<Result<Done>> release_item(Comparison& run, Place place) {
@@ -243,10 +261,33 @@ async::Task<std::optional<Outcome>> remove_item(Comparison& run, Line& line) {
     [[maybe_unused]] const auto released = co_await release_item(run, line);
     co_return std::nullopt;
   }
-  Result<Contents> contents = Contents::Replaceable;
   std::optional<Mount> serving;
   if (mount != nullptr) {
     serving = *mount;
+  }
+  if (mounts && line.kind == Kind::Write) {
+    const auto stays = co_await why_write_stays(run, line, **mounts);
+    if (!stays) {
+      co_return refused_by_openbao("read its record", stays.error());
+    }
+    if (!stays->empty()) {
+      run.event(true, "MountDiffers", line, "It has left the manifest. " + *stays);
+      co_return std::nullopt;
+    }
+  }
+  // The deletion of a part would reset a field that has moved to the whole.
+  if (!is_mount && serving &&
+      std::ranges::any_of(run.owners.data_of_relatives(*serving, line),
+                          [&line](const auto& field) {
+                            return std::ranges::count(line.fields,
+                                                      without_token_prefix(field.key()),
+                                                      without_token_prefix) > 0;
+                          }) &&
+      !whole_of(*serving, line.name).empty()) {
+    co_return std::nullopt;
+  }
+  Result<Contents> contents = Contents::Replaceable;
+  if (serving) {
     contents = co_await contents_of(run.pass, line, *serving);
   }
   if (!contents) {

@@ -31,6 +31,12 @@ async::Task<Result<bool>> has_write(Pass& pass, Line line, Mount mount) {
 }
 
 async::Task<Result<bool>> is_there(Comparison& run, Line line) {
+  if (run.owners.has_other_spelling(line)) {
+    const bool is_declared = co_await is_case_ignored(run, line);
+    if (is_declared) {
+      co_return false;
+    }
+  }
   const auto mounts = co_await run.mounts_of(line);
   if (!mounts) {
     co_return mounts.is(ErrorKind::NotFound) ? Result<bool>(false) : mounts.error();

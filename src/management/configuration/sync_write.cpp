@@ -9,6 +9,7 @@
 #include "writes.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -187,7 +188,17 @@ async::Task<Outcome> sync_fields(Comparison& run, WriteView& view, Line& line) {
   if (!done) {
     Error error = done.error();
     error.message = without_secrets(error.message, view);
-    co_return refused_by_openbao("write it", error);
+    Outcome refused = refused_by_openbao("write it", error);
+    if (error.message.find("invalid member group ID") != std::string::npos) {
+      refused.message += " A group takes members only from its own namespace.";
+    }
+    if (!step.resets.empty()) {
+      refused.message += fmt::format(
+          " The request also resets {}, which has left the manifest. If OpenBao refuses that, "
+          "declare it again as it is.",
+          fmt::join(step.resets, ", "));
+    }
+    co_return refused;
   }
   if (step.is_partial) {
     view.line.reported = hashes_of_fields(view.item);

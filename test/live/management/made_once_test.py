@@ -93,6 +93,49 @@ class MadeOnce(SharedCluster):
         self.assertIn("another key", self.assert_state(key["path"], "Vanished"))
         self.declare(write(key["path"], revision="2"))
 
+    def test_a_transit_key_that_cannot_decrypt_what_it_could_is_told(self):
+        self.use("transit")
+        key = write("transit/keys/k", {"type": "ed25519", "deletion_allowed": True})
+        self.declare(key, write("transit/keys/hmac", {"type": "hmac", "key_size": 32}))
+        snapshot = self.server.snapshot(self.token)
+        for name in ("k", "hmac"):
+            self.ask("POST", f"transit/keys/{name}/rotate", {})
+        self.compare()
+        self.assert_ready()
+        self.restore(snapshot)
+        self.assert_state("transit/keys/hmac", "Vanished")
+        for _ in range(2):
+            self.ask("POST", "transit/keys/k/rotate", {})
+        self.ask("POST", "transit/keys/k/config", {"min_decryption_version": 3})
+        self.compare()
+        self.assert_state(key["path"], "Vanished")
+        self.declare({**key, "revision": "2"})
+        self.ask("DELETE", "transit/keys/k/soft-delete")
+        self.compare()
+        self.assertIn("soft-delete-restore", self.assert_state(key["path"], "Vanished"))
+        self.ask("POST", "transit/keys/k/soft-delete-restore", {})
+        self.assert_rests()
+
+    def test_an_ssh_issuer_that_is_gone_is_told(self):
+        self.use("ssh")
+        self.declare(write("ssh/issuers/import/b", SSH_CA, toSecret={"name": "b", "keys": ["public_key"]}))
+        self.assert_state("ssh/issuers/import/b", "InSync")
+        self.ask("DELETE", "ssh/issuer/b")
+        self.compare()
+        self.assert_state("ssh/issuers/import/b", "Vanished")
+
+    def test_a_renewal_leaves_the_default_that_the_manifest_has_chosen(self):
+        self.use("pki")
+        others = [write("pki/root/rotate/internal", {**ROOT_CA, "issuer_name": "second"}), write("pki/config/issuers", {"default": "second"})]
+        self.declare(root(), *others)
+        self.declare(root(revision="2"), *others)
+        self.assertEqual(self.issuer("pki")["issuer_name"], "second")
+
+    def test_a_ca_that_ends_sooner_than_declared_says_so(self):
+        self.use("pki")
+        self.declare(write(ROOT, {**ROOT_CA, "ttl": "3650d"}))
+        self.assertIn("max_lease_ttl", self.assert_state(ROOT, "Unverified"))
+
     def test_a_second_root_is_renewed_and_does_not_become_the_default(self):
         self.use("pki")
         keys = set()

@@ -1,6 +1,6 @@
 """What the operator still knows of policies, mounts and deletions after status was lost, or a snapshot restored."""
 
-from dev.stage.clients import api
+from dev.stage.clients import accesses, api
 from dev.stage.clients.cluster import NEWER_VERSION
 from test.live.management.shared_cluster import READER, SharedCluster, main, write
 
@@ -68,6 +68,27 @@ class Remembered(SharedCluster):
         self.assertEqual((self.keys("auth/approle/role"), self.log_in("approle/login", **self.secret("ci"))), (["ci"], None))
         self.assertIsNotNone(self.read("sys/policies/acl/reader"))
         self.assert_rests()
+
+    def test_a_returned_item_is_another_configurations_in_any_letter_case(self):
+        self.declare(write("identity/group/name/Staff", **DELETE))
+        snapshot = self.server.snapshot(self.token)
+        self.declare()
+        self.restore(snapshot)
+        self.assert_state("identity/group/name/Staff", "ItemReturned")
+        other = accesses.Configuration(self.vault, "other")
+        other.apply(writes=[write("identity/group/name/staff")])
+        other.wait_ready()
+        self.compare()
+        self.assert_ready()
+
+    def test_nothing_is_called_deleted_below_a_mount_that_has_moved(self):
+        self.use("auth/approle")
+        self.declare(write("auth/approle/role/ci", **DELETE))
+        self.ask("POST", "sys/remount", {"from": "auth/approle", "to": "auth/moved"})
+        self.wait("the mount to be moved", lambda: "moved/" in self.read("sys/auth") and self.keys("auth/moved/role"))
+        self.declare(mounts=[{"path": "auth/moved", "type": "approle"}])
+        self.wait_event("MountDiffers", "has moved to auth/moved")
+        self.assertEqual(self.events("ItemDeleted"), [])
 
     def test_what_a_person_makes_after_a_deletion_is_theirs(self):
         self.declare(policies=[{**READER, **DELETE}])

@@ -94,6 +94,42 @@ class Several(SharedCluster):
         self.declare(*needed, {**enrol, "revision": "2"}, reason="ValueLost")
         self.wait_event("WriteWarning", "already has a secret")
 
+    def test_a_field_may_move_between_a_role_and_its_part_but_not_differ(self):
+        self.use("auth/approle")
+        cidrs, other = {"secret_id_bound_cidrs": ["10.0.0.0/8"]}, {"token_bound_cidrs": ["10.1.0.0/16"]}
+        role, part = ROLE["path"], f"{ROLE['path']}/secret-id-bound-cidrs"
+        for items in ([write(role, cidrs)], [write(part, cidrs, deletionPolicy="Delete"), write(role)], [write(role, {**cidrs, **other})]):
+            self.declare(*items)
+            self.assertEqual(self.read(role)["secret_id_bound_cidrs"], ["10.0.0.0/8"])
+            self.assert_rests()
+        self.declare(write(role, cidrs), write(part, {"secret_id_bound_cidrs": ["0.0.0.0/0"]}), reason="ItemDeclaredTwice")
+        self.assertEqual(self.read(role)["secret_id_bound_cidrs"], ["10.0.0.0/8"])
+
+    def test_the_seed_of_a_totp_key_reaches_a_secret_and_another_key(self):
+        self.use("totp")
+        made = write("totp/keys/made", {"generate": True, "issuer": "a", "account_name": "b"}, toSecret={"name": "seed", "keys": ["url", "key"]})
+        copy = write("totp/keys/copy", {"account_name": "c"}, dataFrom={"key": {"secretKeyRef": {"name": "seed", "key": "key"}}})
+        self.declare(made, copy)
+        self.assertIn("seed", self.assert_state(made["path"], "Unverified"))
+        self.assertTrue(self.ask("POST", "totp/code/made", {"code": self.read("totp/code/copy")["code"]})["valid"])
+
+    def test_a_refused_reset_names_its_way_out(self):
+        self.use("transit")
+        versions = {"min_encryption_version": 2, "min_decryption_version": 2}
+        self.declare(write("transit/keys/k"))
+        self.ask("POST", "transit/keys/k/rotate", {})
+        self.declare(write("transit/keys/k", versions))
+        self.ask("POST", "transit/keys/k/trim", {"min_available_version": 2})
+        self.declare(write("transit/keys/k"), reason="RefusedByOpenBao")
+        self.assertIn("declare it again", self.assert_state("transit/keys/k", "RefusedByOpenBao"))
+        self.declare(write("transit/keys/k", versions))
+
+    def test_no_piece_of_an_escaped_value_reaches_status(self):
+        self.use("auth/approle")
+        _, source = self.password("odd", 'Zq9"SEK RET\\x/é%zz')
+        self.declare(write(ROLE["path"], dataFrom={"token_ttl": source["password"]}), reason="RefusedByOpenBao")
+        self.assertNotRegex(self.assert_state(ROLE["path"], "RefusedByOpenBao"), "Zq9|%zz")
+
     def test_nobody_logs_in_before_the_enforcement_is_there(self):
         self.use("auth/userpass")
         password, source = self.password("bob")

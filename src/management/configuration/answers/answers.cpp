@@ -160,7 +160,7 @@ Problem prepare_answer(Pass& pass, const WriteView& view) {
 
 void hold_answer(Pass& pass, const WriteView& view, const kube::Object& answer) {
   const bool is_login = view.traits.makes == Makes::Token;
-  const kube::Object& data = kube::object_at(answer, {is_login ? "auth" : "data"});
+  const kube::Object data = with_seed(kube::object_at(answer, {is_login ? "auth" : "data"}));
   const std::vector<std::string> keys = answer_keys(view);
   kube::Object values = values_in(data, keys);
   // A misspelt key must not cost the value, where nothing knows which field it is.

@@ -92,9 +92,10 @@ async::Task<Result<Done>> put_into_service(Pass& pass, const WriteView& view, st
   if (done && !name.empty() && kube::text_at(*issuers, {"key_info", id, "issuer_name"}) != name) {
     done = co_await rename_issuer(pass, fmt::format("{}/issuer/{}", mount, id), name);
   }
-  // A mount's second root CA is the default only where a person has chosen it.
-  const bool is_default = !view.item.name.starts_with(view.mount + "/root/rotate/") ||
-                          kube::flag_at(*issuers, {"key_info", former, "is_default"});
+  // Where a person has chosen another default, it stays.
+  const std::string current = issuer_named(*issuers, "default");
+  const bool is_first = former.empty() && !view.item.name.starts_with(view.mount + "/root/rotate/");
+  const bool is_default = is_first || current.empty() || current == former;
   if (done && is_default && !kube::flag_at(*issuers, {"key_info", id, "is_default"})) {
     kube::Object body;
     body["default"] = id;

@@ -37,6 +37,17 @@ std::optional<Outcome> why_it_cannot_be_signed(const WriteView& view) {
   return std::nullopt;
 }
 
+std::optional<api::WallTime> shortened_end(const WriteView& view, const Record& record) {
+  if (!is_authority(view.traits) || !view.live || record.made.empty()) {
+    return std::nullopt;
+  }
+  const auto certificate = pki::parse_certificate(kube::text_at(*view.live, {"certificate"}));
+  const auto asked =
+      seconds_in(kube::at(view.signing.contains("ttl") ? view.signing : view.fields, {"ttl"}));
+  const bool is_cut = certificate && certificate->not_after - certificate->not_before < asked;
+  return is_cut ? std::optional<api::WallTime>(certificate->not_after) : std::nullopt;
+}
+
 std::string issuer_of(const WriteView& view, const kube::Object& list) {
   const std::vector<std::string> all = words_of(kube::at(list, {"keys"}));
   if (!view.record.made.empty()) {

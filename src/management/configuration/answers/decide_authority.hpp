@@ -8,6 +8,8 @@ namespace baokeeper::management {
 
 /// ItemInvalid for signedBy at a path that makes no intermediate CA.
 std::optional<Outcome> why_it_cannot_be_signed(const WriteView& view);
+/// Of a CA that the item has made, if OpenBao has cut its lifetime short.
+std::optional<api::WallTime> shortened_end(const WriteView& view, const Record& record);
 /// The mount that signs, with its namespace; empty without signedBy.
 std::string signer_of(const WriteView& view);
 

@@ -28,12 +28,11 @@ std::int64_t version_in(std::string_view text) {
 /// Of a symmetric key, OpenBao shows only the second in which each version was made.
 std::string fingerprint_of_version(const kube::Object& key, std::int64_t version) {
   const kube::json::value& shown = kube::at(key, {"keys", std::to_string(version)});
+  if (!key.contains("keys") && version <= kube::number_at(key, {"latest_version"})) {
+    return fingerprint(version, "");  // and of an HMAC key not even that
+  }
   return fingerprint(version,
                      shown.is_object() ? kube::at(shown.get_object(), {"creation_time"}) : shown);
-}
-
-std::int64_t oldest_version(const kube::Object& key) {
-  return std::max<std::int64_t>(1, kube::number_at(key, {"min_decryption_version"}));
 }
 
 }  // namespace
@@ -42,8 +41,8 @@ std::string fingerprint_of(const WriteView& view) {
   if (!view.live) {
     return {};
   }
-  if (view.traits.makes_key) {  // a rotation leaves the oldest version as it is
-    return fingerprint_of_version(*view.live, oldest_version(*view.live));
+  if (view.traits.makes_key) {
+    return fingerprint_of_version(*view.live, kube::number_at(*view.live, {"latest_version"}));
   }
   if (is_authority(view.traits) && !view.record.made.empty()) {
     return fingerprint(0, kube::at(*view.live, {"key_id"}));
@@ -54,6 +53,12 @@ std::string fingerprint_of(const WriteView& view) {
 }
 
 std::optional<Outcome> why_it_is_another_key(const WriteView& view) {
+  if (view.traits.makes_key && view.live && kube::flag_at(*view.live, {"soft_deleted"})) {
+    return Outcome{"Vanished",
+                   fmt::format("The key is soft-deleted, and cannot be used. Write to "
+                               "{}/soft-delete-restore, or remove the item.",
+                               view.item.name)};
+  }
   const std::string& known = view.line.made;
   if (known.empty() || !view.live || !view.is_unchanged_since_applied()) {
     return std::nullopt;
@@ -61,16 +66,18 @@ std::optional<Outcome> why_it_is_another_key(const WriteView& view) {
   const std::int64_t version = version_in(known);
   const std::string now =
       view.traits.makes_key ? fingerprint_of_version(*view.live, version) : fingerprint_of(view);
-  // OpenBao no longer shows a version that it has archived.
-  if (now == known ||
-      (view.traits.makes_key ? version < oldest_version(*view.live) : now.empty())) {
+  // OpenBao no longer shows a version that it has archived. That ends no loss that was seen before.
+  const bool is_archived = version < kube::number_at(*view.live, {"min_decryption_version"}) &&
+                           view.line.outcome.reason != "Vanished";
+  if (now == known || (view.traits.makes_key ? is_archived : now.empty())) {
     return std::nullopt;
   }
   return Outcome{
       "Vanished",
-      fmt::format("OpenBao has another key here than the one that this item had, as after "
-                  "a restore. Restore the former one, or give the item a new revision to {}.",
-                  view.traits.makes_key ? "accept this one" : "make another")};
+      fmt::format(
+          "OpenBao has another key or key version here than the one that this item had, as after "
+          "a restore. Restore the former one, or give the item a new revision to {}.",
+          view.traits.makes_key ? "accept this one" : "make another")};
 }
 
 }  // namespace baokeeper::management

@@ -6,10 +6,12 @@
 
 namespace baokeeper::management {
 
-/// Of a transit key, a generated SSH CA, or a CA that the item has made. Empty for all else.
+/// Of a transit key's newest version, a generated SSH CA, or a CA that the item has made. Empty for
+/// all else.
 std::string fingerprint_of(const WriteView& view);
 
-/// Vanished where OpenBao has another one than status knows, and nobody has asked for that.
+/// Vanished where OpenBao has another one than status knows, and nobody has asked for that;
+/// and for a soft-deleted key.
 std::optional<Outcome> why_it_is_another_key(const WriteView& view);
 
 }  // namespace baokeeper::management

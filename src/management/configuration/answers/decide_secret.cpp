@@ -125,6 +125,17 @@ std::vector<std::string> answer_keys(const WriteView& view) {
   return keys;
 }
 
+kube::Object with_seed(kube::Object data) {
+  constexpr std::string_view kSeed = "secret=";
+  const std::string url(kube::text_at(data, {"url"}));
+  if (const std::size_t at = url.rfind(kSeed);
+      url.starts_with("otpauth://") && at != std::string::npos) {
+    const std::string rest = url.substr(at + kSeed.size());
+    data.emplace("key", rest.substr(0, rest.find('&')));
+  }
+  return data;
+}
+
 kube::Object values_in(const kube::Object& data, const std::vector<std::string>& keys) {
   kube::Object values;
   for (const std::string& key : keys) {

@@ -38,6 +38,8 @@ kube::Object secret_with(const KeptSecret& secret, const kube::Object& values, c
 
 /// Those of toSecret, without the passwords that are generated into it.
 std::vector<std::string> answer_keys(const WriteView& view);
+/// Adds the seed in the URL of a TOTP key as `key`, the field that takes one.
+kube::Object with_seed(kube::Object data);
 /// The values of `keys` in an answer or a read, as texts.
 kube::Object values_in(const kube::Object& data, const std::vector<std::string>& keys);
 

@@ -1,6 +1,7 @@
 #include "decide_owners.hpp"
 
 #include "../../decide_values.hpp"
+#include "../decide_traits.hpp"
 #include "decide_aliases.hpp"
 #include "decide_names.hpp"
 
@@ -52,12 +53,30 @@ void Owners::add(const kube::Object& configuration) {
       aliases_.try_emplace(alias_key(item, alias), claim);
     }
     const kube::Object& data = object_at(item.written, schema::kDeclaredWrite.data);
+    data_.try_emplace(item, data);
     for (const std::string_view field : {"token_policies", "policies"}) {
       for (const std::string& name : words_of(kube::at(data, {field}))) {
         policy_users_.try_emplace(Place{Kind::Policy, item.ns, folded(name)}, claim);
       }
     }
   }
+}
+
+kube::Object Owners::data_of_relatives(const Mount& mount, const Place& place) const {
+  if (const std::string whole = whole_of(mount, place.name); !whole.empty()) {
+    const auto found = data_.find({Kind::Write, place.ns, whole});
+    return found == data_.end() ? kube::Object() : found->second;
+  }
+  kube::Object fields;
+  const Place below{Kind::Write, place.ns, place.name + "/"};
+  for (auto one = data_.lower_bound(below);
+       one != data_.end() && one->first.ns == place.ns && one->first.name.starts_with(below.name);
+       ++one) {
+    if (whole_of(mount, one->first.name) == place.name) {
+      fields.insert(one->second.begin(), one->second.end());
+    }
+  }
+  return fields;
 }
 
 const Claim* Owners::user_of_policy(const Place& policy) const {

@@ -2,6 +2,7 @@
 // Two that both wrote it would undo each other every minute. Pure.
 #pragma once
 
+#include "../../decide_mounts.hpp"
 #include "../decide_items.hpp"
 
 #include <map>
@@ -26,6 +27,8 @@ class Owners {
   bool has_other_spelling(const Place& place) const;
   /// A write that needs this mount; null where there is none.
   const Claim* write_below(const Place& mount) const;
+  /// For a part, as whole_of() has it, the declared fields of its whole; else those of its parts.
+  kube::Object data_of_relatives(const Mount& mount, const Place& place) const;
   /// A write that grants this policy; null where there is none.
   const Claim* user_of_policy(const Place& policy) const;
   /// ItemDeclaredTwice unless `claim` is the first to the item and to each of its aliases.
@@ -38,6 +41,7 @@ class Owners {
   std::map<Place, std::vector<Claim>> items_;
   std::map<std::string, Claim> aliases_;
   std::map<Place, Claim> policy_users_;
+  std::map<Place, kube::Object> data_;
 };
 
 }  // namespace baokeeper::management

@@ -82,10 +82,10 @@ async::Task<std::optional<Outcome>> resolve_one(Comparison& run, Place place, Re
     co_return refused_by_openbao("read " + reference.path, id.error());
   }
   if (id->empty()) {
-    co_return Outcome{
-        "ValueMissing",
-        fmt::format("{}: OpenBao has nothing at that path. Declare it, or correct the path.",
-                    reference.text())};
+    co_return Outcome{"ValueMissing",
+                      fmt::format("{}: OpenBao has nothing at that path. Declare it, correct the "
+                                  "path, or see why its own item is not in sync.",
+                                  reference.text())};
   }
   run.resolved[reference] = *id;
   co_return std::nullopt;

@@ -232,7 +232,6 @@
   unverified: &shown_otherwise
     /auth/cert/crls/{name}: [crl]
     /identity/mfa/method/pingid/{method_id}: [settings_file_base64]
-    /sys/config/ui/headers/{header}: [values]
 - reason: OpenBao shows it in part or in another form, so a change by hand stays.
   steps: [change, blank, other-name, change-back]
   states: [Unverified]
