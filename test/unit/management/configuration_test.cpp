@@ -79,7 +79,7 @@ TEST(Write, NoPieceOfASecretStaysInAnError) {
                            "db/config/pg",
                            R"({"connection_url": "root:hunter2hunter2@db", "password": "ab"})");
   view.from_secrets = {"connection_url", "password"};
-  EXPECT_EQ(without_secrets("'ab' failed for hunter2hun...", view), "'***' failed for ***...");
+  EXPECT_EQ(without_secrets("'ab' failed for hunter2hun...", view), "*** failed for ***");
 }
 
 TEST(Write, WhatMayHaveBeenGeneratedIsNotSentAgain) {
