@@ -227,7 +227,7 @@ DeclaredWrite:
     path:
       description: >-
         Path of the API without /v1/, for example auth/userpass/users/alice. Where each request makes another secret ID,
-        token or certificate, #LABEL at its end tells several items apart.
+        token, CA or certificate, #LABEL at its end tells several items apart.
       type: string
       minLength: 1
       maxLength: 512

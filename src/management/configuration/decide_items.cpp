@@ -33,7 +33,10 @@ int rank_of(const Item& item) {
   if (item.kind != Kind::Write) {
     return static_cast<int>(item.kind);
   }
-  if (rotates_password(item.name)) {
+  // A mount's first CA must be there before a further one, or it would take that one for its own.
+  const bool is_further_ca =
+      !item.label.empty() && item.name.find("/generate/") != std::string::npos;
+  if (rotates_password(item.name) || is_further_ca) {
     return 5;
   }
   if (item.name.starts_with("sys/quotas/")) {

@@ -268,8 +268,7 @@ std::string_view without_token_prefix(std::string_view field) {
 }
 
 bool makes_another_each_time(const PathTraits& traits) {
-  return traits.makes == Makes::CustomSecretId ||
-         (!traits.only_in_answer.empty() && !is_authority(traits) && !traits.takes_key);
+  return traits.makes != Makes::Other || (!traits.only_in_answer.empty() && !traits.takes_key);
 }
 
 bool rotates_password(std::string_view path) {

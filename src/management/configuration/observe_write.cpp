@@ -280,9 +280,10 @@ Problem observe_write(Comparison& run, WriteView& view) {
   view.mount_type = mount->type();
   view.traits = traits_of(*mount, view.item.name);
   if (!view.item.label.empty() && !makes_another_each_time(view.traits)) {
-    co_return Outcome{"ItemInvalid",
-                      "A label after # is only for a path that gives another secret ID, token or "
-                      "certificate at each request. Remove it; no name in OpenBao can have a #."};
+    co_return Outcome{
+        "ItemInvalid",
+        "A label after # is only for a path that gives another secret ID, token, CA or "
+        "certificate at each request. Remove it; no name in OpenBao can have a #."};
   }
   view.of_relatives = run.owners.data_of_relatives(*mount, view.item);
   if (auto twice = why_part_contradicts(view, whole_of(*mount, view.item.name))) {
@@ -304,6 +305,16 @@ Problem observe_write(Comparison& run, WriteView& view) {
   if (record->exists && record->uuid != view.uuid && record->revision == view.revision() &&
       !record->pending && run.owners.is_declared_by(view.item, record->owner)) {
     view.of_former_mount = *record;
+  }
+  // One that has made a CA of its own under an earlier version keeps it.
+  if (const std::string older = older_path_of(view);
+      !older.empty() && (!view.record.exists || view.record.found) &&
+      run.owners.declares({Kind::Write, view.item.ns, older, view.item.label})) {
+    co_return Outcome{
+        "ItemDeclaredTwice",
+        fmt::format("{} stands for the same CA. For a further one, end the path with a "
+                    "label such as #second, and give it an issuer_name.",
+                    older)};
   }
   auto read = co_await take_record_back(run.pass, view);
   if (read) {

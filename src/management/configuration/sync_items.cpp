@@ -178,10 +178,11 @@ async::Task<Result<const Mounts*>> Comparison::mounts_of(Place place) {
   if (!mounts.contains(place.ns)) {
     auto read = co_await pass.mounts(place.root());
     if (read.is(ErrorKind::NotFound)) {
-      co_return make_error(ErrorKind::NotFound,
-                           fmt::format("OpenBao has no namespace {}. Correct spec.namespace, or "
-                                       "declare a write to sys/namespaces/NAME",
-                                       place.ns));
+      co_return make_error(
+          ErrorKind::NotFound,
+          fmt::format("OpenBao has no namespace {}. Correct spec.namespace, or "
+                      "declare a write to sys/namespaces/NAME, and this follows by itself",
+                      place.ns));
     }
     CO_RETURN_IF_ERROR(read);
     mounts[place.ns] = std::move(read).value();

@@ -136,6 +136,20 @@ class MadeOnce(SharedCluster):
         self.declare(write(ROOT, {**ROOT_CA, "ttl": "3650d"}))
         self.assertIn("max_lease_ttl", self.assert_state(ROOT, "Unverified"))
 
+    def test_a_label_makes_a_further_ca_and_another_spelling_does_not(self):
+        self.use("pki", "issuing=pki")
+        further = {**intermediate(), "path": f"{ISSUING}#second", "data": {"common_name": "Second", "key_type": "ec", "issuer_name": "second"}}
+        other_root = write(f"{ROOT}#second", {**ROOT_CA, "issuer_name": "second"})
+        keys = set()
+        for more in ({}, {"revision": "2"}):
+            self.declare({**other_root, **more}, {**further, **more}, root(), intermediate())
+            self.assertEqual([self.issuer(mount)["issuer_name"] for mount in ("pki", "issuing")], ["root", "current"])
+            keys |= {self.issuer(mount, name)["key_id"] for mount in ("pki", "issuing") for name in ("default", "second")}
+            self.assert_state(further["path"], "InSync")
+        self.assertEqual(len(keys), 6)
+        self.assert_rests()
+        self.declare(root(), intermediate(), {**further, "path": "issuing/issuers/generate/intermediate/internal"}, reason="ItemDeclaredTwice")
+
     def test_a_second_root_is_renewed_and_does_not_become_the_default(self):
         self.use("pki")
         keys = set()

@@ -42,11 +42,11 @@ class Several(SharedCluster):
 
     def test_a_label_is_refused_where_two_items_would_be_one_thing(self):
         self.use("auth/approle", "pki", "kv")
-        paths = ("auth/approle/role/ci#a", "pki/root/generate/internal#a", "kv/app#a")
+        paths = ("auth/approle/role/ci#a", "pki/roles/web#a", "kv/app#a")
         self.declare(*(write(path, {"ttl": "1h"}) for path in paths), reason="ItemInvalid")
         for path in paths:
             self.assertIn("label", self.assert_state(path, "ItemInvalid"))
-        self.assertEqual(self.keys("auth/approle/role") + self.keys("pki/issuers") + self.keys("kv"), [])
+        self.assertEqual(self.keys("auth/approle/role") + self.keys("pki/roles") + self.keys("kv"), [])
 
     def test_a_namespace_uses_the_ca_and_an_accessor_of_the_root_namespace(self):
         self.use("pki", "auth/userpass")

@@ -94,7 +94,7 @@ async::Task<Result<Done>> put_into_service(Pass& pass, const WriteView& view, st
   }
   // Where a person has chosen another default, it stays.
   const std::string current = issuer_named(*issuers, "default");
-  const bool is_first = former.empty() && !view.item.name.starts_with(view.mount + "/root/rotate/");
+  const bool is_first = former.empty() && !is_further_authority(view);
   const bool is_default = is_first || current.empty() || current == former;
   if (done && is_default && !kube::flag_at(*issuers, {"key_info", id, "is_default"})) {
     kube::Object body;

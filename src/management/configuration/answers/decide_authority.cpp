@@ -37,6 +37,21 @@ std::optional<Outcome> why_it_cannot_be_signed(const WriteView& view) {
   return std::nullopt;
 }
 
+bool is_further_authority(const WriteView& view) {
+  return !view.item.label.empty() || view.item.name.starts_with(view.mount + "/root/rotate/");
+}
+
+std::string older_path_of(const WriteView& view) {
+  for (const std::string_view kind : {"root", "intermediate"}) {
+    const std::string newer = fmt::format("{}/issuers/generate/{}/", view.mount, kind);
+    if (is_authority(view.traits) && view.item.name.starts_with(newer)) {
+      return fmt::format(
+          "{}/{}/generate/{}", view.mount, kind, view.item.name.substr(newer.size()));
+    }
+  }
+  return {};
+}
+
 std::optional<api::WallTime> shortened_end(const WriteView& view, const Record& record) {
   if (!is_authority(view.traits) || !view.live || record.made.empty()) {
     return std::nullopt;
@@ -52,6 +67,10 @@ std::string issuer_of(const WriteView& view, const kube::Object& list) {
   const std::vector<std::string> all = words_of(kube::at(list, {"keys"}));
   if (!view.record.made.empty()) {
     return issuer_made(list, view.record.made);
+  }
+  if (!view.item.label.empty()) {
+    const std::string_view name = kube::text_at(view.fields, {"issuer_name"});
+    return name.empty() ? std::string() : issuer_named(list, name);
   }
   // An issuer without a key is only a link of a chain. Beside one, a root CA would still be a
   // second CA.
@@ -96,7 +115,7 @@ std::string key_name_of(const WriteView& view, const Record& record) {
   }
   // Each renewal gets a new key, also one that goes back to an earlier revision.
   const std::string attempt =
-      fmt::format("{}\n{}\n{}", view.item.name, view.revision(), record.replaced);
+      fmt::format("{}\n{}\n{}", view.item.name + view.item.label, view.revision(), record.replaced);
   return fmt::format("{}-{}", given.empty() ? "ca" : given, sha256_hex(attempt).substr(0, kDigits));
 }
 

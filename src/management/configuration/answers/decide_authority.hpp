@@ -8,6 +8,10 @@ namespace baokeeper::management {
 
 /// ItemInvalid for signedBy at a path that makes no intermediate CA.
 std::optional<Outcome> why_it_cannot_be_signed(const WriteView& view);
+/// Whether the item makes a CA beside the one that its mount may have.
+bool is_further_authority(const WriteView& view);
+/// For a path below issuers/generate, the older one that does the same. Empty for any other.
+std::string older_path_of(const WriteView& view);
 /// Of a CA that the item has made, if OpenBao has cut its lifetime short.
 std::optional<api::WallTime> shortened_end(const WriteView& view, const Record& record);
 /// The mount that signs, with its namespace; empty without signedBy.
