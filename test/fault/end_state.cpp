@@ -230,6 +230,11 @@ std::string objects_of(World& world, const kube::Resource& resource, const Owner
     } else if (kube::at(item.get_object(), {"spec", "management"}).is_object()) {
       // After a jump of the clock, the snapshot before a mount's deletion is taken again.
       kube::make_at(object.get_object(), {"status", "backup"}).erase("successfulBackups");
+    } else if (!kube::array_at(item.get_object(), {"status", "deleted"}).empty()) {
+      // They are listed as they went, and a deletion that is tried again goes later.
+      std::ranges::sort(object.at("status").at("deleted").as_array(), {}, [](const auto& one) {
+        return kube::canonical_text(one);
+      });
     }
     name_owners(object, owners);
     forget_noise(object);

@@ -33,12 +33,13 @@ struct Record {
   std::map<std::string, std::string> delivered;  // values of the answer that went into a Secret
   std::string
       made;  // the issuer's ID; the key's, for an outside signer; or the secret ID's accessor
-  std::string replaced;           // ... and of the one before it
-  std::set<std::string> earlier;  // all CAs that it has made before this one
-  std::string signer;             // the ID of the issuer that has signed it
-  bool found = false;             // it was there, so the request was never sent
-  bool pending = false;           // a request that is sent once may be on its way
-  bool never_shown = false;       // the path had no value right after the write
+  std::string replaced;              // ... and of the one before it
+  std::set<std::string> earlier;     // all CAs that it has made before this one
+  std::set<std::string> ended_keys;  // of those of its CAs whose deletion has begun
+  std::string signer;                // the ID of the issuer that has signed it
+  bool found = false;                // it was there, so the request was never sent
+  bool pending = false;              // a request that is sent once may be on its way
+  bool never_shown = false;          // the path had no value right after the write
 
   static Record from_json(const kube::Object& stored);
   kube::Object to_json() const;

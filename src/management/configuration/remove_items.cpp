@@ -39,11 +39,14 @@ async::Task<Result<Contents>> contents_of(Pass& pass, Line line, Mount mount) {
     co_return empty ? Contents::Replaceable : Contents::Data;
   }
   const PathTraits traits = traits_of(mount, line.name);
-  if (is_authority(traits)) {
+  if (traits.makes != Makes::Other) {
     const auto record = co_await read_record(pass, line.key());
     CO_RETURN_IF_ERROR(record);
-    co_return record->made.empty() && record->earlier.empty() ? Contents::Replaceable
-                                                              : Contents::Data;
+    if (!record->exists) {
+      co_return Contents::Gone;  // what it made went in an earlier attempt, with its record
+    }
+    const bool has_key = is_authority(traits) && !(record->made.empty() && record->earlier.empty());
+    co_return has_key ? Contents::Data : Contents::Replaceable;
   }
   if (!traits.holds_data) {
     co_return Contents::Replaceable;
@@ -130,14 +133,9 @@ async::Task<Result<Afterwards>> delete_write(Pass& pass, Line line, Mount mount)
   if (const PathTraits traits = traits_of(mount, line.name); traits.makes != Makes::Other) {
     const auto record = co_await read_record(pass, line.key());
     CO_RETURN_IF_ERROR(record);
-    for (const std::string& id : record->earlier) {
-      const auto ended = co_await delete_issuer(pass, line.root() + mount.path, id);
-      CO_RETURN_IF_ERROR(ended);
-    }
-    if (!record->made.empty()) {
-      auto ending = is_authority(traits)
-                        ? delete_issuer(pass, line.root() + mount.path, record->made)
-                        : end_credential(pass, line, traits.makes, record->made);
+    if (!record->made.empty() || !record->earlier.empty()) {
+      auto ending = is_authority(traits) ? delete_authorities(pass, line, mount.path, *record)
+                                         : end_credential(pass, line, traits.makes, record->made);
       const auto ended = co_await std::move(ending);
       co_return ended ? Result<Afterwards>(Afterwards::Gone) : ended.error();
     }
@@ -258,6 +256,9 @@ async::Task<std::optional<Outcome>> remove_item(Comparison& run, Line& line) {
   }
   if (is_mount && (mount == nullptr || mount->uuid() != line.uuid)) {
     // It is gone, and what has its path now is somebody else's.
+    if (!mounts || (*mounts)->with_uuid(line.uuid) == nullptr) {
+      run.deleted.push_back(line);  // the status write after its deletion may have failed
+    }
     [[maybe_unused]] const auto released = co_await release_item(run, line);
     co_return std::nullopt;
   }
@@ -271,6 +272,7 @@ async::Task<std::optional<Outcome>> remove_item(Comparison& run, Line& line) {
       co_return refused_by_openbao("read its record", stays.error());
     }
     if (!stays->empty()) {
+      run.deleted.push_back(line);  // a restore would put it back at this path
       run.event(true, "MountDiffers", line, "It has left the manifest. " + *stays);
       co_return std::nullopt;
     }

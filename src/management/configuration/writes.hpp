@@ -63,8 +63,11 @@ async::Task<Result<Done>> read_imported_issuer(Pass& pass, WriteView& view);
 Problem check_signer(Comparison& run, const WriteView& view);
 /// Generates the key, has it signed and imports the certificate; whatever is still to do.
 async::Task<Result<Done>> make_intermediate(Comparison& run, WriteView& view, kube::Object body);
-/// With its key, unless another issuer has that too. `mount`: with its namespace.
-async::Task<Result<Done>> delete_issuer(Pass& pass, std::string mount, std::string id);
+/// All that the item has made, each with its key unless another issuer has that too.
+async::Task<Result<Done>> delete_authorities(Pass& pass,
+                                             Place item,
+                                             std::string mount,
+                                             Record record);
 /// A renewed CA first takes the place of the former one.
 Problem check_issuer(Pass& pass, WriteView& view);
 /// Tells OpenBao's warning that a certificate ends sooner than was asked for, or that it made

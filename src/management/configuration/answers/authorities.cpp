@@ -175,25 +175,46 @@ async::Task<Result<Done>> make_intermediate(Comparison& run, WriteView& view, ku
   co_return co_await read_live(run.pass, view);
 }
 
-async::Task<Result<Done>> delete_issuer(Pass& pass, std::string mount, std::string id) {
+async::Task<Result<Done>> delete_authorities(Pass& pass,
+                                             Place item,
+                                             std::string mount,
+                                             Record record) {
+  mount = item.root() + mount;
   auto issuers = co_await pass.list_details(mount + "/issuers");
   CO_RETURN_IF_ERROR(issuers);
-  id = issuer_made(*issuers, id);
-  if (id.empty()) {
-    co_return Done{};
+  std::set<std::string> made = record.earlier;
+  made.insert(record.made);
+  made.erase("");
+  std::set<std::string> ids;
+  for (const std::string& one : made) {
+    if (const std::string id = issuer_made(*issuers, one); !id.empty()) {
+      ids.insert(id);
+      record.ended_keys.emplace(kube::text_at(*issuers, {"key_info", id, "key_id"}));
+    }
   }
-  const std::string key_id(kube::text_at(*issuers, {"key_info", id, "key_id"}));
-  auto deleted = co_await pass.remove(fmt::format("{}/issuer/{}", mount, id));
-  CO_RETURN_IF_ERROR(deleted);
+  // Once an issuer is gone, only the record tells a new operator which key it had.
+  auto done = co_await pass.write(record_path(item.key()), record.to_json());
+  CO_RETURN_IF_ERROR(done);
+  for (const std::string& id : ids) {
+    done = co_await pass.remove(fmt::format("{}/issuer/{}", mount, id));
+    CO_RETURN_IF_ERROR(done);
+  }
   issuers = co_await pass.list_details(mount + "/issuers");
   CO_RETURN_IF_ERROR(issuers);
-  if (kube::object_at(*issuers, {"key_info"}).contains(id)) {
+  if (std::ranges::any_of(ids, [&issuers](const std::string& id) {
+        return kube::object_at(*issuers, {"key_info"}).contains(id);
+      })) {
     co_return make_error(ErrorKind::Invalid, "OpenBao accepted the request, and still lists it");
   }
-  if (!key_id.empty() && issuer_with_key(*issuers, key_id, {}).empty()) {
-    deleted = co_await pass.remove(fmt::format("{}/key/{}", mount, key_id));
+  const auto keys = co_await pass.list(mount + "/keys");
+  CO_RETURN_IF_ERROR(keys);
+  for (const std::string& key : *keys) {
+    if (record.ended_keys.contains(key) && issuer_with_key(*issuers, key, {}).empty()) {
+      done = co_await pass.remove(fmt::format("{}/key/{}", mount, key));
+      CO_RETURN_IF_ERROR(done);
+    }
   }
-  co_return deleted;
+  co_return Done{};
 }
 
 Problem check_issuer(Pass& pass, WriteView& view) {
