@@ -82,7 +82,7 @@ async::Task<void> find_returned(Comparison& run) {
     co_return;
   }
   run.deleted = worth_remembering(run);
-  // No path has a #, so no item has this record.
+  // No path begins with #, so no item has this record.
   const std::string key = "#deleted/" + run.declared.ref().key.name;
   const auto record = co_await read_record(run.pass, key);
   Record now{.exists = true};
