@@ -238,8 +238,8 @@ async::Task<Outcome> sync_policy_or_mount(Comparison& run, Item item, Line& line
                                            : sync_mount(run, item, line, may_create);
   Outcome outcome = co_await std::move(syncing);
   const Record now{.exists = true, .uuid = line.uuid, .owner = owner, .seen = line.fields};
-  if (outcome.good() && now != *record &&
-      (record->exists || is_edited || run.pass.writes != writes)) {
+  // What only agrees gets no record, so that taking it over writes nothing.
+  if (outcome.good() && now != *record && (was_sent || is_edited || run.pass.writes != writes)) {
     // Status has the same, so a failure here is none of the item.
     [[maybe_unused]] const auto stored =
         co_await run.pass.write(record_path(item.key()), now.to_json());

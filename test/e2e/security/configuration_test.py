@@ -203,6 +203,8 @@ class Configurations(StoreStory):
         restoring.wait_over(self.vault, "undo")
         self.vault.forget_login()
         logs_in = lambda password: self.vault.leader_endpoint().call("POST", "auth/userpass/login/alice", {"password": password})[0] == 200
+        self.configuration.wait_reason("ItemReturned", 20)
+        self.configuration.apply(**{**wanted, "mounts": [*wanted["mounts"], {"path": "full", "type": "kv-v2"}]})
         self.configuration.wait_ready(20)
         self.assertEqual((logs_in(first), logs_in(second)), (False, True))
         self.assertEqual(self.ask("GET", "full/data/a")["data"], {"password": "kept"})

@@ -26,6 +26,15 @@ class Remembered(SharedCluster):
         self.assertEqual(self.read("sys/mounts")["kv/"]["config"]["max_lease_ttl"], 0)
         self.assert_rests()
 
+    def test_another_configuration_takes_over_without_a_write(self):
+        self.use("kv")
+        self.declare(policies=[READER])
+        self.configuration.remove()
+        before = self.raft_index()
+        self.configuration = accesses.Configuration(self.vault, "successor")
+        self.declare(policies=[READER])
+        self.assertEqual(self.raft_index(), before)
+
     def test_a_setting_of_an_item_that_has_left_is_nobodys(self):
         self.declare(mounts=[{"path": "kv", "type": "kv", "config": {"max_lease_ttl": "1h"}}])
         self.declare()
