@@ -283,7 +283,7 @@ Problem observe_write(Comparison& run, WriteView& view) {
     co_return Outcome{
         "ItemInvalid",
         "A label after # is only for a path that gives another secret ID, token, CA or "
-        "certificate at each request. Remove it; no name in OpenBao can have a #."};
+        "certificate at each request. Remove it; no name in a manifest can have a #."};
   }
   view.of_relatives = run.owners.data_of_relatives(*mount, view.item);
   if (auto twice = why_part_contradicts(view, whole_of(*mount, view.item.name))) {

@@ -214,6 +214,16 @@ async::Task<std::optional<Outcome>> delete_item(Comparison& run,
   co_return std::nullopt;
 }
 
+/// The deletion of such a part would reset a field that the manifest still declares.
+bool has_moved_to_its_whole(const Owners& owners, const Mount& mount, const Line& line) {
+  const auto had_it = [&line](const auto& field) {
+    return std::ranges::count(
+               line.fields, without_token_prefix(field.key()), without_token_prefix) > 0;
+  };
+  return !whole_of(mount, line.name).empty() &&
+         std::ranges::any_of(owners.data_of_relatives(mount, line), had_it);
+}
+
 /// Empty where it can be deleted at its path.
 async::Task<Result<std::string>> why_write_stays(Comparison& run, Line line, Mounts mounts) {
   const auto record = co_await read_record(run.pass, line.key());
@@ -277,15 +287,7 @@ async::Task<std::optional<Outcome>> remove_item(Comparison& run, Line& line) {
       co_return std::nullopt;
     }
   }
-  // The deletion of a part would reset a field that has moved to the whole.
-  if (!is_mount && serving &&
-      std::ranges::any_of(run.owners.data_of_relatives(*serving, line),
-                          [&line](const auto& field) {
-                            return std::ranges::count(line.fields,
-                                                      without_token_prefix(field.key()),
-                                                      without_token_prefix) > 0;
-                          }) &&
-      !whole_of(*serving, line.name).empty()) {
+  if (!is_mount && serving && has_moved_to_its_whole(run.owners, *serving, line)) {
     co_return std::nullopt;
   }
   Result<Contents> contents = Contents::Replaceable;

@@ -63,12 +63,12 @@ Problem why_it_waits(Comparison& run, const WriteView& view, bool once) {
   if (auto unprotected = why_login_waits(view, run.protections, run.lines)) {
     co_return unprotected;
   }
-  if (!signer_of(view).empty()) {
-    co_return co_await check_signer(run, view);
-  }
   auto problem = co_await find_missing_policy(run, view);
   if (!problem && once) {
     problem = co_await prepare_answer(run.pass, view);
+  }
+  if (!problem && !signer_of(view).empty()) {
+    problem = co_await check_signer(run, view);
   }
   co_return problem;
 }

@@ -1,5 +1,6 @@
 """No key is made twice by itself, and a CA that a person renews takes the place of the former one."""
 
+from dev.stage.clients import api
 from dev.stage.clients.cluster import NEWER_VERSION
 from test.live.management.shared_cluster import ROOT_CA, SSH_CA, SharedCluster, main, write
 
@@ -57,6 +58,24 @@ class MadeOnce(SharedCluster):
         self.restore(snapshot)
         self.assert_none_is_made_again(certificate)
 
+    def test_after_a_restore_without_status_the_secret_tells_that_there_was_a_ca(self):
+        self.use("pki", "issuing=pki", "ssh")
+        self.declare()
+        snapshot = self.server.snapshot(self.token)
+        items = [root(), intermediate(toSecret={"name": "issuing", "keys": ["certificate"]}),
+                 write("ssh/config/ca", SSH_CA, toSecret={"name": "ssh", "keys": ["public_key"]})]
+        self.declare(*items)
+        secrets = lambda: [self.secret(name) for name in ("root", "issuing", "ssh")]
+        before = secrets()
+        self.restore(snapshot)
+        with self.status_lost():
+            pass
+        for item in items:
+            self.assert_state(item["path"], "Vanished")
+        self.assertEqual(secrets(), before)
+        self.declare(*({**item, "revision": "2"} for item in items))
+        self.assert_rests()
+
     def test_a_transit_key_that_was_deleted_is_not_made_again(self):
         self.use("transit")
         self.declare(write("transit/keys/k", {"deletion_allowed": True}))
@@ -79,6 +98,7 @@ class MadeOnce(SharedCluster):
         self.declare()
         for mount in self.mounts:
             self.ask("DELETE", f"sys/mounts/{mount['path']}")
+        api.delete("Secret", self.namespace, "root")
         self.declare(*items)
         certificate = self.secret("root")
         self.restore(snapshot)

@@ -248,7 +248,11 @@ Problem sync_secret(Comparison& run, const WriteView& view) {
   if (!secret) {
     co_return secret_not_read(secret_name(view), secret.error());
   }
-  const Mark mark = mark_of(pass.cluster->key.name, view.item);
+  // After a restore and without status, only this mark knows that the revision has made a CA.
+  const bool is_made_once =
+      is_authority(view.traits) || (view.traits.takes_key && generates(view.traits, view.fields));
+  const Mark mark = is_made_once ? mark_for(pass, view, view.record.revision, view.record.made)
+                                 : mark_of(pass.cluster->key.name, view.item);
   const kube::Object values = values_in(*shown, keys);
   kube::Object outdated;
   std::vector<std::string> overwritten;

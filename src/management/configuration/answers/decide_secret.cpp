@@ -185,7 +185,7 @@ PasswordStep decide_password(const WriteView& view,
     return {};
   }
   const PasswordHome home = home_of(view, field);
-  // After a restore, or with another mount, only status knows that there was one.
+  // After a restore only status knows that there was one.
   const bool was_made = view.of_former_mount.value_or(record).generated.contains(field) ||
                         view.line.applied == view.item.digest ||
                         (view.line.fields.contains(field) && !record.sent.contains(field));

@@ -52,12 +52,8 @@ void Owners::add(const kube::Object& configuration) {
     for (const Alias& alias : declared_aliases(item).value_or(std::vector<Alias>())) {
       aliases_.try_emplace(alias_key(item, alias), claim);
     }
-    const kube::Object& data = object_at(item.written, schema::kDeclaredWrite.data);
-    data_.try_emplace(item, data);
-    for (const std::string_view field : {"token_policies", "policies"}) {
-      for (const std::string& name : words_of(kube::at(data, {field}))) {
-        policy_users_.try_emplace(Place{Kind::Policy, item.ns, folded(name)}, claim);
-      }
+    if (item.kind == Kind::Write) {
+      data_.try_emplace(item, object_at(item.written, schema::kDeclaredWrite.data));
     }
   }
 }
@@ -80,8 +76,15 @@ kube::Object Owners::data_of_relatives(const Mount& mount, const Place& place) c
 }
 
 const Claim* Owners::user_of_policy(const Place& policy) const {
-  const auto found = policy_users_.find(policy);
-  return found == policy_users_.end() ? nullptr : &found->second;
+  for (const auto& [place, data] : data_) {
+    for (const std::string_view field : {"token_policies", "policies"}) {
+      if (policy.kind == Kind::Policy && place.ns == policy.ns &&
+          std::ranges::count(words_of(kube::at(data, {field})), policy.name, folded) > 0) {
+        return &items_.at(in_lower_case(place)).front();
+      }
+    }
+  }
+  return nullptr;
 }
 
 bool Owners::declares(const Place& place) const {

@@ -40,7 +40,6 @@ class Owners {
   /// By their place in lower case, the oldest first.
   std::map<Place, std::vector<Claim>> items_;
   std::map<std::string, Claim> aliases_;
-  std::map<Place, Claim> policy_users_;
   std::map<Place, kube::Object> data_;
 };
 
