@@ -204,6 +204,10 @@ Problem settle_answer(Pass& pass, WriteView& view) {
                      : problem;
     }
   }
+  // There was no such CA before the request, so the one that is there now is its effect.
+  if (!held && view.traits.makes == Makes::RootCa && view.live && view.record.replaced.empty()) {
+    held = HeldAnswer{.made = std::string(kube::text_at(*view.live, {"issuer_id"}))};
+  }
   if (!held) {
     co_return std::nullopt;
   }
