@@ -1,8 +1,8 @@
-# baokeeper_module(NAME [DEPENDS m...] [APART folder...]): static library baokeeper_NAME from the sources below src/NAME (main.cpp aside).
+# baokeeper_module(NAME [DEPENDS m...] [APART folder...] [ALONE folder]): static library baokeeper_NAME from the sources below src/NAME (main.cpp aside).
 # A module is compiled as one unit, because each further unit instantiates the same templates again. The folders
-# that APART names are a second unit. Names in unnamed namespaces must differ within a unit.
+# that APART names are a second unit, and that of ALONE is a third. Names in unnamed namespaces must differ within a unit.
 function(baokeeper_module name)
-  cmake_parse_arguments(M "THIRD_PARTY" "" "DEPENDS;APART" ${ARGN})
+  cmake_parse_arguments(M "THIRD_PARTY" "" "DEPENDS;APART;ALONE" ${ARGN})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/${name}/*.cpp)
   list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
   set(target baokeeper_${name})
@@ -19,6 +19,11 @@ function(baokeeper_module name)
       target_include_directories(${target} PRIVATE ${CMAKE_SOURCE_DIR}/src/${name})
       set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
       set_source_files_properties(${sources} PROPERTIES UNITY_GROUP main)
+      if(M_ALONE)
+        set(alone ${sources})
+        list(FILTER alone INCLUDE REGEX "/src/${name}/${M_ALONE}/")
+        set_source_files_properties(${alone} PROPERTIES UNITY_GROUP alone)
+      endif()
       if(M_APART)
         list(JOIN M_APART "|" folders)
         list(FILTER sources INCLUDE REGEX "/src/${name}/(${folders})/")

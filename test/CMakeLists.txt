@@ -9,7 +9,7 @@ function(baokeeper_label label)
   set_property(TEST ${ARGN} APPEND PROPERTY LABELS ${label})
 endfunction()
 
-foreach(module base telemetry async net kube_types kube bao objectstore job pki registry schedule snapshot api resources runtime status servers workload operations pod crds takeover management app)
+foreach(module base telemetry async net kube_types kube bao objectstore job pki registry schedule snapshot api resources runtime status servers workload operations pod crds takeover management inventory mover app)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/${module}/*_test.cpp)
   if(module STREQUAL operations)
     # Searches and random worlds take minutes: a program of its own, below.

@@ -30,6 +30,10 @@ reasons:
     under: [Degraded=True, Stalled=True, Event]
     means: &VersionsDiffer The old servers have another version or seal than spec.
     do: &VersionsDiffer-do Use theirs.
+  OldServersRunVault:
+    under: [Degraded=True, Stalled=True, Event]
+    means: The old servers run HashiCorp Vault, whose Raft cluster OpenBao cannot join safely.
+    do: Delete this cluster, and use `kubectl baokeeper move`.
   SealsDiffer:
     under: [Degraded=True]
     means: *VersionsDiffer

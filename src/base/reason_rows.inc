@@ -314,6 +314,7 @@
 /* ObjectReplaced */ {.under = " Job "},
 /* OldData */ {.under = " Job "},
 /* OldServersAway */ {.under = " Degraded=True Ready=False Event "},
+/* OldServersRunVault */ {.under = " Degraded=True Stalled=True Event "},
 /* OldServersSecretMissing */ {.under = " Degraded=True "},
 /* OldServersStopped */ {.under = " Event "},
 /* OldServersUnnamed */ {.under = " Degraded=True "},

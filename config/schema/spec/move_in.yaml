@@ -26,6 +26,12 @@ MoveFrom:
       description: >-
         Secret in the same namespace whose key ca.crt holds the CA of the old servers' certificates; absent
         for addresses with http.
+    tlsServerName:
+      description: >-
+        Name that the old servers' certificates have, for example vault.example.com, if they lack the hosts of
+        the addresses. Absent means the host of each address.
+      type: string
+      maxLength: 253
     tokenSecretRef:
       $ref: MoveSecretRef
       description: >-

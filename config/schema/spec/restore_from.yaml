@@ -36,6 +36,11 @@ RestoreFrom:
     target:
       $ref: StoreTarget
       description: Object store with the former cluster's snapshots; absent means spec.backup.target.
+    wait:
+      description: >-
+        true starts the empty server and restores nothing until the field is false or absent. That shortens the
+        time without service when the snapshot is yet to be taken.
+      type: boolean
     maxSnapshotSizeBytes:
       description: Largest snapshot in bytes that is fetched; absent means 8589934592 (8 GiB).
       type: integer

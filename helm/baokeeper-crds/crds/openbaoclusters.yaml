@@ -6378,6 +6378,12 @@ spec:
                         type: string
                         minLength: 1
                         maxLength: 253
+                  tlsServerName:
+                    description: >-
+                      Name that the old servers' certificates have, for example vault.example.com, if they lack the
+                      hosts of the addresses. Absent means the host of each address.
+                    type: string
+                    maxLength: 253
                   tokenSecretRef:
                     description: >-
                       Secret in the same namespace whose key token holds a token of an administrator of the old servers.
@@ -6746,6 +6752,11 @@ spec:
                       insecureSkipVerify:
                         description: true accepts any certificate of the store; refused for Hardened clusters.
                         type: boolean
+                  wait:
+                    description: >-
+                      true starts the empty server and restores nothing until the field is false or absent. That shortens
+                      the time without service when the snapshot is yet to be taken.
+                    type: boolean
                   maxSnapshotSizeBytes:
                     description: Largest snapshot in bytes that is fetched; absent means 8589934592 (8 GiB).
                     type: integer

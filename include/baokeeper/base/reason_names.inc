@@ -314,6 +314,7 @@
 "ObjectReplaced",
 "OldData",
 "OldServersAway",
+"OldServersRunVault",
 "OldServersSecretMissing",
 "OldServersStopped",
 "OldServersUnnamed",

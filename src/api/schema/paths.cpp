@@ -1094,6 +1094,7 @@ constinit const MoveSecretRef kMoveSecretRef(nullptr, "");
 constexpr MoveFrom::MoveFrom(const Field* up, const char* own_name) : Block(up, own_name)
   , addresses(this, "addresses")
   , caSecretRef(this, "caSecretRef")
+  , tlsServerName(this, "tlsServerName")
   , tokenSecretRef(this, "tokenSecretRef")
   , unsealKeysSecretRef(this, "unsealKeysSecretRef")
 {}
@@ -1128,6 +1129,7 @@ constexpr RestoreFrom::RestoreFrom(const Field* up, const char* own_name) : Bloc
   , ignoreNewer(this, "ignoreNewer")
   , snapshot(this, "snapshot")
   , target(this, "target")
+  , wait(this, "wait")
   , maxSnapshotSizeBytes(this, "maxSnapshotSizeBytes")
   , scratchVolume(this, "scratchVolume")
 {}

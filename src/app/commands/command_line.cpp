@@ -21,6 +21,7 @@ int run_command(int argc, char** argv) {
   add_operator_command(root, chosen);
   add_pod_commands(root, chosen, std::move(after_dashes));
   add_job_commands(root, chosen);
+  add_mover_command(root, chosen);
   add_crds_commands(root, chosen);
   add_version_command(root, chosen);
   CLI11_PARSE(root, static_cast<int>(dashes - argv), argv);

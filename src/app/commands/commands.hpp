@@ -23,6 +23,8 @@ void add_pod_commands(CLI::App& root, Chosen& chosen, std::vector<std::string> a
 void add_pod_tool_commands(CLI::App& pod, Chosen& chosen, std::vector<std::string> after_dashes);
 /// `baokeeper job ACTION`
 void add_job_commands(CLI::App& root, Chosen& chosen);
+/// `baokeeper mover STEP`
+void add_mover_command(CLI::App& root, Chosen& chosen);
 /// `baokeeper crds apply|print`
 void add_crds_commands(CLI::App& root, Chosen& chosen);
 /// `baokeeper version`

@@ -22,6 +22,38 @@ struct Step {
   std::string command;
 };
 
+/// Where a secret value is: under a key of a Secret, or else in what `place` names.
+struct SecretSource {
+  std::string secret;
+  std::string key;
+  std::string place;
+};
+/// By their keys in a new Secret.
+using SecretKeys = std::vector<std::pair<std::string, SecretSource>>;
+
+/// An object that the manifest names, and that has to be in the new namespace.
+struct SecretNeed {
+  std::string name;
+  std::string purpose;
+  SecretKeys keys;              // none: it is a copy of the object of this name
+  std::string kind = "Secret";  // or ConfigMap, or PersistentVolumeClaim
+};
+
+/// The servers of a release that runs.
+struct OldServers {
+  bool vault = false;
+  std::string version;
+  std::string storage;       // the label of the storage block, such as raft or file
+  std::string storage_path;  // its path
+  bool shamir = false;
+  std::string namespace_;
+  std::string stateful_set;
+  std::vector<std::string> pods;
+  std::vector<std::string> addresses;  // of these pods
+  std::string server_name;             // in their certificates, if the addresses' hosts are not
+  SecretSource ca;                     // of those certificates; empty without TLS
+};
+
 struct Imported {
   Object manifest;
   std::vector<Row> rows;
@@ -30,6 +62,8 @@ struct Imported {
   std::vector<std::string> to_fill;  // fields with a placeholder
   std::vector<std::string> refused;  // why the operator would not take the manifest as it is
   std::string immovable;             // why the data cannot be joined; "" where it can
+  OldServers old;
+  std::vector<SecretNeed> secrets;  // but for those of spec.moveFrom
 
   std::size_t count(Fate fate) const;
 };

@@ -16,15 +16,6 @@ namespace baokeeper::plugin::chart {
 
 using schema::kSpec;
 
-/// Where a secret value is: under a key of a Secret, or else in what `place` names.
-struct SecretSource {
-  std::string secret;
-  std::string key;
-  std::string place;
-};
-/// By their keys in a new Secret.
-using SecretKeys = std::vector<std::pair<std::string, SecretSource>>;
-
 /// A variable of the server's container. It is used up once its node is marked.
 struct Variable {
   std::string name;

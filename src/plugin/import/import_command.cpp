@@ -1,5 +1,7 @@
 // kubectl baokeeper import: gets the values from files, from Helm's record or from the object that
 // Argo CD or Flux has, and the pods of the release. It only reads.
+#include "import_command.hpp"
+
 #include "../run.hpp"
 #include "../takeover/takeover.hpp"
 #include "convert.hpp"
@@ -176,6 +178,35 @@ bool is_label(std::string_view name) {
 
 }  // namespace
 
+Result<chart::Imported> import_release(World& world, const Request& request) {
+  const std::string release = request.names.empty() ? "" : request.names.front();
+  chart::Order order{{}, request.flag("name"), request.flag("into"), {}};
+  for (const auto& [what, word] :
+       {std::pair("The release", release), {"--name", order.name}, {"--into", order.into}}) {
+    if (!word.empty() && !is_label(word)) {
+      return make_error(
+          ErrorKind::Misconfigured,
+          std::string(what) +
+              " takes a name of lower-case letters, digits and hyphens. A file follows -f.");
+    }
+  }
+  auto source = request.has("filename") ? read_values_files(world, request, release)
+                                        : read_release_values(world, request, release);
+  RETURN_IF_ERROR(source);
+  order.source = std::move(*source);
+  if (!release.empty()) {
+    order.source.release = release;
+    auto pods = read_old_pods(world, request, order.source);
+    RETURN_IF_ERROR(pods);
+    order.pods = std::move(*pods);
+  } else if (const auto flags = chart::split_at(repeated_flags(request), ' ');
+             flags.size() > 1 && flags[0] == "-n") {
+    order.source.namespace_ = flags[1];
+  }
+  auto imported = chart::convert(order);
+  return imported ? imported : import_error("Could not import: " + imported.error().message + ".");
+}
+
 int run_import(World& world, const Request& request) {
   const std::string release = request.names.empty() ? "" : request.names.front();
   if (release.empty() && request.flag("filename").empty()) {
@@ -184,36 +215,10 @@ int run_import(World& world, const Request& request) {
         "import needs a release, or values with -f FILE. See: kubectl baokeeper import --help",
         kMistyped);
   }
-  chart::Order order{{}, request.flag("name"), request.flag("into"), {}};
-  for (const auto& [what, word] :
-       {std::pair("The release", release), {"--name", order.name}, {"--into", order.into}}) {
-    if (!word.empty() && !is_label(word)) {
-      return fail(world,
-                  std::string(what) +
-                      " takes a name of lower-case letters, digits and hyphens. A file follows -f.",
-                  kMistyped);
-    }
-  }
-  auto source = request.has("filename") ? read_values_files(world, request, release)
-                                        : read_release_values(world, request, release);
-  if (!source) {
-    return fail(world, source.error().message);
-  }
-  order.source = std::move(*source);
-  if (!release.empty()) {
-    order.source.release = release;
-    auto pods = read_old_pods(world, request, order.source);
-    if (!pods) {
-      return fail(world, pods.error().message);
-    }
-    order.pods = std::move(*pods);
-  } else if (const auto flags = chart::split_at(repeated_flags(request), ' ');
-             flags.size() > 1 && flags[0] == "-n") {
-    order.source.namespace_ = flags[1];
-  }
-  const auto imported = chart::convert(order);
+  const auto imported = import_release(world, request);
   if (!imported) {
-    return fail(world, "Could not import: " + imported.error().message + ".");
+    const bool mistyped = imported.is(ErrorKind::Misconfigured);
+    return fail(world, imported.error().message, mistyped ? kMistyped : kNotDone);
   }
   world.out << yaml_text(imported->manifest) << std::flush;
   world.err << chart::import_page(*imported);

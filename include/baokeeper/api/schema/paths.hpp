@@ -1229,6 +1229,7 @@ struct MoveFrom : Block {
   constexpr MoveFrom(const Field*, const char*);
   List addresses;
   MoveSecretRef caSecretRef;
+  Text tlsServerName;
   MoveSecretRef tokenSecretRef;
   MoveSecretRef unsealKeysSecretRef;
 };
@@ -1267,6 +1268,7 @@ struct RestoreFrom : Block {
   Text ignoreNewer;
   Text snapshot;
   StoreTarget target;
+  Flag wait;
   Integer maxSnapshotSizeBytes;
   ScratchVolume scratchVolume;
 };

@@ -1,0 +1,104 @@
+#include "step.hpp"
+
+#include "baokeeper/base/url.hpp"
+
+#include <functional>
+#include <utility>
+
+namespace baokeeper::mover {
+
+std::vector<std::string> texts_in(const json::array& list) {
+  std::vector<std::string> texts;
+  for (const auto& item : list) {
+    if (const auto* text = item.if_string()) {
+      texts.emplace_back(*text);
+    }
+  }
+  return texts;
+}
+
+Server server_at(Tools& tools, const json::object& order, std::string_view address) {
+  const Url url = split_url(address);
+  const HostAndPort place = split_host_and_port(url.authority);
+  bao::Endpoint at;
+  at.address = place.host;
+  at.tls = url.scheme != "http";
+  at.port = static_cast<std::uint16_t>(place.port.value_or(at.tls ? 443 : 80));
+  at.server_name = text_at(order, {"serverName"});
+  at.cluster = address;  // so that a server that hangs delays no other
+  if (const auto roots = text_at(order, {"ca"}); !roots.empty()) {
+    at.ca_pem = std::make_shared<const std::string>(roots);
+  }
+  return {std::bind_front(&bao::HttpClient::request, &tools.bao),
+          std::move(at),
+          bao::Token(std::string(text_at(order, {"token"})))};
+}
+
+std::vector<Server> servers_of(Tools& tools, const json::object& order) {
+  std::vector<Server> servers;
+  for (const std::string& address : texts_in(array_at(order, {"addresses"}))) {
+    servers.push_back(server_at(tools, order, address));
+  }
+  return servers;
+}
+
+async::Task<Result<Server>> leader_among(std::vector<Server> servers) {
+  std::string answers;
+  for (const Server& server : servers) {
+    const Reply health = co_await server.get("sys/health");
+    if (health.ok() && !flag_at(health.body, {"standby"}, true)) {
+      co_return server;
+    }
+    const bool answered = health.body.contains("sealed");
+    answers += " " + server.endpoint().cluster;
+    if (!answered) {
+      answers += " does not answer: " + health.error + ".";
+    } else {
+      answers += flag_at(health.body, {"sealed"}) ? " is sealed." : " is a standby.";
+    }
+  }
+  co_return make_error(ErrorKind::NoLeader, "No server leads." + answers);
+}
+
+json::array to_json(const std::vector<Finding>& findings) {
+  json::array list;
+  for (const Finding& finding : findings) {
+    const bool warns = finding.grade == Finding::Grade::Warning;
+    const char* other = finding.grade == Finding::Grade::Passed ? "Passed" : "Blocks";
+    list.push_back(json::object{{"grade", warns ? "Warning" : other},
+                                {"check", finding.check},
+                                {"words", finding.words},
+                                {"command", finding.command},
+                                {"skip", finding.skip}});
+  }
+  return list;
+}
+
+StepResult send_request(Tools& tools, json::object order) {
+  std::vector<Server> servers = servers_of(tools, order);
+  if (servers.empty()) {
+    co_return make_error(ErrorKind::Invalid, "The order names no server.");
+  }
+  Result<Server> server = servers.front();
+  if (flag_at(order, {"leader"})) {
+    server = co_await leader_among(std::move(servers));
+  }
+  CO_RETURN_IF_ERROR(server);
+  const std::string_view method = text_at(order, {"method"});
+  const std::string path(text_at(order, {"path"}));
+  Reply reply;
+  if (method == "PUT") {
+    reply = co_await server->put(path, object_at(order, {"body"}));
+  } else if (method == "DELETE") {
+    reply = co_await server->remove(path);
+  } else {
+    reply = co_await server->get(path);
+  }
+  json::object answer;
+  answer["status"] = reply.status;
+  answer["body"] = std::move(reply.body);
+  answer["error"] = reply.error;
+  co_return answer;
+}
+
+}  // namespace baokeeper::mover

@@ -1,0 +1,50 @@
+// What the steps share. An order names servers with the members `addresses`, `ca` (PEM),
+// `serverName` and `token`.
+#pragma once
+
+#include "baokeeper/base/json.hpp"
+#include "baokeeper/inventory/server.hpp"
+#include "baokeeper/mover/steps.hpp"
+
+#include <string_view>
+#include <vector>
+
+namespace baokeeper::mover {
+
+using inventory::Reply;
+using inventory::Server;
+using json_members::array_at;
+using json_members::flag_at;
+using json_members::number_at;
+using json_members::object_at;
+using json_members::text_at;
+
+/// The strings of a JSON list.
+std::vector<std::string> texts_in(const json::array& list);
+
+Server server_at(Tools& tools, const json::object& order, std::string_view address);
+/// One for each address, in their order.
+std::vector<Server> servers_of(Tools& tools, const json::object& order);
+/// The one of them that leads. NoLeader: none does; the message says what each answered.
+async::Task<Result<Server>> leader_among(std::vector<Server> servers);
+
+/// One line of a check. The answer of a step that checks has them as `findings`.
+struct Finding {
+  enum class Grade { Passed, Warning, Blocks };
+
+  Grade grade = Grade::Passed;
+  std::string check;      // CamelCase
+  std::string words;      // whole sentences
+  std::string command{};  // that mends it
+  std::string skip{};     // what follows --skip to accept it; "" where it cannot be accepted
+
+  bool operator==(const Finding&) const = default;
+};
+
+json::array to_json(const std::vector<Finding>& findings);
+
+/// Sends `method`, `path` and `body` to the first address, or to the one that leads where `leader`
+/// is true. Answers with `status`, `body` and `error`.
+StepResult send_request(Tools& tools, json::object order);
+
+}  // namespace baokeeper::mover

@@ -1,0 +1,39 @@
+// The table of steps.
+#include "step.hpp"
+
+#include <utility>
+
+namespace baokeeper::mover {
+namespace {
+
+struct NamedStep {
+  std::string_view name;
+  StepResult (*run)(Tools&, json::object);
+};
+
+constexpr NamedStep kNamedSteps[] = {
+    // For every move
+    {"request", send_request},
+
+    // From OpenBao
+
+    // Inventories and the checks of a Vault
+
+    // From Vault
+};
+
+}  // namespace
+
+StepResult run_step(Tools& tools, std::string name, json::object order) {
+  for (const NamedStep& step : kNamedSteps) {
+    if (step.name == name) {
+      auto running = step.run(tools, std::move(order));
+      co_return co_await std::move(running);
+    }
+  }
+  co_return make_error(ErrorKind::Invalid,
+                       "The operator's image does not know the step " + name +
+                           ". Use the plugin and the operator of the same release.");
+}
+
+}  // namespace baokeeper::mover
