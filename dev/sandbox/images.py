@@ -8,6 +8,7 @@ from . import DATA
 
 OPENBAO = ("docker.io/openbao/openbao", "quay.io/openbao/openbao")
 DISTROLESS = "docker.io/openbao/openbao-distroless"  # has nothing but the server
+VAULT = ("docker.io/hashicorp/vault", "hashicorp/vault")
 OURS = "docker.io/baokeeper/baokeeper"
 # Programs that are not static find their libraries where they do on this machine.
 LIBRARIES = ["--ro-bind", "/usr/lib", "/usr/lib", "--symlink", "usr/lib", "/lib"]
@@ -19,6 +20,13 @@ START, START_PATH = DATA / "start", "/usr/local/bin/docker-entrypoint.sh"
 made_from_openbao = {}
 # Images that a story makes with some files alone.
 made_from_scratch = {}
+
+
+def _shell():
+    shell = ["--ro-bind", "/bin/sh", "/bin/sh", "--ro-bind", str(START), START_PATH]
+    for tool in filter(shutil.which, TOOLS):
+        shell += ["--ro-bind", shutil.which(tool), f"/bin/{tool}"]
+    return shell
 
 
 class Images:
@@ -34,14 +42,15 @@ class Images:
             return [*LIBRARIES, "--ro-bind", str(self._program), "/baokeeper"]
         if name in made_from_scratch:
             return [*LIBRARIES, *made_from_scratch[name]]
+        if name in VAULT:
+            server = (CLUSTER_CACHE / f"vault-{tag}" / "vault").resolve()
+            folders = ["--dir", "/vault/logs", "--dir", "/vault/file"]
+            return [*LIBRARIES, "--ro-bind", str(server), "/bin/vault", *_shell(), *folders] if server.exists() else None
         server = CLUSTER_CACHE / f"openbao-{tag}" / "bao"
         if name == DISTROLESS and server.exists():
             return [*LIBRARIES, "--ro-bind", str(server), "/usr/bin/bao"]
         if name not in (*OPENBAO, *made_from_openbao) or not server.exists():
             return None
         folders = [part for path in ("plugins", "logs") for part in ("--dir", f"/openbao/{path}")]
-        shell = ["--ro-bind", "/bin/sh", "/bin/sh", "--ro-bind", str(START), START_PATH]
-        for tool in filter(shutil.which, TOOLS):
-            shell += ["--ro-bind", shutil.which(tool), f"/bin/{tool}"]
         added = made_from_openbao.get(name, [])
-        return [*LIBRARIES, "--ro-bind", str(server), "/bin/bao", *shell, *folders, *added]
+        return [*LIBRARIES, "--ro-bind", str(server), "/bin/bao", *_shell(), *folders, *added]
