@@ -7,11 +7,13 @@ vault_release.py sets are understood.
 import base64
 import gzip
 import json
+from typing import Any
 
 from dev.stage.clients import api
 from dev.stage.services import certificates
 from dev.stage.services.openbao_chart import CONFIG_FILE, GROUP, USER
 
+Json = dict[str, Any]
 RELEASE, CHART_VERSION = "vault", "0.30.0"
 FIELDS = {
     "HOST_IP": "status.hostIP",
@@ -22,7 +24,7 @@ FIELDS = {
 }
 
 
-def install(namespace, values, revision=1):
+def install(namespace: str, values: Json, revision: int = 1) -> None:
     """What `helm install` does, or `helm upgrade` with a later `revision`."""
     made = [{"apiVersion": api.KINDS[body["kind"]][0], **body} for body in objects(namespace, values)]
     for body in made:
@@ -37,14 +39,16 @@ def install(namespace, values, revision=1):
         "manifest": "".join(f"---\n{json.dumps(body)}\n" for body in made),
     }
     name = f"sh.helm.release.v1.{RELEASE}.v"
-    certificates.put(namespace, f"{name}{revision}", {"release": base64.b64encode(gzip.compress(json.dumps(record).encode()))})
+    certificates.put(
+        namespace, f"{name}{revision}", {"release": base64.b64encode(gzip.compress(json.dumps(record).encode()))}
+    )
     labels = {"owner": "helm", "name": RELEASE, "status": "deployed", "version": str(revision)}
     api.merge("Secret", namespace, f"{name}{revision}", {"metadata": {"labels": labels}})
     if revision > 1:
         api.merge("Secret", namespace, f"{name}{revision - 1}", {"metadata": {"labels": {"status": "superseded"}}})
 
 
-def objects(namespace, values):
+def objects(namespace: str, values: Json) -> list[Json]:
     server, plain = values["server"], values["global"]["tlsDisable"]
     raft = server["ha"]["enabled"]
     config = server["ha"]["raft"]["config"] if raft else server["standalone"]["config"]
@@ -72,11 +76,11 @@ def objects(namespace, values):
     ]
 
 
-def _labels(**more):
+def _labels(**more: str) -> dict[str, str]:
     return {"app.kubernetes.io/name": "vault", "app.kubernetes.io/instance": RELEASE, **more}
 
 
-def _object(kind, namespace, end="", **content):
+def _object(kind: str, namespace: str, end: str = "", **content: Any) -> Json:
     labels = {**_labels(), "app.kubernetes.io/managed-by": "Helm", "helm.sh/chart": f"vault-{CHART_VERSION}"}
     metadata = {"name": RELEASE + end, "namespace": namespace, "labels": labels}
     if namespace:
@@ -84,16 +88,20 @@ def _object(kind, namespace, end="", **content):
     return {"kind": kind, "metadata": metadata, **content}
 
 
-def _service(namespace, plain, end="", selected=None, **spec):
+def _service(namespace: str, plain: bool, end: str = "", selected: dict[str, str] | None = None, **spec: Any) -> Json:
     ports = [
         {"name": "http" if plain else "https", "port": 8200, "targetPort": 8200},
         {"name": "https-internal", "port": 8201, "targetPort": 8201},
     ]
-    spec |= {"publishNotReadyAddresses": True, "ports": ports, "selector": _labels(component="server", **selected or {})}
+    spec |= {
+        "publishNotReadyAddresses": True,
+        "ports": ports,
+        "selector": _labels(component="server", **selected or {}),
+    }
     return _object("Service", namespace, end, spec=spec)
 
 
-def _stateful_set(namespace, server, plain):
+def _stateful_set(namespace: str, server: Json, plain: bool) -> Json:
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": server["dataStorage"]["size"]}}}
     claims = ["data", *["audit"] * server["auditStorage"]["enabled"]]
     volumes = [{"name": "config", "configMap": {"name": f"{RELEASE}-config"}}]
@@ -117,7 +125,7 @@ def _stateful_set(namespace, server, plain):
     return _object("StatefulSet", namespace, spec=spec)
 
 
-def _container(server, plain, claims):
+def _container(server: Json, plain: bool, claims: list[str]) -> Json:
     scheme = "http" if plain else "https"
     given = {
         "VAULT_ADDR": f"{scheme}://127.0.0.1:8200",
