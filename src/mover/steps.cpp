@@ -1,4 +1,5 @@
 // The table of steps.
+#include "inventory/steps.hpp"
 #include "step.hpp"
 
 #include <utility>
@@ -18,6 +19,8 @@ constexpr NamedStep kNamedSteps[] = {
     // From OpenBao
 
     // Inventories and the checks of a Vault
+    {"inventory", take_inventory},
+    {"compare", compare_inventory},
 
     // From Vault
 };

@@ -1,0 +1,161 @@
+"""Inventories of real servers: a Vault against its snapshot in OpenBao, and OpenBao against itself."""
+
+import json
+import sys
+import tempfile
+import time
+import unittest
+
+from dev.stage import alone
+from dev.stage.clients import mover_step
+from dev.stage.services import bao_group, vault_data, vault_program
+from dev.stage.services.vault_server import Server
+from dev.stage.waiting import until
+
+SKIPPED = 77
+OLDER, NEWER = TARGETS = ("2.6.2", "2.7.2")
+
+
+def take(server, token=None):
+    return mover_step.run("inventory", {"addresses": [server.address], "token": token or server.token})["inventory"]
+
+
+def compare(before, server, **more):
+    return mover_step.run("compare", {"addresses": [server.address], "token": server.token, "before": before, **more})
+
+
+def words(answer, *grades):
+    return [finding["words"] for finding in mover_step.graded(answer, *grades)]
+
+
+def index_of(server):
+    return server.ask("GET", "sys/leader")["raft_applied_index"]
+
+
+class Inventories(unittest.TestCase):
+    maxDiff = None
+
+    def start(self, program):
+        return self.enterContext(Server(program, self.enterContext(tempfile.TemporaryDirectory())))
+
+    def copy_of(self, server, version):
+        copy = self.start(bao_group.program(version))
+        copy.restore(server.endpoint.snapshot(server.token), server)
+        return copy
+
+    def assert_said(self, said, *pieces):
+        """One sentence for each piece, in their order."""
+        self.assertEqual(len(said), len(pieces), said)
+        for piece, sentence in zip(pieces, said):
+            self.assertIn(piece, sentence)
+
+    def moves_whole(self, vault, kept, target):
+        index, began = index_of(vault), time.monotonic()
+        before = take(vault)
+        print(f"[{before['version']}: {time.monotonic() - began:.2f} s] ", end="", file=sys.stderr)
+        self.assertEqual(index_of(vault), index)
+        self.assertEqual([value for value in kept.secrets() if value in json.dumps(before)], [])
+        copy = self.copy_of(vault, target)
+        vault.stop()
+        answer = compare(before, copy, rehearsal=True)
+        self.assertEqual(words(answer, "Blocks", "Warning"), [])
+        same = " ".join(words(answer, "Passed"))
+        for counted in ("the cluster ID", "2 entities", "2 groups", "3 secrets,", "2 PKI issuers", "1 SSH CA", "3 tokens", "2 leases"):
+            self.assertIn(counted, same)
+        self.assertRegex(same, r"OpenBao parses [345] policies")
+        self.assertNotIn("baokeeper-move-trial", copy.ask("GET", "sys/policies/acl?list=true")["data"]["keys"])
+        self.assertEqual(kept.prove(copy.endpoint), [])
+        copy.stop()
+
+    def test_every_vault_arrives_whole(self):
+        for version, target in zip(vault_program.VERSIONS, (NEWER, OLDER, NEWER)):
+            with self.subTest(vault=version, openbao=target):
+                vault = self.start(vault_program.program(version))
+                self.moves_whole(vault, vault_data.fill(vault.endpoint, vault.token), target)
+
+    def test_data_that_the_oldest_wrote_and_the_newest_upgraded(self):
+        vault = self.start(vault_program.program(vault_program.OLDEST))
+        kept = vault_data.fill(vault.endpoint, vault.token)
+        vault.stop()
+        vault.program = vault_program.program(vault_program.NEWEST)
+        vault.start()
+        vault.unseal()
+        self.moves_whole(vault, kept, OLDER)
+
+    def test_what_is_removed_is_named(self):
+        vault = self.start(vault_program.program())
+        kept = vault_data.fill(vault.endpoint, vault.token)
+        vault.ask("POST", "sys/mounts/aws", {"type": "aws"})
+        vault.ask("PUT", "sys/policies/acl/events", {"policy": 'path "a" { capabilities = ["subscribe"] }'})
+        before = take(vault)
+        copy = self.copy_of(vault, NEWER)
+        self.assert_said(words(compare(before, copy, rehearsal=True), "Blocks"), "aws/ does not answer", "policy events")
+        accepted = {"leftOut": ["aws/"], "skip": ["policy:events"], "rehearsal": True}
+        self.assertEqual(words(compare(before, copy, **accepted), "Blocks"), [])
+
+        for path in ("sys/auth/userpass", "secret/metadata/shop/payments/provider", "settings/shop/mail", "pki/root",
+                     "ssh/config/ca", "identity/group/name/team", "auth/approle/role/shop", "sys/policies/acl/team"):
+            copy.ask("DELETE", path)
+        copy.ask("POST", "identity/oidc/config", {"issuer": ""})
+        copy.ask("POST", "transit/keys/orders/config", {"min_decryption_version": 2})
+        copy.ask("POST", "auth/token/revoke", {"token": kept.periodic_token})
+        answer = compare(before, copy, **accepted)
+        self.assert_said(
+            words(answer, "Blocks"),
+            "auth/userpass/ is missing",
+            "policy team is missing",
+            "The group team (",
+            "issuer none instead of https://vault.example.com:8200",
+            "shop/payments/provider in secret/ is missing",
+            "shop/mail in settings/ is missing",
+            "The PKI issuer",
+            "in pki/ is missing",
+            "orders in transit/ has oldest version that decrypts 2 instead of 1",
+            "The SSH CA in ssh/ is missing",
+            "The role shop in auth/approle/ is missing",
+        )
+        self.assertIn("The number of tokens is 2 instead of 3.", " ".join(words(answer, "Warning")))
+
+    def test_what_a_token_may_not_read_is_unknown(self):
+        vault = self.start(vault_program.program())
+        vault_data.fill(vault.endpoint, vault.token)
+        text = 'path "*" { capabilities = ["read", "list", "sudo"] }\n'
+        text += "".join(f'path "{path}*" {{ capabilities = ["deny"] }}\n' for path in ("transit/", "secret/metadata/shop/payments"))
+        vault.ask("PUT", "sys/policies/acl/narrow", {"policy": text})
+        token = vault.ask("POST", "auth/token/create", {"policies": ["narrow"]})["auth"]["client_token"]
+        pieces = "payments/ in secret/ {}", "The keys in transit/ {}"
+        answer = compare(take(vault, token), vault)
+        self.assert_said(words(answer, "Blocks", "Warning"), *[piece.format("could not be read before") for piece in pieces])
+        answer = compare(take(vault), vault, token=token)
+        self.assert_said(words(answer, "Blocks"), *[piece.format("cannot be read any more") for piece in pieces])
+
+    def test_namespaces_of_openbao(self):
+        older = self.start(bao_group.program(OLDER))
+        older.ask("POST", "sys/namespaces/team", {})
+        older.ask("POST", "team/sys/namespaces/inner", {})
+        older.ask("POST", "team/inner/sys/mounts/kv", {"type": "kv"})
+        for name in ("a%20b/c%3Fd%25", "e"):
+            older.ask("POST", f"team/inner/kv/{name}", {"value": "1"})
+        before = take(older)
+        newer = self.copy_of(older, NEWER)
+        self.assertEqual(words(compare(before, newer), "Blocks"), [])
+        newer.ask("DELETE", "team/inner/kv/a%20b/c%3Fd%25")
+        self.assertEqual(words(compare(before, newer), "Blocks"), ["The secret a b/c?d% in team/inner/kv/ is missing."])
+
+    def test_an_empty_vault_is_only_read_and_a_rate_limit_is_waited_for(self):
+        vault = self.start(vault_program.program(vault_program.NEWEST))
+        vault.ask("POST", "sys/quotas/rate-limit/slow", {"rate": 12})
+        index = index_of(vault)
+        before = take(vault)
+        self.assertNotRegex(json.dumps(before), "unknown|unread")
+        self.assertEqual(until("the limit to pass", lambda: vault.endpoint.call("GET", "sys/leader")[1].get("raft_applied_index")), index)
+
+
+if __name__ == "__main__":
+    missing = [version for version in TARGETS if not bao_group.program(version).exists()]
+    lacking = vault_program.lacks(*vault_program.VERSIONS)
+    lacking = lacking or (f"fetch OpenBao with BAO_ONLY=1 dev/cluster/openbao-image {' '.join(missing)}" if missing else "")
+    if lacking or not alone.enter({}):
+        print(f"SKIPPED: {lacking or 'this machine gives no network namespace'}")
+        raise SystemExit(SKIPPED)
+    unittest.main(verbosity=2)
