@@ -1,6 +1,7 @@
 // The table of steps.
 #include "inventory/steps.hpp"
 #include "step.hpp"
+#include "vault_checks/check_vault.hpp"
 
 #include <utility>
 
@@ -21,6 +22,7 @@ constexpr NamedStep kNamedSteps[] = {
     // Inventories and the checks of a Vault
     {"inventory", take_inventory},
     {"compare", compare_inventory},
+    {"check-vault", check_vault},
 
     // From Vault
 };
