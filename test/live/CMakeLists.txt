@@ -134,7 +134,7 @@ set_tests_properties(live_life_plan PROPERTIES LABELS live TIMEOUT 600)
 baokeeper_in_gate(baokeeper live_life_plan)
 
 # Vault, which comes from conda-forge: the release that other stories move away from, the checks, the inventory.
-foreach(story vault_release)
+foreach(story vault_release traps)
   add_test(NAME live_${story} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/switch/${story}_test.py)
   set_tests_properties(live_${story} PROPERTIES
     LABELS live TIMEOUT 900 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})

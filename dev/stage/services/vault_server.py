@@ -75,7 +75,9 @@ class Server:
         )
         with open(self.directory / "log", "ab") as log:
             command = [self.program, "server", f"-config={config}"]
-            self._process = subprocess.Popen(command, env=self._environment(), stdout=log, stderr=subprocess.STDOUT)
+            self._process = subprocess.Popen(
+                command, env=self._environment(), cwd=self.directory, stdout=log, stderr=subprocess.STDOUT
+            )
         until(f"{self.address} to answer", lambda: self.endpoint.health()[0], 60, last=self.log)
 
     def stop(self) -> None:
