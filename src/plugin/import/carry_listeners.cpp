@@ -75,8 +75,9 @@ void carry_certificate(Draft& draft, const Node& listener) {
   const Node key = listener["tls_key_file"];
   const SecretSource crt = draft.file_source(certificate.text(), certificate);
   const SecretSource pem = draft.file_source(key.text(), key);
-  if (!crt.secret.empty() && crt.secret == pem.secret && crt.key == "tls.crt" &&
-      pem.key == "tls.key" && !crt.secret.ends_with("-tls-server")) {
+  draft.made.certificate = crt;
+  if (!crt.secret.empty() && !crt.in_config_map() && crt.secret == pem.secret &&
+      crt.key == "tls.crt" && pem.key == "tls.key" && !crt.secret.ends_with("-tls-server")) {
     draft.carry(kSpec.tls.publicSecretName, json::value(crt.secret), certificate);
     draft.ledger.carried(key);
     draft.note("Service " + draft.name +
@@ -238,6 +239,7 @@ void carry_listeners(Draft& draft) {
       draft.ledger.no_effect(key, "TLS is off on this listener.");
     }
   }
+  draft.old_port = port_of(main);
   if (port_of(main) != api::kApiPort) {
     draft.ledger.lost(main["address"],
                       "The servers listen on port 8200. spec.service.port can differ.");

@@ -1,71 +1,38 @@
 // spec.moveFrom, from the pods that run, and the Secrets that a move needs.
 #include "draft.hpp"
 
-#include "baokeeper/api/labels.hpp"
-#include "baokeeper/api/names.hpp"
-#include "baokeeper/base/url.hpp"
+#include "baokeeper/base/manual.hpp"
 
 namespace baokeeper::plugin::chart {
 namespace {
 
-/// The host of the pod's cluster address, under which Raft lists it; "" where it has none.
-std::string raft_host(const Node& pod) {
-  const std::string name = pod["metadata.name"].text();
-  std::string address;
-  for (const Node& container : pod["spec.containers"].items()) {
-    for (const Node& entry : container["env"].items()) {
-      if (is_among(entry["name"].text(), "BAO_CLUSTER_ADDR VAULT_CLUSTER_ADDR") &&
-          is_among(container["name"].text(), "openbao vault")) {
-        address = entry["value"].text();
-      }
-    }
+/// The kind of object that the field at `path` names; "" for any other field.
+std::string_view kind_named_at(std::string_view path) {
+  if (path.ends_with("claimName")) {
+    return "PersistentVolumeClaim";
   }
-  std::string host;
-  Cursor in{split_url(address).rest};
-  while (host += in.until("$:/"), in.take("$(")) {
-    const auto variable = in.until(")");
-    in.take(")");
-    host += variable == "POD_IP"              ? pod["status.podIP"].text(kFillIn)
-            : variable.ends_with("NAMESPACE") ? pod["metadata.namespace"].text()
-            : variable == "HOSTNAME" || variable.ends_with("POD_NAME") ? name
-                                                                       : std::string(kFillIn);
+  if (path.ends_with("configMap.name") || path.ends_with("configMapKeyRef.name")) {
+    return "ConfigMap";
   }
-  return host;
-}
-
-std::string address_of(const Draft& draft, const Node& pod) {
-  const std::string in_namespace = pod["metadata.name"].text() + "." +
-                                   pod["spec.subdomain"].text(draft.full_name + "-internal") + "." +
-                                   draft.old_namespace + ".svc";
-  // A short name resolves only in the old namespace, and the move takes one that extends it.
-  const std::string listed = raft_host(pod);
-  const std::string host = in_namespace.starts_with(listed) ? in_namespace : listed;
-  return (flag_at(draft.spec, kSpec.tls.enabled) ? "https://" : "http://") + shown(host) + ":" +
-         std::to_string(api::kApiPort);
-}
-
-SecretSource old_ca(Draft& draft) {
-  std::vector<Node> files;
-  for (const Node& storage : draft.config["storage"].labelled()) {
-    for (const Node& join : storage["retry_join"].blocks()) {
-      files.push_back(join["leader_ca_cert_file"]);
-    }
-  }
-  if (const Variable* variable = draft.variable("*_CACERT")) {
-    files.push_back(variable->node);
-  }
-  for (const Node& file : files) {
-    if (SecretSource source = draft.file_source(file.text(), file); !source.secret.empty()) {
-      return source;
-    }
-  }
-  return {{}, {}, "the certificate of that CA"};
+  const bool secret = path.ends_with("ecretName") || path.ends_with("ecretKeyRef.name") ||
+                      path.ends_with("ecret.name") || path.ends_with("ecretRef.name") ||
+                      (path.starts_with("imagePullSecrets") && path.ends_with(".name"));
+  return secret && !path.starts_with("moveFrom.") ? "Secret" : "";
 }
 
 }  // namespace
 
 void carry_move(Draft& draft) {
+  const OldServers& old = draft.made.old;
   if (!draft.made.immovable.empty()) {
+    return;
+  }
+  if (old.vault || old.storage != "raft") {
+    draft.note("There is no spec.moveFrom, because new servers cannot join " +
+               (old.vault ? "Vault" : "a server with " + old.storage + " storage") +
+               ". Applied as it is, this cluster starts empty. kubectl baokeeper move creates it "
+               "with the data: " +
+               manual_page("docs/switch.md"));
     return;
   }
   if (!draft.runs()) {
@@ -75,16 +42,7 @@ void carry_move(Draft& draft) {
     return;
   }
   const auto& field = kSpec.moveFrom;
-  json::array addresses;
-  for (const auto& object : draft.order.pods) {
-    const Node pod{&object, {}, {}};
-    addresses.emplace_back(address_of(draft, pod));
-    if (pod["metadata.labels"][api::kSealedLabel].flag() ||
-        pod["status.phase"].text("Running") != "Running") {
-      draft.note("Pod " + shown(pod["metadata.name"].text()) +
-                 " is sealed or does not run. The move waits until every old server is unsealed.");
-    }
-  }
+  json::array addresses(old.addresses.begin(), old.addresses.end());
   if (std::ssize(addresses) != number_at(draft.spec, kSpec.replicas)) {
     draft.note("The release has " + std::to_string(addresses.size()) +
                " pods, which is not its number of "
@@ -95,8 +53,11 @@ void carry_move(Draft& draft) {
   const std::string create = "kubectl create secret generic ";
   if (flag_at(draft.spec, kSpec.tls.enabled)) {
     draft.set(field.caSecretRef.name, "old-ca");
-    draft.ask_for_secret(
-        "old-ca", {{"ca.crt", old_ca(draft)}}, "the CA that signed the old servers' certificates");
+    draft.made.steps.push_back(draft.secret_step(
+        "old-ca", {{"ca.crt", old.ca}}, "the CA that signed the old servers' certificates"));
+  }
+  if (!old.server_name.empty()) {
+    draft.set(field.tlsServerName, json::value(old.server_name));
   }
   draft.set(field.tokenSecretRef.name, "old-token");
   draft.made.steps.push_back(
@@ -117,16 +78,17 @@ void ask_for_copies(Draft& draft) {
   if (!draft.changes_namespace()) {
     return;
   }
-  std::vector<std::string> names;
+  std::vector<SecretNeed>& needs = draft.made.secrets;
+  std::string list;
   const std::function<void(const Node&)> collect = [&](const Node& node) {
-    const bool names_object =
-        node.path.ends_with("ecretName") || node.path.ends_with("claimName") ||
-        node.path.ends_with("KeyRef.name") || node.path.ends_with("configMap.name") ||
-        node.path.ends_with("ecret.name") ||
-        (node.path.starts_with("imagePullSecrets") && node.name == "name");
-    if (names_object && !node.text().starts_with(draft.name + "-") &&
-        std::ranges::count(names, node.text()) == 0) {
-      names.push_back(node.text());
+    const std::string kind(kind_named_at(node.path));
+    const std::string name = node.text();
+    const auto is_same = [&](const SecretNeed& one) {
+      return one.kind == kind && one.name == name;
+    };
+    if (!kind.empty() && !name.empty() && std::ranges::none_of(needs, is_same)) {
+      needs.push_back({name, "what spec." + node.path + " names", {}, kind});
+      list += (list.empty() ? "" : ", ") + name;
     }
     for (const Node& child : node.is_map() ? node.members() : node.items()) {
       collect(child);
@@ -134,10 +96,6 @@ void ask_for_copies(Draft& draft) {
   };
   const json::value made = draft.spec;
   collect({&made, {}, {}});
-  std::string list;
-  for (const std::string& name : names) {
-    list += (list.empty() ? "" : ", ") + name;
-  }
   if (!list.empty()) {
     draft.made.steps.push_back({"Provide these Secrets, ConfigMaps or PVCs in namespace " +
                                     draft.namespace_ + ", too: " + list + ".",

@@ -60,7 +60,7 @@ void name_credentials(Draft& draft, const SecretKeys& keys) {
   }
   const std::string first = keys.front().second.secret;
   const bool fits = std::ranges::all_of(keys, [&](const auto& one) {
-    return one.second.secret == first && one.second.key == one.first;
+    return one.second.secret == first && !one.second.in_config_map() && one.second.key == one.first;
   });
   // The operator refuses names like those of its own Secrets.
   if (fits && !draft.changes_namespace() && !looks_secret(first) &&
@@ -194,8 +194,7 @@ void carry_seal(Draft& draft) {
                       "config.seal." + block.name,
                       "The operator has no such seal. The new servers get a static one."});
     draft.ledger.carried(block);
-    draft.made.immovable =
-        "New servers need the seal of the old ones. Migrate to another seal first.";
+    draft.cannot_move("New servers need the seal of the old ones. Migrate to another seal first.");
   }
 }
 

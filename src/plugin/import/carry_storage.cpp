@@ -38,24 +38,69 @@ void carry_raft(Draft& draft, const Node& raft) {
   }
 }
 
+/// Whether the pod is known to lose what is at `path` when it is deleted.
+bool is_ephemeral(const Node& pod, const std::string& path) {
+  Node innermost;
+  for (const Node& mount : server_container(pod)["volumeMounts"].items()) {
+    std::string at = mount["mountPath"].text();
+    at.erase(at.find_last_not_of('/') + 1);
+    if ((path + "/").starts_with(at + "/") && at.size() >= innermost["mountPath"].text().size()) {
+      innermost = mount;
+    }
+  }
+  const auto volumes = pod["spec.volumes"].items();
+  return !volumes.empty() && path.starts_with('/') &&
+         std::ranges::none_of(volumes, [&](const Node& volume) {
+           return volume["name"].text() == innermost["name"].text() &&
+                  volume["emptyDir"].value == nullptr && volume["ephemeral"].value == nullptr;
+         });
+}
+
+/// `move` stops the one server, and migrates its files into Raft.
+void carry_files(Draft& draft, const Node& backend) {
+  constexpr std::string_view kWhy =
+      "The new servers use Raft, and kubectl baokeeper move migrates the data.";
+  draft.ledger.add({Fate::Otherwise, backend.path, std::string(kWhy)});
+  draft.ledger.carried(backend);
+  if (draft.order.pods.size() > 1) {
+    draft.cannot_move("Several servers use " + backend.name +
+                      " storage, which is made for one. Scale the release to the server whose data "
+                      "you want, then import it again.");
+  } else if (draft.runs() &&
+             is_ephemeral({&draft.order.pods.front(), {}, {}}, draft.made.old.storage_path)) {
+    draft.cannot_move(
+        "The data is on no persistent volume, so stopping the server would delete it. Copy the "
+        "secrets into the new cluster while it runs.");
+  }
+}
+
 void carry_backend(Draft& draft) {
   auto backends = draft.config["storage"].labelled();
   if (backends.empty()) {
     backends = draft.config["backend"].labelled();
   }
+  OldServers& old = draft.made.old;
+  old.storage = "raft";
+  old.storage_path = "/" + draft.chart + "/data";  // as in the chart's own configuration
   if (backends.empty()) {
     draft.note("The configuration has no storage block, so import assumes Raft.");
   }
   for (const Node& backend : backends) {
+    old.storage = backend.name;
+    old.storage_path = backend["path"].text(old.storage_path);
     if (backend.name == "raft") {
       carry_raft(draft, backend);
-      continue;
-    }
-    draft.ledger.lost(backend, "The operator stores data only in Raft.");
-    if (draft.made.immovable.empty()) {
-      draft.made.immovable =
-          "The servers do not keep their data in Raft, so new servers cannot "
-          "join them. Migrate the data into a snapshot and restore that.";
+    } else if (is_among(backend.name, "file pebbledb")) {
+      carry_files(draft, backend);
+    } else {
+      draft.ledger.lost(backend, "The operator stores data only in Raft.");
+      draft.cannot_move(
+          backend.name == "inmem"
+              ? "The server keeps its data in memory. Copy the secrets into the new cluster."
+              : "The servers keep their data in " + shown(backend.name) +
+                    ", and a move takes Raft, file or PebbleDB storage. Migrate the release to "
+                    "Raft "
+                    "with operator migrate, then import it again.");
     }
   }
 }

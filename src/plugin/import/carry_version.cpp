@@ -17,6 +17,7 @@ constexpr std::pair<std::string_view, std::string_view> kChartVersions[] = {
     {"0.17.0", "2.4.0"}, {"0.16.3", "2.3.2"}, {"0.16.0", "2.3.1"}, {"0.13.0", "2.2.2"},
     {"0.9.0", "2.2.0"},  {"0.8.0", "2.1.1"},  {"0.7.0", "2.1.0"},  {"0.6.0", "2.0.2"}};
 constexpr std::string_view kAssumedVersion = kChartVersions[0].second;
+constexpr std::string_view kVersionAfterVault = "2.6.2";
 constexpr std::string_view kOldestOperated = "2.4.0";
 
 /// "2.6.2" of "v2.6.2-ubi@sha256:..."; "" for a tag such as latest.
@@ -47,11 +48,7 @@ struct OldServer {
 OldServer server_of_pod(const json::value& object) {
   const Node pod{&object, {}, {}};
   OldServer server;
-  for (const Node& container : pod["spec.containers"].items()) {
-    if (server.image.empty() || is_among(container["name"].text(), "openbao vault")) {
-      server.image = container["image"].text();
-    }
-  }
+  server.image = server_container(pod)["image"].text();
   const Node labels = pod["metadata.labels"];
   server.version = version_in(either(labels[api::kVersionLabel], labels["vault-version"]).text());
   server.version = server.version.empty() ? version_in(image_tag(server.image)) : server.version;
@@ -89,19 +86,18 @@ OldServer server_of_values(Draft& draft) {
   return {repository + ":" + (version.empty() ? std::string(kAssumedVersion) : tag), version};
 }
 
-void replace_vault(Draft& draft, const std::string& version) {
-  draft.set(kSpec.version, kAssumedVersion);
+void replace_vault(Draft& draft, const OldServer& old) {
+  draft.made.old.vault = true;
+  draft.set(kSpec.version, kVersionAfterVault);
   draft.ledger.otherwise(draft.server["image"], "The new servers run OpenBao instead of Vault.");
-  draft.note("The servers are Vault's, so spec.version is OpenBao " + std::string(kAssumedVersion) +
-             ".");
-  const std::string later =
-      "OpenBao cannot read the data of Vault 1.15 or later: copy the secrets into the new cluster.";
-  const std::string earlier =
-      "Replace Vault up to 1.14 with OpenBao in place first, then import the release again.";
-  draft.made.immovable = version.empty()
-                             ? "The servers run Vault. " + later + " " + earlier
-                             : "The servers run Vault " + version + ". " +
-                                   (api::is_before(version, "1.15.0") ? earlier : later);
+  draft.note("The servers are Vault's, so spec.version is OpenBao " +
+             std::string(kVersionAfterVault) + ", which still has LDAP built in.");
+  const std::string tag(image_tag(old.image));
+  if (has_text(old.image, "vault-enterprise") || has_text(tag, "-ent") || has_text(tag, "_ent")) {
+    draft.cannot_move(
+        "The servers run Vault Enterprise, whose data a move does not take. Copy the secrets into "
+        "the new cluster.");
+  }
 }
 
 }  // namespace
@@ -109,12 +105,13 @@ void replace_vault(Draft& draft, const std::string& version) {
 void carry_version(Draft& draft) {
   const OldServer old = draft.runs() ? running_server(draft) : server_of_values(draft);
   const Node image = draft.server["image"];
+  draft.made.old.version = old.version;
   draft.set(kSpec.profile, "Development");
   draft.note("spec.profile is Development, because Hardened refuses much that the chart allows.");
   draft.ledger.otherwise(image["pullPolicy"], "Nodes pull the image when they lack it.");
   const auto program = std::string_view(old.image).substr(old.image.rfind('/') + 1);
   if (!has_text(program, "bao") && (has_text(program, "vault") || draft.chart == "vault")) {
-    replace_vault(draft, old.version);
+    replace_vault(draft, old);
     return;
   }
   const std::string version = old.version.empty() ? std::string(kAssumedVersion) : old.version;
@@ -124,9 +121,9 @@ void carry_version(Draft& draft) {
                ". For a move it must be the one that bao status shows.");
   }
   if (api::is_before(version, kOldestOperated)) {
-    draft.made.immovable = "The servers run OpenBao " + version + ", and the operator needs " +
-                           std::string(kOldestOperated) +
-                           " or later. Upgrade the release, then import it again.";
+    draft.cannot_move("The servers run OpenBao " + version + ", and the operator needs " +
+                      std::string(kOldestOperated) +
+                      " or later. Upgrade the release, then import it again.");
     draft.set(kSpec.version, kAssumedVersion);
     draft.note("spec.version is " + std::string(kAssumedVersion) + " instead of " + version + ".");
     draft.carry(

@@ -57,6 +57,7 @@ Result<Imported> convert(const Order& order) {
                           carry_routes,
                           carry_network_policy,
                           carry_backup,
+                          find_old_servers,
                           carry_move,
                           judge_rest,
                           remove_refused,

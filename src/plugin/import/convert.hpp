@@ -2,6 +2,7 @@
 #pragma once
 
 #include "ledger.hpp"
+#include "readers/certificate.hpp"
 #include "source.hpp"
 
 #include <string>
@@ -14,6 +15,9 @@ struct Order {
   std::string name;  // of the new cluster; "" takes one that the release does not use
   std::string into;  // its namespace; "" is that of the release
   json::array pods;  // of the old servers, where the release runs
+  /// What the Secret in Imported::certificate holds, once somebody has read it.
+  std::optional<CertificateChain> certificate{};
+  bool ca_beside_certificate = false;  // under the key ca.crt
 };
 
 /// Something that the person does before or after applying the manifest.
@@ -24,9 +28,11 @@ struct Step {
 
 /// Where a secret value is: under a key of a Secret, or else in what `place` names.
 struct SecretSource {
-  std::string secret;
+  std::string secret;  // configmap/NAME where it is a ConfigMap
   std::string key;
   std::string place;
+
+  bool in_config_map() const { return secret.starts_with("configmap/"); }
 };
 /// By their keys in a new Secret.
 using SecretKeys = std::vector<std::pair<std::string, SecretSource>>;
@@ -61,9 +67,11 @@ struct Imported {
   std::vector<Step> steps;
   std::vector<std::string> to_fill;  // fields with a placeholder
   std::vector<std::string> refused;  // why the operator would not take the manifest as it is
-  std::string immovable;             // why the data cannot be joined; "" where it can
+  std::string immovable;             // why `move` cannot bring the data; "" where it can
   OldServers old;
   std::vector<SecretNeed> secrets;  // but for those of spec.moveFrom
+  SecretSource certificate;         // that the old servers show
+  std::string move_command = "kubectl baokeeper move RELEASE";
 
   std::size_t count(Fate fate) const;
 };
@@ -71,7 +79,8 @@ struct Imported {
 /// Invalid or Malformed: the values run no server, or their HCL cannot be read.
 Result<Imported> convert(const Order& order);
 
-/// Everything but the manifest, for a person. Its last line says whether the import is whole.
+/// Everything but the manifest, for a person. Its last line says whether the release can move, and
+/// what is left to do.
 std::string import_page(const Imported& imported);
 
 }  // namespace baokeeper::plugin::chart

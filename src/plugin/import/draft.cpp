@@ -23,9 +23,13 @@ std::string key_flag(const std::string& key, const SecretSource& from, const std
   if (from.secret.empty()) {
     return " --from-file=" + shell_word(key) + "=FILE";
   }
-  return " --from-file=" + shell_word(key) + "=<(kubectl get secret " + shell_word(from.secret) +
+  const std::string object =
+      from.in_config_map()
+          ? "configmap " + shell_word(from.secret.substr(from.secret.find('/') + 1))
+          : "secret " + shell_word(from.secret);
+  return " --from-file=" + shell_word(key) + "=<(kubectl get " + object +
          (ns.empty() ? "" : " -n " + shell_word(ns)) + " -o go-template='{{index .data \"" +
-         shell_word(from.key) + "\" | base64decode}}')";
+         shell_word(from.key) + (from.in_config_map() ? "\"}}')" : "\" | base64decode}}')");
 }
 
 /// A value that was made has no nodes of its own that could be marked.
@@ -71,6 +75,12 @@ std::string Mount::key_of(std::string_view file) const {
 void Draft::note(std::string words) {
   if (std::ranges::count(made.notes, words) == 0) {
     made.notes.push_back(std::move(words));
+  }
+}
+
+void Draft::cannot_move(std::string why) {
+  if (made.immovable.empty()) {
+    made.immovable = std::move(why);
   }
 }
 
@@ -194,7 +204,9 @@ SecretSource Draft::file_source(std::string_view file, const Node& node) {
     return {{}, {}, place};
   }
   ledger.carried(mount->node);
-  return {std::string(kube::text_at(mount->volume, {"secret", "secretName"})),
+  const std::string config_map(kube::text_at(mount->volume, {"configMap", "name"}));
+  return {config_map.empty() ? std::string(kube::text_at(mount->volume, {"secret", "secretName"}))
+                             : "configmap/" + config_map,
           mount->key_of(file),
           place};
 }
@@ -203,9 +215,9 @@ std::string Draft::namespace_flag() const {
   return namespace_.empty() ? "" : " -n " + shell_word(namespace_);
 }
 
-void Draft::ask_for_secret(const std::string& secret,
-                           const SecretKeys& keys,
-                           std::string_view purpose) {
+Step Draft::secret_step(const std::string& secret,
+                        const SecretKeys& keys,
+                        std::string_view purpose) const {
   Step step{"Create Secret " + secret + " with " + std::string(purpose) + ".",
             "kubectl create secret generic " + secret + namespace_flag()};
   for (const auto& [key, from] : keys) {
@@ -214,7 +226,14 @@ void Draft::ask_for_secret(const std::string& secret,
       step.words += " The FILE for " + shown(key) + " holds " + shown(from.place) + ".";
     }
   }
-  made.steps.push_back(std::move(step));
+  return step;
+}
+
+void Draft::ask_for_secret(const std::string& secret,
+                           const SecretKeys& keys,
+                           std::string_view purpose) {
+  made.steps.push_back(secret_step(secret, keys, purpose));
+  made.secrets.push_back({secret, std::string(purpose), keys});
 }
 
 bool is_switched_on(Draft& draft, const Node& block, bool by_default) {

@@ -5,6 +5,7 @@
 #include "readers/template.hpp"
 #include "secrets.hpp"
 
+#include "baokeeper/api/names.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 
 #include <deque>
@@ -64,6 +65,7 @@ struct Draft {
   std::string namespace_;
   bool highly_available = false;
   bool shamir = false;
+  std::int64_t old_port = api::kApiPort;
 
   Object spec;
   Ledger ledger;
@@ -72,6 +74,8 @@ struct Draft {
   bool runs() const { return !order.pods.empty(); }
   bool changes_namespace() const { return !order.into.empty() && order.into != old_namespace; }
   void note(std::string words);
+  /// The first reason counts.
+  void cannot_move(std::string why);
 
   /// Writes `node` into the field, in the field's type. Does nothing for an empty node, and marks
   /// it as lost where it does not fit or looks like a secret. Whether it was written.
@@ -104,7 +108,11 @@ struct Draft {
   /// Says where the content of the file that `node` names comes from.
   SecretSource file_source(std::string_view file, const Node& node);
 
-  /// Adds the step that creates a Secret in the new namespace.
+  /// The step that creates a Secret in the new namespace.
+  Step secret_step(const std::string& secret,
+                   const SecretKeys& keys,
+                   std::string_view purpose) const;
+  /// Adds that step, and has `move` create the Secret.
   void ask_for_secret(const std::string& secret, const SecretKeys& keys, std::string_view purpose);
   /// " -n NAMESPACE" of the new cluster, where that is known.
   std::string namespace_flag() const;
@@ -140,6 +148,7 @@ void carry_service(Draft& draft);
 void carry_routes(Draft& draft);
 void carry_network_policy(Draft& draft);
 void carry_backup(Draft& draft);
+void find_old_servers(Draft& draft);
 void carry_move(Draft& draft);
 void judge_rest(Draft& draft);
 /// Takes out what the operator or the CRD would refuse, and lists what it cannot take out.
@@ -148,6 +157,8 @@ void remove_refused(Draft& draft);
 void ask_for_variables(Draft& draft);
 void ask_for_copies(Draft& draft);
 void sweep_values(Draft& draft);
+
+Node server_container(const Node& pod);
 
 /// Marks a block that has `enabled`, where that is off. Whether it is on.
 bool is_switched_on(Draft& draft, const Node& block, bool by_default = false);

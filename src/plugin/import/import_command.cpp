@@ -7,6 +7,7 @@
 #include "convert.hpp"
 #include "readers/directives.hpp"
 
+#include "baokeeper/base/base64.hpp"
 #include "baokeeper/base/yaml.hpp"
 
 #include <fstream>
@@ -171,6 +172,38 @@ Result<kube::json::array> read_old_pods(World& world,
   return pods;
 }
 
+/// Whether `order` has got the old servers' certificate. Without it import goes by the values.
+bool read_old_certificate(World& world, const chart::Imported& imported, chart::Order& order) {
+  const chart::SecretSource& source = imported.certificate;
+  if (order.pods.empty() || source.secret.empty() || source.in_config_map()) {
+    return false;
+  }
+  const Answer answer = world.kubectl.run({"get",
+                                           "secret/" + source.secret,
+                                           "--namespace=" + imported.old.namespace_,
+                                           "--output=json"});
+  const auto secret = kube::parse_or_null(answer.ok() ? answer.out : "");
+  const Node data = Node{&secret, {}, {}}["data"];
+  const auto pem = base64_decode(data.member(source.key).text());
+  order.certificate = pem ? chart::read_certificates(*pem) : std::nullopt;
+  order.ca_beside_certificate = static_cast<bool>(data.member("ca.crt"));
+  return answer.ok();
+}
+
+/// With the flags that made this import.
+std::string move_command_for(const Request& request, const std::string& release) {
+  std::string command = "kubectl baokeeper move " + release + repeated_flags(request);
+  for (const std::string& file : chart::split_at(request.flag("filename"), '\n')) {
+    const bool plain =
+        file != "-" && file.find_first_of(" \t'\"\\$`;&|<>()*?") == std::string::npos;
+    command += " -f " + (plain ? printable(file) : "FILE");
+  }
+  for (const std::string flag : {"name", "into"}) {
+    command += request.has(flag) ? " --" + flag + " " + request.flag(flag) : "";
+  }
+  return command;
+}
+
 bool is_label(std::string_view name) {
   return !name.empty() && name.size() <= 63 && !name.starts_with('-') && !name.ends_with('-') &&
          name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-.") == std::string_view::npos;
@@ -204,6 +237,12 @@ Result<chart::Imported> import_release(World& world, const Request& request) {
     order.source.namespace_ = flags[1];
   }
   auto imported = chart::convert(order);
+  if (imported && read_old_certificate(world, *imported, order)) {
+    imported = chart::convert(order);
+  }
+  if (imported && !release.empty()) {
+    imported->move_command = move_command_for(request, release);
+  }
   return imported ? imported : import_error("Could not import: " + imported.error().message + ".");
 }
 
@@ -222,7 +261,9 @@ int run_import(World& world, const Request& request) {
   }
   world.out << yaml_text(imported->manifest) << std::flush;
   world.err << chart::import_page(*imported);
-  const bool stranded = !release.empty() && !imported->immovable.empty();
+  // A script that applied this manifest would get an empty cluster.
+  const bool stranded =
+      !release.empty() && kube::object_at(imported->manifest, {"spec", "moveFrom"}).empty();
   return stranded || !imported->refused.empty() || !imported->to_fill.empty() ? kNotDone : kDone;
 }
 

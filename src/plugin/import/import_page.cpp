@@ -65,18 +65,28 @@ std::string closing_line(const Imported& imported) {
   const auto some = [](std::size_t count, std::string_view noun) {
     return counted(static_cast<std::int64_t>(count), noun);
   };
-  const auto lost = imported.count(Fate::Lost);
-  std::string line = lost > 0 ? "Not whole: " + some(lost, "value") + " not carried over."
-                     : imported.refused.empty()
-                         ? "Whole: the manifest says what the values say about the servers."
-                         : "Not whole.";
-  if (!imported.refused.empty()) {
-    line += " The operator refuses it as it is.";
+  const std::string subject =
+      imported.old.pods.empty() ? "A release with these values" : "This release";
+  if (!imported.immovable.empty()) {
+    return subject + " cannot move as it is: see THE DATA CANNOT BE MOVED IN.\n";
   }
+  std::string left;
+  const auto add = [&left](const std::string& words) {
+    left += (left.empty() ? "" : " and ") + words;
+  };
   if (!imported.to_fill.empty()) {
-    line += " Fill in " + some(imported.to_fill.size(), "field") + " first.";
+    add("filled in " + some(imported.to_fill.size(), "field"));
   }
-  return line + (imported.immovable.empty() ? "" : " The data cannot be moved in.") + "\n";
+  if (!imported.refused.empty()) {
+    add("changed what is refused");
+  }
+  const auto lost = imported.count(Fate::Lost);
+  return subject + " can move" + (left.empty() ? "" : " once you have " + left) +
+         (lost > 0       ? ", without " + some(lost, "value") + " under NOT CARRIED OVER"
+          : left.empty() ? " with all its settings"
+                         : "") +
+         ". " + (left.empty() ? "Next: " : "Then: ") + imported.move_command +
+         (left.empty() || imported.old.pods.empty() ? "" : " --manifest FILE") + "\n";
 }
 
 }  // namespace
@@ -86,7 +96,7 @@ std::string import_page(const Imported& imported) {
   if (!imported.immovable.empty()) {
     immovable.push_back(imported.immovable +
                         " There is no spec.moveFrom, so the cluster starts empty. See " +
-                        manual_page("docs/takeover.md#what-cannot-be-joined"));
+                        manual_page("docs/switch.md"));
   }
   return rows_of(imported, Fate::Lost, "NOT CARRIED OVER") +
          rows_of(imported, Fate::Beside, "STAYS BESIDE THE CLUSTER") +

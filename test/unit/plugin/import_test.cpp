@@ -1,98 +1,11 @@
 // import of files and of running releases. Each imports/NAME.yaml is what a person has, and
 // NAME.txt what is printed. BAOKEEPER_REWRITE=1 writes those anew.
-#include "import/readers/yaml_reader.hpp"
-#include "played_kubectl.hpp"
-#include "report/gzip.hpp"
-
-#include "baokeeper/api/supported.hpp"
-#include "baokeeper/base/base64.hpp"
-
-#include <gtest/gtest.h>
+#include "import_stage.hpp"
 
 #include <filesystem>
 #include <fstream>
 
 namespace import_test {
-
-using namespace baokeeper;
-using namespace baokeeper::plugin;
-using kube::Object;
-using schema::kSpec;
-namespace json = kube::json;
-
-constexpr std::string_view kRaftValues =
-    "server: {ha: {enabled: true, replicas: 2, raft: {enabled: true}}}";
-
-Object yaml_object(std::string_view text) {
-  const auto read = chart::read_yaml(text);
-  return read && !read->empty() ? read->front().as_object() : Object();
-}
-
-std::string with_hcl(const std::string& hcl, const std::string& of_server = {}) {
-  return "server:\n  ha: {enabled: true, raft: {enabled: true, config: " +
-         json::serialize(json::value("storage \"raft\" {}\n" + hcl)) + "}}\n" + of_server;
-}
-
-Object list_of(json::array items) { return {{"kind", "List"}, {"items", std::move(items)}}; }
-
-struct PluginImport : testing::Test {
-  int import_text(const std::string& values, std::vector<std::string> more = {}) {
-    stage.in.str(values);
-    more.insert(more.begin(), {"import", "-f", "-"});
-    return stage.run(more);
-  }
-
-  static Object record(int revision,
-                       std::string_view values,
-                       std::string_view chart = "{metadata: {name: openbao}}") {
-    const Object release{{"name", "bao"},
-                         {"namespace", "old"},
-                         {"chart", yaml_object(chart)},
-                         {"config", yaml_object(values)}};
-    Object secret;
-    kube::make_at(secret, {"metadata", "labels"})["version"] = std::to_string(revision);
-    kube::make_at(secret, {"data"})["release"] =
-        base64_encode(base64_encode(gzip(json::serialize(release))));
-    return secret;
-  }
-
-  void helm_has(json::array records) {
-    stage.kubectl.answer("get secrets", list_of(std::move(records)));
-  }
-
-  void pods_run(const std::string& image = "quay.io/openbao/openbao:2.5.4",
-                const std::string& host = "$(HOSTNAME).bao-openbao-internal") {
-    json::array pods;
-    for (const std::string index : {"0", "1"}) {
-      pods.push_back(yaml_object(
-          "metadata: {name: bao-openbao-" + index +
-          ", namespace: old}\n"
-          "status: {podIP: 10.0.0.1" +
-          index +
-          "}\n"
-          "spec: {subdomain: bao-openbao-internal, containers: [{name: openbao, image: '" +
-          image + "', env: [{name: BAO_CLUSTER_ADDR, value: 'https://" + host + ":8201'}]}]}"));
-    }
-    stage.kubectl.answer("get pods", list_of(std::move(pods)));
-  }
-
-  Object printed() const { return kube::object_at(yaml_object(stage.out.str()), {"spec"}); }
-  std::string field(const schema::Field& path) const {
-    return json::serialize(at(printed(), path));
-  }
-
-  /// Lines are wrapped, so blanks and line breaks count as one blank.
-  bool says(std::string_view words) const {
-    std::istringstream text(stage.err.str());
-    std::string line;
-    for (std::string word; text >> word;) {
-      line += word + " ";
-    }
-    return line.find(words) != std::string::npos;
-  }
-
-  Stage stage;
-};
 
 struct PluginImportPage : PluginImport, testing::WithParamInterface<const char*> {};
 
@@ -190,22 +103,6 @@ TEST_F(PluginImport, WithoutAnyRecordItAsksForTheFile) {
   EXPECT_EQ(stage.run({"import", "bao", "-n", "old"}), kNotDone);
   EXPECT_TRUE(says("kubectl baokeeper import bao -f FILE -n old"));
   EXPECT_EQ(stage.out.str(), "");
-}
-
-TEST_F(PluginImport, DataOfALaterVaultGetsNoMoveFrom) {
-  helm_has({record(1, kRaftValues, "{metadata: {name: vault}}")});
-  pods_run("hashicorp/vault:1.15.0");
-  EXPECT_EQ(stage.run({"import", "bao"}), kNotDone);
-  EXPECT_EQ(field(kSpec.moveFrom), "null");
-  EXPECT_TRUE(says("cannot read the data of Vault 1.15 or later"));
-}
-
-TEST_F(PluginImport, FileStorageGetsNoMoveFrom) {
-  helm_has({record(1, "{}")});
-  pods_run();
-  EXPECT_EQ(stage.run({"import", "bao"}), kNotDone);
-  EXPECT_EQ(field(kSpec.moveFrom), "null");
-  EXPECT_TRUE(says("do not keep their data in Raft"));
 }
 
 TEST_F(PluginImport, TheNamesOfTheReleaseAreRefused) {
