@@ -81,6 +81,23 @@ std::vector<std::string> names_in(const api::Cluster& cluster,
   return names;
 }
 
+template <class T>
+std::optional<T> answer_of(Result<T> result) {
+  return result ? std::optional(std::move(result).value()) : std::nullopt;
+}
+
+async::Task<void> ask_both(const Services& services,
+                           async::TaskGroup& group,
+                           Endpoints servers,
+                           std::map<int, ServerView>& ours,
+                           std::map<int, ServerView>& old) {
+  servers::ask_each(services, group, std::move(servers.ours), ours);
+  servers::ask_each(services, group, std::move(servers.old), old);
+  co_await group.join();
+}
+
+}  // namespace
+
 Wish wish_of(const api::Cluster& cluster) {
   Wish wish;
   wish.version = cluster.version();
@@ -102,27 +119,11 @@ Wish wish_of(const api::Cluster& cluster) {
   return wish;
 }
 
-template <class T>
-std::optional<T> answer_of(Result<T> result) {
-  return result ? std::optional(std::move(result).value()) : std::nullopt;
-}
-
-async::Task<void> ask_both(const Services& services,
-                           async::TaskGroup& group,
-                           Endpoints servers,
-                           std::map<int, ServerView>& ours,
-                           std::map<int, ServerView>& old) {
-  servers::ask_each(services, group, std::move(servers.ours), ours);
-  servers::ask_each(services, group, std::move(servers.old), old);
-  co_await group.join();
-}
-
-/// The configuration of Raft, and what autopilot makes of it.
 async::Task<void> ask_leader(
-    const Services& services, bao::Endpoint at, bao::Token token, bool ours, Observation& seen) {
-  const async::TimePoint deadline = services.clock.now() + servers::kPatience;
+    async::Clock& clock, bao::Client& bao, bao::Endpoint at, bao::Token token, bool ours, Observation& seen) {
+  const async::TimePoint deadline = clock.now() + servers::kPatience;
   auto configuration = co_await async::with_deadline<bao::RaftConfiguration>(
-      services.clock, deadline, services.bao.raft_configuration(at, token));
+      clock, deadline, bao.raft_configuration(at, token));
   if (!configuration) {
     const bool refused =
         configuration.is(ErrorKind::Forbidden) || configuration.is(ErrorKind::Unauthorized);
@@ -146,32 +147,25 @@ async::Task<void> ask_leader(
   }
   seen.raft = std::move(configuration).value();
   seen.autopilot = answer_of(co_await async::with_deadline<bao::AutopilotState>(
-      services.clock, deadline, services.bao.autopilot_state(std::move(at), std::move(token))));
+      clock, deadline, bao.autopilot_state(std::move(at), std::move(token))));
 }
 
-/// What only the checks read.
-async::Task<void> ask_before(const Services& services,
-                             std::shared_ptr<const api::Cluster> cluster,
+async::Task<void> ask_before(bao::Client& bao,
+                             const api::Cluster& cluster,
                              bao::Endpoint at,
                              bao::Token token,
                              BeforeMove& before) {
-  before.seal = answer_of(co_await services.bao.seal_status(at));
-  before.audit = answer_of(co_await services.bao.audit_devices(at, token));
-  before.rights = answer_of(co_await services.bao.capabilities(at, token, needed_rights()));
-  before.mounts = answer_of(co_await servers::ask_mount_needs(services.bao, at, token));
+  before.seal = answer_of(co_await bao.seal_status(at));
+  before.audit = answer_of(co_await bao.audit_devices(at, token));
+  before.rights = answer_of(co_await bao.capabilities(at, token, needed_rights()));
+  before.mounts = answer_of(co_await servers::ask_mount_needs(bao, at, token));
   if (before.mounts) {
     before.cut_off =
-        resources::why_mounts_are_cut_off(*cluster, before.mounts->destinations, nullptr);
-  }
-  if (before.mounts && !before.mounts->review_with_pod.empty()) {
-    before.may_review_tokens =
-        answer_of(co_await servers::may_review_tokens(services.api, *cluster));
+        resources::why_mounts_are_cut_off(cluster, before.mounts->destinations, nullptr);
   }
   before.plugins =
-      answer_of(co_await servers::ask_plugins(services.bao, std::move(at), std::move(token)));
+      answer_of(co_await servers::ask_plugins(bao, std::move(at), std::move(token)));
 }
-
-}  // namespace
 
 async::Task<void> read_secrets(const Services& services,
                                const api::Cluster& cluster,
@@ -294,9 +288,13 @@ async::Task<Observation> observe(const Services& services,
   }
   const auto& side = leader->ours ? servers.ours : servers.old;
   const bao::Endpoint at = side.at(leader->at);
-  co_await ask_leader(services, at, memory.old_token, leader->ours, seen);
+  co_await ask_leader(services.clock, services.bao, at, memory.old_token, leader->ours, seen);
   if (record.move_in && record.move_in->phase == api::BlueGreenPhase::Preflight && !leader->ours) {
-    co_await ask_before(services, cluster, at, memory.old_token, seen.before);
+    co_await ask_before(services.bao, *cluster, at, memory.old_token, seen.before);
+    if (seen.before.mounts && !seen.before.mounts->review_with_pod.empty()) {
+      seen.before.may_review_tokens =
+          answer_of(co_await servers::may_review_tokens(services.api, *cluster));
+    }
   }
   co_return seen;
 }

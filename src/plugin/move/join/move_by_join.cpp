@@ -1,0 +1,264 @@
+// The move of servers with Raft: the operator does it (spec.moveFrom), and this follows it and
+// gives it the person's decisions. All that a second run needs is in the cluster's status.
+#include "../../kubectl/api_group.hpp"
+#include "admission.hpp"
+#include "move_from.hpp"
+#include "old_release.hpp"
+#include "standing.hpp"
+
+#include <algorithm>
+#include <ostream>
+#include <set>
+
+namespace baokeeper::plugin::moving {
+namespace joining {
+namespace {
+
+using Kind = Standing::Kind;
+
+Result<Object> read_new_cluster(Move& move) {
+  return read_object(move, move.namespace_, full_name(kube::kOpenBaoClusters), move.name);
+}
+
+Result<Done> patch_spec(Move& move, Object spec) {
+  const auto patched = patch_object(
+      move, move.namespace_, full_name(kube::kOpenBaoClusters), move.name, {{"spec", std::move(spec)}});
+  RETURN_IF_ERROR(patched);
+  return Done{};
+}
+
+/// `request`: promote, rollback or retry.
+Result<Done> ask_operator(Move& move, std::string_view request) {
+  Object spec;
+  kube::make_at(spec, {"upgrade", "requests"})[request] = move.world.token();
+  return patch_spec(move, std::move(spec));
+}
+
+/// Says what the operator does, each thing once.
+class Follower {
+ public:
+  explicit Follower(Move& move) : move_(move) {}
+
+  /// Until the move stands as none of `kinds`.
+  Result<Standing> wait_while(std::initializer_list<Kind> kinds) {
+    Standing standing;
+    const auto waited = await(move_, [&]() -> Result<std::string> {
+      const auto cluster = read_new_cluster(move_);
+      RETURN_IF_ERROR(cluster);
+      if (cluster->empty()) {
+        return stopped("OpenBaoCluster " + move_.name + " was deleted during the move. " +
+                       "To create it again, run: " + command_again(move_));
+      }
+      standing = standing_of(*cluster);
+      tell(standing);
+      return std::ranges::count(kinds, standing.kind) > 0 ? standing.waiting_for : std::string();
+    });
+    RETURN_IF_ERROR(waited);
+    return standing;
+  }
+
+ private:
+  void tell(const Standing& standing) {
+    if (!standing.news.empty() && standing.news != news_) {
+      news_ = standing.news;
+      say(move_, news_);
+    }
+    for (const std::string& trouble : standing.troubles) {
+      if (standing.kind == Kind::Working && told_.insert(trouble).second) {
+        say(move_, "The operator reports: " + trouble);
+      }
+    }
+  }
+
+  Move& move_;
+  std::string news_;
+  std::set<std::string> told_;
+};
+
+/// A cluster that is there is left as it is, because a person may have mended its spec. Only the
+/// checks that --skip names are added.
+Result<Done> provide_cluster(Move& move, const Object& cluster) {
+  if (cluster.empty()) {
+    move.manifest = joining_manifest(move);
+    kube::make_at(move.progress, {"join"})["created"] = true;
+    const auto saved = save(move);
+    RETURN_IF_ERROR(saved);
+    say(move, "Creating OpenBaoCluster " + move.name + " in namespace " + move.namespace_ + ".");
+    return apply_object(move, move.manifest);
+  }
+  json::array skipped = kube::array_at(cluster, {"spec", "upgrade", "skipChecks"});
+  const std::size_t before = skipped.size();
+  for (const auto& check : kube::array_at(cluster, {"status", "moveIn", "checks"})) {
+    const json::value name(check.is_object() ? kube::text_at(check.get_object(), {"name"}) : "");
+    if (is_skipped(move, name.get_string()) && std::ranges::count(skipped, name) == 0) {
+      skipped.push_back(name);
+    }
+  }
+  if (skipped.size() == before) {
+    return Done{};
+  }
+  return patch_spec(move, {{"upgrade", Object{{"skipChecks", std::move(skipped)}}}});
+}
+
+/// The cluster of an earlier run; empty where there is none. One that is being deleted is awaited.
+Result<Object> own_cluster(Move& move) {
+  auto cluster = read_new_cluster(move);
+  if (!cluster || cluster->empty()) {
+    return cluster;
+  }
+  if (!kube::flag_at(move.progress, {"join", "created"})) {
+    return stopped("OpenBaoCluster " + move.name + " in namespace " + move.namespace_ +
+                   " was not created by this move. Take the move back with --back, and begin "
+                   "again with another --name.");
+  }
+  if (!kube::is_deleting(*cluster)) {
+    return cluster;
+  }
+  const auto gone = await_gone(move, move.namespace_, full_name(kube::kOpenBaoClusters), {move.name});
+  RETURN_IF_ERROR(gone);
+  return Object{};
+}
+
+Result<Done> prepare(Move& move, const Object& cluster) {
+  const Standing standing = standing_of(cluster);
+  const bool has_old_seal = standing.no_way_back.empty();
+  if (has_old_seal && move.progress.contains("files") && !move.keys.empty()) {
+    const auto open = unseal(move, move.old.addresses.front());  // it may have restarted
+    RETURN_IF_ERROR(open);
+  }
+  const auto provided = provide_move_secrets(move, has_old_seal);
+  RETURN_IF_ERROR(provided);
+  const auto admitted = admit_new_servers(move);
+  RETURN_IF_ERROR(admitted);
+  return provide_cluster(move, cluster);
+}
+
+Result<Done> decide(Move& move, const Standing& standing) {
+  if (standing.kind == Kind::AwaitsRelease) {
+    move.world.out << "\n" << client_page(move) << "\n" << std::flush;
+    return confirm(move,
+                   "The new servers lead, and the old ones hand requests on to them. Next the old "
+                   "servers leave and are stopped, which cannot be taken back, and their addresses "
+                   "no longer answer. Do all clients use the new address?");
+  }
+  if (!standing.shamir) {
+    return Done{};
+  }
+  return confirm(move,
+                 "The new servers have all data. Once one of them leads, the data has the new "
+                 "cluster's seal and your unseal keys are its recovery keys. This cannot be taken "
+                 "back. Let the new servers take over?");
+}
+
+Result<Done> follow_to_end(Move& move) {
+  Follower follower(move);
+  auto standing = follower.wait_while({Kind::GoingBack});
+  RETURN_IF_ERROR(standing);
+  if (standing->kind == Kind::TakenBack) {  // before this run
+    const auto asked = ask_operator(move, "retry");
+    RETURN_IF_ERROR(asked);
+  }
+  Kind agreed = Kind::Working;
+  while (true) {
+    standing = follower.wait_while({Kind::Working, Kind::GoingBack});
+    RETURN_IF_ERROR(standing);
+    if (standing->kind == Kind::Over) {
+      return Done{};
+    }
+    if (standing->kind == Kind::TakenBack) {
+      return stopped("Somebody took the move back, and the old servers serve as before. To remove "
+                     "what is left, run: " +
+                     command_again(move, "--back"));
+    }
+    // Both decisions are the same request, so it looks again after a question that took a while.
+    const auto done =
+        standing->kind == agreed ? ask_operator(move, "promote") : decide(move, *standing);
+    RETURN_IF_ERROR(done);
+    agreed = standing->kind;
+  }
+}
+
+Result<Done> clean_up(Move& move) {
+  const auto ended = end_admission(move);
+  RETURN_IF_ERROR(ended);
+  return remove_move_secrets(move);
+}
+
+Error too_late(const Move& move, const std::string& why) {
+  return stopped("The move cannot be taken back, because " + why +
+                 ". To finish it, run: " + command_again(move));
+}
+
+Result<Done> roll_back(Move& move, const Standing& standing) {
+  if (!standing.no_way_back.empty()) {
+    return too_late(move, standing.no_way_back);
+  }
+  if (standing.kind == Kind::TakenBack) {
+    return Done{};
+  }
+  // The operator needs a token for the way back, too.
+  const auto provided = provide_move_secrets(move, false);
+  RETURN_IF_ERROR(provided);
+  if (standing.kind != Kind::GoingBack) {
+    const auto asked = ask_operator(move, "rollback");
+    RETURN_IF_ERROR(asked);
+  }
+  const auto after = Follower(move).wait_while({Kind::GoingBack});
+  RETURN_IF_ERROR(after);
+  if (after->kind == Kind::TakenBack || after->news.empty()) {
+    return after->kind == Kind::Over ? too_late(move, after->no_way_back) : Result<Done>(Done{});
+  }
+  return too_late(move, after->no_way_back.empty() ? "the operator refused" : after->no_way_back);
+}
+
+/// What the operator made for it holds no data that the old servers lack.
+Result<Done> remove_cluster(Move& move) {
+  const auto patched = patch_spec(move, {{"deletionPolicy", "DeleteAll"}});
+  RETURN_IF_ERROR(patched);
+  const std::string kind = full_name(kube::kOpenBaoClusters);
+  const auto removed = remove_objects(move, move.namespace_, {kind + "/" + move.name});
+  RETURN_IF_ERROR(removed);
+  return await_gone(move, move.namespace_, kind, {move.name});
+}
+
+}  // namespace
+}  // namespace joining
+
+Result<Done> move_by_join(Move& move) {
+  using namespace joining;
+  const auto cluster = own_cluster(move);
+  RETURN_IF_ERROR(cluster);
+  if (standing_of(*cluster).kind != Standing::Kind::Over) {
+    const auto prepared = prepare(move, *cluster);
+    RETURN_IF_ERROR(prepared);
+    const auto followed = follow_to_end(move);
+    RETURN_IF_ERROR(followed);
+  }
+  say(move, "Stopping the old servers. Their volumes stay.");
+  const auto ended = stop_servers(move, move.old.stateful_set, move.old.pods);
+  RETURN_IF_ERROR(ended);
+  const auto cleaned = clean_up(move);
+  RETURN_IF_ERROR(cleaned);
+  say(move, "The Secrets that held your token and keys are deleted.");
+  return Done{};
+}
+
+Result<Done> undo_join(Move& move) {
+  using namespace joining;
+  const auto cluster =
+      kube::flag_at(move.progress, {"join", "created"}) ? own_cluster(move) : Object{};
+  RETURN_IF_ERROR(cluster);
+  if (!cluster->empty()) {
+    const auto back = roll_back(move, standing_of(*cluster));
+    RETURN_IF_ERROR(back);
+    const auto removed = remove_cluster(move);
+    RETURN_IF_ERROR(removed);
+    say(move, "OpenBaoCluster " + move.name + " is deleted.");
+  }
+  const auto cleaned = clean_up(move);
+  RETURN_IF_ERROR(cleaned);
+  move.progress.erase("join");
+  return save(move);
+}
+
+}  // namespace baokeeper::plugin::moving

@@ -1,0 +1,109 @@
+#include "old_release.hpp"
+
+namespace baokeeper::plugin::moving::joining {
+
+Result<std::vector<Object>> list_objects(Move& move,
+                                         const std::string& namespace_,
+                                         const std::string& kind) {
+  const auto text = kubectl_in(move, namespace_, {"get", kind, "--output=json"}, "list " + kind);
+  RETURN_IF_ERROR(text);
+  const json::value list = kube::parse_or_null(*text);
+  if (!list.is_object()) {
+    return stopped("kubectl did not print the " + kind + " of namespace " + namespace_ + ".");
+  }
+  std::vector<Object> objects;
+  for (const auto& item : kube::array_at(list.get_object(), {"items"})) {
+    if (item.is_object()) {
+      objects.push_back(item.get_object());
+    }
+  }
+  return objects;
+}
+
+Result<Object> patch_object(Move& move,
+                            const std::string& namespace_,
+                            const std::string& kind,
+                            const std::string& name,
+                            const Object& patch) {
+  const auto text = kubectl_in(
+      move,
+      namespace_,
+      {"patch", kind, name, "--type=merge", "--patch=" + json::serialize(patch), "--output=json"},
+      "change " + kind + " " + name);
+  RETURN_IF_ERROR(text);
+  const json::value patched = kube::parse_or_null(*text);
+  if (!patched.is_object()) {
+    return stopped("kubectl did not print " + kind + " " + name + " after changing it.");
+  }
+  return patched.get_object();
+}
+
+Result<Done> await_gone(Move& move,
+                        const std::string& namespace_,
+                        const std::string& kind,
+                        const std::vector<std::string>& names) {
+  return await(move, [&]() -> Result<std::string> {
+    for (const std::string& name : names) {
+      const auto found = read_object(move, namespace_, kind, name);
+      RETURN_IF_ERROR(found);
+      if (!found->empty()) {
+        return "The " + kind + " " + name + " is still there.";
+      }
+    }
+    return std::string();
+  });
+}
+
+Findings judge_retention(const Object& stateful_set) {
+  if (kube::text_at(stateful_set, {"spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"}) !=
+      "Delete") {
+    return {};
+  }
+  const ObjectKey key = kube::key_of(stateful_set);
+  return {{Finding::Grade::Blocks,
+           "OldVolumesStay",
+           "StatefulSet " + key.name +
+               " has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so stopping the old "
+               "servers would delete their volumes. Set it to Retain.",
+           "kubectl patch statefulset " + key.name + " -n " + key.namespace_ +
+               R"( -p '{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}}')"}};
+}
+
+Findings check_retention(Move& move) {
+  const auto set = read_object(move, move.old.namespace_, "statefulset", move.old.stateful_set);
+  return set ? judge_retention(*set)
+             : Findings{{Finding::Grade::Blocks, "OldVolumesStay", set.error().message}};
+}
+
+Result<Object> scale(Move& move, const std::string& stateful_set, int replicas) {
+  auto set = read_object(move, move.old.namespace_, "statefulset", stateful_set);
+  if (!set || set->empty()) {
+    return set;
+  }
+  if (const Findings loses = judge_retention(*set); replicas == 0 && !loses.empty()) {
+    return stopped(loses.front().words + " Then run this command again.");
+  }
+  return patch_object(move,
+                      move.old.namespace_,
+                      "statefulset",
+                      stateful_set,
+                      Object{{"spec", Object{{"replicas", replicas}}}});
+}
+
+Result<Done> stop_servers(Move& move,
+                          const std::string& stateful_set,
+                          const std::vector<std::string>& pods) {
+  const auto scaled = scale(move, stateful_set, 0);
+  RETURN_IF_ERROR(scaled);
+  // The StatefulSet would stop them one by one, and none at all while two are not ready.
+  std::vector<std::string> objects;
+  objects.reserve(pods.size());
+  for (const std::string& pod : pods) {
+    objects.push_back("pod/" + pod);
+  }
+  const auto removed = remove_objects(move, move.old.namespace_, objects);
+  RETURN_IF_ERROR(removed);
+  return await_gone(move, move.old.namespace_, "pod", pods);
+}
+
+}  // namespace baokeeper::plugin::moving::joining
