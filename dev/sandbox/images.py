@@ -14,7 +14,7 @@ OURS = "docker.io/baokeeper/baokeeper"
 LIBRARIES = ["--ro-bind", "/usr/lib", "/usr/lib", "--symlink", "usr/lib", "/lib"]
 LIBRARIES += ["--ro-bind-try", "/usr/lib64", "/usr/lib64", "--symlink", "usr/lib64", "/lib64"]
 # OpenBao's image has a shell, some tools, and a script that starts what it is given.
-TOOLS = ("cp", "pidof", "sed", "sleep")
+TOOLS = ("cat", "cp", "mkdir", "pidof", "rm", "sed", "sleep")
 START, START_PATH = DATA / "start", "/usr/local/bin/docker-entrypoint.sh"
 # Images that a story makes from OpenBao's: their names, and bubblewrap's options for what they add.
 made_from_openbao = {}

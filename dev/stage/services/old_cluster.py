@@ -51,6 +51,8 @@ class OldCluster(Servers):
     `tls`: with certificates of a CA of its own, else over HTTP, which is the chart's default.
     """
 
+    count = SERVERS
+
     def __init__(self, namespace, seal="shamir", tls=True, keys=None, version=VERSION):
         self.namespace, self.seal, self.tls, self.version = namespace, seal, tls, version
         self.keys, self._token, self._ca = keys, None, None
@@ -73,15 +75,26 @@ class OldCluster(Servers):
         else:
             for body in openbao_chart.objects(self.namespace, self._values()):
                 api.apply(body, "helm")
+            openbao_chart.record(self.namespace, self._values())
         self._initialise()
-        for number in range(1, SERVERS):
+        for number in range(1, self.count):
             self._add(number)
-        self.wait_voters(SERVERS)
+        if self.count > 1:
+            self.wait_voters(self.count)
         return self
 
-    def _make_certificate(self):
+    def _names(self):
+        """Those in the certificate."""
         names = [f"*.openbao-internal{end}" for end in ("", f".{self.namespace}.svc")]
         names += [f"openbao{end}.{self.namespace}.svc" for end in ("", "-active", "-standby")]
+        return names
+
+    def _name_of(self, host):
+        """The name under which a client checks the certificate of `host`."""
+        return host
+
+    def _make_certificate(self):
+        names = self._names()
         with tempfile.TemporaryDirectory() as made:
             listed = ",".join(["IP:127.0.0.1", *[f"DNS:{name}" for name in names]])
             files = certificates.issue(made, listed)
@@ -118,21 +131,23 @@ class OldCluster(Servers):
                 "dataStorage": {"size": "1Gi"},
                 "ha": {
                     "enabled": True,
-                    "replicas": SERVERS,
+                    "replicas": self.count,
                     "raft": {"enabled": True, "config": self._config()},
                 },
             },
         }
 
-    def _config(self):
+    def _listener(self):
         files = {"tls_cert_file": "tls.crt", "tls_key_file": "tls.key"}
         tls = "".join(f'  {name} = "{_folder(TLS_SECRET)}/{file}"\n' for name, file in files.items())
-        text = LISTENER.format(tls=tls if self.tls else "  tls_disable = 1\n")
-        text += 'storage "raft" {\n  path = "/openbao/data"\n'
+        return LISTENER.format(tls=tls if self.tls else "  tls_disable = 1\n")
+
+    def _config(self):
+        text = self._listener() + 'storage "raft" {\n  path = "/openbao/data"\n'
         if self.seal != "shamir":  # else a person joins each server, as the chart's notes say
             scheme = "https" if self.tls else "http"
             ca = f'    leader_ca_cert_file = "{_folder(TLS_SECRET)}/ca.crt"\n' if self.tls else ""
-            text += "".join(JOIN.format(scheme=scheme, number=n, ca=ca) for n in range(SERVERS))
+            text += "".join(JOIN.format(scheme=scheme, number=n, ca=ca) for n in range(self.count))
         return text + '}\nservice_registration "kubernetes" {}\n' + self._stanza()
 
     def _stanza(self):
@@ -212,7 +227,7 @@ class OldCluster(Servers):
         return f"{scheme}://openbao-{number}.openbao-internal.{self.namespace}.svc:8200"
 
     def addresses(self):
-        return [self.address(number) for number in range(SERVERS)]
+        return [self.address(number) for number in range(self.count)]
 
     def pods(self):
         selector = f"app.kubernetes.io/instance={openbao_chart.RELEASE},component=server"
@@ -223,7 +238,7 @@ class OldCluster(Servers):
         """Pod name -> endpoint of each pod that has an address."""
         end = f"openbao-internal.{self.namespace}.svc"
         return {
-            name: Endpoint(pod["status"]["podIP"], self._ca, f"{name}.{end}")
+            name: Endpoint(pod["status"]["podIP"], self._ca, self._name_of(f"{name}.{end}"))
             for pod in self.pods()
             if api.at(pod, "status", "podIP")
             for name in [pod["metadata"]["name"]]
@@ -232,7 +247,7 @@ class OldCluster(Servers):
     def service(self, suffix):
         name = openbao_chart.RELEASE + suffix
         address = api.get("Service", self.namespace, name)["spec"]["clusterIP"]
-        return Endpoint(address, self._ca, f"{name}.{self.namespace}.svc")
+        return Endpoint(address, self._ca, self._name_of(f"{name}.{self.namespace}.svc"))
 
     def describe(self):
         states = [(pod["metadata"]["name"], is_ready(pod)) for pod in self.pods()]

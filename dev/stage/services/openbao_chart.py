@@ -5,11 +5,14 @@ nothing of an operator. With OPENBAO_CHART (what `helm template` takes: a direct
 openbao/openbao) the chart itself makes them of the same values.
 """
 
+import base64
+import gzip
 import json
 import os
 import pathlib
 import subprocess
 import tempfile
+from typing import Any
 
 from dev.stage.clients import api
 
@@ -48,6 +51,16 @@ def install(helm, namespace, values):
         raise AssertionError(f"helm install: {done.stderr}")
 
 
+def record(namespace: str, values: dict[str, Any]) -> None:
+    """What `helm install` keeps of the release, for objects that were applied without it."""
+    chart = {"metadata": {"apiVersion": "v2", "name": "openbao", "version": "0.29.2"}}
+    kept = {"name": RELEASE, "namespace": namespace, "version": 1, "info": {"status": "deployed"}, "chart": chart, "config": values}
+    packed = base64.b64encode(base64.b64encode(gzip.compress(json.dumps(kept).encode()))).decode()
+    labels = {"owner": "helm", "name": RELEASE, "status": "deployed", "version": "1"}
+    metadata = {"name": f"sh.helm.release.v1.{RELEASE}.v1", "namespace": namespace, "labels": labels}
+    api.create({"kind": "Secret", "metadata": metadata, "data": {"release": packed}})
+
+
 def _rendered(chart, namespace, values):
     import yaml  # only here: everything else of this package does without packages
 
@@ -69,7 +82,8 @@ def _object(kind, namespace, end="", **content):
 
 
 def _written(namespace, server, plain):
-    raft = server["ha"]["raft"]
+    raft = server["ha"]["enabled"]
+    config = server["ha"]["raft"]["config"] if raft else server["standalone"]["config"]
     may_label = {"apiGroups": [""], "resources": ["pods"]}
     may_label["verbs"] = ["get", "watch", "list", "update", "patch"]
     role = {"apiGroup": "rbac.authorization.k8s.io", "kind": "Role"}
@@ -79,9 +93,9 @@ def _written(namespace, server, plain):
     reviews = _object("ClusterRoleBinding", None, "-server-binding", roleRef=delegator, subjects=[account])
     return [
         *[reviews] * server["authDelegator"]["enabled"],
-        _object("PodDisruptionBudget", namespace, spec=budget),
+        *[_object("PodDisruptionBudget", namespace, spec=budget)] * raft,
         _object("ServiceAccount", namespace),
-        _object("ConfigMap", namespace, "-config", data={CONFIG_FILE: raft["config"]}),
+        _object("ConfigMap", namespace, "-config", data={CONFIG_FILE: config}),
         _object("Role", namespace, "-discovery-role", rules=[may_label]),
         _object(
             "RoleBinding",
@@ -92,8 +106,8 @@ def _written(namespace, server, plain):
         ),
         _service(namespace, plain),
         _service(namespace, plain, "-internal", clusterIP="None"),
-        _service(namespace, plain, "-active", {"openbao-active": "true"}),
-        _service(namespace, plain, "-standby", {"openbao-active": "false"}),
+        *[_service(namespace, plain, "-active", {"openbao-active": "true"})] * raft,
+        *[_service(namespace, plain, "-standby", {"openbao-active": "false"})] * raft,
         _stateful_set(namespace, server, plain),
     ]
 
@@ -126,10 +140,10 @@ def _stateful_set(namespace, server, plain):
         "serviceName": f"{RELEASE}-internal",
         "podManagementPolicy": "OrderedReady",
         "updateStrategy": {"type": "OnDelete"},
-        "replicas": server["ha"]["replicas"],
+        "replicas": server["ha"].get("replicas", 1),
         "selector": {"matchLabels": labels},
         "template": {"metadata": {"labels": labels}, "spec": pod},
-        "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}],
+        "volumeClaimTemplates": [{"metadata": {"name": "data"}, "spec": claim}] * server["dataStorage"].get("enabled", True),
     }
     return _object("StatefulSet", namespace, spec=spec)
 
@@ -163,7 +177,7 @@ def _container(server, plain):
         "env": variables,
         "securityContext": {"allowPrivilegeEscalation": False},
         "volumeMounts": [
-            {"name": "data", "mountPath": "/openbao/data"},
+            *[{"name": "data", "mountPath": "/openbao/data"}] * server["dataStorage"].get("enabled", True),
             {"name": "config", "mountPath": "/openbao/config"},
             {"name": "home", "mountPath": "/home/openbao"},
             *server["volumeMounts"],

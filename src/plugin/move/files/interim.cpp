@@ -1,8 +1,8 @@
 #include "interim.hpp"
 
+#include "../join/old_release.hpp"
 #include "raft_config.hpp"
 
-#include "baokeeper/api/names.hpp"
 #include "baokeeper/base/base64.hpp"
 
 #include <algorithm>
@@ -409,7 +409,7 @@ Result<Interim> plan_interim(const Release& release, const Object& manifest) {
                  "storage block. Put that block into server.standalone.config.");
   }
   const std::string cluster_address =
-      "https://" + interim.host + ":" + std::to_string(api::kClusterPort);
+      "https://" + interim.host + ":" + std::to_string(joining::api_port(release.old) + 1);
   const bool has_old_volume = replace_data(place, interim.name, spec);
   adapt_server(release,
                cluster_address,

@@ -1,8 +1,8 @@
 #include "start_server.hpp"
 
+#include "../join/old_release.hpp"
 #include "old_server.hpp"
 
-#include "baokeeper/api/names.hpp"
 #include "baokeeper/base/url.hpp"
 
 #include <chrono>
@@ -76,7 +76,7 @@ Result<std::string> await_server(Move& move,
 std::string address_at(const Move& move, const std::string& host) {
   return std::string(split_url(move.old.addresses.front()).scheme) + "://" +
          (host.find(':') == std::string::npos ? host : "[" + host + "]") + ":" +
-         std::to_string(api::kApiPort);
+         std::to_string(joining::api_port(move.old));
 }
 
 Result<Object> send_to(Move& move, const std::string& address, Object request) {

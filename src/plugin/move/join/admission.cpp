@@ -160,19 +160,19 @@ Object admitting_policy(const Move& move,
     });
   };
   const Object servers = peer(move.namespace_, api::kClusterLabel, move.name);
-  const std::vector<int> both{api::kApiPort, api::kClusterPort};
+  const int port = api_port(move.old);
   Object spec;
   json::array directions;
   if (is_isolated("Ingress")) {
     directions.emplace_back("Ingress");
     json::array& rules = spec["ingress"].emplace_array();
-    rules.emplace_back(rule("from", servers, both));
+    rules.emplace_back(rule("from", servers, {port, port + 1}));
     rules.emplace_back(rule(
-        "from", peer(operator_namespace, api::kNameLabel, "openbao-operator"), {api::kApiPort}));
+        "from", peer(operator_namespace, api::kNameLabel, "openbao-operator"), {port}));
   }
   if (is_isolated("Egress")) {
     directions.emplace_back("Egress");
-    spec["egress"].emplace_array().emplace_back(rule("to", servers, both));
+    spec["egress"].emplace_array().emplace_back(rule("to", servers, {api::kApiPort, api::kClusterPort}));
   }
   if (directions.empty()) {
     return {};

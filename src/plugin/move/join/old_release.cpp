@@ -1,6 +1,13 @@
 #include "old_release.hpp"
 
+#include "baokeeper/api/move_in.hpp"
+
 namespace baokeeper::plugin::moving::joining {
+
+int api_port(const chart::OldServers& old) {
+  const auto address = api::parse_server_address(old.addresses.empty() ? "" : old.addresses.front());
+  return address.value_or(api::ServerAddress()).port;
+}
 
 Result<std::vector<Object>> list_objects(Move& move,
                                          const std::string& namespace_,

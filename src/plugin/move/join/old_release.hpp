@@ -8,6 +8,9 @@
 
 namespace baokeeper::plugin::moving::joining {
 
+/// Of their API. The port among the servers is the next one. Pure.
+int api_port(const chart::OldServers& old);
+
 Result<std::vector<Object>> list_objects(Move& move,
                                          const std::string& namespace_,
                                          const std::string& kind);

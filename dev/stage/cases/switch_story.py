@@ -1,0 +1,122 @@
+"""A release of OpenBao's chart switches by `kubectl baokeeper move`: in the sandbox, or on a node."""
+
+import base64
+import contextlib
+import time
+import unittest
+from collections.abc import Iterator
+
+from dev.stage.clients import api, move_command, secrecy
+from dev.stage.clients.cluster import Cluster
+from dev.stage.clients.move_command import QUESTION, Mover
+from dev.stage.clients.writer import Writer
+from dev.stage.services.old_cluster import THRESHOLD, OldCluster
+from dev.stage.services.openbao_chart import RELEASE
+from dev.stage.waiting import until
+
+ISSUER = "https://issuer.example.com"
+WRITE_SECONDS = 0.1
+
+
+def wrong_key(key: str) -> str:
+    """A share as long as `key` and with its number, so that only the whole shows that it is wrong."""
+    share = base64.b64decode(key)
+    return base64.b64encode(bytes([share[0] ^ 1]) + share[1:]).decode()
+
+
+class SwitchStory(unittest.TestCase):
+    """Whoever plays it has the new cluster, which is not made yet."""
+
+    vault: Cluster
+    secrets: secrecy.Watcher
+
+    def begin(self, old: OldCluster) -> Mover:
+        """Gives `old`, which runs, some data. Gives its administrator."""
+        self.old = old
+        self.assertTrue(old.write(old.leader_endpoint(), "before", "yes"))
+        self.ask_old("PUT", "identity/oidc/config", {"issuer": ISSUER})
+        keys = old.shares[:THRESHOLD] if old.seal == "shamir" else []
+        self.mover = Mover(RELEASE, old.namespace, old.token(), keys, f"--name={self.vault.name}", f"--into={self.vault.namespace}")
+        self.vault.sign_in(old.token())
+        self.before = self.objects()
+        return self.mover
+
+    def ask_old(self, method: str, path: str, body: object = None) -> object:
+        status, answer = self.old.leader_endpoint().call(method, path, body, self.old.token())
+        self.assertIn(status, (200, 204), f"{path}: {answer}")
+        return answer
+
+    def objects(self) -> dict[str, object]:
+        return move_command.objects(*{self.old.namespace, self.vault.namespace})
+
+    def weak_token(self) -> str:
+        """It may read everything, and change nothing."""
+        self.ask_old("PUT", "sys/policies/acl/reader", {"policy": 'path "*" { capabilities = ["read", "list", "sudo"] }'})
+        return str(api.at(self.ask_old("PUT", "auth/token/create", {"policies": ["reader"]}), "auth", "client_token"))
+
+    def ends(self, code: int, *words: str) -> str:
+        ended = self.mover.run(*words)
+        self.assertEqual(ended.returncode, code, ended.stdout)
+        return ended.stdout
+
+    @contextlib.contextmanager
+    def writing(self, suffix: str = "") -> Iterator[Writer]:
+        """A client at the old address. No write that it was told had succeeded is lost at the end."""
+        with Writer(self.old, suffix, WRITE_SECONDS) as writer:
+            until("the first writes", lambda: writer.succeeded)
+            yield writer
+        self.assertEqual(writer.lost(), [])
+
+    def switch(self, suffix: str = "") -> float:
+        """One command at a terminal, while a client writes. Gives the longest time without service."""
+        with self.writing(suffix) as writer, self.mover.at_a_terminal() as terminal:
+            began = time.monotonic()
+            self.questions = []
+            while "Do all clients use the new address" not in (asked := " ".join(terminal.until(QUESTION).split())):
+                self.questions.append(asked)
+                self.secrets.look()
+                terminal.type("yes")
+            self.assertIn(f"{self.vault.name}-active", asked)
+            now = time.monotonic()
+            until("the old address to serve while a new server leads", lambda: writer.writes_since(now) >= 10)
+            writer.go_to(self.vault)
+            terminal.type("yes")
+            self.assertEqual(terminal.end(), 0)
+            gap: float = writer.gap_since(began)[0]
+        self.assert_moved()
+        return gap
+
+    def assert_moved(self) -> None:
+        self.vault.wait_running()
+        leader = self.vault.leader_endpoint()
+        self.assertEqual(self.vault.read(leader, "before"), "yes")
+        self.assertEqual(api.at(leader.call("GET", "identity/oidc/config", token=self.old.token())[1], "data", "issuer"), ISSUER)
+        self.assertEqual({name.rpartition("-")[0] for name in self.vault.peers()}, {self.vault.name})
+        self.assertEqual(self.old.pods(), [])
+        after, stopped = self.objects(), f"StatefulSet {self.old.namespace}/{RELEASE}"
+        self.assertEqual([name for name, was in self.before.items() if after.get(name) != was], [stopped])
+        self.assertEqual([name for name in after if "-interim" in name or "-move-" in name or name.startswith("NetworkPolicy") and name.endswith("-move")], [])
+        self.assert_secrecy()
+
+    def assert_as_before(self) -> None:
+        """Every object is as it was, and the old servers serve."""
+        with contextlib.suppress(AssertionError):  # for the message below
+            until("what the move made to be gone", lambda: self.objects() == self.before, 30, 0.2)
+        self.assertEqual(self.objects(), self.before)
+        wanted = [f"{RELEASE}-{number}" for number in range(self.old.count)]
+        names = lambda: sorted(pod["metadata"]["name"] for pod in api.items("Pod", self.old.namespace))
+        until("only the old pods to be left", lambda: names() == wanted, 30, 0.2, last=names)
+        self.assertEqual(self.old.read(self.old.leader_endpoint(), "before"), "yes")
+        self.assertTrue(self.old.write(self.old.leader_endpoint(), "after", "yes"))
+        if self.old.count > 1:
+            self.old.wait_voters(self.old.count)
+        self.assert_secrecy()
+
+    def assert_secrecy(self) -> None:
+        """Neither output, nor an argument of kubectl, nor a ConfigMap has the token or a key."""
+        values = {"the token": self.old.token()} | {f"key {number}": key for number, key in enumerate(self.old.shares)}
+        for what, value in values.items():
+            self.secrets.know(what, value)
+        self.secrets.hear("the command and its kubectl", self.mover.heard)
+        self.secrets.hear("the old namespace's ConfigMaps", api.dump(api.items("ConfigMap", self.old.namespace)))
+        self.secrets.check()

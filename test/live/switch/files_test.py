@@ -1,0 +1,138 @@
+"""Releases with file and PebbleDB storage switch by `kubectl baokeeper move`, or stay whole."""
+
+import hashlib
+
+from dev.sandbox.volumes import CLAIMS
+from dev.stage.cases.switch_story import ISSUER, SwitchStory, wrong_key
+from dev.stage.clients import api, plugin, secrecy
+from dev.stage.clients.cluster import VERSION
+from dev.stage.services.old_releases import Standalone
+from dev.stage.services.openbao_chart import CONFIG_FILE
+from dev.stage.waiting import until
+from test.live.live_story import LiveStory, main
+
+WITH_PEBBLEDB = "2.7.2"
+MOST_SECONDS_WITHOUT_SERVICE = 45
+PREPARED, STOPPED = r'apply .*"kind":"StatefulSet"', r"patch statefulset openbao "
+MIGRATED, STARTED = r"storage_destination \"raft\"", r": > \S*baokeeper-raft\.start"
+CREATED = r'apply .*"kind":"OpenBaoCluster"(?!.*move\.json)'
+
+
+class Files(LiveStory, SwitchStory):
+    old: Standalone
+
+    def setUp(self) -> None:
+        super().setUp()
+        self.secrets = secrecy.Watcher(self.namespace)
+        self.home = f"{self.namespace}-old"
+
+    def tearDown(self) -> None:
+        self.old.stop()
+
+    def old_files(self) -> dict[str, tuple[str, int]]:
+        volume = CLAIMS / api.get("PersistentVolumeClaim", self.home, self.old.claim)["metadata"]["uid"]
+        return {str(path): (hashlib.sha256(path.read_bytes()).hexdigest() if path.is_file() else "", path.stat().st_mtime_ns)
+                for path in volume.rglob("*")}
+
+    def old_pod(self) -> str:
+        return str(api.get("Pod", self.home, "openbao-0")["metadata"]["uid"])
+
+    def switch_in_time(self) -> None:
+        gap = self.switch()
+        print(f"  time without service: {gap:.1f} s", flush=True)
+        self.assertLess(gap, MOST_SECONDS_WITHOUT_SERVICE)
+
+    def test_file_storage(self) -> None:
+        mover = self.begin(Standalone(self.home).create())
+        self.ask_old("PUT", "sys/namespaces/team", {})
+        self.ask_old("PUT", "team/identity/oidc/config", {"issuer": f"{ISSUER}:8443"})
+        token, keys, pod = mover.token, mover.keys, self.old_pod()
+        self.assertIn("ok UnsealKeys", self.ends(0, "--check"))
+        mover.keys = [*keys[:-1], wrong_key(keys[-1])]
+        self.assertIn("STOP UnsealKeys", self.ends(1, "--yes"))
+        mover.token, mover.keys = self.weak_token(), keys
+        said = self.ends(1, "--yes")
+        self.assertIn("STOP TokenRights", said)
+        self.assertIn("STOP OidcIssuerKept", said)
+        mover.token = token
+        self.assert_as_before()
+        self.assertEqual(self.old_pod(), pod)
+
+        self.switch_in_time()
+        answer = self.vault.leader_endpoint().call("GET", "team/identity/oidc/config", token=token)[1]
+        self.assertEqual(answer["data"]["issuer"], f"{ISSUER}:8443")
+
+    def test_pebbledb_on_an_existing_claim(self) -> None:
+        mover = self.begin(Standalone(self.home, storage="pebbledb", version=WITH_PEBBLEDB, existing_claim=True).create())
+        keys, pod = mover.keys, self.old_pod()
+        mover.keys = [*keys[:-1], wrong_key(keys[-1])]
+        self.assertIn("The old server was not stopped", self.ends(1, "--yes"))
+        self.assert_as_before()
+        self.assertEqual(self.old_pod(), pod)
+        mover.keys = keys
+        self.switch_in_time()
+
+    def test_it_is_killed_after_each_change(self) -> None:
+        mover = self.begin(Standalone(self.home).create())
+        with self.writing() as writer:
+            kills, ended = mover.kill_after_each_change()
+            self.assertEqual(ended.returncode, 0)
+            writer.go_to(self.vault)
+        print(f"  killed {kills} times", flush=True)
+        self.assertGreater(kills, 25)
+        self.assert_moved()
+
+    def test_it_goes_back_from_each_phase(self) -> None:
+        mover = self.begin(Standalone(self.home).create())
+        for pattern in (PREPARED, STOPPED, MIGRATED, STARTED):
+            mover.kill_after(pattern)
+            self.ends(0, "--back", "--yes")
+            self.assert_as_before()
+
+        mover.kill_after(STOPPED)
+        until("the old pod to be gone", lambda: not self.old.pods())
+        files = self.old_files()
+        mover.kill_after(CREATED)
+        self.assertTrue(self.old.write(self.old.service(), "lost", "yes"))
+        self.assertEqual(self.old_files(), files)
+        self.assertIn("since is lost", self.ends(2, "--back"))  # nobody can answer
+        self.assertEqual(self.old.read(self.old.service(), "lost"), "yes")
+        mover.kill_after_each_change("--back")
+        self.assert_as_before()
+        self.assertIsNone(self.old.read(self.old.service(), "lost"))
+
+    def test_the_old_server_ran_again(self) -> None:
+        mover = self.begin(Standalone(self.home, "static").create())
+
+        def write_to_the_old_server(value: str) -> None:
+            api.merge("StatefulSet", self.home, "openbao", {"spec": {"replicas": 1}})
+            self.old.unseal(0)
+            self.assertTrue(self.old.write(self.old.servers()["openbao-0"], "meanwhile", value))
+
+        mover.kill_after(r'"Starting\\"')
+        write_to_the_old_server("first")
+        api.merge("StatefulSet", self.home, "openbao", {"spec": {"replicas": 0}})
+        self.assertIn("may have data that the copy lacks", self.ends(1, "--yes"))
+        self.ends(0, "--back", "--yes")
+        self.assertEqual(self.old.read(self.old.service(), "meanwhile"), "first")
+
+        mover.kill_after(MIGRATED)  # this copy has served nobody, so the next run makes another
+        write_to_the_old_server("second")
+        self.ends(0, "--yes")
+        self.assert_moved()
+        self.assertEqual(self.vault.read(self.vault.leader_endpoint(), "meanwhile"), "second")
+
+    def test_the_interim_server_does_not_start(self) -> None:
+        self.begin(Standalone(self.home).create())
+        config = api.get("ConfigMap", self.home, "openbao-config")["data"][CONFIG_FILE]
+        # A server with file storage starts with that, and one with Raft does not.
+        api.merge("ConfigMap", self.home, "openbao-config", {"data": {CONFIG_FILE: config + "disable_clustering = true\n"}})
+        self.before = self.objects()
+        with self.writing():
+            self.assertIn("the old server serves again with all its data", self.ends(1, "--yes"))
+        self.assert_as_before()
+
+
+if __name__ == "__main__":
+    plugin.build()
+    main(VERSION, WITH_PEBBLEDB)
