@@ -21,7 +21,7 @@ set(side_by_side access upgrade upgrade_disturbed restore refusal drill isolatio
 # These hurt the operator or the node of all, measure them, or install what another story installs too.
 set(alone create cured drain login_keys operator_loss operator_upgrade operator_rollback operator_killed
     one_namespace uninstall
-    flux argocd release_files take_over tenants openshift registry chaos installations imported from_bucket applications)
+    flux argocd release_files take_over tenants openshift registry chaos installations imported switch_chart from_bucket applications)
 foreach(story ${side_by_side} ${alone})
   file(GLOB file ${CMAKE_CURRENT_SOURCE_DIR}/*/${story}_test.py)
   if(NOT file)
@@ -31,14 +31,14 @@ foreach(story ${side_by_side} ${alone})
   set_tests_properties(e2e_${story} PROPERTIES FIXTURES_REQUIRED stage)
 endforeach()
 # The first time they build Flux, Argo CD or a release.
-set_tests_properties(e2e_flux e2e_argocd e2e_waiting_tools e2e_release_files e2e_external_secrets e2e_applications e2e_imported
+set_tests_properties(e2e_flux e2e_argocd e2e_waiting_tools e2e_release_files e2e_external_secrets e2e_applications e2e_imported e2e_switch_chart
   PROPERTIES TIMEOUT 3600)
 set_tests_properties(e2e_chaos e2e_from_bucket e2e_operator_killed PROPERTIES TIMEOUT 1800)
 baokeeper_label(quiet e2e_chaos)
 baokeeper_label(needs=flux e2e_flux)
 baokeeper_label(needs=argocd e2e_argocd)
 baokeeper_label(needs=external_secrets e2e_external_secrets e2e_applications)
-baokeeper_label(needs=helm4 e2e_waiting_tools e2e_take_over e2e_imported)
+baokeeper_label(needs=helm4 e2e_waiting_tools e2e_take_over e2e_imported e2e_switch_chart)
 baokeeper_label(needs=next_version e2e_operator_rollback)
 baokeeper_label(needs=shipped_files e2e_release_files)
 baokeeper_label(for_release e2e_release_files)
@@ -57,7 +57,7 @@ set_tests_properties(e2e_recovery_kit PROPERTIES FIXTURES_REQUIRED stage RUN_SER
 
 # They run the kubectl plugin.
 baokeeper_label(needs=programs e2e_applications e2e_configuration e2e_from_bucket e2e_imported e2e_one_secret e2e_own_login
-  e2e_quorum_lost e2e_recovery_kit)
+  e2e_quorum_lost e2e_recovery_kit e2e_switch_chart)
 
 # The newest Kubernetes, on a node of its own that is gone before the stage comes up.
 e2e_program(newest_kubernetes 3600 ${CMAKE_SOURCE_DIR}/dev/e2e --own-node stateful_sets every_operation)

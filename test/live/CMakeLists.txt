@@ -92,6 +92,13 @@ foreach(path health/hung_leader health/next_start login/logins raft/forwarded_li
     LABELS live TIMEOUT 1500 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 endforeach()
 
+# kubectl baokeeper move, from releases of OpenBao's chart.
+foreach(story chart files)
+  add_test(NAME live_switch_${story} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/switch/${story}_test.py)
+  set_tests_properties(live_switch_${story} PROPERTIES
+    LABELS "live;needs=kubernetes;sampled" COST 600 TIMEOUT 2400 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+endforeach()
+
 foreach(story can_lead stale_cache witness)
   add_test(NAME live_${story}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
