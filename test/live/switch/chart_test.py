@@ -82,7 +82,7 @@ class Chart(LiveStory, SwitchStory):
         claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
         api.create({"kind": "PersistentVolumeClaim", "metadata": {"name": "data-vault-0", "namespace": self.namespace}, "spec": claim})
         said = self.ends(1, "--check")
-        for words in ("STOP OldVolumesStay", "STOP GreenNamesFree", "STOP TokenReviewAllowed", "--skip TokenReviewAllowed"):
+        for words in ("STOP OldVolumesKept", "STOP GreenNamesFree", "STOP TokenReviewAllowed", "--skip TokenReviewAllowed"):
             self.assertIn(words, said)
         api.merge("StatefulSet", self.home, "openbao", keep("Retain"))
         api.delete("PersistentVolumeClaim", self.namespace, "data-vault-0")

@@ -5,7 +5,6 @@
 #include "move/files/raft_config.hpp"
 #include "move/join/admission.hpp"
 #include "move/join/move_from.hpp"
-#include "move/join/old_release.hpp"
 #include "move/join/standing.hpp"
 
 #include <gtest/gtest.h>
@@ -207,13 +206,6 @@ TEST(OldRelease, WidensOnlyServicesOfItsLeader) {
                                        service("bare", R"({"openbao-active": "true"})")},
                                       parsed(R"({"app": "a"})")),
             parsed(R"({"active": {"openbao-active": "true"}})"));
-}
-
-TEST(OldRelease, KeepsItsVolumes) {
-  Object set = standalone().stateful_set;
-  EXPECT_TRUE(joining::judge_retention(set).empty());
-  kube::make_at(set, {"spec", "persistentVolumeClaimRetentionPolicy"})["whenScaled"] = "Delete";
-  EXPECT_EQ(joining::judge_retention(set).at(0).grade, Finding::Grade::Blocks);
 }
 
 struct MoveOfARelease : testing::Test {

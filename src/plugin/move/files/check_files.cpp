@@ -1,5 +1,4 @@
 // Whether a server with file or PebbleDB storage can be stopped, migrated, and started again.
-#include "../join/old_release.hpp"
 #include "old_server.hpp"
 
 namespace baokeeper::plugin::moving {
@@ -103,8 +102,7 @@ Findings check_files(Move& move) {
     return {{Finding::Grade::Blocks, kMigrationCheck, release.error().message}};
   }
   Findings findings{check_plan(move, *release)};
-  for (const Findings& more : {joining::judge_retention(release->stateful_set),
-                               check_current(*release),
+  for (const Findings& more : {check_current(*release),
                                check_issuers(move)}) {
     findings.insert(findings.end(), more.begin(), more.end());
   }

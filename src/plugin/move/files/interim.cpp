@@ -261,7 +261,7 @@ Object waiting_set(const Release& release,
     Object term;
     add_item(term,
              "matchFields",
-             {{"key", "metadata.name"}, {"operator", "In"}, {"values", json::array(1, node)}});
+             {{"key", "metadata.name"}, {"operator", "In"}, {"values", json::array(1, json::value(node))}});
     Object required;
     add_item(required, "nodeSelectorTerms", std::move(term));
     kube::make_at(spec, {"affinity"})["nodeAffinity"] =

@@ -72,9 +72,6 @@ Findings check_join(Move& move) {
                                           checked.error().message}};
   joining::pass_on_skips(move, findings);
   std::ranges::move(joining::check_name(move), std::back_inserter(findings));
-  if (move.old.storage == "raft") {  // check_files() has it for other storage
-    std::ranges::move(joining::check_retention(move), std::back_inserter(findings));
-  }
   return findings;
 }
 

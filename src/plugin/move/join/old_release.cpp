@@ -61,34 +61,15 @@ Result<Done> await_gone(Move& move,
   });
 }
 
-Findings judge_retention(const Object& stateful_set) {
-  if (kube::text_at(stateful_set, {"spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"}) !=
-      "Delete") {
-    return {};
-  }
-  const ObjectKey key = kube::key_of(stateful_set);
-  return {{Finding::Grade::Blocks,
-           "OldVolumesStay",
-           "StatefulSet " + key.name +
-               " has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so stopping the old "
-               "servers would delete their volumes. Set it to Retain.",
-           "kubectl patch statefulset " + key.name + " -n " + key.namespace_ +
-               R"( -p '{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenScaled":"Retain"}}}')"}};
-}
-
-Findings check_retention(Move& move) {
-  const auto set = read_object(move, move.old.namespace_, "statefulset", move.old.stateful_set);
-  return set ? judge_retention(*set)
-             : Findings{{Finding::Grade::Blocks, "OldVolumesStay", set.error().message}};
-}
-
 Result<Object> scale(Move& move, const std::string& stateful_set, int replicas) {
   auto set = read_object(move, move.old.namespace_, "statefulset", stateful_set);
   if (!set || set->empty()) {
     return set;
   }
-  if (const Findings loses = judge_retention(*set); replicas == 0 && !loses.empty()) {
-    return stopped(loses.front().words + " Then run this command again.");
+  // A second run skips the check of this.
+  const auto policy = kube::text_at(*set, {"spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"});
+  if (replicas == 0 && policy == "Delete") {
+    return stopped("StatefulSet " + stateful_set + " has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so stopping its servers would delete their volumes. Set that to Retain.");
   }
   return patch_object(move,
                       move.old.namespace_,

@@ -26,11 +26,6 @@ Result<Done> await_gone(Move& move,
                         const std::string& kind,
                         const std::vector<std::string>& names);
 
-/// Blocks where Kubernetes deletes the volumes of a StatefulSet that is scaled down. Pure.
-Findings judge_retention(const Object& stateful_set);
-/// The same of move.old.stateful_set.
-Findings check_retention(Move& move);
-
 /// Of a StatefulSet in the old namespace. It refuses to scale one down that would lose its volumes.
 /// Gives the StatefulSet as it is then; an empty object where there is none.
 Result<Object> scale(Move& move, const std::string& stateful_set, int replicas);
