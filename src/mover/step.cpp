@@ -1,11 +1,40 @@
 #include "step.hpp"
 
+#include "baokeeper/async/deadline.hpp"
 #include "baokeeper/base/url.hpp"
 
+#include <fstream>
 #include <functional>
+#include <iterator>
 #include <utility>
 
 namespace baokeeper::mover {
+
+namespace {
+
+async::Task<Result<Reply>> get_as_result(Server server, std::string path) {
+  co_return co_await server.get(std::move(path));
+}
+
+async::Task<Result<Reply>> give_keys(Server server, std::vector<std::string> keys) {
+  json::object body;
+  body["reset"] = true;  // keys of an interrupted attempt would count
+  Reply reply = co_await server.put("sys/unseal", body);
+  for (const std::string& key : keys) {
+    if (reply.ok() && flag_at(reply.body, {"sealed"})) {
+      body.clear();
+      body["key"] = key;
+      reply = co_await server.put("sys/unseal", body);
+    }
+  }
+  if (reply.status == 400) {
+    co_return make_error(ErrorKind::Invalid,
+                         server.endpoint().cluster + " refuses the unseal keys: " + reply.error);
+  }
+  co_return reply;
+}
+
+}  // namespace
 
 std::vector<std::string> texts_in(const json::array& list) {
   std::vector<std::string> texts;
@@ -26,7 +55,12 @@ Server server_at(Tools& tools, const json::object& order, std::string_view addre
   at.port = static_cast<std::uint16_t>(place.port.value_or(at.tls ? 443 : 80));
   at.server_name = text_at(order, {"serverName"});
   at.cluster = address;  // so that a server that hangs delays no other
-  if (const auto roots = text_at(order, {"ca"}); !roots.empty()) {
+  std::string roots(text_at(order, {"ca"}));
+  if (const auto path = text_at(order, {"caFile"}); !path.empty()) {
+    std::ifstream file{std::string(path)};
+    roots.assign(std::istreambuf_iterator<char>(file), {});
+  }
+  if (!roots.empty()) {
     at.ca_pem = std::make_shared<const std::string>(roots);
   }
   return {std::bind_front(&bao::HttpClient::request, &tools.bao),
@@ -58,6 +92,13 @@ async::Task<Result<Server>> leader_among(std::vector<Server> servers) {
     }
   }
   co_return make_error(ErrorKind::NoLeader, "No server leads." + answers);
+}
+
+async::Task<Reply> ask_briefly(Tools& tools, Server server, std::string path) {
+  const auto deadline = tools.clock.now() + std::chrono::seconds(1);
+  auto reply = co_await async::with_deadline(
+      tools.clock, deadline, get_as_result(std::move(server), std::move(path)));
+  co_return reply ? std::move(*reply) : Reply{.error = "it does not answer"};
 }
 
 json::array to_json(const std::vector<Finding>& findings) {
@@ -98,6 +139,28 @@ StepResult send_request(Tools& tools, json::object order) {
   answer["status"] = reply.status;
   answer["body"] = std::move(reply.body);
   answer["error"] = reply.error;
+  co_return answer;
+}
+
+StepResult unseal_server(Tools& tools, json::object order) {
+  const std::vector<Server> servers = servers_of(tools, order);
+  if (servers.empty()) {
+    co_return make_error(ErrorKind::Invalid, "The order names no server.");
+  }
+  Result<Reply> status = co_await ask_briefly(tools, servers.front(), "sys/seal-status");
+  if (flag_at(status->body, {"sealed"}) && flag_at(status->body, {"initialized"}) &&
+      text_at(status->body, {"type"}) == "shamir") {
+    status = co_await give_keys(servers.front(), texts_in(array_at(order, {"keys"})));
+  }
+  CO_RETURN_IF_ERROR(status);
+  const std::string& address = servers.front().endpoint().cluster;
+  json::object answer;
+  answer["sealed"] = flag_at(status->body, {"sealed"});
+  if (!status->body.contains("sealed")) {
+    answer["waiting"] = address + " does not answer yet: " + status->error;
+  } else {
+    answer["waiting"] = flag_at(status->body, {"sealed"}) ? address + " is still sealed." : "";
+  }
   co_return answer;
 }
 

@@ -1,5 +1,5 @@
-// What the steps share. An order names servers with the members `addresses`, `ca` (PEM),
-// `serverName` and `token`.
+// What the steps share. An order names servers with the members `addresses`, `ca` (PEM) or
+// `caFile`, `serverName` and `token`.
 #pragma once
 
 #include "baokeeper/base/json.hpp"
@@ -28,6 +28,9 @@ std::vector<Server> servers_of(Tools& tools, const json::object& order);
 /// The one of them that leads. NoLeader: none does; the message says what each answered.
 async::Task<Result<Server>> leader_among(std::vector<Server> servers);
 
+/// A GET that waits for one second: a server that is gone may swallow what is sent to it.
+async::Task<Reply> ask_briefly(Tools& tools, Server server, std::string path);
+
 /// One line of a check. The answer of a step that checks has them as `findings`.
 struct Finding {
   enum class Grade { Passed, Warning, Blocks };
@@ -46,5 +49,9 @@ json::array to_json(const std::vector<Finding>& findings);
 /// Sends `method`, `path` and `body` to the first address, or to the one that leads where `leader`
 /// is true. Answers with `status`, `body` and `error`.
 StepResult send_request(Tools& tools, json::object order);
+
+/// Gives `keys` to the first address, if it is sealed and takes keys. The answer's `waiting` says
+/// why it is not unsealed yet, or is "".
+StepResult unseal_server(Tools& tools, json::object order);
 
 }  // namespace baokeeper::mover

@@ -1,5 +1,6 @@
 // The table of steps.
 #include "step.hpp"
+#include "vault/vault_steps.hpp"
 
 #include <utility>
 
@@ -14,12 +15,22 @@ struct NamedStep {
 constexpr NamedStep kNamedSteps[] = {
     // For every move
     {"request", send_request},
+    {"unseal", unseal_server},
+    {"verify-keys", verify_keys},
+    {"serve", serve_snapshots},
 
     // From OpenBao
 
     // Inventories and the checks of a Vault
 
     // From Vault
+    {"store", describe_store},
+    {"rehearsal-snapshot", snapshot_for_rehearsal},
+    {"keep", keep_note},
+    {"quotas", read_quotas},
+    {"freeze", freeze_vault},
+    {"await-stop", await_stop},
+    {"thaw", thaw_server},
 };
 
 }  // namespace

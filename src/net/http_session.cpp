@@ -138,14 +138,14 @@ async::Task<void> HttpSession::run() {
                         std::move(parts.body)};
     HttpReply reply = co_await answer(std::move(request));
     std::string text = reply_head(reply, keep_alive);
-    if (!reply.source && wants_body) {
+    if (!is_chunked(reply) && wants_body) {
       text += reply.body;
-    } else if (reply.source && !reply.body.empty()) {
+    } else if (is_chunked(reply) && !reply.body.empty()) {
       text += chunk_text(reply.body);
     }
     const bool sent = co_await send(std::move(text));
     if (sent && reply.source && wants_body) {
-      co_await stream(*reply.source);
+      co_await stream(*reply.source, is_chunked(reply));
     }
     if (!sent || !keep_alive || reply.source) {
       co_return;
@@ -159,18 +159,18 @@ async::Task<void> HttpSession::run() {
 
 // A source may be silent for minutes: the client's end is watched beside it, so that nothing goes
 // on for one that has left.
-async::Task<void> HttpSession::stream(BodySource& source) {
+async::Task<void> HttpSession::stream(BodySource& source, bool chunked) {
   async::TaskGroup both(context_);
-  both.spawn("reply", pump(source, both));
+  both.spawn("reply", pump(source, chunked, both));
   both.spawn("hang-up", await_hang_up(both));
   auto one_ended = both.join();
   co_await both.close_after(std::move(one_ended));
 }
 
-async::Task<void> HttpSession::pump(BodySource& source, async::TaskGroup& both) {
+async::Task<void> HttpSession::pump(BodySource& source, bool chunked, async::TaskGroup& both) {
   for (bool more = true; more;) {
     const std::string chunk = co_await source.next_chunk();
-    std::string text = chunk_text(chunk);
+    std::string text = chunked ? chunk_text(chunk) : chunk;
     const bool sent = co_await send(std::move(text));
     more = sent && !chunk.empty();
   }

@@ -29,8 +29,8 @@ class HttpSession {
   async::Task<Result<Done>> receive();
   async::Task<HttpReply> answer(HttpRequest request);
   async::Task<bool> send(std::string text);
-  async::Task<void> stream(BodySource& source);
-  async::Task<void> pump(BodySource& source, async::TaskGroup& both);
+  async::Task<void> stream(BodySource& source, bool chunked);
+  async::Task<void> pump(BodySource& source, bool chunked, async::TaskGroup& both);
   async::Task<void> await_hang_up(async::TaskGroup& both);
 
   boost::asio::io_context& context_;

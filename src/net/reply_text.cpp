@@ -18,7 +18,7 @@ std::string reply_head(const HttpReply& reply, bool keep_alive) {
     }
   }
   if (reply.source) {
-    text += "Transfer-Encoding: chunked\r\n";
+    text += is_chunked(reply) ? "Transfer-Encoding: chunked\r\n" : "";
   } else if (reply.status >= 200 && reply.status != 204 && reply.status != 304) {
     text += fmt::format("Content-Length: {}\r\n", reply.body.size());
   }
@@ -26,6 +26,10 @@ std::string reply_head(const HttpReply& reply, bool keep_alive) {
     text += "Connection: close\r\n";
   }
   return text + "\r\n";
+}
+
+bool is_chunked(const HttpReply& reply) {
+  return reply.source && !reply.headers.has("Content-Length");
 }
 
 std::string chunk_text(std::string_view bytes) {

@@ -14,4 +14,7 @@ std::string reply_head(const HttpReply& reply, bool keep_alive);
 /// One chunk of a chunked body; "" gives the last one.
 std::string chunk_text(std::string_view bytes);
 
+/// Whether its body comes piece by piece, and its length is not known.
+bool is_chunked(const HttpReply& reply);
+
 }  // namespace baokeeper::net

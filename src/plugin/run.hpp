@@ -29,6 +29,7 @@ int run_access(World& world, const Request& request);
 int run_export(World& world, const Request& request);
 int run_takeover(World& world, const Request& request);
 int run_import(World& world, const Request& request);
+int run_move(World& world, const Request& request);
 int run_convert(World& world, const Request& request);
 int run_completion(World& world, const Request& request);
 

@@ -2,8 +2,13 @@
 
 #include "kubectl/api_group.hpp"
 
+#include "baokeeper/base/text.hpp"
+
 #include <algorithm>
+#include <istream>
 #include <ostream>
+#include <termios.h>
+#include <unistd.h>
 
 namespace baokeeper::plugin {
 namespace {
@@ -50,6 +55,26 @@ std::string between(std::string_view text, std::string_view begin, std::string_v
 }
 
 }  // namespace
+
+std::string shell_word(const std::string& word) { return quoted(word); }
+
+std::string read_hidden(World& world, std::string_view what) {
+  termios before{};
+  const bool typed = ::tcgetattr(STDIN_FILENO, &before) == 0;
+  if (typed) {
+    termios hidden = before;
+    hidden.c_lflag &= ~static_cast<tcflag_t>(ECHO);
+    ::tcsetattr(STDIN_FILENO, TCSANOW, &hidden);
+  }
+  world.err << what << ": " << std::flush;
+  std::string line;
+  std::getline(world.in, line);
+  world.err << "\n";
+  if (typed) {
+    ::tcsetattr(STDIN_FILENO, TCSANOW, &before);
+  }
+  return std::string(trimmed_view(line));
+}
 
 std::vector<std::string> connection_flags(const Request& request) {
   std::vector<std::string> flags;

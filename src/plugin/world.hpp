@@ -47,6 +47,12 @@ std::string explain(const Answer& answer, std::string_view what, const std::stri
 /// is about something else.
 std::string missing_right(const Answer& answer);
 
+/// As a shell takes it for one word.
+std::string shell_word(const std::string& word);
+
+/// Asks for `what` and reads one line, which a terminal does not show. "" at the end of the input.
+std::string read_hidden(World& world, std::string_view what);
+
 /// Says `words` on standard error, wrapped, and gives the exit code.
 int fail(World& world, std::string_view words, Exit code = kNotDone);
 

@@ -4,6 +4,7 @@
 #include "entry_reader.hpp"
 
 #include "baokeeper/base/hash.hpp"
+#include "baokeeper/base/protobuf.hpp"
 #include "baokeeper/base/sha256.hpp"
 
 #include <boost/json.hpp>
@@ -46,7 +47,31 @@ std::string sums_file(const std::string& of_meta, const std::string& of_state) {
   return of_meta + "  meta.json\n" + of_state + "  state.bin\n";
 }
 
+std::string as_varint(std::uint64_t number) {
+  std::string bytes;
+  for (; number >= 0x80U; number >>= 7U) {
+    bytes += static_cast<char>(number | 0x80U);
+  }
+  return bytes + static_cast<char>(number);
+}
+
+std::string value_of_entry(std::string_view stored) {
+  const std::string message = "\x0a" + std::string(stored);  // with a tag, the entry is a field
+  const auto entry = protobuf_bytes(message, 1);
+  const auto values = protobuf_bytes(entry.empty() ? "" : entry.front(), 2);
+  return values.empty() ? "" : std::string(values.front());
+}
+
 }  // namespace
+
+std::string protobuf_field(std::uint64_t number, std::string_view bytes) {
+  return as_varint(number << 3U | 2U) + as_varint(bytes.size()) + std::string(bytes);
+}
+
+std::string stored_entry(std::string_view key, std::string_view value) {
+  const std::string message = protobuf_field(1, key) + protobuf_field(2, value);
+  return as_varint(message.size()) + message;
+}
 
 bool is_for_copy(std::string_view key) {
   constexpr std::string_view kNamespaces = "namespaces/";
@@ -60,25 +85,33 @@ bool is_for_copy(std::string_view key) {
 
 struct Surveyor::State {
   void see(std::string_view key, std::string_view stored) {
-    survey.kept_size += is_for_copy(key) ? stored.size() : 0;
+    survey.kept_size += keep(key) ? stored.size() : 0;
+    if (key == kSealConfigEntry || key == kStoredKeysEntry) {
+      (key == kSealConfigEntry ? survey.seal_config : survey.stored_keys) = value_of_entry(stored);
+    }
     if (key == kRecoveryKeyEntry || key == kRecoveryConfigEntry) {
       survey.recovery += stored;
     }
     has_key = has_key || key == kRecoveryKeyEntry;
   }
 
+  Keep keep;
   Survey survey;
   bool has_key = false;
   EntryReader reader{[this](std::string_view key, std::string_view stored) { see(key, stored); }};
 };
 
-Surveyor::Surveyor() : state_(std::make_unique<State>()) {}
+Surveyor::Surveyor(Keep keep) : state_(std::make_unique<State>()) {
+  state_->keep = std::move(keep);
+}
 Surveyor::~Surveyor() = default;
 
 Result<Done> Surveyor::feed(std::string_view bytes) {
   const Finding finding = state_->reader.feed(bytes);
   return finding.ok() ? Result<Done>(Done{}) : not_graftable(finding);
 }
+
+const Survey& Surveyor::so_far() const { return state_->survey; }
 
 Result<Survey> Surveyor::finish() {
   if (const Finding finding = state_->reader.finish(); !finding.ok()) {
@@ -109,19 +142,22 @@ struct Graft::State {
     writer.data(stored);
   }
 
+  Keep keep;
   std::string meta;
   std::string recovery;
   std::uint64_t state_size = 0;
   Sha256 hash;
   ArchiveWriter writer;
   EntryReader reader{[this](std::string_view key, std::string_view stored) {
-    if (is_for_copy(key)) {
+    if (keep(key)) {
       add(stored);
     }
   }};
 };
 
-Graft::Graft(const Survey& survey, std::string recovery) : state_(std::make_unique<State>()) {
+Graft::Graft(const Survey& survey, std::string recovery, Keep keep)
+    : state_(std::make_unique<State>()) {
+  state_->keep = std::move(keep);
   state_->state_size = survey.kept_size + recovery.size();
   state_->recovery = std::move(recovery);
   state_->meta = meta_with_size(survey.meta, state_->state_size);

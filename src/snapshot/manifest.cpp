@@ -112,6 +112,9 @@ std::string to_text(const Manifest& manifest) {
   if (!manifest.peer.empty()) {
     members["peer"] = manifest.peer;
   }
+  if (!manifest.vault.empty()) {
+    members["vault"] = manifest.vault;
+  }
   if (manifest.unfollowed_primary_since) {
     members["unfollowedPrimarySince"] = format_rfc3339(*manifest.unfollowed_primary_since);
   }
@@ -156,6 +159,7 @@ std::optional<Manifest> parse_manifest(std::string_view text) {
   if (auto id = reader.optional_text("sealKeyID"); is_seal_key_id(id)) {
     manifest.seal_key_id = std::move(id);
   }
+  manifest.vault = reader.optional_text("vault");
   manifest.peer = reader.optional_text("peer");
   if (const auto since = parse_rfc3339(reader.optional_text("unfollowedPrimarySince"))) {
     manifest.unfollowed_primary_since = std::chrono::floor<std::chrono::seconds>(*since);

@@ -56,6 +56,7 @@ struct RestoreFlags {
   std::string select{};
   std::string before{};
   bool for_reader = false;  // into a copy for single secrets: snapshot/graft.hpp
+  bool into_empty = false;  // the server was made for this restore, and has no data
   std::string peer{};       // with `select`: NAMESPACE/CLUSTER of the other site
   // For spec.restoreFrom: where the cluster's own snapshots are, and which of them may be lost.
   std::string own{};  // NAMESPACE/CLUSTER of each of its sites, separated by commas
@@ -107,6 +108,7 @@ struct RestoreInputs {
   OwnSnapshots own{};
   std::vector<std::string> seal_keys{};
   std::string path_prefix{};
+  bool into_empty = false;
 };
 
 /// Checks the flags. `ca_pem`: of the servers; null without TLS. The error's message names the

@@ -34,7 +34,7 @@ struct HttpReply {
   int status = 200;
   Headers headers;
   std::string body;                    // with `source`: the first chunk, sent at once
-  std::unique_ptr<BodySource> source;  // null: `body` is all; else the reply is chunked
+  std::unique_ptr<BodySource> source;  // null: `body` is all. Chunked without a Content-Length
 };
 
 /// Gives the reply to one request. A plain function or non-coroutine lambda that returns the Task

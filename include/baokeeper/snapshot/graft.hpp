@@ -8,6 +8,7 @@
 #include "baokeeper/base/result.hpp"
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -19,6 +20,18 @@ namespace baokeeper::snapshot {
 /// quota, which could refuse its reads.
 bool is_for_copy(std::string_view key);
 
+/// Whether the new snapshot gets the entry with this storage key.
+using Keep = std::function<bool(std::string_view key)>;
+
+/// The entries that say how the data is sealed. The first is in clear.
+inline constexpr std::string_view kSealConfigEntry = "core/seal-config";
+inline constexpr std::string_view kStoredKeysEntry = "core/hsm/barrier-unseal-keys";
+
+/// An entry as state.bin has it.
+std::string stored_entry(std::string_view key, std::string_view value);
+/// A field of a protocol buffer that has bytes.
+std::string protobuf_field(std::uint64_t number, std::string_view bytes);
+
 /// What the first reading finds.
 struct Survey {
   std::string meta;
@@ -26,11 +39,13 @@ struct Survey {
   std::string sealed_sums;
   std::uint64_t kept_size = 0;  // of the entries for the copy
   std::string recovery;         // the entries of the recovery key, as stored; "" without one
+  std::string seal_config;      // the values of these two entries
+  std::string stored_keys;
 };
 
 class Surveyor {
  public:
-  Surveyor();
+  explicit Surveyor(Keep keep = is_for_copy);
   Surveyor(const Surveyor&) = delete;
   Surveyor& operator=(const Surveyor&) = delete;
   ~Surveyor();
@@ -38,6 +53,8 @@ class Surveyor {
   /// Malformed: the bytes are not a snapshot.
   Result<Done> feed(std::string_view bytes);
   Result<Survey> finish();
+  /// What the bytes so far have shown of the entries.
+  const Survey& so_far() const;
 
  private:
   struct State;
@@ -51,8 +68,9 @@ std::string seal_probe(const Survey& survey);
 /// The second reading: gives the new snapshot for the bytes of the old one.
 class Graft {
  public:
-  /// `survey`: of the bytes that will be fed. `recovery`: Survey::recovery of the empty server.
-  Graft(const Survey& survey, std::string recovery);
+  /// `survey`: of the bytes that will be fed. `recovery`: entries to add, such as Survey::recovery
+  /// of the empty server. `keep`: as in the survey.
+  Graft(const Survey& survey, std::string recovery, Keep keep = is_for_copy);
   Graft(const Graft&) = delete;
   Graft& operator=(const Graft&) = delete;
   ~Graft();

@@ -41,6 +41,9 @@ struct Manifest {
   std::string peer{};                // NAMESPACE/NAME of the other site of a cluster with a standby
   /// Only if that site did not follow: since when this one had been the primary.
   std::optional<std::chrono::sys_seconds> unfollowed_primary_since{};
+  /// The version of the Vault whose data this is. `version` is then that of the OpenBao for which
+  /// it was rewritten, and it has no sealed checksums.
+  std::string vault{};
 
   bool operator==(const Manifest&) const = default;
 };

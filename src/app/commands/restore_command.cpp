@@ -124,6 +124,8 @@ void add_request_flags(CLI::App& command, job::RestoreFlags& flags) {
                      "Version that the snapshot must have; \"\": any");
   command.add_flag("--force", flags.force, "The server does not check whether its seal key fits")
       ->envname("RESTORE_FORCE");
+  command.add_flag("--into-empty", flags.into_empty, "The server was made for this restore")
+      ->envname("RESTORE_INTO_EMPTY");
   command.add_flag("--for-reader",
                    flags.for_reader,
                    "Send the data with the empty server's recovery key, and without logins");

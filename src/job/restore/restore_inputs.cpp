@@ -122,7 +122,8 @@ Result<RestoreInputs> make_inputs(const RestoreFlags& flags,
                        .for_reader = flags.for_reader,
                        .own = std::move(own).value(),
                        .seal_keys = comma_separated(flags.seal_keys),
-                       .path_prefix = flags.store.path_prefix};
+                       .path_prefix = flags.store.path_prefix,
+                       .into_empty = flags.into_empty};
 }
 
 Result<RestoreInputs> read_inputs(const RestoreFlags& flags) {

@@ -188,6 +188,13 @@ RestoreReport RestoreSteps::report(const RestoreOutcome& trouble) const {
   return report;
 }
 
+// Nobody but Vault's seal could seal the checksums of its rewritten snapshot. Without them a server
+// cannot tell that its seal fits, which costs nothing only where it has no data.
+bool RestoreSteps::takes_vault_data() const {
+  const auto* manifest = fitting_manifest(stored_);
+  return inputs_.into_empty && manifest != nullptr && !manifest->vault.empty();
+}
+
 async::Task<RestoreOutcome> RestoreSteps::look() {
   if (inputs_.select) {
     auto choosing = choose_snapshot(store_, *inputs_.select);
@@ -282,7 +289,9 @@ async::Task<RestoreOutcome> RestoreSteps::download() {
   }
   staged_ = {check.facts().digest, check.facts().bytes};
   seal_key_id_ = check.facts().seal_key_id;
-  auto doubt = doubt_of(stored_, check.facts(), inputs_.expected, inputs_.force);
+  snapshot::Facts facts = check.facts();
+  facts.sealed_sums = facts.sealed_sums || takes_vault_data();
+  auto doubt = doubt_of(stored_, facts, inputs_.expected, inputs_.force);
   if (!doubt && stored_.manifest && stored_.manifest->digest != staged_.digest) {
     stored_.manifest.reset();  // forced: what it says is of other bytes
   }
@@ -395,7 +404,8 @@ async::Task<RestoreOutcome> RestoreSteps::submit() {
   // A grafted snapshot has no sealed checksums. Its seal was checked before.
   auto sending = grafted_.content
                      ? client_.restore(at, token_, *grafted_.content, grafted_.size, true)
-                     : client_.restore(at, token_, *content, staged_.size, inputs_.force);
+                     : client_.restore(
+                           at, token_, *content, staged_.size, inputs_.force || takes_vault_data());
   const auto answer = co_await std::move(sending);
   co_return answered(answer);
 }

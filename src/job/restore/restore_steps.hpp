@@ -57,6 +57,7 @@ class RestoreSteps {
   async::Task<RestoreOutcome> look_at_manifest();
   async::Task<RestoreOutcome> download();
   async::Task<RestoreOutcome> confirm_target(bao::Endpoint at);
+  bool takes_vault_data() const;
   RestoreOutcome answered(const Result<Done>& answer);
   async::Task<void> note_missing_key(RestoreTrouble refusal);
 

@@ -15,8 +15,6 @@
 #include <istream>
 #include <optional>
 #include <ostream>
-#include <termios.h>
-#include <unistd.h>
 
 namespace baokeeper::plugin {
 namespace {
@@ -48,21 +46,9 @@ std::string stored_recovery_key(World& world, const api::Cluster& cluster) {
 
 /// A terminal does not show it. "" at the end of the input.
 std::string ask_for_share(World& world, std::int64_t number, std::int64_t required) {
-  termios before{};
-  const bool typed = ::tcgetattr(STDIN_FILENO, &before) == 0;
-  if (typed) {
-    termios hidden = before;
-    hidden.c_lflag &= ~static_cast<tcflag_t>(ECHO);
-    ::tcsetattr(STDIN_FILENO, TCSANOW, &hidden);
-  }
-  world.err << "Share " << number << " of " << required << " of the recovery key: " << std::flush;
-  std::string line;
-  std::getline(world.in, line);
-  world.err << "\n";
-  if (typed) {
-    ::tcsetattr(STDIN_FILENO, TCSANOW, &before);
-  }
-  return std::string(trimmed_view(line));
+  return read_hidden(world,
+                     "Share " + std::to_string(number) + " of " + std::to_string(required) +
+                         " of the recovery key");
 }
 
 /// These endpoints answer without "data", and bao puts their answer there for some formats.

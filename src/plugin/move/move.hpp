@@ -51,7 +51,13 @@ struct Move {
   std::string image{};      // the operator's
   std::string mover_pod{};  // "" until it runs
   std::string mover_namespace{};
+  bool keeps_mover = false;  // after a failure, because a restore may be reading from it
 };
+
+// What is moved (source.cpp)
+
+/// Fills `old`, `manifest` and `secrets`. The findings are about the manifest.
+Result<Findings> find_source(Move& move);
 
 // The person (dialogue.cpp)
 
@@ -66,6 +72,8 @@ Result<Sensitive<std::string>> ask_hidden(Move& move, std::string_view what);
 bool is_skipped(const Move& move, std::string_view name);
 /// The `findings` of a step's answer.
 Findings findings_in(const Object& answer);
+/// Prints them, and gives the number of those that block and are not skipped.
+std::size_t show_findings(Move& move, const Findings& findings);
 /// This command again, with `more` after it.
 std::string command_again(const Move& move, std::string_view more = {});
 
@@ -95,6 +103,7 @@ Result<Done> await(Move& move, const std::function<Result<std::string>()>& look)
 
 // The record (record.cpp)
 
+std::string record_name(const Move& move);
 /// Fills `move` from the ConfigMap of an earlier run, if there is one.
 Result<Done> load(Move& move);
 Result<Done> save(Move& move);
@@ -103,15 +112,39 @@ Result<Done> forget(Move& move);
 
 // The pod that reaches the servers (mover_pod.cpp)
 
+/// A container with the operator's program: that of the mover pod, or of a new server.
+struct StepPlace {
+  std::string pod;
+  std::string namespace_;
+  std::string container;
+  std::string program;
+};
+
+/// Why a pod does not run, in Kubernetes' words; "" where it does not say.
+std::string pod_trouble(const Object& pod);
 Result<Done> start_mover(Move& move);
 void stop_mover(Move& move);
 /// An order with the old servers' addresses, CA, name and token.
 Object order_for_old(const Move& move);
 /// Runs `baokeeper mover STEP` there.
 Result<Object> run_step(Move& move, const std::string& step, const Object& order);
+Result<Object> run_step_at(Move& move,
+                           const StepPlace& place,
+                           const std::string& step,
+                           const Object& order);
+/// The same in two halves, for a step that runs beside other calls.
+StepPlace mover_place(const Move& move);
+Call step_call(const StepPlace& place, const std::string& step, const Object& order);
+/// Unknown: the step gave no answer, and may have had its effect.
+Result<Object> step_answer(const Move& move, const StepPlace& place, const Answer& answer);
 
 // The old servers (old_servers.cpp)
 
+/// Fills `ca`, `token` and `keys`.
+Result<Done> sign_in(Move& move);
+json::array keys_json(const Move& move);
+/// The certificates of a PEM text, without a key that may lie beside them.
+std::string certificates_in(std::string_view pem);
 /// Gives the keys to the server at `address` until it is unsealed; waits for it to answer first.
 /// With auto-unseal it only waits.
 Result<Done> unseal(Move& move, const std::string& address);

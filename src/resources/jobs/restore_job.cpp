@@ -281,6 +281,8 @@ Desired restore_job(const Inputs& inputs, const api::Restore& restore) {
   add_own_snapshots(job.environment, cluster, restore);
   job.environment.add(kAuditSummaryVariable, audit_summary(cluster));
   job.environment.add("RESTORE_FORCE", restore.skips_seal_check() ? "true" : "");
+  job.environment.add("RESTORE_INTO_EMPTY",
+                      restore.fresh() || !restore.replaces().empty() ? "true" : "");
   job.environment.add("RESTORE_REQUEST_NAME", restore.key.name);
   job.environment.add("RESTORE_REQUEST_UID", execution.operation_id);
   job.environment.add(

@@ -129,6 +129,11 @@ async::Task<void> ask_for_snapshot(Pass& pass, std::optional<api::Restore> resto
     co_return;
   }
   pass.requeue_after(kAwaitCorrection);  // no watch tells of the seal key
+  if (!restore && flag_at(pass.cluster.spec, schema::kSpec.restoreFrom.wait)) {
+    pass.facts.progress =
+        "The empty server runs. It gets its snapshot when spec.restoreFrom.wait is removed.";
+    co_return;
+  }
   if (!restore) {
     if (is_on_volume(pass)) {
       co_await create_restore(pass, std::move(*from));

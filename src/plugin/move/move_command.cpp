@@ -1,0 +1,197 @@
+// kubectl baokeeper move: the order of its parts. Nothing but the mover pod exists before all
+// checks have passed. From then on each part looks at what is there, so a second run goes on.
+#include "../commands/follow.hpp"
+#include "../run.hpp"
+#include "move.hpp"
+
+#include "baokeeper/base/yaml.hpp"
+
+#include <iterator>
+#include <ostream>
+
+namespace baokeeper::plugin {
+namespace moving {
+namespace {
+
+constexpr std::string_view kMoveDone = "done";
+
+bool has_files(const Move& move) { return move.old.storage != "raft"; }
+
+Findings check_keys(Move& move) {
+  if (!move.old.shamir || has_files(move)) {
+    return {};
+  }
+  if (move.keys.empty()) {
+    return {
+        {Finding::Grade::Warning, "UnsealKeys", "No keys were given, so they are not checked."}};
+  }
+  Object order = order_for_old(move);
+  order["keys"] = keys_json(move);
+  const auto verified = run_step(move, "verify-keys", order);
+  return {verified ? Finding{Finding::Grade::Passed, "UnsealKeys", "The keys open the data."}
+                   : Finding{Finding::Grade::Blocks, "UnsealKeys", verified.error().message}};
+}
+
+Result<Done> check_all(Move& move, Findings found) {
+  const auto add = [&found](Findings more) { std::ranges::move(more, std::back_inserter(found)); };
+  if (!move.release.empty()) {
+    add(check_keepers(move));
+    add(check_secrets(move));
+  }
+  add(has_files(move) ? check_files(move) : Findings());
+  add(move.old.vault ? check_vault(move) : check_join(move));
+  add(check_keys(move));
+  if (const auto blocking = show_findings(move, found); blocking > 0) {
+    return stopped("It cannot move yet: mend the " +
+                   counted(static_cast<std::int64_t>(blocking), "line") +
+                   " with STOP, and run this again. Nothing was changed.");
+  }
+  return Done{};
+}
+
+Result<Done> provide_namespace(Move& move) {
+  // Whoever may not read namespaces works in one that exists.
+  const auto found = read_object(move, {}, "namespace", move.namespace_);
+  if (!found || !found->empty()) {
+    return Done{};
+  }
+  const auto made = kubectl_in(
+      move, {}, {"create", "namespace", move.namespace_}, "create namespace " + move.namespace_);
+  RETURN_IF_ERROR(made);
+  return Done{};
+}
+
+void tell_done(Move& move) {
+  move.world.out << "\n"
+                 << client_page(move) << "\n"
+                 << paragraph("",
+                              "Moved: OpenBaoCluster " + move.name + " in namespace " +
+                                  move.namespace_ + " has the data.",
+                              0);
+}
+
+Result<Done> go_forward(Move& move) {
+  for (const auto step : {save, provide_namespace, provide_secrets}) {
+    const auto done = step(move);
+    RETURN_IF_ERROR(done);
+  }
+  // After the migration the old server has Raft, and only the record knows of the files.
+  move.progress["hadFiles"] = has_files(move) || kube::flag_at(move.progress, {"hadFiles"});
+  const bool files = kube::flag_at(move.progress, {"hadFiles"});
+  const auto migrated = files ? migrate_files(move) : Done{};
+  RETURN_IF_ERROR(migrated);
+  const auto moved = move.old.vault ? move_from_vault(move) : move_by_join(move);
+  RETURN_IF_ERROR(moved);
+  const auto finished = files ? finish_files(move) : Done{};
+  RETURN_IF_ERROR(finished);
+  move.progress[kMoveDone] = true;
+  const auto saved = save(move);
+  RETURN_IF_ERROR(saved);
+  tell_done(move);
+  return Done{};
+}
+
+Result<Done> go_back(Move& move) {
+  const auto undone = move.old.vault ? undo_vault(move) : undo_join(move);
+  RETURN_IF_ERROR(undone);
+  const auto files = undo_files(move);
+  RETURN_IF_ERROR(files);
+  const auto forgotten = forget(move);
+  RETURN_IF_ERROR(forgotten);
+  say(move, "The move is taken back, and the old servers serve.");
+  return Done{};
+}
+
+Result<Done> begin_move(Move& move, Findings found) {
+  const auto checked = check_all(move, std::move(found));
+  RETURN_IF_ERROR(checked);
+  if (move.request.has("check")) {
+    say(move, "It can move. Nothing was changed. To do it: " + command_again(move));
+    return Done{};
+  }
+  move.world.out << "\n" << yaml_text(move.manifest) << "\n";
+  const auto agreed = confirm(move,
+                              "All checks have passed, and this cluster is made now. You are asked "
+                              "again before each step that stops the old servers.");
+  RETURN_IF_ERROR(agreed);
+  return go_forward(move);
+}
+
+Result<Done> play_move(Move& move) {
+  const auto loaded = load(move);
+  RETURN_IF_ERROR(loaded);
+  const bool back = move.request.has("back");
+  if (back && !move.begun) {
+    return stopped("No move has begun here: there is no ConfigMap " + record_name(move) +
+                   ". Name the namespace of the old servers with -n.");
+  }
+  auto found = move.begun ? Findings() : find_source(move);
+  RETURN_IF_ERROR(found);
+  if (!move.begun && !move.release.empty() && !move.request.has("manifest")) {
+    hold_back_entrances(move);
+  }
+  move.name = kube::key_of(move.manifest).name;
+  move.namespace_ = kube::key_of(move.manifest).namespace_;
+  if (kube::flag_at(move.progress, {kMoveDone}) && !back) {
+    tell_done(move);
+    return Done{};
+  }
+  if (move.begun && move.request.has("check")) {
+    return stopped("This move has begun, so there is nothing to check.");
+  }
+  if (move.begun && !back) {
+    say(move,
+        "An earlier run has begun this move, into OpenBaoCluster " + move.name + " in namespace " +
+            move.namespace_ + ". It goes on with the manifest of that run.");
+  }
+  for (const auto step : {start_mover, sign_in}) {
+    const auto done = step(move);
+    RETURN_IF_ERROR(done);
+  }
+  if (back) {
+    return go_back(move);
+  }
+  return move.begun ? go_forward(move) : begin_move(move, std::move(*found));
+}
+
+std::string misuse_of(const Request& request) {
+  if (request.names.empty() == !request.has("address")) {
+    return "move needs a release, or --address for a Vault elsewhere. See: kubectl baokeeper move "
+           "--help";
+  }
+  if (request.has("address") && request.flag("name").empty()) {
+    return "--address needs --name, the name of the new cluster.";
+  }
+  if (request.has("check") && request.has("back")) {
+    return "--check changes nothing, and --back does. Give one of them.";
+  }
+  const auto limit = timeout_of(request);
+  return limit ? "" : limit.error().message;
+}
+
+}  // namespace
+}  // namespace moving
+
+int run_move(World& world, const Request& request) {
+  if (const std::string words = moving::misuse_of(request); !words.empty()) {
+    return fail(world, words, kMistyped);
+  }
+  moving::Move move{world, request, request.names.empty() ? "" : request.names.front()};
+  const auto played = moving::play_move(move);
+  if (played || !move.begun || !move.keeps_mover) {
+    stop_mover(move);
+  }
+  if (played) {
+    return kDone;
+  }
+  const std::string ways = move.begun
+                               ? "\nTo go on: " + command_again(move) +
+                                     "\nTo take the move back: " + command_again(move, "--back")
+                               : "";
+  const Exit other = played.is(ErrorKind::Timeout) ? kTimedOut : kNotDone;
+  return fail(world,
+              harmless(played.error().message) + ways,
+              played.is(ErrorKind::Misconfigured) ? kMistyped : other);
+}
+
+}  // namespace baokeeper::plugin

@@ -1,0 +1,202 @@
+// The pod from which the move reaches the old servers. It runs the operator's image beside them,
+// has no token of Kubernetes, and gets tokens and keys only on the standard input of each step.
+// It outlives an interrupted run, because a restore may be reading a snapshot from it.
+#include "../view.hpp"
+#include "move.hpp"
+
+#include "baokeeper/api/schema/paths.hpp"
+#include "baokeeper/base/sentences.hpp"
+
+namespace baokeeper::plugin::moving {
+namespace {
+
+constexpr int kMoverUser = 1000;
+
+constexpr std::string_view kMoverPod = R"({
+  "apiVersion": "v1", "kind": "Pod",
+  "metadata": {"labels": {"app.kubernetes.io/name": "baokeeper-mover"}},
+  "spec": {
+    "restartPolicy": "Never", "activeDeadlineSeconds": 86400, "terminationGracePeriodSeconds": 1,
+    "automountServiceAccountToken": false, "enableServiceLinks": false,
+    "nodeSelector": {"kubernetes.io/os": "linux"},
+    "securityContext": {"runAsNonRoot": true, "seccompProfile": {"type": "RuntimeDefault"}},
+    "volumes": [{"name": "work", "emptyDir": {}}],
+    "containers": [{
+      "name": "mover", "command": ["/baokeeper", "mover", "serve"],
+      "env": [{"name": "POD_IP", "valueFrom": {"fieldRef": {"fieldPath": "status.podIP"}}}],
+      "resources": {"requests": {"cpu": "100m", "memory": "128Mi"},
+                    "limits": {"cpu": "2", "memory": "1Gi"}},
+      "securityContext": {"allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true,
+                          "capabilities": {"drop": ["ALL"]}},
+      "volumeMounts": [{"name": "work", "mountPath": "/work"}]
+    }]
+  }})";
+
+Result<std::string> operator_image(Move& move) {
+  if (move.request.has("image")) {
+    return move.request.flag("image");
+  }
+  const auto text = kubectl_in(move,
+                               {},
+                               {"get",
+                                "deployments.apps",
+                                "--all-namespaces",
+                                "--selector=app.kubernetes.io/name=openbao-operator,app.kubernetes."
+                                "io/component=controller",
+                                "--output=json"},
+                               "find the operator");
+  const json::value list = kube::parse_or_null(text ? *text : "");
+  for (const chart::Node& deployment : chart::Node{&list, {}, {}}["items"].items()) {
+    for (const chart::Node& container : deployment["spec.template.spec.containers"].items()) {
+      for (const chart::Node& variable : container["env"].items()) {
+        if (variable["name"].text() == "BAOKEEPER_IMAGE") {
+          return variable["value"].text();
+        }
+      }
+    }
+  }
+  return stopped(
+      (text ? "Baokeeper is not installed here. Install it first." : text.error().message) +
+      " If it runs, name its image with --image.");
+}
+
+Object mover_pod_of(const Move& move, const std::string& name, bool fixed_user) {
+  Object pod = kube::parse_or_null(kMoverPod).as_object();
+  kube::make_at(pod, {"metadata"})["name"] = name;
+  kube::make_at(pod, {"metadata", "labels"})["app.kubernetes.io/instance"] = record_name(move);
+  Object& spec = kube::make_at(pod, {"spec"});
+  spec["containers"].as_array().front().as_object()["image"] = move.image;
+  if (fixed_user) {
+    kube::make_at(spec, {"securityContext"})["runAsUser"] = kMoverUser;
+  }
+  // It may run where the servers may.
+  const Object& wanted = kube::object_at(move.manifest, {"spec"});
+  spec["imagePullSecrets"] = array_at(wanted, schema::kSpec.imagePullSecrets);
+  spec["tolerations"] = array_at(wanted, schema::kSpec.scheduling.tolerations);
+  return pod;
+}
+
+Result<Done> create_mover(Move& move, const std::string& name) {
+  const auto create = [&](bool fixed_user) {
+    return kubectl_in(move,
+                      move.mover_namespace,
+                      {"create", "--filename=-"},
+                      "create pod " + name,
+                      json::serialize(mover_pod_of(move, name, fixed_user)));
+  };
+  auto made = create(true);
+  if (!made && chart::has_text(made.error().message, "security context constraint")) {
+    made = create(false);  // OpenShift chooses the user
+  }
+  RETURN_IF_ERROR(made);
+  return Done{};
+}
+
+/// Makes the pod, also in place of one that has ended. "" once it runs.
+Result<std::string> tend_mover(Move& move, const std::string& name, bool& created) {
+  const auto pod = read_object(move, move.mover_namespace, "pod", name);
+  RETURN_IF_ERROR(pod);
+  const auto phase = kube::text_at(*pod, {"status", "phase"});
+  const bool ended = phase == "Failed" || phase == "Succeeded";
+  if (created && (ended || pod->empty())) {
+    return stopped("Pod " + name + " with image " + move.image +
+                   " has ended at once. The operator must be of the same release as this plugin.");
+  }
+  Result<Done> done = Done{};
+  if (pod->empty()) {
+    done = create_mover(move, name);
+    created = done.ok();
+  } else if (kube::label_of(*pod, "app.kubernetes.io/name") != "baokeeper-mover") {
+    return stopped("The move needs the name of pod " + name + ", which is somebody else's.");
+  } else if (ended) {
+    done = remove_objects(move, move.mover_namespace, {"pod/" + name});
+  }
+  RETURN_IF_ERROR(done);
+  move.mover_pod = name;
+  if (phase == "Running" && !kube::is_deleting(*pod)) {
+    return std::string();
+  }
+  return "Pod " + name + " does not run yet. " + pod_trouble(*pod);
+}
+
+}  // namespace
+
+std::string pod_trouble(const Object& pod) {
+  std::string why = condition_of(pod, "PodScheduled").message;
+  const json::value tree = pod;
+  for (const chart::Node& status : chart::Node{&tree, {}, {}}["status.containerStatuses"].items()) {
+    why += status["state.waiting.message"].text();
+  }
+  return why;
+}
+
+Result<Done> start_mover(Move& move) {
+  auto image = operator_image(move);
+  RETURN_IF_ERROR(image);
+  move.image = std::move(*image);
+  move.mover_namespace = move.old.namespace_;
+  // A check must not disturb the pod of a move that runs.
+  const std::string name =
+      record_name(move) + (move.request.has("check") ? "-check-" + move.world.token() : "r");
+  bool created = false;
+  return await(move, [&] { return tend_mover(move, name, created); });
+}
+
+void stop_mover(Move& move) {
+  if (move.mover_pod.empty()) {
+    return;
+  }
+  const auto removed = remove_objects(move, move.mover_namespace, {"pod/" + move.mover_pod});
+  if (!removed) {
+    say(move, removed.error().message + " It ends by itself within a day.");
+  }
+  move.mover_pod.clear();
+}
+
+Object order_for_old(const Move& move) {
+  return {{"addresses", json::value_from(move.old.addresses)},
+          {"ca", move.ca},
+          {"serverName", move.old.server_name},
+          {"token", move.token.reveal()}};
+}
+
+Call step_call(const StepPlace& place, const std::string& step, const Object& order) {
+  Call call{{"exec", place.pod, "--container=" + place.container, "--stdin"},
+            json::serialize(order)};
+  if (!place.namespace_.empty()) {
+    call.words.push_back("--namespace=" + place.namespace_);
+  }
+  call.words.insert(call.words.end(), {"--", place.program, "mover", step});
+  return call;
+}
+
+Result<Object> step_answer(const Move& move, const StepPlace& place, const Answer& answer) {
+  const auto parsed = kube::parse_or_null(answer.out);
+  if (!parsed.is_object()) {
+    const std::string words =
+        explain(answer, "run a command in pod " + place.pod, repeated_flags(move.request));
+    return make_error(ErrorKind::Unknown, as_sentence(words));
+  }
+  if (const auto failure = kube::text_at(parsed.get_object(), {"failure"}); !failure.empty()) {
+    return stopped(as_sentence(printable(failure)));
+  }
+  return parsed.get_object();
+}
+
+StepPlace mover_place(const Move& move) {
+  return {move.mover_pod, move.mover_namespace, "mover", "/baokeeper"};
+}
+
+Result<Object> run_step_at(Move& move,
+                           const StepPlace& place,
+                           const std::string& step,
+                           const Object& order) {
+  const std::vector<Call> calls{step_call(place, step, order)};
+  return step_answer(move, place, move.world.kubectl.run(calls).front());
+}
+
+Result<Object> run_step(Move& move, const std::string& step, const Object& order) {
+  return run_step_at(move, mover_place(move), step, order);
+}
+
+}  // namespace baokeeper::plugin::moving

@@ -1,0 +1,140 @@
+// Stopping Vault, and starting it again. The mover pod watches it stop; for a release the plugin
+// stops the pods, and at an address a person does.
+#include "../../commands/follow.hpp"
+#include "from_vault.hpp"
+
+#include <algorithm>
+
+namespace baokeeper::plugin::moving {
+namespace {
+
+/// For a person to stop the servers, while clients are turned away.
+constexpr std::chrono::seconds kStopPatience{300};
+/// A machine that hangs for a moment is not off.
+constexpr int kQuietSeconds = 3;
+
+Result<Done> scale_vault(Move& move, std::size_t replicas) {
+  const auto scaled =
+      kubectl_in(move,
+                 move.old.namespace_,
+                 {"patch",
+                  "statefulset",
+                  move.old.stateful_set,
+                  "--type=merge",
+                  R"(--patch={"spec":{"replicas":)" + std::to_string(replicas) + "}}"},
+                 "scale StatefulSet " + move.old.stateful_set);
+  RETURN_IF_ERROR(scaled);
+  return Done{};
+}
+
+/// The leader is sealed, so the chart's preStop has no client to wait for.
+Call delete_pods_call(const Move& move, const std::vector<std::string>& pods) {
+  Call call{{"delete",
+             "pods",
+             "--grace-period=1",
+             "--ignore-not-found",
+             "--wait=false",
+             "--namespace=" + move.old.namespace_}};
+  call.words.insert(call.words.end(), pods.begin(), pods.end());
+  return call;
+}
+
+Result<std::string> look_at_old_pods(Move& move) {
+  std::vector<std::string> words{"get", "pods", "--ignore-not-found", "--output=json"};
+  words.insert(words.end(), move.old.pods.begin(), move.old.pods.end());
+  const auto text = kubectl_in(move, move.old.namespace_, std::move(words), "read Vault's pods");
+  RETURN_IF_ERROR(text);
+  const json::value tree = kube::parse_or_null(*text);
+  const chart::Node found{&tree, {}, {}};
+  // A pod on a node that is cut off does not answer either, and may still reach the databases.
+  for (const chart::Node& pod :
+       found["items"].is_list() ? found["items"].items() : std::vector{found}) {
+    for (const chart::Node& status : pod["status.containerStatuses"].items()) {
+      if (status["state.running"].value != nullptr) {
+        return "Pod " + pod["metadata.name"].text() + " of Vault still runs.";
+      }
+    }
+  }
+  return std::string();
+}
+
+Result<Done> stop_release(Move& move, const Object& order) {
+  const auto scaled = scale_vault(move, 0);
+  RETURN_IF_ERROR(scaled);
+  const std::vector<Call> calls{step_call(mover_place(move), "await-stop", order),
+                                delete_pods_call(move, move.old.pods)};
+  const auto stop = step_answer(move, mover_place(move), move.world.kubectl.run(calls).front());
+  RETURN_IF_ERROR(stop);
+  return await(move, [&move] { return look_at_old_pods(move); });
+}
+
+Result<Done> have_person_stop(Move& move, Object order) {
+  say(move,
+      "Stop every Vault server now, the standbys first, and keep them from starting again. If one "
+      "still answers after " +
+          span(std::chrono::seconds(kube::number_at(order, {"seconds"}))) +
+          ", its clients are let in again.");
+  order["quietSeconds"] = kQuietSeconds;
+  const auto stop = run_step(move, "await-stop", order);
+  RETURN_IF_ERROR(stop);
+  return confirm(move,
+                 "No Vault server answers. A server that is only cut off would go on revoking "
+                 "leases and rotating passwords beside the new cluster. Are they all off?");
+}
+
+/// A server with auto-unseal that was sealed by a request unseals itself only when it starts.
+Result<Done> restart_if_sealed(Move& move, std::size_t place) {
+  Object order = order_for_old(move);
+  order["addresses"] = json::array{move.old.addresses[place]};
+  const auto answer = run_step(move, "unseal", order);
+  RETURN_IF_ERROR(answer);
+  if (kube::flag_at(*answer, {"sealed"}) && place < move.old.pods.size()) {
+    const std::vector<Call> calls{delete_pods_call(move, {move.old.pods[place]})};
+    move.world.kubectl.run(calls);
+  }
+  return Done{};
+}
+
+}  // namespace
+
+Result<Done> stop_vault(VaultRun& run) {
+  Move& move = run.move;
+  const auto limit = timeout_of(move.request);
+  RETURN_IF_ERROR(limit);
+  Object order = snapshot_order(run, false);
+  order["seal"] = !move.release.empty();
+  order["seconds"] = std::min(*limit, kStopPatience).count();
+  const auto frozen = run_step(move, "freeze", order);
+  RETURN_IF_ERROR(frozen);
+  say(move, "Vault is frozen, and the snapshot has every write.");
+  return move.release.empty() ? have_person_stop(move, order) : stop_release(move, order);
+}
+
+Result<Done> revive_vault(Move& move) {
+  if (!kube::flag_at(vault_progress(move), {kFrozen})) {
+    return Done{};
+  }
+  say(move,
+      move.release.empty()
+          ? "Start the Vault servers that are stopped. Their clients are let in once they run."
+          : "Vault is started again.");
+  const auto scaled = move.release.empty() ? Done{} : scale_vault(move, move.old.pods.size());
+  RETURN_IF_ERROR(scaled);
+  for (std::size_t place = 0; place < move.old.addresses.size(); ++place) {
+    const auto restarted = move.old.shamir ? Done{} : restart_if_sealed(move, place);
+    RETURN_IF_ERROR(restarted);
+    const auto unsealed = unseal(move, move.old.addresses[place]);
+    RETURN_IF_ERROR(unsealed);
+  }
+  Object order = order_for_old(move);
+  order["quotas"] = kube::object_at(vault_progress(move), {"quotas"});
+  const auto thawed = await(move, [&]() -> Result<std::string> {
+    const auto answer = run_step(move, "thaw", order);
+    RETURN_IF_ERROR(answer);
+    return std::string(kube::text_at(*answer, {"waiting"}));
+  });
+  RETURN_IF_ERROR(thawed);
+  return mark(move, kFrozen, false);
+}
+
+}  // namespace baokeeper::plugin::moving

@@ -1,0 +1,378 @@
+// A move from Vault: check, rehearse, freeze, snapshot, stop, restore, compare. Vault and a server
+// with its data never run at the same time outside the rehearsal's isolation, because both would
+// revoke the same leases and rotate the same passwords. A snapshot is restored only by the run that
+// saw Vault stop: any later run starts Vault again and takes another.
+#include "from_vault.hpp"
+
+#include "../../kubectl/api_group.hpp"
+#include "../../openbao/reply.hpp"
+#include "../../view.hpp"
+
+#include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
+#include "baokeeper/api/schema/paths.hpp"
+#include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/text.hpp"
+
+#include <fstream>
+#include <iterator>
+
+namespace baokeeper::plugin::moving {
+namespace {
+
+constexpr std::size_t kSealKeyBytes = 32;
+
+bool is_marked(Move& move, std::string_view member) {
+  return kube::flag_at(vault_progress(move), {member});
+}
+
+Result<Object> ask_vault_checks(Move& move) {
+  Object order = order_for_old(move);
+  order["manifest"] = move.manifest;
+  order["skip"] = json::value_from(chart::split_at(move.request.flag("skip"), ','));
+  order["fileStorage"] = move.old.storage != "raft";
+  return run_step(move, "check-vault", order);
+}
+
+/// Going back deletes what has these names, so they must be the move's own.
+Findings check_names_free(Move& move) {
+  Findings found;
+  for (const std::string& name : {move.name, copy_name(move)}) {
+    const auto named = kubectl_in(move,
+                                  move.namespace_,
+                                  {"get",
+                                   full_name(kube::kOpenBaoClusters) + "/" + name,
+                                   full_name(kube::kOpenBaoRestores) + "/" + name,
+                                   "statefulset/" + name,
+                                   "secret/" + name + "-unseal-key",
+                                   "secret/" + name + "-root-token",
+                                   "persistentvolumeclaim/data-" + name + "-0",
+                                   "--ignore-not-found",
+                                   "--output=name"},
+                                  "look for objects with the new cluster's name");
+    const auto labelled = kubectl_in(move,
+                                     move.namespace_,
+                                     {"get",
+                                      "persistentvolumeclaims,secrets",
+                                      "--selector=" + std::string(api::kClusterLabel) + "=" + name,
+                                      "--output=name"},
+                                     "look for volumes of an earlier cluster");
+    if (!named || !labelled) {
+      return {{Finding::Grade::Blocks, "NameFree", (named ? labelled : named).error().message}};
+    }
+    if (const std::string taken = *named + *labelled; !taken.empty()) {
+      found.push_back({Finding::Grade::Blocks,
+                       "NameFree",
+                       "Namespace " + move.namespace_ + " has " +
+                           taken.substr(0, taken.find('\n')) + ", which belongs to a cluster " +
+                           name + ". Choose another name with --name."});
+    }
+  }
+  const Object& spec = kube::object_at(move.manifest, {"spec"});
+  const bool brings_key = !text_at(spec, schema::kSpec.unseal.credentialsSecretRef.name).empty();
+  if (at(spec, schema::kSpec.restoreFrom).is_object() || (move.old.shamir && brings_key)) {
+    found.push_back({Finding::Grade::Blocks,
+                     "Manifest",
+                     "The move sets spec.restoreFrom, and for Shamir keys it makes the key of the "
+                     "static seal. Remove spec.restoreFrom and spec.unseal from the manifest; you "
+                     "can change the seal afterwards."});
+  }
+  return found;
+}
+
+/// That of an earlier run, whose empty server may run with it, or a new one.
+Result<Done> choose_seal_key(VaultRun& run) {
+  Move& move = run.move;
+  if (!move.old.shamir) {
+    return Done{};
+  }
+  const auto secret = read_object(move, move.namespace_, "secret", move.name + "-unseal-key");
+  RETURN_IF_ERROR(secret);
+  if (!secret->empty()) {
+    const auto id = base64_decode(kube::text_at(*secret, {"data", "key-id"}));
+    RETURN_IF_ERROR(id);
+    run.seal_key = Sensitive<std::string>(std::string(kube::text_at(*secret, {"data", "key"})));
+    run.seal_key_id = *id;
+    return Done{};
+  }
+  std::string key(kSealKeyBytes, '\0');
+  if (!std::ifstream("/dev/urandom", std::ios::binary).read(key.data(), std::ssize(key))) {
+    return stopped("This machine has no /dev/urandom, from which the seal key would come.");
+  }
+  run.seal_key = Sensitive<std::string>(base64_encode(key));
+  run.seal_key_id = "from-vault-" + move.world.token();
+  return Done{};
+}
+
+Result<Done> find_store(VaultRun& run) {
+  return await(run.move, [&run]() -> Result<std::string> {
+    auto store = run_step(run.move, "store", {});
+    RETURN_IF_ERROR(store);
+    run.store = std::move(*store);
+    return std::string(run.store.empty() ? "The mover pod's store starts." : "");
+  });
+}
+
+Result<Done> open_store(VaultRun& run) {
+  std::vector<Object> objects = store_policies(run);
+  objects.push_back(store_secret(run));
+  for (const Object& object : objects) {
+    const auto applied = apply_object(run.move, object);
+    RETURN_IF_ERROR(applied);
+  }
+  return Done{};
+}
+
+Result<Done> close_store(Move& move) {
+  const std::string name = store_name(move);
+  const auto inner = remove_objects(
+      move,
+      move.namespace_,
+      {"secret/" + name, "networkpolicy/" + name, "networkpolicy/" + name + "-copy"});
+  RETURN_IF_ERROR(inner);
+  return remove_objects(move, move.mover_namespace, {"networkpolicy/" + name + "-in"});
+}
+
+/// Vault may have changed since the first check, and while the person was asked.
+Result<Done> check_again(VaultRun& run) {
+  auto facts = ask_vault_checks(run.move);
+  RETURN_IF_ERROR(facts);
+  run.facts = std::move(*facts);
+  Findings blocking = findings_in(run.facts);
+  std::erase_if(blocking, [&run](const Finding& one) {
+    return one.grade != Finding::Grade::Blocks || is_skipped(run.move, one.skip);
+  });
+  if (show_findings(run.move, blocking) > 0) {
+    return stopped("Mend the lines with STOP. Vault serves as before.");
+  }
+  const auto quotas = run_step(run.move, "quotas", order_for_old(run.move));
+  RETURN_IF_ERROR(quotas);
+  vault_progress(run.move)["quotas"] = kube::object_at(*quotas, {"quotas"});
+  vault_progress(run.move)["leftOutMounts"] = kube::array_at(run.facts, {"leftOutMounts"});
+  return Done{};
+}
+
+Result<Done> ask_to_stop(VaultRun& run) {
+  return confirm(run.move,
+                 "Next, Vault turns its clients away and is stopped. Nobody is served until the "
+                 "new cluster has the data. What is written from then on is lost if you go back.");
+}
+
+/// The new cluster first: it must not run beside Vault.
+Result<Done> return_to_vault(Move& move) {
+  if (is_marked(move, kReleased)) {
+    const auto removed = remove_cluster(move);
+    RETURN_IF_ERROR(removed);
+    vault_progress(move)["unused"] = vault_progress(move)[kMadeCluster] = false;
+    const auto marked = mark(move, kReleased, false);
+    RETURN_IF_ERROR(marked);
+  }
+  return revive_vault(move);
+}
+
+Result<Done> after_failure(Move& move, const Error& error) {
+  move.keeps_mover = false;
+  say(move, error.message);
+  const auto returned = return_to_vault(move);
+  RETURN_IF_ERROR(returned);
+  return stopped("The switch did not happen. Vault serves again, with all its data.");
+}
+
+/// From a Vault that serves to a restore that may begin. Gives the inventory from before.
+Result<Object> hand_over(VaultRun& run, Time& frozen_at) {
+  Move& move = run.move;
+  for (const auto step : {check_again,
+                          choose_seal_key,
+                          open_store,
+                          rehearse,
+                          start_empty,
+                          ask_to_stop,
+                          check_again}) {
+    const auto done = step(run);
+    RETURN_IF_ERROR(done);
+  }
+  auto before = take_inventory(move);
+  RETURN_IF_ERROR(before);
+  Object note;
+  note["inventory"] = *before;
+  const auto kept = run_step(move, "keep", note);
+  RETURN_IF_ERROR(kept);
+  const auto marked = mark(move, kFrozen, true);
+  RETURN_IF_ERROR(marked);
+  frozen_at = move.world.now();
+  auto done = stop_vault(run);
+  done = done ? mark(move, kReleased, true) : done;
+  move.keeps_mover = true;
+  done = done ? apply_object(move, restoring_cluster(run, false)) : done;
+  if (!done) {
+    return after_failure(move, done.error()).error();
+  }
+  say(move, "Vault is stopped, and its snapshot is restored.");
+  return before;
+}
+
+/// Mounts without a backend answer with errors, and Vault 2's agent registry is one.
+Result<Done> remove_dead_mounts(Move& move, const Object& cluster) {
+  auto mounts = strings_in(kube::array_at(vault_progress(move), {"leftOutMounts"}));
+  const auto listed =
+      run_step_in(move, cluster, "request", {{"method", "GET"}, {"path", "sys/mounts"}});
+  RETURN_IF_ERROR(listed);
+  if (kube::text_at(*listed, {"body", "data", "agent-registry/", "type"}) == "agent_registry") {
+    mounts.emplace_back("agent-registry/");
+  }
+  for (const std::string& mount : mounts) {
+    const std::string path = (mount.starts_with("auth/") ? "sys/" : "sys/mounts/") + mount;
+    const auto answer = run_step_in(
+        move, cluster, "request", {{"method", "DELETE"}, {"path", percent_encoded(path, "/")}});
+    RETURN_IF_ERROR(answer);
+    if (const auto error = kube::text_at(*answer, {"error"}); !error.empty()) {
+      say(move,
+          "Mount " + mount + " has no backend, and could not be disabled: " + printable(error));
+    }
+  }
+  return Done{};
+}
+
+Result<std::string> look_at_ready(Move& move) {
+  const auto cluster = read_new_cluster(move, move.name);
+  RETURN_IF_ERROR(cluster);
+  const bool own_login =
+      text_at(*cluster, schema::kOpenBaoCluster.status.workload.restoreFrom.stage) ==
+      api::kStageDone;
+  return own_login && holds(*cluster, "Ready") ? ""
+                                               : "The new cluster serves, and is not Ready yet. " +
+                                                     condition_of(*cluster, "Ready").message;
+}
+
+/// The new cluster serves. Nothing here goes back by itself, because clients may have written.
+Result<Done> settle(VaultRun& run, const Object& before) {
+  Move& move = run.move;
+  const auto cluster = read_new_cluster(move, move.name);
+  RETURN_IF_ERROR(cluster);
+  run.facts["leftOutMounts"] = kube::array_at(vault_progress(move), {"leftOutMounts"});
+  Result<Done> compared = Done{};
+  if (before.empty()) {
+    say(move, "The inventory from before is gone with the mover pod, so nothing is compared.");
+  } else if (!is_marked(move, "compared")) {
+    compared = compare_with(run, *cluster, before, false);
+  }
+  const auto cleaned = remove_dead_mounts(move, *cluster);
+  RETURN_IF_ERROR(cleaned);
+  Object order;
+  order["quotas"] = kube::object_at(vault_progress(move), {"quotas"});
+  const auto limited = await(move, [&]() -> Result<std::string> {
+    const auto answer = run_step_in(move, *cluster, "thaw", order);
+    RETURN_IF_ERROR(answer);
+    return std::string(kube::text_at(*answer, {"waiting"}));
+  });
+  RETURN_IF_ERROR(limited);
+  if (!compared && !compared.is(ErrorKind::Conflict)) {
+    return compared;
+  }
+  const auto marked = mark(move, "compared", true);
+  RETURN_IF_ERROR(marked);
+  if (!compared) {
+    return stopped(
+        "The new cluster serves, but it differs from what Vault had just before the "
+        "freeze, as the lines with STOP say. A client may have deleted that meanwhile. "
+        "Going on accepts the differences.");
+  }
+  const auto ready = await(move, [&move] { return look_at_ready(move); });
+  RETURN_IF_ERROR(ready);
+  const auto plain = kubectl_in(move,
+                                move.namespace_,
+                                {"patch",
+                                 full_name(kube::kOpenBaoClusters),
+                                 move.name,
+                                 "--type=merge",
+                                 R"(--patch={"spec":{"restoreFrom":null}})"},
+                                "remove spec.restoreFrom");
+  RETURN_IF_ERROR(plain);
+  const auto closed = close_store(move);
+  RETURN_IF_ERROR(closed);
+  return remove_objects(move, move.namespace_, {"secret/" + move.name + "-root-token"});
+}
+
+/// Whether the restore that an earlier run has released has happened, or still can.
+Result<bool> can_go_on(VaultRun& run) {
+  const auto cluster =
+      read_object(run.move, run.move.namespace_, full_name(kube::kOpenBaoClusters), run.move.name);
+  RETURN_IF_ERROR(cluster);
+  const auto& fields = schema::kOpenBaoCluster;
+  const bool waits = flag_at(*cluster, fields.spec.restoreFrom.wait);
+  const bool empty =
+      text_at(*cluster, fields.status.workload.restoreFrom.stage) == api::kStageEmpty;
+  return !empty || (!waits && kube::flag_at(run.store, {"final"}));
+}
+
+}  // namespace
+
+Object& vault_progress(Move& move) { return kube::make_at(move.progress, {"vault"}); }
+
+Result<Done> mark(Move& move, std::string_view member, bool value) {
+  vault_progress(move)[member] = value;
+  return save(move);
+}
+
+Findings check_vault(Move& move) {
+  const auto answer = ask_vault_checks(move);
+  Findings found = answer
+                       ? findings_in(*answer)
+                       : Findings{{Finding::Grade::Blocks, "VaultAnswers", answer.error().message}};
+  std::ranges::move(check_names_free(move), std::back_inserter(found));
+  return found;
+}
+
+Result<Done> move_from_vault(Move& move) {
+  VaultRun run{move};
+  const auto found = find_store(run);
+  RETURN_IF_ERROR(found);
+  const auto goes_on = is_marked(move, kReleased) ? can_go_on(run) : false;
+  RETURN_IF_ERROR(goes_on);
+  Result<Object> before = Object();
+  Time frozen_at{};
+  if (*goes_on) {
+    move.keeps_mover = true;
+    const auto kept = run_step(move, "keep", {});
+    RETURN_IF_ERROR(kept);
+    before = kube::object_at(*kept, {"inventory"});
+  } else {
+    const auto returned = return_to_vault(move);
+    RETURN_IF_ERROR(returned);
+    before = hand_over(run, frozen_at);
+    RETURN_IF_ERROR(before);
+  }
+  const auto served = await_data(run);
+  if (served.is(ErrorKind::NotFound)) {
+    return after_failure(move, served.error());
+  }
+  RETURN_IF_ERROR(served);
+  say(move,
+      *goes_on
+          ? "The new cluster serves."
+          : "The new cluster serves, " + span(move.world.now() - frozen_at) + " after the freeze.");
+  return settle(run, *before);
+}
+
+Result<Done> undo_vault(Move& move) {
+  if (is_marked(move, kReleased)) {
+    const auto agreed = confirm(move,
+                                "Going back deletes the new cluster and starts Vault with the data "
+                                "of the freeze. Vault lacks all that was written since, and does "
+                                "not know passwords that were rotated since.");
+    RETURN_IF_ERROR(agreed);
+  }
+  const auto copy = remove_copy(move);
+  RETURN_IF_ERROR(copy);
+  // The server that a migration of files has made is not the way back: the old release is.
+  if (kube::flag_at(move.progress, {"hadFiles"})) {
+    vault_progress(move)[kFrozen] = false;
+  }
+  const auto returned = return_to_vault(move);
+  RETURN_IF_ERROR(returned);
+  const auto removed = is_marked(move, kMadeCluster) ? remove_cluster(move) : Done{};
+  RETURN_IF_ERROR(removed);
+  return close_store(move);
+}
+
+}  // namespace baokeeper::plugin::moving

@@ -1,0 +1,184 @@
+// The new cluster of a move from Vault: it waits empty, gets the snapshot by spec.restoreFrom, and
+// is compared with Vault. Questions to it run in its own pod, so no network policy has to open.
+#include "../../kubectl/api_group.hpp"
+#include "../../openbao/session.hpp"
+#include "../../view.hpp"
+#include "from_vault.hpp"
+
+#include "baokeeper/api/cluster.hpp"
+#include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/names.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
+#include "baokeeper/api/schema/paths.hpp"
+#include "baokeeper/base/base64.hpp"
+
+namespace baokeeper::plugin::moving {
+namespace {
+
+constexpr const auto& kRestoreState = schema::kOpenBaoCluster.status.workload.restoreFrom;
+
+bool has_data(const Object& cluster) {
+  return flag_at(cluster, schema::kOpenBaoCluster.status.initialized);
+}
+
+std::string cluster_words(const Object& cluster) {
+  return condition_of(cluster, holds(cluster, "Degraded") ? "Degraded" : "Ready").message;
+}
+
+Result<std::string> look_at_empty(Move& move) {
+  const auto cluster = read_new_cluster(move, move.name);
+  RETURN_IF_ERROR(cluster);
+  if (has_data(*cluster)) {
+    return stopped("OpenBaoCluster " + move.name + " has data already, so it takes no snapshot.");
+  }
+  const bool current = kube::number_at(*cluster, {"metadata", "generation"}) ==
+                       number_at(*cluster, schema::kOpenBaoCluster.status.observedGeneration);
+  return current && !text_at(*cluster, kRestoreState.origin).empty() && !holds(*cluster, "Stalled")
+             ? ""
+             : "The empty server does not run yet. " + cluster_words(*cluster);
+}
+
+Result<std::string> look_at_restore(Move& move) {
+  const auto cluster = read_new_cluster(move, move.name);
+  RETURN_IF_ERROR(cluster);
+  if (has_data(*cluster)) {
+    return holds(*cluster, "Available") ? ""
+                                        : "The restored server starts. " + cluster_words(*cluster);
+  }
+  if (condition_of(*cluster, "Degraded").reason == "RestoreFromFailed") {
+    return make_error(ErrorKind::NotFound, printable(cluster_words(*cluster)));
+  }
+  return "The snapshot is being restored. " + cluster_words(*cluster);
+}
+
+Result<std::string> look_at_removal(Move& move) {
+  const auto cluster =
+      read_object(move, move.namespace_, full_name(kube::kOpenBaoClusters), move.name);
+  RETURN_IF_ERROR(cluster);
+  const auto pods = kubectl_in(move,
+                               move.namespace_,
+                               {"get",
+                                "pods",
+                                "--selector=" + std::string(api::kClusterLabel) + "=" + move.name,
+                                "--output=name"},
+                               "list the new pods");
+  RETURN_IF_ERROR(pods);
+  return cluster->empty() && pods->empty() ? "" : "The new servers are still there.";
+}
+
+}  // namespace
+
+Result<Object> read_new_cluster(Move& move, const std::string& name) {
+  auto cluster = read_object(move, move.namespace_, full_name(kube::kOpenBaoClusters), name);
+  if (cluster && (cluster->empty() || kube::is_deleting(*cluster))) {
+    return stopped("Somebody has deleted OpenBaoCluster " + name + ".");
+  }
+  return cluster;
+}
+
+Result<Object> run_step_in(Move& move,
+                           const Object& cluster,
+                           const std::string& step,
+                           Object order) {
+  const auto parsed = api::parse_cluster(cluster);
+  RETURN_IF_ERROR(parsed);
+  const bool tls = parsed->tls_enabled();
+  order["addresses"] = json::array{std::string(tls ? "https" : "http") +
+                                   "://127.0.0.1:" + std::to_string(api::kApiPort)};
+  order["caFile"] = tls ? "/etc/bao/tls/ca.crt" : "";
+  order["serverName"] = api::tls_server_name(*parsed);
+  order["token"] = move.token.reveal();
+  std::string leader = first_pod(ask_for_leader(move.world, parsed->key.name, move.namespace_));
+  leader = leader.empty() ? api::pod_name(*parsed, 0) : leader;
+  const StepPlace place{
+      leader, move.namespace_, std::string(kBaoContainer), std::string(api::kPodProgram)};
+  return run_step_at(move, place, step, order);
+}
+
+Result<Done> compare_with(VaultRun& run,
+                          const Object& cluster,
+                          const Object& before,
+                          bool rehearsal) {
+  Object order;
+  order["before"] = before;
+  order["leftOut"] = kube::array_at(run.facts, {"leftOutMounts"});
+  order["live"] = true;
+  order["rehearsal"] = rehearsal;
+  const auto answer = run_step_in(run.move, cluster, "compare", std::move(order));
+  RETURN_IF_ERROR(answer);
+  if (show_findings(run.move, findings_in(*answer)) > 0) {
+    return make_error(ErrorKind::Conflict, "The lines with STOP name what differs from Vault.");
+  }
+  return Done{};
+}
+
+Result<Done> start_empty(VaultRun& run) {
+  Move& move = run.move;
+  say(move, "The new cluster starts empty, so that it is there when Vault stops.");
+  const auto marked = mark(move, kMadeCluster, true);
+  RETURN_IF_ERROR(marked);
+  // With this token the operator makes its own login in the restored data.
+  Object token;
+  token["token"] = base64_encode(move.token.reveal());
+  std::vector<Object> objects{cluster_secret(move, move.name, move.name + "-root-token", token)};
+  if (!run.seal_key.empty()) {
+    objects.push_back(seal_secret(run, move.name));
+  }
+  objects.push_back(restoring_cluster(run, true));
+  for (const Object& object : objects) {
+    const auto applied = apply_object(move, object);
+    RETURN_IF_ERROR(applied);
+  }
+  return await(move, [&move] { return look_at_empty(move); });
+}
+
+Result<Done> await_data(VaultRun& run) {
+  return await(run.move, [&run] { return look_at_restore(run.move); });
+}
+
+Result<Done> remove_cluster(Move& move) {
+  const std::string kind = full_name(kube::kOpenBaoClusters);
+  const auto cluster = read_object(move, move.namespace_, kind, move.name);
+  RETURN_IF_ERROR(cluster);
+  // Status can be lost, so only one that says "Empty" proves that no client has written.
+  const bool unused =
+      !kube::flag_at(vault_progress(move), {kReleased}) ||
+      kube::flag_at(vault_progress(move), {"unused"}) ||
+      (!has_data(*cluster) && text_at(*cluster, kRestoreState.stage) == api::kStageEmpty);
+  const auto marked = mark(move, "unused", unused);
+  RETURN_IF_ERROR(marked);
+  if (!unused && !cluster->empty()) {
+    const auto kept = kubectl_in(move,
+                                 move.namespace_,
+                                 {"patch",
+                                  kind,
+                                  move.name,
+                                  "--type=merge",
+                                  R"(--patch={"spec":{"deletionPolicy":"Retain"}})"},
+                                 "keep the new volumes");
+    RETURN_IF_ERROR(kept);
+  }
+  const auto removed = remove_objects(move, move.namespace_, {kind + "/" + move.name});
+  RETURN_IF_ERROR(removed);
+  const auto gone = await(move, [&move] { return look_at_removal(move); });
+  RETURN_IF_ERROR(gone);
+  if (!unused) {
+    say(move,
+        "The new cluster's volumes and keys stay, because they have what was written since the "
+        "move. Before another move, delete them or choose another --name: kubectl -n " +
+            move.namespace_ + " delete pvc,secret -l " + std::string(api::kClusterLabel) + "=" +
+            move.name);
+    return remove_objects(move, move.namespace_, {"secret/" + move.name + "-root-token"});
+  }
+  const auto cleared =
+      kubectl_in(move,
+                 move.namespace_,
+                 {"delete",
+                  "persistentvolumeclaims,secrets",
+                  "--selector=" + std::string(api::kClusterLabel) + "=" + move.name},
+                 "delete the empty server's volume");
+  RETURN_IF_ERROR(cleared);
+  return Done{};
+}
+
+}  // namespace baokeeper::plugin::moving
