@@ -1,4 +1,5 @@
 // The table of steps.
+#include "join/join_steps.hpp"
 #include "step.hpp"
 #include "vault/vault_steps.hpp"
 
@@ -20,6 +21,9 @@ constexpr NamedStep kNamedSteps[] = {
     {"serve", serve_snapshots},
 
     // From OpenBao
+    {"check-join", check_join},
+    {"verify-stored-keys", verify_stored_keys},
+    {"read-issuers", read_issuers},
 
     // Inventories and the checks of a Vault
 

@@ -13,8 +13,8 @@ StepResult check_join(Tools& tools, json::object order);
 StepResult verify_stored_keys(Tools& tools, json::object order);
 
 /// `issuers` has the issuer in identity/oidc/config of each namespace that names one, by the
-/// namespace's path; `unread` lists the namespaces that did not tell. It fails where the token could
-/// not write an issuer again.
+/// namespace's path; `unread` lists the namespaces that did not tell. It fails where the token
+/// could not write an issuer again.
 StepResult read_issuers(Tools& tools, json::object order);
 
 }  // namespace baokeeper::mover

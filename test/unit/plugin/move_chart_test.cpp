@@ -1,5 +1,5 @@
-// The pure parts of a move from OpenBao's chart: the interim server, and what the command makes of a
-// cluster's status and of the release's Services and policies.
+// The pure parts of a move from OpenBao's chart: the interim server, and what the command makes of
+// a cluster's status and of the release's Services and policies.
 #include "import/readers/hcl_reader.hpp"
 #include "move/files/interim.hpp"
 #include "move/files/raft_config.hpp"
@@ -33,8 +33,8 @@ Object with_raft_read(std::string_view text, bool vault = false) {
 }
 
 TEST(RaftConfig, ReplacesTheStorageAndKeepsTheRest) {
-  const Object raft = parsed(
-      R"({"raft": {"path": "/d/raft", "node_id": "one", "performance_multiplier": "1"}})");
+  const Object raft =
+      parsed(R"({"raft": {"path": "/d/raft", "node_id": "one", "performance_multiplier": "1"}})");
   for (const char* storage : {R"(storage "file" { path = "/d" })",
                               R"(backend file { path = "/d/}" /* } */ })",
                               "storage \"file\" {\n # }\n path = \"\\\"}\"\n}",
@@ -63,7 +63,8 @@ TEST(RaftConfig, FindsNoStorageInCommentsOrOtherFiles) {
 
 TEST(RaftConfig, GivesVaultItsMlockSettingOnce) {
   EXPECT_EQ(with_raft_read("storage \"file\" {}", true)["disable_mlock"], true);
-  EXPECT_EQ(with_raft_read("disable_mlock = false storage \"file\" {}", true)["disable_mlock"], false);
+  EXPECT_EQ(with_raft_read("disable_mlock = false storage \"file\" {}", true)["disable_mlock"],
+            false);
   EXPECT_FALSE(with_raft_read("storage \"file\" {}").contains("disable_mlock"));
 }
 
@@ -137,13 +138,16 @@ TEST(InterimServer, TakesTheInnermostMountOfAnExistingClaim) {
   pod_spec(release)["volumes"].as_array().emplace_back(
       parsed(R"({"name": "kept", "persistentVolumeClaim": {"claimName": "mine"}})"));
   auto& mounts = pod_spec(release)["containers"].at(0).at("volumeMounts").as_array();
-  mounts.emplace_back(parsed(R"({"name": "kept", "mountPath": "/openbao/data/it's", "subPath": "a"})"));
-  mounts.emplace_back(parsed(R"({"name": "kept", "mountPath": "/openbao/data/it's/st", "subPath": "b"})"));
+  mounts.emplace_back(
+      parsed(R"({"name": "kept", "mountPath": "/openbao/data/it's", "subPath": "a"})"));
+  mounts.emplace_back(
+      parsed(R"({"name": "kept", "mountPath": "/openbao/data/it's/st", "subPath": "b"})"));
   release.claim = parsed(R"({"spec": {"accessModes": ["ReadWriteOncePod"]}})");
   EXPECT_EQ(files::data_claim(release), "mine");
   const files::Interim interim = planned(release);
   EXPECT_FALSE(interim.fits_beside);
-  EXPECT_TRUE(mentions(interim.serving, R"({"name":"baokeeper-data","mountPath":"/openbao/data/it's"})"));
+  EXPECT_TRUE(
+      mentions(interim.serving, R"({"name":"baokeeper-data","mountPath":"/openbao/data/it's"})"));
   EXPECT_TRUE(mentions(interim.serving, R"({"claimName":"mine"})"));
   EXPECT_EQ(interim.print_stored_keys, "cat '/baokeeper-old/store/core/hsm/_barrier-unseal-keys'");
   EXPECT_EQ(interim.start, R"(: > '/openbao/data/it'\''s/baokeeper-raft.start')");
@@ -162,7 +166,8 @@ TEST(InterimServer, RefusesWhatItCannotStartAgain) {
   EXPECT_TRUE(refusal(release).starts_with("The data in /openbao/database is on no volume"));
   release = standalone();
   kube::make_at(release.stateful_set, {"spec"}).erase("volumeClaimTemplates");
-  pod_spec(release)["volumes"].as_array().emplace_back(parsed(R"({"name": "data", "emptyDir": {}})"));
+  pod_spec(release)["volumes"].as_array().emplace_back(
+      parsed(R"({"name": "data", "emptyDir": {}})"));
   EXPECT_TRUE(refusal(release).starts_with("The data in /openbao/data is on no volume"));
   EXPECT_LE(files::interim_name(std::string(63, 'a')).size(), 52U);
 }
@@ -199,19 +204,21 @@ TEST(OldRelease, WidensOnlyServicesOfItsLeader) {
     return Object{{"metadata", Object{{"name", name}}},
                   {"spec", Object{{"selector", parsed(selector)}}}};
   };
-  EXPECT_EQ(joining::leader_selectors({service("all", R"({"app": "a"})"),
-                                       service("active", R"({"app": "a", "openbao-active": "true"})"),
-                                       service("standby", R"({"app": "a", "openbao-active": "false"})"),
-                                       service("other", R"({"app": "b", "openbao-active": "true"})"),
-                                       service("bare", R"({"openbao-active": "true"})")},
-                                      parsed(R"({"app": "a"})")),
-            parsed(R"({"active": {"openbao-active": "true"}})"));
+  EXPECT_EQ(
+      joining::leader_selectors({service("all", R"({"app": "a"})"),
+                                 service("active", R"({"app": "a", "openbao-active": "true"})"),
+                                 service("standby", R"({"app": "a", "openbao-active": "false"})"),
+                                 service("other", R"({"app": "b", "openbao-active": "true"})"),
+                                 service("bare", R"({"openbao-active": "true"})")},
+                                parsed(R"({"app": "a"})")),
+      parsed(R"({"active": {"openbao-active": "true"}})"));
 }
 
 struct MoveOfARelease : testing::Test {
   struct NoKubectl final : Kubectl {
     std::vector<Answer> run(const std::vector<Call>& /*calls*/) override { return {}; }
-    int hand_over(const std::vector<std::string>& /*words*/, const std::string& /*input*/) override {
+    int hand_over(const std::vector<std::string>& /*words*/,
+                  const std::string& /*input*/) override {
       return 1;
     }
   } kubectl;
