@@ -119,8 +119,12 @@ Wish wish_of(const api::Cluster& cluster) {
   return wish;
 }
 
-async::Task<void> ask_leader(
-    async::Clock& clock, bao::Client& bao, bao::Endpoint at, bao::Token token, bool ours, Observation& seen) {
+async::Task<void> ask_leader(async::Clock& clock,
+                             bao::Client& bao,
+                             bao::Endpoint at,
+                             bao::Token token,
+                             bool ours,
+                             Observation& seen) {
   const async::TimePoint deadline = clock.now() + servers::kPatience;
   auto configuration = co_await async::with_deadline<bao::RaftConfiguration>(
       clock, deadline, bao.raft_configuration(at, token));
@@ -163,8 +167,7 @@ async::Task<void> ask_before(bao::Client& bao,
     before.cut_off =
         resources::why_mounts_are_cut_off(cluster, before.mounts->destinations, nullptr);
   }
-  before.plugins =
-      answer_of(co_await servers::ask_plugins(bao, std::move(at), std::move(token)));
+  before.plugins = answer_of(co_await servers::ask_plugins(bao, std::move(at), std::move(token)));
 }
 
 async::Task<void> read_secrets(const Services& services,

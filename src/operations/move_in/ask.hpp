@@ -42,8 +42,17 @@ Observation glance(const Services& services, const api::Cluster& cluster, const 
 
 Wish wish_of(const api::Cluster& cluster);
 /// The configuration of Raft, and what autopilot makes of it. `ours`: `at` is one of our servers.
-async::Task<void> ask_leader(async::Clock& clock, bao::Client& bao, bao::Endpoint at, bao::Token token, bool ours, Observation& seen);
+async::Task<void> ask_leader(async::Clock& clock,
+                             bao::Client& bao,
+                             bao::Endpoint at,
+                             bao::Token token,
+                             bool ours,
+                             Observation& seen);
 /// What only the checks read.
-async::Task<void> ask_before(bao::Client& bao, const api::Cluster& cluster, bao::Endpoint at, bao::Token token, BeforeMove& before);
+async::Task<void> ask_before(bao::Client& bao,
+                             const api::Cluster& cluster,
+                             bao::Endpoint at,
+                             bao::Token token,
+                             BeforeMove& before);
 
 }  // namespace baokeeper::operations::move_in

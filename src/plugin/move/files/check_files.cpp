@@ -80,11 +80,12 @@ Findings check_issuers(Move& move) {
   }
   Findings findings;
   for (const auto& name : kube::array_at(*read, {"unread"})) {
-    findings.push_back({Warning,
-                        "OidcIssuerKept",
-                        "The migration drops identity/oidc/config, and that of namespace " +
-                            json::serialize(name) +
-                            " could not be read. If it names an issuer, write it again afterwards."});
+    findings.push_back(
+        {Warning,
+         "OidcIssuerKept",
+         "The migration drops identity/oidc/config, and that of namespace " +
+             json::serialize(name) +
+             " could not be read. If it names an issuer, write it again afterwards."});
   }
   return findings;
 }
@@ -102,8 +103,7 @@ Findings check_files(Move& move) {
     return {{Finding::Grade::Blocks, kMigrationCheck, release.error().message}};
   }
   Findings findings{check_plan(move, *release)};
-  for (const Findings& more : {check_current(*release),
-                               check_issuers(move)}) {
+  for (const Findings& more : {check_current(*release), check_issuers(move)}) {
     findings.insert(findings.end(), more.begin(), more.end());
   }
   if (move.old.shamir) {

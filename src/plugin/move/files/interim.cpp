@@ -167,7 +167,8 @@ bool replace_data(const DataPlace& place, const std::string& claim, Object& spec
       }
     }
   }
-  keep_named(spec, "volumes", [&](std::string_view name) { return still_used || name != old_name; });
+  keep_named(
+      spec, "volumes", [&](std::string_view name) { return still_used || name != old_name; });
   add_item(spec,
            "volumes",
            {{"name", kNewVolume}, {"persistentVolumeClaim", Object{{"claimName", claim}}}});
@@ -261,7 +262,9 @@ Object waiting_set(const Release& release,
     Object term;
     add_item(term,
              "matchFields",
-             {{"key", "metadata.name"}, {"operator", "In"}, {"values", json::array(1, json::value(node))}});
+             {{"key", "metadata.name"},
+              {"operator", "In"},
+              {"values", json::array(1, json::value(node))}});
     Object required;
     add_item(required, "nodeSelectorTerms", std::move(term));
     kube::make_at(spec, {"affinity"})["nodeAffinity"] =
@@ -296,8 +299,9 @@ std::string migrate_script(const Release& release,
                            const std::string& from,
                            const std::string& destination,
                            const std::string& file) {
-  const std::string config = "storage_source \"" + release.old.storage + "\" {\n  path = " +
-                             json::serialize(json::string(from)) + "\n}\n" + destination;
+  const std::string config = "storage_source \"" + release.old.storage +
+                             "\" {\n  path = " + json::serialize(json::string(from)) + "\n}\n" +
+                             destination;
   return "printf %s " + word(config) + " > " + word(file) + "\n" + server_program(release) +
          " operator migrate -log-level=error -config=" + word(file);
 }
@@ -377,7 +381,8 @@ std::string data_claim(const Release& release) {
 }
 
 std::string interim_name(std::string_view old_stateful_set) {
-  constexpr std::size_t kLongestStem = 44;  // a StatefulSet with more than 52 characters has no pods
+  constexpr std::size_t kLongestStem =
+      44;  // a StatefulSet with more than 52 characters has no pods
   return std::string(old_stateful_set.substr(0, kLongestStem)) + "-interim";
 }
 
@@ -399,14 +404,16 @@ Result<Interim> plan_interim(const Release& release, const Object& manifest) {
   Object spec = old_pod_spec(release);
   if (place.mount.contains("subPathExpr") ||
       kube::array_at(*named(spec, "containers", interim.container), {"command"}).empty()) {
-    return unfit("The server's container has no command, or mounts its data with subPathExpr. "
-                 "Give it the chart's own command, and a subPath.");
+    return unfit(
+        "The server's container has no command, or mounts its data with subPathExpr. "
+        "Give it the chart's own command, and a subPath.");
   }
   const std::string root = as_directory(kube::text_at(place.mount, {"mountPath"}));
   interim.config = replace_config(release, interim, root + "baokeeper-raft", spec);
   if (interim.config.empty()) {
-    return unfit("No .hcl or .json file in a ConfigMap or Secret that the server mounts has a "
-                 "storage block. Put that block into server.standalone.config.");
+    return unfit(
+        "No .hcl or .json file in a ConfigMap or Secret that the server mounts has a "
+        "storage block. Put that block into server.standalone.config.");
   }
   const std::string cluster_address =
       "https://" + interim.host + ":" + std::to_string(joining::api_port(release.old) + 1);

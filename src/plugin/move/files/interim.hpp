@@ -1,5 +1,5 @@
-// The interim server: the old server's pod, with a copy of its data in Raft on a new volume. Its pod
-// starts while the old server still serves, beside it and outside its Services, and waits. The
+// The interim server: the old server's pod, with a copy of its data in Raft on a new volume. Its
+// pod starts while the old server still serves, beside it and outside its Services, and waits. The
 // migration runs in that pod, and a file on the new volume then lets the server start. Pure.
 #pragma once
 

@@ -73,7 +73,8 @@ Result<Done> remove_interim(Move& move) {
 
 Result<Done> return_to_old(Move& move) {
   const bool was_stopped = recorded(move, "stage") != "Preparing";
-  describe(move, recorded(move, "statefulSet"), recorded(move, "storage"), recorded(move, "address"));
+  describe(
+      move, recorded(move, "statefulSet"), recorded(move, "storage"), recorded(move, "address"));
   const auto entered = enter(move, was_stopped ? "Stopping" : "Preparing");
   RETURN_IF_ERROR(entered);
   const auto removed = remove_interim(move);
@@ -100,14 +101,15 @@ Error give_up(Move& move, const Error& failure) {
     back = forget(move);  // the next run imports and checks again
   }
   if (!back) {
-    return stopped(failure.message + " Going back failed, too: " + back.error().message +
-                   " The old volume is as it was. To try that again, run: " +
-                   command_again(move, "--back"));
+    return stopped(
+        failure.message + " Going back failed, too: " + back.error().message +
+        " The old volume is as it was. To try that again, run: " + command_again(move, "--back"));
   }
-  return make_error(failure.kind, failure.message + (was_stopped
-                                        ? " The migration was taken back, and the old server "
-                                          "serves again with all its data."
-                                        : " The old server was not stopped, and serves as before."));
+  return make_error(
+      failure.kind,
+      failure.message + (was_stopped ? " The migration was taken back, and the old server "
+                                       "serves again with all its data."
+                                     : " The old server was not stopped, and serves as before."));
 }
 
 Result<Done> verify_stored_keys(Move& move, const Interim& interim) {
@@ -120,14 +122,17 @@ Result<Done> verify_stored_keys(Move& move, const Interim& interim) {
       (!finding.skip.empty() && is_skipped(move, finding.skip))) {
     return Done{};
   }
-  return stopped(finding.words +
-                 (finding.skip.empty() ? "" : " To go on anyway, add --skip " + finding.skip + "."));
+  return stopped(finding.words + (finding.skip.empty()
+                                      ? ""
+                                      : " To go on anyway, add --skip " + finding.skip + "."));
 }
 
 /// It reads the issuers last, so that none is missed.
 Result<Done> stop_old_server(Move& move, const Release& release) {
   if (!release.pod.empty()) {
-    const auto agreed = confirm(move, "Clients are not served while the old server is stopped and its data is copied. Stop it now?");
+    const auto agreed = confirm(move,
+                                "Clients are not served while the old server is stopped and its "
+                                "data is copied. Stop it now?");
     RETURN_IF_ERROR(agreed);
     const auto read = read_issuers(move);
     if (read) {
@@ -227,10 +232,10 @@ Result<std::string> start_interim(Move& move, const Interim& interim) {
 Result<Done> hand_over(Move& move, const Interim& interim, const std::string& address) {
   for (const auto& issuer : kube::object_at(move.progress, {"files", "issuers"})) {
     const std::string path = std::string(issuer.key()) + "identity/oidc/config";
-    const auto answer = send_to(
-        move,
-        address,
-        {{"method", "PUT"}, {"path", path}, {"body", Object{{"issuer", issuer.value()}}}});
+    const auto answer =
+        send_to(move,
+                address,
+                {{"method", "PUT"}, {"path", path}, {"body", Object{{"issuer", issuer.value()}}}});
     RETURN_IF_ERROR(answer);
     if (kube::number_at(*answer, {"status"}) / 100 != 2) {
       return stopped("The interim server serves, but " + path + " could not be written again: " +

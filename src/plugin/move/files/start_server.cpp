@@ -61,9 +61,10 @@ Result<std::string> await_server(Move& move,
       if (leads ? status == 200 : status != 0) {
         return std::string();
       }
-      why = "The server in pod " + pod +
-            (status == 0 ? " does not answer: " + std::string(kube::text_at(*health, {"error"})) + "."
-                         : " is sealed, or does not lead yet.");
+      why =
+          "The server in pod " + pod +
+          (status == 0 ? " does not answer: " + std::string(kube::text_at(*health, {"error"})) + "."
+                       : " is sealed, or does not lead yet.");
     }
     return move.world.now() < deadline ? Result<std::string>(why) : stopped(why);
   });
@@ -108,10 +109,11 @@ Result<std::string> open_server(Move& move, const std::string& pod, const std::s
 }
 
 bool is_surely_closed(Move& move, const Release& release, const Interim& interim) {
-  const auto printed = run_script(move,
-                                  interim.pod,
-                                  interim.container,
-                                  server_program(release) + " status -tls-skip-verify >&2 || echo closed");
+  const auto printed =
+      run_script(move,
+                 interim.pod,
+                 interim.container,
+                 server_program(release) + " status -tls-skip-verify >&2 || echo closed");
   if (printed) {
     return printed->starts_with("closed");
   }

@@ -167,12 +167,13 @@ Object admitting_policy(const Move& move,
     directions.emplace_back("Ingress");
     json::array& rules = spec["ingress"].emplace_array();
     rules.emplace_back(rule("from", servers, {port, port + 1}));
-    rules.emplace_back(rule(
-        "from", peer(operator_namespace, api::kNameLabel, "openbao-operator"), {port}));
+    rules.emplace_back(
+        rule("from", peer(operator_namespace, api::kNameLabel, "openbao-operator"), {port}));
   }
   if (is_isolated("Egress")) {
     directions.emplace_back("Egress");
-    spec["egress"].emplace_array().emplace_back(rule("to", servers, {api::kApiPort, api::kClusterPort}));
+    spec["egress"].emplace_array().emplace_back(
+        rule("to", servers, {api::kApiPort, api::kClusterPort}));
   }
   if (directions.empty()) {
     return {};

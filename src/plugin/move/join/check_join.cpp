@@ -50,7 +50,8 @@ void pass_on_skips(Move& move, const Findings& findings) {
 }
 
 Findings check_name(Move& move) {
-  const auto found = read_object(move, move.namespace_, full_name(kube::kOpenBaoClusters), move.name);
+  const auto found =
+      read_object(move, move.namespace_, full_name(kube::kOpenBaoClusters), move.name);
   if (found && found->empty()) {
     return {};
   }
@@ -66,10 +67,9 @@ Findings check_name(Move& move) {
 
 Findings check_join(Move& move) {
   auto checked = joining::dry_run(move);
-  Findings findings = checked ? std::move(*checked)
-                              : Findings{{Finding::Grade::Blocks,
-                                          "OldServersAnswer",
-                                          checked.error().message}};
+  Findings findings =
+      checked ? std::move(*checked)
+              : Findings{{Finding::Grade::Blocks, "OldServersAnswer", checked.error().message}};
   joining::pass_on_skips(move, findings);
   std::ranges::move(joining::check_name(move), std::back_inserter(findings));
   return findings;

@@ -21,8 +21,11 @@ Result<Object> read_new_cluster(Move& move) {
 }
 
 Result<Done> patch_spec(Move& move, Object spec) {
-  const auto patched = patch_object(
-      move, move.namespace_, full_name(kube::kOpenBaoClusters), move.name, {{"spec", std::move(spec)}});
+  const auto patched = patch_object(move,
+                                    move.namespace_,
+                                    full_name(kube::kOpenBaoClusters),
+                                    move.name,
+                                    {{"spec", std::move(spec)}});
   RETURN_IF_ERROR(patched);
   return Done{};
 }
@@ -114,7 +117,8 @@ Result<Object> own_cluster(Move& move) {
   if (!kube::is_deleting(*cluster)) {
     return cluster;
   }
-  const auto gone = await_gone(move, move.namespace_, full_name(kube::kOpenBaoClusters), {move.name});
+  const auto gone =
+      await_gone(move, move.namespace_, full_name(kube::kOpenBaoClusters), {move.name});
   RETURN_IF_ERROR(gone);
   return Object{};
 }
@@ -166,9 +170,10 @@ Result<Done> follow_to_end(Move& move) {
       return Done{};
     }
     if (standing->kind == Kind::TakenBack) {
-      return stopped("Somebody took the move back, and the old servers serve as before. To remove "
-                     "what is left, run: " +
-                     command_again(move, "--back"));
+      return stopped(
+          "Somebody took the move back, and the old servers serve as before. To remove "
+          "what is left, run: " +
+          command_again(move, "--back"));
     }
     // Both decisions are the same request, so it looks again after a question that took a while.
     const auto done =

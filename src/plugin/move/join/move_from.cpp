@@ -16,8 +16,9 @@ Result<Done> verify_token(Move& move) {
   RETURN_IF_ERROR(answer);
   // When no server answers, a new token may be what the operator needs to mend that.
   if (kube::number_at(*answer, {"status"}) == 403) {
-    return stopped("The servers refuse this token. Run the command again with the token of an "
-                   "administrator.");
+    return stopped(
+        "The servers refuse this token. Run the command again with the token of an "
+        "administrator.");
   }
   return Done{};
 }

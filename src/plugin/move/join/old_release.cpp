@@ -5,7 +5,8 @@
 namespace baokeeper::plugin::moving::joining {
 
 int api_port(const chart::OldServers& old) {
-  const auto address = api::parse_server_address(old.addresses.empty() ? "" : old.addresses.front());
+  const auto address =
+      api::parse_server_address(old.addresses.empty() ? "" : old.addresses.front());
   return address.value_or(api::ServerAddress()).port;
 }
 
@@ -67,9 +68,12 @@ Result<Object> scale(Move& move, const std::string& stateful_set, int replicas) 
     return set;
   }
   // A second run skips the check of this.
-  const auto policy = kube::text_at(*set, {"spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"});
+  const auto policy =
+      kube::text_at(*set, {"spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"});
   if (replicas == 0 && policy == "Delete") {
-    return stopped("StatefulSet " + stateful_set + " has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so stopping its servers would delete their volumes. Set that to Retain.");
+    return stopped("StatefulSet " + stateful_set +
+                   " has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so stopping its "
+                   "servers would delete their volumes. Set that to Retain.");
   }
   return patch_object(move,
                       move.old.namespace_,
