@@ -63,7 +63,7 @@ Result<std::string> look_at_removal(Move& move) {
                                 "--output=name"},
                                "list the new pods");
   RETURN_IF_ERROR(pods);
-  return cluster->empty() && pods->empty() ? "" : "The new servers are still there.";
+  return std::string(cluster->empty() && pods->empty() ? "" : "The new servers are still there.");
 }
 
 }  // namespace
