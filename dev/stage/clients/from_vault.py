@@ -1,0 +1,102 @@
+"""What the stories and the demo of a move from Vault share."""
+
+import contextlib
+import http.client
+import subprocess
+import threading
+import time
+from collections.abc import Iterator
+
+from dev.stage import installation
+from dev.stage.clients import api
+from dev.stage.clients.cluster import Cluster
+from dev.stage.clients.move_command import Mover
+from dev.stage.clients.openbao import Endpoint, send
+from dev.stage.services.vault_release import THRESHOLD, VaultRelease
+
+# What a network plugin does for the copy's policy, as far as the copy's check sees it.
+BLOCK = ["ipproto", "tcp", "dport", "8299", "prohibit"]
+PERIOD_SECONDS = 0.02
+
+
+@contextlib.contextmanager
+def enforced_policies() -> Iterator[None]:
+    """The node enforces network policies. In the sandbox's own network, a routing rule stands for them."""
+    in_sandbox = bool(installation.operator_log)
+    if in_sandbox:
+        subprocess.run(["ip", "rule", "add", *BLOCK], check=True)
+    try:
+        yield
+    finally:
+        if in_sandbox:
+            subprocess.run(["ip", "rule", "del", *BLOCK], check=True)
+
+
+def person(release: VaultRelease, cluster: Cluster, *words: str, by_address: bool = False) -> Mover:
+    """Who moves `release` into `cluster`, with the last three of its keys."""
+    cluster.sign_in(release.token())
+    source = "--address=" + ",".join(release.addresses()) if by_address else "vault"
+    keys = [] if release.key_store else release.keys[-THRESHOLD:]
+    into = (f"--name={cluster.name}", f"--into={cluster.namespace}")
+    return Mover(source, release.namespace, release.token(), keys, *into, *words)
+
+
+class StubbornWriter(threading.Thread):
+    """Writes a new key every 20 ms over a connection that it keeps, which no change of a Service ends.
+
+    When Vault fails it, it tries the new cluster, as a client does whose address has both.
+    """
+
+    def __init__(self, release: VaultRelease, cluster: Cluster) -> None:
+        super().__init__(daemon=True)
+        release.enable_store()
+        self._old, self._cluster, self._token = release.service("-active"), cluster, release.token()
+        self._stopping = threading.Event()
+        self._connection: http.client.HTTPConnection | None = None
+        self.at_old: dict[int, float] = {}  # when each write was acknowledged
+        self.at_new: dict[int, float] = {}
+
+    def _write_old(self, path: str) -> bool:
+        try:
+            self._connection = self._connection or self._old.connect(1)
+            return bool(send(self._connection, "PUT", path, {"value": "x"}, self._token)[0] == 204)
+        except (OSError, http.client.HTTPException):
+            self._connection = None
+            return False
+
+    def _new_endpoint(self) -> Endpoint | None:
+        served = api.get("Service", self._cluster.namespace, f"{self._cluster.name}-active")
+        if not served or not self._cluster.status().get("initialized"):
+            return None
+        with_tls = api.at(self._cluster.object(), "spec", "tls", "enabled")
+        return self._cluster.service("-active") if with_tls else Endpoint(served["spec"]["clusterIP"], None, "")
+
+    def run(self) -> None:
+        count, new = 0, None
+        while not self._stopping.wait(PERIOD_SECONDS):
+            count += 1
+            path = f"kv/stubborn/{count}"
+            if not new and self._write_old(path):
+                self.at_old[count] = time.monotonic()
+            elif (new := new or self._new_endpoint()) is None:
+                self._stopping.wait(0.1)
+            elif new.call("PUT", path, {"value": "x"}, self._token, 1)[0] == 204:
+                self.at_new[count] = time.monotonic()
+
+    def __enter__(self) -> "StubbornWriter":
+        self.start()
+        return self
+
+    def __exit__(self, *_error: object) -> None:
+        self._stopping.set()
+        self.join(10)
+
+    def gap(self) -> float:
+        """From the last write that Vault took to the first one that the new cluster took."""
+        return min(self.at_new.values()) - max(self.at_old.values())
+
+    def lost(self, endpoint: Endpoint) -> list[int]:
+        status, listed = endpoint.call("GET", "kv/stubborn?list=true", None, self._token, 30)
+        if status != 200:
+            raise AssertionError(f"kv/stubborn: {status} {listed}")
+        return sorted({*self.at_old, *self.at_new} - {int(key) for key in listed["data"]["keys"]})

@@ -1,0 +1,245 @@
+"""`kubectl baokeeper move` brings a real Vault over with everything, and loses no acknowledged write."""
+
+import base64
+import tempfile
+
+from dev.stage.clients import api, from_vault, move_command
+from dev.stage.clients.cluster import NEWER_VERSION, VERSION, Cluster
+from dev.stage.services import vault_data, vault_program
+from dev.stage.services.key_store import KeyStore
+from dev.stage.services.vault_release import AUDIT_FILE, THRESHOLD, VaultRelease
+from dev.stage.waiting import until
+from test.live import live_story
+
+QUOTAS = "sys/quotas/rate-limit"
+
+
+class VaultStory(live_story.LiveStory):
+    def setUp(self):
+        super().setUp()
+        self.vault = Cluster(self.namespace, "bao")
+        self.enterContext(from_vault.enforced_policies())
+
+    def release(self, **how):
+        self.old = VaultRelease(f"{self.namespace}-old", **{"tls": True, **how}).create()
+        self.addCleanup(self.old.stop)
+        self.kept = vault_data.fill(self.old.leader_endpoint(), self.old.token())
+        return self.old
+
+    def person(self, *words, **how):
+        mover = from_vault.person(self.old, self.vault, *words, **how)
+        self.addCleanup(self.assert_no_secret, mover)
+        return mover
+
+    def assert_no_secret(self, mover):
+        stored = str([api.items(kind, namespace) for kind in ("ConfigMap", "Pod", "OpenBaoCluster", "Event")
+                      for namespace in (self.namespace, self.old.namespace)])
+        for secret in (self.old.token(), *self.old.keys):
+            self.assertNotIn(secret, mover.heard + stored)
+
+    def assert_moved(self, ended):
+        self.assertEqual(ended.returncode, 0)
+        self.assertIn("Moved: OpenBaoCluster bao", ended.stdout)
+        self.assert_new_serves()
+
+    def assert_new_serves(self):
+        self.assertEqual(self.kept.prove(self.vault.service("-active")), [])
+        self.assertEqual(self.old.pods(), [])
+        self.assertNotIn("restoreFrom", self.vault.object()["spec"])
+        self.assertEqual([one["metadata"]["name"] for one in api.items("OpenBaoCluster", self.namespace)], ["bao"])
+        self.assertFalse(self.vault.secret("-root-token"))
+
+    def assert_vault_serves(self):
+        self.assertEqual(self.kept.prove(self.old.leader_endpoint()), [])
+        self.assertEqual([name for name in self.quotas(self.old) if "baokeeper" in name], [])
+
+    def quotas(self, servers):
+        leader, token = servers.leader_endpoint(), self.old.token()
+        names = api.at(leader.call("GET", f"{QUOTAS}?list=true", None, token)[1], "data", "keys") or []
+        return {name: leader.call("GET", f"{QUOTAS}/{name}", None, token)[1]["data"]["rate"] for name in names}
+
+    def move_under_a_writer(self, mover):
+        with from_vault.StubbornWriter(self.old, self.vault) as writer:
+            ended = mover.run("--yes")
+            self.assert_moved(ended)
+            until("a write to the new cluster", lambda: writer.at_new)
+        self.assertEqual(writer.lost(self.vault.leader_endpoint()), [])
+        print(f"from the freeze to the first write: {writer.gap():.1f} s; {len(writer.at_old)} writes before, none lost")
+        return ended
+
+
+class Switch(VaultStory):
+    def test_shamir_keys_and_the_way_back(self):
+        old = self.release(audit=True)
+        old.ask("PUT", f"{QUOTAS}/everybody", {"rate": 5000})
+        old.ask("PUT", f"{QUOTAS}/shop", {"rate": 700, "path": "secret/"})
+        mover = self.person()
+        before = move_command.objects(self.namespace, old.namespace)
+        checked = mover.run("--check")
+        self.assertEqual(checked.returncode, 0)
+        self.assertIn("It can move. Nothing was changed.", checked.stdout)
+        self.assertEqual(move_command.objects(self.namespace, old.namespace), before)
+
+        self.move_under_a_writer(mover)
+        self.assertEqual(self.quotas(self.vault), {"everybody": 5000, "shop": 700})
+        new = self.vault.leader_endpoint()
+        devices = new.call("GET", "sys/audit", None, old.token())[1]["data"]
+        self.assertEqual(devices["file/"]["options"]["file_path"], AUDIT_FILE)
+        self.assertIn("Moved:", mover.run().stdout)
+
+        # The unseal keys are recovery keys now.
+        status, begun = new.call("POST", "sys/rotate/recovery/init", {"secret_shares": 2, "secret_threshold": 2}, old.token())
+        self.assertEqual(status, 200, begun)
+        for key in old.keys[:THRESHOLD]:
+            body = {"key": key, "nonce": begun.get("data", begun)["nonce"]}
+            status, answer = new.call("POST", "sys/rotate/recovery/update", body, old.token())
+        self.assertTrue(answer.get("data", answer)["complete"], answer)
+
+        self.assertEqual(mover.run("--back").returncode, 2)  # it asks
+        self.assertEqual(mover.run("--back", "--yes").returncode, 0)
+        self.assert_vault_serves()
+        self.assertEqual(self.quotas(old), {"everybody": 5000, "shop": 700})
+        self.assertEqual((self.vault.object(), self.vault.pods()), (None, []))
+        self.assertIn("data-bao-0", self.vault.claims())  # it has what was written since
+        self.assertIn("STOP NameFree", mover.run("--check").stdout)
+
+    def test_three_servers_whose_data_an_older_vault_wrote(self):
+        old = self.release(replicas=3, version=vault_program.OLDEST)
+        old.upgrade(vault_program.NEWEST)
+        self.move_under_a_writer(self.person(f"--to={NEWER_VERSION}"))
+        self.vault.wait_voters(3)
+        mounts = self.vault.leader_endpoint().call("GET", "sys/mounts", None, old.token())[1]["data"]
+        self.assertNotIn("agent-registry/", mounts)
+        leader = api.get("Pod", self.namespace, self.vault.leader())
+        self.vault.kill_pod(leader)
+        self.vault.wait_restarted(leader)
+        self.vault.wait_running()
+        self.assertEqual(self.kept.prove(self.vault.leader_endpoint()), [])
+
+    def test_a_shared_auto_unseal(self):
+        self.release(key_store=KeyStore(f"{self.namespace}-keys"))
+        mover = self.person("--kms-cidrs=10.0.0.0/8")
+        mover.kill_after("mover freeze")
+        self.assertEqual(mover.run("--back", "--yes").returncode, 0)
+        self.assert_vault_serves()
+        self.move_under_a_writer(mover)
+        self.assertEqual(self.vault.object()["spec"]["unseal"]["type"], "transit")
+
+    def test_file_storage(self):
+        self.release(storage="file")
+        mover = self.person()
+        self.move_under_a_writer(mover)
+        self.assertEqual(mover.run("--back", "--yes").returncode, 0)
+        self.assert_vault_serves()
+
+    def test_an_address(self):
+        old = self.release()
+        ca = self.enterContext(tempfile.NamedTemporaryFile("w"))
+        print(old.ca(), file=ca, flush=True)
+        mover = self.person(f"--ca-file={ca.name}", by_address=True)
+        with from_vault.StubbornWriter(old, self.vault) as writer, mover.at_a_terminal() as terminal:
+            terminal.agree()
+            self.assertIn("turns its clients away", terminal.agree())
+            terminal.until("Stop every Vault server now")
+            # A write that gets through the freeze: the snapshot is taken again.
+            old.ask("PUT", f"{QUOTAS}/baokeeper-move-late", {"rate": 9, "path": "kv/late"})
+            old.ask("PUT", "kv/late", {"value": "after the first snapshot"})
+            self.assertEqual(api.items("OpenBaoRestore", self.namespace), [])
+            old.stop()
+            self.assertIn("Are they all off?", terminal.agree())
+            self.assertEqual(terminal.end(), 0)
+            until("a write to the new cluster", lambda: writer.at_new)
+        self.assert_new_serves()
+        self.assertEqual(writer.lost(self.vault.leader_endpoint()), [])
+        self.assertEqual(self.vault.read(self.vault.leader_endpoint(), "late"), "after the first snapshot")
+
+
+class Refusals(VaultStory):
+    def test_a_wrong_key_and_a_token_without_rights(self):
+        old = self.release()
+        before = move_command.objects(self.namespace, old.namespace)
+        mover = self.person()
+        wrong = bytearray(base64.b64decode(mover.keys[0]))
+        wrong[0] ^= 1
+        for keys, words in (
+            ([base64.b64encode(wrong).decode(), *mover.keys[1:]], "do not open the data"),
+            ([mover.keys[1], *mover.keys[1:]], "the same as an earlier one"),
+            (["nonsense", *mover.keys[1:]], "Unseal key 1 is no unseal key"),
+            (mover.keys[1:], "Unseal key 3 of 3 is missing"),
+        ):
+            other = self.person()
+            other.keys = keys
+            ended = other.run("--yes")
+            self.assertEqual(ended.returncode, 1)
+            self.assertIn(words, ended.stdout)
+        mover.token = self.kept.token
+        ended = mover.run("--yes")
+        self.assertEqual(ended.returncode, 1)
+        self.assertIn("STOP Token", ended.stdout)
+        self.assertEqual(move_command.objects(self.namespace, old.namespace), before)
+        self.assert_vault_serves()
+
+    def test_no_restore_while_vault_answers(self):
+        self.release(tls=False)
+        mover = self.person(by_address=True)
+        mover.kill_after('"wait":true')
+        until("the empty server", lambda: api.at(self.vault.status(), "workload", "restoreFrom", "origin"))
+        ended = mover.run("--yes", "--timeout=60s")
+        self.assertEqual(ended.returncode, 1)
+        self.assertIn("Vault still answers", ended.stdout)
+        self.assertFalse(self.vault.status().get("initialized"))
+        self.assertEqual(api.items("OpenBaoRestore", self.namespace), [])
+        self.assert_vault_serves()
+        self.assertEqual(mover.run("--back", "--yes").returncode, 0)
+        self.assertEqual((self.vault.object(), self.vault.claims()), (None, {}))
+
+
+class NotShutIn(live_story.LiveStory):
+    def test_no_move_without_a_rehearsal(self):
+        old = VaultRelease(f"{self.namespace}-old").create()
+        self.addCleanup(old.stop)
+        ended = from_vault.person(old, self.vault).run("--yes")
+        self.assertEqual(ended.returncode, 1)
+        self.assertIn("a connection that its NetworkPolicy forbids", ended.stdout)
+        self.assertNotIn("acceptRisk", ended.stdout)
+        self.assertEqual(api.items("OpenBaoCluster", self.namespace), [])
+        old.enable_store()
+
+
+class Interruptions(VaultStory):
+    # After these calls of kubectl: in the rehearsal, with the empty server, frozen and sealed, stopping, stopped.
+    BEFORE_RESTORE = ('"kind":"OpenBaoRestore"', '"wait":true', "mover freeze", '"replicas":0', "mover await-stop")
+
+    def test_each_is_taken_back(self):
+        old = self.release()
+        before = move_command.objects(self.namespace, old.namespace)
+        mover = self.person()
+        for moment in (*self.BEFORE_RESTORE, '"wait":false'):
+            with self.subTest(moment):
+                mover.kill_after(moment)
+                self.assertEqual(mover.run("--back", "--yes").returncode, 0)
+                self.assert_vault_serves()
+                self.assertEqual(api.items("OpenBaoCluster", self.namespace), [])
+                after = move_command.objects(old.namespace)
+                self.assertEqual(after, {name: one for name, one in before.items() if old.namespace in name})
+
+    def test_each_goes_on(self):
+        old = self.release()
+        mover = self.person()
+        with from_vault.StubbornWriter(old, self.vault) as writer:
+            for moment in self.BEFORE_RESTORE:
+                mover.kill_after(moment)
+            # A person starts Vault by hand, and it is written to. That must arrive, too.
+            old.start()
+            old.ask("DELETE", f"{QUOTAS}/baokeeper-move")
+            old.ask("PUT", "kv/between", {"value": "two runs"})
+            for moment in ('"wait":false', "mover compare", '"restoreFrom":null'):
+                mover.kill_after(moment)
+            self.assert_moved(mover.run("--yes"))
+        self.assertEqual(writer.lost(self.vault.leader_endpoint()), [])
+        self.assertEqual(self.vault.read(self.vault.leader_endpoint(), "between"), "two runs")
+        self.assertEqual(self.quotas(self.vault), {})
+
+
+if __name__ == "__main__":
+    live_story.main(VERSION, NEWER_VERSION, lacks=lambda: vault_program.lacks(*vault_program.VERSIONS))
