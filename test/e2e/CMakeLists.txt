@@ -21,7 +21,7 @@ set(side_by_side access upgrade upgrade_disturbed restore refusal drill isolatio
 # These hurt the operator or the node of all, measure them, or install what another story installs too.
 set(alone create cured drain login_keys operator_loss operator_upgrade operator_rollback operator_killed
     one_namespace uninstall
-    flux argocd release_files take_over tenants openshift registry chaos installations imported switch_chart from_bucket applications)
+    flux argocd release_files take_over tenants openshift registry chaos installations imported switch_chart switch_vault from_bucket applications)
 foreach(story ${side_by_side} ${alone})
   file(GLOB file ${CMAKE_CURRENT_SOURCE_DIR}/*/${story}_test.py)
   if(NOT file)
@@ -32,7 +32,7 @@ foreach(story ${side_by_side} ${alone})
 endforeach()
 # The first time they build Flux, Argo CD or a release.
 set_tests_properties(e2e_flux e2e_argocd e2e_waiting_tools e2e_release_files e2e_external_secrets e2e_applications e2e_imported e2e_switch_chart
-  PROPERTIES TIMEOUT 3600)
+  e2e_switch_vault PROPERTIES TIMEOUT 3600)
 set_tests_properties(e2e_chaos e2e_from_bucket e2e_operator_killed PROPERTIES TIMEOUT 1800)
 baokeeper_label(quiet e2e_chaos)
 baokeeper_label(needs=flux e2e_flux)

@@ -146,3 +146,11 @@ foreach(story vault_release)
   set_tests_properties(live_${story} PROPERTIES
     LABELS live TIMEOUT 900 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 endforeach()
+
+# The move from Vault as a whole: one entry for each class of stories.
+foreach(class Switch Refusals NotShutIn Interruptions)
+  string(TOLOWER live_from_vault_${class} name)
+  add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/switch/from_vault_test.py ${class})
+  set_tests_properties(${name} PROPERTIES
+    LABELS "live;needs=kubernetes;sampled" COST 600 TIMEOUT 2400 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+endforeach()

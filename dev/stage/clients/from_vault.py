@@ -2,21 +2,40 @@
 
 import contextlib
 import http.client
+import shutil
 import subprocess
 import threading
 import time
 from collections.abc import Iterator
 
+from dev import ROOT
 from dev.stage import installation
-from dev.stage.clients import api
+from dev.stage.clients import api, plugin
 from dev.stage.clients.cluster import Cluster
 from dev.stage.clients.move_command import Mover
 from dev.stage.clients.openbao import Endpoint, send
+from dev.stage.services import vault_program
 from dev.stage.services.vault_release import THRESHOLD, VaultRelease
 
 # What a network plugin does for the copy's policy, as far as the copy's check sees it.
 BLOCK = ["ipproto", "tcp", "dport", "8299", "prohibit"]
 PERIOD_SECONDS = 0.02
+
+
+def lacks(*versions: str) -> str:
+    """Provides Vault, kubectl and the plugin. Gives why a story has to be skipped, or nothing."""
+    if lacking := vault_program.lacks(*versions):
+        return lacking
+    if not shutil.which("kubectl") and subprocess.run([ROOT / "dev/cluster/build", "kube"], check=False).returncode:
+        return "there is no kubectl, and it cannot be installed"
+    plugin.build()
+    return ""
+
+
+def load_image() -> None:
+    """Onto the node. The sandbox runs the program itself."""
+    if not installation.operator_log:
+        subprocess.run([ROOT / "dev/cluster/vault-image", vault_program.VERSION], check=True, capture_output=True)
 
 
 @contextlib.contextmanager

@@ -108,7 +108,7 @@ class Mover:
         raise AssertionError("The command makes new changes for ever")
 
     @contextlib.contextmanager
-    def at_a_terminal(self, *words: str) -> Iterator[Terminal]:
+    def at_a_terminal(self, *words: str, quiet: bool = False) -> Iterator[Terminal]:
         """Once token and keys are typed."""
         keyboard, screen = pty.openpty()
         with self._started() as environment:
@@ -127,4 +127,5 @@ class Mover:
                 process.wait()
                 os.close(keyboard)
                 self.heard += terminal.shown
-                print(terminal.shown, flush=True)
+                if not quiet:
+                    print(terminal.shown, flush=True)

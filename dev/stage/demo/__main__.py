@@ -15,6 +15,7 @@ import sys
 from dev import ROOT
 from dev.sandbox import link, live
 from dev.stage import bring_up, installation, machine, network
+from dev.stage.clients import from_vault
 from dev.stage.clients.cluster import Cluster
 from dev.stage.demo import scenes, showing, simulated
 from dev.stage.waiting import until
@@ -116,6 +117,9 @@ def main():
         why = "--node is one Kubernetes" if wanted.node else link.lacks()
         print(f"dev/demo: scenario {wanted.scenario} needs two sites, and {why}", file=sys.stderr)
         return 2 if wanted.node else 77
+    if wanted.scenario in scenes.NEED_VAULT and (why := from_vault.lacks()):
+        print(f"dev/demo: scenario {wanted.scenario} cannot be shown: {why}", file=sys.stderr)
+        return 77
     if wanted.node:
         return on_a_node(wanted)
     if wanted.simulated:

@@ -38,7 +38,7 @@ Result<Done> check_all(Move& move, Findings found) {
     add(check_keepers(move));
     add(check_secrets(move));
   }
-  add(has_files(move) ? check_files(move) : Findings());
+  add(check_files(move));
   add(move.old.vault ? check_vault(move) : check_join(move));
   add(check_keys(move));
   if (const auto blocking = show_findings(move, found); blocking > 0) {
@@ -77,12 +77,11 @@ Result<Done> go_forward(Move& move) {
   }
   // After the migration the old server has Raft, and only the record knows of the files.
   move.progress["hadFiles"] = has_files(move) || kube::flag_at(move.progress, {"hadFiles"});
-  const bool files = kube::flag_at(move.progress, {"hadFiles"});
-  const auto migrated = files ? migrate_files(move) : Done{};
+  const auto migrated = migrate_files(move);
   RETURN_IF_ERROR(migrated);
   const auto moved = move.old.vault ? move_from_vault(move) : move_by_join(move);
   RETURN_IF_ERROR(moved);
-  const auto finished = files ? finish_files(move) : Done{};
+  const auto finished = finish_files(move);
   RETURN_IF_ERROR(finished);
   move.progress[kMoveDone] = true;
   const auto saved = save(move);

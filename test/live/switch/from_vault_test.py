@@ -1,6 +1,7 @@
 """`kubectl baokeeper move` brings a real Vault over with everything, and loses no acknowledged write."""
 
 import base64
+import sys
 import tempfile
 
 from dev.stage.clients import api, from_vault, move_command
@@ -242,4 +243,5 @@ class Interruptions(VaultStory):
 
 
 if __name__ == "__main__":
-    live_story.main(VERSION, NEWER_VERSION, lacks=lambda: vault_program.lacks(*vault_program.VERSIONS))
+    only = next((word for word in sys.argv[1:] if word != "--inside"), "")
+    live_story.main(VERSION, NEWER_VERSION, only=only, lacks=lambda: from_vault.lacks(*vault_program.VERSIONS))

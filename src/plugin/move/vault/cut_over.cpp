@@ -1,6 +1,7 @@
 // Stopping Vault, and starting it again. The mover pod watches it stop; for a release the plugin
 // stops the pods, and at an address a person does.
 #include "../../commands/follow.hpp"
+#include "../join/old_release.hpp"
 #include "from_vault.hpp"
 
 #include <algorithm>
@@ -14,15 +15,7 @@ constexpr std::chrono::seconds kStopPatience{300};
 constexpr int kQuietSeconds = 3;
 
 Result<Done> scale_vault(Move& move, std::size_t replicas) {
-  const auto scaled =
-      kubectl_in(move,
-                 move.old.namespace_,
-                 {"patch",
-                  "statefulset",
-                  move.old.stateful_set,
-                  "--type=merge",
-                  R"(--patch={"spec":{"replicas":)" + std::to_string(replicas) + "}}"},
-                 "scale StatefulSet " + move.old.stateful_set);
+  const auto scaled = joining::scale(move, move.old.stateful_set, static_cast<int>(replicas));
   RETURN_IF_ERROR(scaled);
   return Done{};
 }

@@ -102,6 +102,7 @@ Result<Done> compare_with(VaultRun& run,
   Object order;
   order["before"] = before;
   order["leftOut"] = kube::array_at(run.facts, {"leftOutMounts"});
+  order["skip"] = json::value_from(chart::split_at(run.move.request.flag("skip"), ','));
   order["live"] = true;
   order["rehearsal"] = rehearsal;
   const auto answer = run_step_in(run.move, cluster, "compare", std::move(order));

@@ -1,0 +1,46 @@
+"""A HashiCorp Vault switches by one command, with a rehearsal under real network policies."""
+
+from dev.stage.cases.story import SKIPPED, Story, main
+from dev.stage.clients import api, from_vault
+from dev.stage.services import vault_data
+from dev.stage.services.vault_release import VaultRelease
+from dev.stage.waiting import until
+
+MOST_SECONDS_WITHOUT_SERVICE = 20
+
+
+class SwitchVault(Story):
+    def switch(self, replicas: int) -> None:
+        from_vault.load_image()
+        new = self.cluster()
+        old = VaultRelease(f"{self.namespace}-old", replicas=replicas, tls=True, audit=True)
+        self.addCleanup(api.delete, "Namespace", None, old.namespace, missing_ok=True)
+        kept = vault_data.fill(old.create().leader_endpoint(), old.token())
+        # The release has no network policy, and so the new cluster gets none.
+        api.delete("NetworkPolicy", self.namespace, "deny-all")
+        person = from_vault.person(old, new)
+        with from_vault.StubbornWriter(old, new) as writer:
+            ended = person.run("--yes")
+            self.assertEqual(ended.returncode, 0)
+            until("a write to the new cluster", lambda: writer.at_new)
+        self.record(**{f"seconds_from_freeze_to_write_with_{replicas}": writer.gap()})
+        self.assertEqual(writer.lost(new.leader_endpoint()), [])
+        self.assertEqual(kept.prove(new.service("-active")), [])
+        self.assertEqual(old.pods(), [])
+        self.assertEqual(len(api.items("PersistentVolumeClaim", old.namespace)), 2 * replicas)
+        for secret in (old.token(), *old.keys, *kept.secrets()):
+            self.assertNotIn(secret, person.heard)
+        self.assertLess(writer.gap(), MOST_SECONDS_WITHOUT_SERVICE)
+
+    def test_one_server(self) -> None:
+        self.switch(1)
+
+    def test_three_servers(self) -> None:
+        self.switch(3)
+
+
+if __name__ == "__main__":
+    if lacking := from_vault.lacks():
+        print(f"SKIPPED: {lacking}")
+        raise SystemExit(SKIPPED)
+    main()
