@@ -63,6 +63,17 @@ void carry_device(Draft& draft, const std::string& type, const Node& block) {
       draft.ledger.otherwise(mount->node, "The operator gives files below /var/log an emptyDir.");
     }
   }
+  // OpenBao refuses to lead with other options for a device that the data has.
+  const std::string_view file = kube::text_at(device, {"options", "file_path"});
+  if (draft.runs() && (device.contains("httpOptions") || block["local"].flag() ||
+                       is_among(file, "/dev/stdout stderr"))) {
+    std::string path(kube::text_at(device, {"path"}));
+    path.erase(path.find_last_not_of('/') + 1);
+    device["path"] = path + "-moved";
+    draft.note("The operator writes the options of audit device " + shown(path) +
+               " differently, so it is called " + shown(path) +
+               "-moved and hashes with a new salt.");
+  }
   draft.append(kSpec.audit, std::move(device), block);
 }
 

@@ -83,6 +83,25 @@ void carry_server_service(Draft& draft, const Node& service) {
   }
 }
 
+/// Whether extraObjects has a network policy, of Kubernetes or of a network plugin.
+bool judge_own_policies(Draft& draft) {
+  const Node objects = draft.values["extraObjects"];
+  bool found = false;
+  for (const Node& object : objects.is_map() ? objects.members() : objects.items()) {
+    // An item may be a template, which is text.
+    if (object["kind"].text().ends_with("NetworkPolicy") ||
+        has_text(object.text(), "NetworkPolicy\n") || object.text().ends_with("NetworkPolicy")) {
+      found = true;
+      draft.ledger.lost(
+          object,
+          "This network policy is written for the old pods. Say the same in spec.network to guard "
+          "the new ones. For a move it must let them and the operator reach the old servers on "
+          "ports 8200 and 8201.");
+    }
+  }
+  return found;
+}
+
 }  // namespace
 
 void carry_service(Draft& draft) {
@@ -104,6 +123,15 @@ void carry_service(Draft& draft) {
     draft.ledger.lost(ui["serviceType"],
                       "The operator exposes one Service, which serves the UI, too, "
                       "so this address goes away. Write a Service of your own to keep it.");
+    for (const Node& key : ui.members()) {
+      if (key &&
+          (is_among(key.name, "serviceNodePort annotations") ||
+           (key.name == "externalTrafficPolicy" && key.text() != "Cluster") ||
+           (is_among(key.name, "loadBalancerIP loadBalancerClass loadBalancerSourceRanges") &&
+            ui["serviceType"].text() == "LoadBalancer"))) {
+        draft.ledger.lost(key, "It belongs to the Service of the UI, which goes away.");
+      }
+    }
   }
   if (has_service && !is_among(service["clusterIP"].text("None"), "None")) {
     draft.ledger.lost(service["clusterIP"], "Kubernetes chooses the address of the Service.");
@@ -141,11 +169,15 @@ void carry_service(Draft& draft) {
 void carry_network_policy(Draft& draft) {
   const Node policy = draft.server["networkPolicy"];
   const auto& field = kSpec.network;
+  const bool has_own = judge_own_policies(draft);
   if (!is_switched_on(draft, policy)) {
     draft.set(field.policy, "Disabled");
-    draft.note(
-        "spec.network.policy is Disabled, because the release has no network policy. Name "
-        "your clients in spec.network.trustedIngressPeers before you enable it.");
+    draft.note(std::string("spec.network.policy is Disabled, because ") +
+               (has_own ? "import does not translate the release's own network policy, so every "
+                          "port of the new servers is open"
+                        : "the values have no network policy") +
+               ". Name "
+               "your clients in spec.network.trustedIngressPeers before you enable it.");
     return;
   }
   draft.set(field.policy,

@@ -177,7 +177,7 @@ void carry_seal(Draft& draft) {
     draft.ledger.carried(block);
     if (draft.shamir) {
       draft.ledger.add(
-          {Fate::Lost,
+          {Fate::Otherwise,
            "config.seal",
            "import finds none, so people or a script unseal the servers with Shamir keys. "
            "The new servers unseal themselves with a static key in a Secret, and a "

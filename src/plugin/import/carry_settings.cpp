@@ -113,6 +113,11 @@ Node read_arguments(Draft& draft) {
   return draft.adopt(std::move(flags), arguments.path);
 }
 
+/// The server takes any case, but the name of a variable in a placeholder has only one.
+std::string lower_word(const Node& node) {
+  return has_placeholder(node.text()) ? node.text() : lower(node.text());
+}
+
 void carry_logging(Draft& draft) {
   const Node flags = read_arguments(draft);
   const Node level = winner(draft,
@@ -120,7 +125,7 @@ void carry_logging(Draft& draft) {
                              literal_variable(draft, "*_LOG_LEVEL"),
                              draft.server["logLevel"],
                              draft.config["log_level"]});
-  if (const std::string word = lower(level.text()); level) {
+  if (const std::string word = lower_word(level); level) {
     draft.carry(kSettings.logLevel,
                 json::value(word == "error"     ? "err"
                             : word == "warning" ? "warn"
@@ -133,7 +138,7 @@ void carry_logging(Draft& draft) {
                               draft.server["logFormat"],
                               draft.config["log_format"]});
   if (format) {
-    draft.carry(kSettings.logging.format, json::value(lower(format.text())), format);
+    draft.carry(kSettings.logging.format, json::value(lower_word(format)), format);
   }
 }
 

@@ -138,6 +138,33 @@ bool is_below(std::string_view path, std::string_view directories) {
   });
 }
 
+/// The server trusts what is there for OIDC, LDAP and databases, whatever else names the file.
+void trust_system_store(Draft& draft, const Mount& mount) {
+  constexpr std::string_view kDirectories = "/etc/ssl/certs /etc/pki/tls/certs";
+  constexpr std::string_view kBundles =
+      "/etc/ssl/cert.pem /etc/ssl/ca-bundle.pem /etc/pki/tls/cacert.pem "
+      "/etc/pki/ca-trust/extracted/pem /etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem";
+  const bool is_file_in_it = !mount.sub_path.empty() &&
+                             is_among(mount.path.substr(0, mount.path.rfind('/')), kDirectories);
+  if (!is_file_in_it && !is_among(mount.path, kDirectories) && !is_among(mount.path, kBundles)) {
+    return;
+  }
+  const SecretSource& served = draft.made.certificate;
+  std::string file = mount.path;
+  if (!served.secret.empty() &&
+      served.secret == kube::text_at(mount.volume, {"secret", "secretName"})) {
+    // Of the servers' own Secret only the CA is one to trust.
+    file += mount.sub_path.empty() ? "/ca.crt" : "";
+    if (mount.key_of(file) == served.key || mount.key_of(file).ends_with("key")) {
+      return;
+    }
+  }
+  if (!trust_file(draft, file, mount.node)) {
+    draft.ledger.lost(mount.node,
+                      "spec.trust.caBundles takes certificates from Secrets and ConfigMaps only.");
+  }
+}
+
 /// For a mount that nothing in the manifest names. Whether that has settled it.
 bool judge_by_place(Draft& draft, const Mount& mount) {
   if (is_below(mount.path, "/etc/ssl /etc/pki /usr/local/share/ca-certificates") &&
@@ -203,6 +230,9 @@ void ask_for_variables(Draft& draft) {
 void carry_volumes(Draft& draft) {
   std::vector<std::string> carried;
   for (const Mount& mount : draft.mounts) {
+    if (draft.ledger.is_marked(mount.node) || mount.needed) {
+      trust_system_store(draft, mount);
+    }
     if (!mount.needed && (draft.ledger.is_marked(mount.node) || judge_by_place(draft, mount))) {
       continue;
     }

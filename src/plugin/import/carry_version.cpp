@@ -9,14 +9,7 @@
 namespace baokeeper::plugin::chart {
 namespace {
 
-/// The first version of the OpenBao chart with each version of the server, the newest first.
-constexpr std::pair<std::string_view, std::string_view> kChartVersions[] = {
-    {"0.29.2", "2.6.2"}, {"0.28.6", "2.6.1"}, {"0.28.5", "2.6.0"}, {"0.28.4", "2.5.5"},
-    {"0.28.3", "2.5.4"}, {"0.27.2", "2.5.3"}, {"0.26.2", "2.5.2"}, {"0.25.6", "2.5.1"},
-    {"0.25.0", "2.5.0"}, {"0.19.3", "2.4.4"}, {"0.19.1", "2.4.3"}, {"0.18.1", "2.4.1"},
-    {"0.17.0", "2.4.0"}, {"0.16.3", "2.3.2"}, {"0.16.0", "2.3.1"}, {"0.13.0", "2.2.2"},
-    {"0.9.0", "2.2.0"},  {"0.8.0", "2.1.1"},  {"0.7.0", "2.1.0"},  {"0.6.0", "2.0.2"}};
-constexpr std::string_view kAssumedVersion = kChartVersions[0].second;
+constexpr std::string_view kAssumedVersion = "2.6.2";
 constexpr std::string_view kVersionAfterVault = "2.6.2";
 constexpr std::string_view kOldestOperated = "2.4.0";
 
@@ -29,20 +22,10 @@ std::string version_in(std::string_view tag) {
   return parse_version(tag).ok() && !looks_secret(tag) ? std::string(tag) : "";
 }
 
-std::string version_of_chart(const Source& source) {
-  if (source.chart == "openbao" && !version_in(source.chart_version).empty()) {
-    for (const auto& [chart, server] : kChartVersions) {
-      if (!is_newer(chart, version_in(source.chart_version))) {
-        return std::string(server);
-      }
-    }
-  }
-  return {};
-}
-
 struct OldServer {
   std::string image;
-  std::string version;  // "" where it is unknown
+  std::string version;          // "" where it is unknown
+  std::string_view labelled{};  // "openbao" or "vault", where the server has labelled its pod
 };
 
 OldServer server_of_pod(const json::value& object) {
@@ -50,6 +33,7 @@ OldServer server_of_pod(const json::value& object) {
   OldServer server;
   server.image = server_container(pod)["image"].text();
   const Node labels = pod["metadata.labels"];
+  server.labelled = labels[api::kVersionLabel] ? "openbao" : labels["vault-version"] ? "vault" : "";
   server.version = version_in(either(labels[api::kVersionLabel], labels["vault-version"]).text());
   server.version = server.version.empty() ? version_in(image_tag(server.image)) : server.version;
   return server;
@@ -77,13 +61,25 @@ OldServer server_of_values(Draft& draft) {
   const auto first = repository.substr(0, repository.find('/'));
   repository = registry.empty() || has_text(first, ".") ? repository : registry + "/" + repository;
   std::string tag = image["tag"].text(version_in(draft.order.source.app_version));
-  if (tag.empty() && !(tag = version_of_chart(draft.order.source)).empty()) {
+  if (tag.empty() && !(tag = draft.facts.server).empty()) {
     draft.note("spec.version is " + tag +
                ", which import knows as the default of that chart version.");
   }
-  // A tag that names no version is replaced, so that image and spec.version agree.
-  const std::string version = version_in(tag);
-  return {repository + ":" + (version.empty() ? std::string(kAssumedVersion) : tag), version};
+  if (tag.empty() && draft.facts.may_have_new_values) {
+    draft.version_is_open = true;
+    tag = draft.facts.nearest_server;
+  }
+  return {repository + ":" + (tag.empty() ? std::string(kAssumedVersion) : tag), version_in(tag)};
+}
+
+/// People give their own images any name, so that counts last.
+bool runs_vault(const Draft& draft, const OldServer& old) {
+  if (!old.labelled.empty()) {
+    return old.labelled == "vault";
+  }
+  const auto program = std::string_view(old.image).substr(old.image.rfind('/') + 1);
+  return !has_text(program, "bao") && !has_text(old.image, "openbao/") &&
+         (draft.chart == "vault" || has_text(old.image, "hashicorp/vault"));
 }
 
 void replace_vault(Draft& draft, const OldServer& old) {
@@ -110,7 +106,7 @@ void carry_version(Draft& draft) {
   draft.note("spec.profile is Development, because Hardened refuses much that the chart allows.");
   draft.ledger.otherwise(image["pullPolicy"], "Nodes pull the image when they lack it.");
   const auto program = std::string_view(old.image).substr(old.image.rfind('/') + 1);
-  if (!has_text(program, "bao") && (has_text(program, "vault") || draft.chart == "vault")) {
+  if (runs_vault(draft, old)) {
     replace_vault(draft, old);
     return;
   }
@@ -136,6 +132,19 @@ void carry_version(Draft& draft) {
     return;
   }
   draft.carry(kSpec.image, json::value(old.image), image);
+}
+
+void leave_version_open(Draft& draft) {
+  if (!draft.version_is_open || draft.made.old.vault) {
+    return;
+  }
+  draft.set(kSpec.version, kFillIn);
+  if (const std::string image(text_at(draft.spec, kSpec.image)); !image.empty()) {
+    draft.set(kSpec.image, image.substr(0, image.rfind(':') + 1) + std::string(kFillIn));
+  }
+  draft.note(
+      "import does not know which OpenBao this version of the chart installs. bao status "
+      "shows it, and so does an import of the running release.");
 }
 
 }  // namespace baokeeper::plugin::chart

@@ -61,6 +61,7 @@ Result<Imported> convert(const Order& order) {
                           carry_move,
                           judge_rest,
                           remove_refused,
+                          leave_version_open,
                           ask_for_variables,
                           ask_for_copies,
                           sweep_values}) {

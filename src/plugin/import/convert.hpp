@@ -76,6 +76,11 @@ struct Imported {
   std::size_t count(Fate fate) const;
 };
 
+/// Of a pod or a pod template.
+Node server_container(const Node& pod);
+/// What the chart makes of a key of server.extraEnvironmentVars.
+std::string variable_name(std::string_view key);
+
 /// Invalid or Malformed: the values run no server, or their HCL cannot be read.
 Result<Imported> convert(const Order& order);
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "convert.hpp"
+#include "readers/chart_versions.hpp"
 #include "readers/template.hpp"
 #include "secrets.hpp"
 
@@ -63,6 +64,8 @@ struct Draft {
   std::string old_namespace;
   std::string name;
   std::string namespace_;
+  ChartFacts facts;
+  bool version_is_open = false;  // spec.version stands in for one that the person has to name
   bool highly_available = false;
   bool shamir = false;
   std::int64_t old_port = api::kApiPort;
@@ -153,12 +156,12 @@ void carry_move(Draft& draft);
 void judge_rest(Draft& draft);
 /// Takes out what the operator or the CRD would refuse, and lists what it cannot take out.
 void remove_refused(Draft& draft);
+/// After validation, which needs a version.
+void leave_version_open(Draft& draft);
 /// Only for those that the operator has accepted.
 void ask_for_variables(Draft& draft);
 void ask_for_copies(Draft& draft);
 void sweep_values(Draft& draft);
-
-Node server_container(const Node& pod);
 
 /// Marks a block that has `enabled`, where that is off. Whether it is on.
 bool is_switched_on(Draft& draft, const Node& block, bool by_default = false);

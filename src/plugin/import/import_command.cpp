@@ -23,6 +23,9 @@ using chart::Source;
 Error import_error(std::string words) { return make_error(ErrorKind::Invalid, std::move(words)); }
 
 Result<Source> source_in(std::string_view text, const std::string& release) {
+  for (const std::string_view title : {"USER-SUPPLIED VALUES:", "COMPUTED VALUES:"}) {
+    text.remove_prefix(text.starts_with(title) ? title.size() : 0);  // of `helm get values`
+  }
   const auto documents = chart::read_yaml(text);
   RETURN_IF_ERROR(documents);
   // Helm takes an empty file, and `helm get values` prints null for a release without values.
@@ -56,7 +59,19 @@ Result<Source> read_values_file(World& world, const std::string& name, const std
       source->first_directive = plain.first_line;
     }
   }
-  return source ? source : import_error(failed + source.error().message + ".");
+  if (source) {
+    return source;
+  }
+  const std::string way =
+      "Helm has a record of the values that it made: kubectl baokeeper import RELEASE -n NAMESPACE";
+  const bool is_program =
+      chart::is_among(name.substr(std::min(name.rfind('.'), name.size())),
+                      ".tf .tofu .hcl .py .ts .js .go .cs .java .nix .jsonnet .cue");
+  return import_error(
+      failed + (is_program
+                    ? "it is a program, and import reads YAML. " + way
+                    : source.error().message +
+                          ".\nIf the file is for a tool such as Terraform or Pulumi, " + way));
 }
 
 Result<Source> read_values_files(World& world, const Request& request, const std::string& release) {

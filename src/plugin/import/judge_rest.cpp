@@ -109,6 +109,11 @@ Row judge_unknown_value(const Draft& draft, const Node& node) {
                ? Row()
                : Row{Fate::Lost, node.path, "import does not know this value of the chart."};
   }
+  if (draft.facts.may_have_new_values && draft.order.source.defaults.empty()) {
+    return {Fate::Lost,
+            node.path,
+            "import does not know this value, which a chart of this version may have."};
+  }
   return {Fate::NoEffect,
           node.path,
           "The charts that import knows have no such value, so it does nothing. Check its spelling "

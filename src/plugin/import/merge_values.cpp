@@ -2,6 +2,8 @@
 #include "readers/yaml_scalars.hpp"
 #include "source.hpp"
 
+#include "baokeeper/base/text.hpp"
+
 namespace baokeeper::plugin::chart {
 
 void merge_values(Object& into, const Object& more) {
@@ -40,7 +42,10 @@ void set_value(Source& source, std::string_view name, std::string_view text, boo
     place = &(place->is_object() ? place->get_object() : place->emplace_object())[key];
   }
   if (place != &values) {
-    *place = as_text ? json::value(text) : typed_scalar(text);
+    // Unlike YAML, --set takes only true and false for flags.
+    const json::value typed = typed_scalar(text);
+    const bool is_word = typed.is_bool() && !is_among(lower(text), "true false");
+    *place = as_text || is_word ? json::value(text) : typed;
   }
   source.values = std::move(values.get_object());
 }

@@ -3,7 +3,9 @@
 #include "draft.hpp"
 #include "readers/hcl_reader.hpp"
 
+#include "baokeeper/base/image_reference.hpp"
 #include "baokeeper/base/text.hpp"
+#include "baokeeper/base/version.hpp"
 
 namespace baokeeper::plugin::chart {
 namespace {
@@ -26,6 +28,14 @@ std::string which_chart(Draft& draft) {
   draft.note(std::string("Nothing names the chart, so import takes these for values of the ") +
              (vault ? "Vault" : "OpenBao") + " chart.");
   return vault ? "vault" : "openbao";
+}
+
+/// Pods name the one that is installed, where a file may have only a range.
+std::string chart_version_of(const Draft& draft) {
+  constexpr std::string_view kStart = "openbao-";
+  const Node pod{draft.runs() ? &draft.order.pods.front() : nullptr, {}, {}};
+  const std::string label = pod["metadata.labels"].member("helm.sh/chart").text();
+  return label.starts_with(kStart) ? label.substr(kStart.size()) : draft.order.source.chart_version;
 }
 
 /// With those defaults of the chart that templates are known to read.
@@ -79,6 +89,31 @@ Result<Done> choose_name(Draft& draft) {
 std::string default_configuration(std::string_view storage) {
   return std::string(R"(ui = true listener "tcp" { tls_disable = 1 } storage ")") +
          std::string(storage) + "\" {}";
+}
+
+/// The storage in the chart's own configuration, which the values leave as it is.
+std::string default_storage(Draft& draft, const Node& given, bool raft) {
+  const json::value defaults = draft.order.source.defaults;
+  const auto own = render_template(Node{&defaults, {}, {}}[given.path].text(), draft.scope);
+  const auto read = own ? read_hcl(own->text) : own.error();
+  const json::value tree = read ? *read : Object();
+  if (const auto storage = Node{&tree, {}, {}}["storage"].members();
+      !storage.empty() && storage.front().name.find_first_of("\"\\\n") == std::string::npos) {
+    return storage.front().name;
+  }
+  if (draft.facts.may_have_new_defaults) {
+    draft.ledger.add({Fate::Lost,
+                      given.path,
+                      "The chart is newer than those that import knows, and only Helm's record has "
+                      "its configuration. Import the release without -f, or set this value."});
+  }
+  // OpenBao 2.7 has no file storage.
+  const Node pod{draft.runs() ? &draft.order.pods.front() : nullptr, {}, {}};
+  const std::string image =
+      server_container(pod)["image"].text("i:" + draft.server["image.tag"].text());
+  const bool pebbledb = draft.facts.has_pebbledb ||
+                        (draft.chart == "openbao" && is_newer(image_tag(image), "2.6.999"));
+  return raft ? "raft" : draft.highly_available ? "consul" : pebbledb ? "pebbledb" : "file";
 }
 
 std::string without_last_slash(std::string path) {
@@ -154,6 +189,9 @@ Result<Done> read_release(Draft& draft) {
   } else if (source.release.empty()) {
     draft.note("The file does not name the release, so import calls it " + release + ".");
   }
+  if (draft.chart == "openbao") {
+    draft.facts = facts_of_chart(chart_version_of(draft));
+  }
   draft.namespace_ = draft.order.into.empty() ? shown(draft.old_namespace) : draft.order.into;
   draft.scope = scope_of(draft, release, name);
   return choose_name(draft);
@@ -175,10 +213,10 @@ Result<Done> read_configuration(Draft& draft) {
                       "The operator has no development mode with data in memory and a known root "
                       "token. The new cluster keeps its data, and its root token is in a Secret.");
   }
-  Result<Object> read = read_hcl(default_configuration(dev                      ? "inmem"
-                                                       : raft                   ? "raft"
-                                                       : draft.highly_available ? "consul"
-                                                                                : "file"));
+  Result<Object> read = Object();
+  if (dev || !given) {
+    read = read_hcl(default_configuration(dev ? "inmem" : default_storage(draft, given, raft)));
+  }
   if (!dev && given.is_map()) {
     read = given.value->get_object();
   } else if (!dev && given) {
@@ -198,19 +236,23 @@ Result<Done> read_configuration(Draft& draft) {
   return Done{};
 }
 
+std::string variable_name(std::string_view key) {
+  std::string name(key);
+  for (char& letter : name) {
+    letter = letter == '.'                    ? '_'
+             : letter >= 'a' && letter <= 'z' ? static_cast<char>(letter - 32)
+                                              : letter;
+  }
+  return name;
+}
+
 void read_variables_and_mounts(Draft& draft) {
   for (const Node& entry : draft.server["extraSecretEnvironmentVars"].items()) {
     draft.variables.push_back({entry["envName"].text(), entry, true});
   }
   for (const Node& entry : draft.server["extraEnvironmentVars"].members()) {
-    std::string name = entry.name;
-    for (char& letter : name) {
-      letter = letter == '.'                    ? '_'
-               : letter >= 'a' && letter <= 'z' ? static_cast<char>(letter - 32)
-                                                : letter;
-    }
     if (entry) {
-      draft.variables.push_back({name, entry, false});
+      draft.variables.push_back({variable_name(entry.name), entry, false});
     }
   }
   read_mounts(draft);

@@ -61,12 +61,26 @@ bool has_random_word(std::string_view text) {
   return false;
 }
 
+/// ${SECRET_DOMAIN:=example.com} says where the variable is kept, not that a host is a secret.
+std::string without_names_of_places(std::string_view text) {
+  std::string rest;
+  for (Cursor in{text}; rest += in.until("$"), !in.ended();) {
+    const auto from = in.at++;
+    const auto name = in.take("{") ? in.until(":=}$ ") : std::string_view();
+    const bool is_place = is_among(lower(name.substr(name.rfind('_') + 1)),
+                                   "domain host hostname fqdn zone tld ip cidr email");
+    rest += is_place ? "${PLACE" : text.substr(from, in.at - from);
+  }
+  return rest;
+}
+
 }  // namespace
 
 bool looks_secret(std::string_view text) {
+  const std::string plain = without_names_of_places(text);
   const bool is_arn = text.starts_with("arn:") && !has_text(text, " ");
   return !is_arn &&
-         (redacted_text(text) != text || has_url_with_secret(text) || has_random_word(text));
+         (redacted_text(plain) != plain || has_url_with_secret(text) || has_random_word(text));
 }
 
 bool names_secret(std::string_view key) {

@@ -229,8 +229,18 @@ Result<Source> the_one(std::vector<Source> found, std::string_view release) {
 
 Result<Source> find_source(const json::array& documents, std::string_view release) {
   Finder finder;
+  Object bare;  // Helm merges the documents of one file of values
   for (const auto& document : documents) {
-    finder.document({&document, {}, {}});
+    const Node root{&document, {}, {}};
+    if (root.is_map() && !root["kind"] && !root["releases"] && !root["helmCharts"] &&
+        !root["helm"]) {
+      merge_values(bare, document.get_object());
+    } else {
+      finder.document(root);
+    }
+  }
+  if (const json::value values = std::move(bare); !values.get_object().empty()) {
+    finder.document({&values, {}, {}});
   }
   if (finder.problem) {
     return *finder.problem;
@@ -258,6 +268,7 @@ Result<Source> source_of_record(const Object& record) {
   if (source.chart.empty() && !are_chart_values({&own, {}, {}}, false)) {
     return the_one({}, {});
   }
+  source.chart_version = kube::text_at(record, {"chart", "metadata", "version"});
   source.app_version = kube::text_at(record, {"chart", "metadata", "appVersion"});
   return source;
 }

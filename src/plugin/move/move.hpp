@@ -129,6 +129,9 @@ Result<Sensitive<std::string>> secret_value(Move& move, const chart::SecretSourc
 Findings check_secrets(Move& move);
 /// Creates them in the new namespace, but for the three Secrets of spec.moveFrom.
 Result<Done> provide_secrets(Move& move);
+/// Moves host names, node ports and fixed addresses from the manifest into `progress`, because the
+/// release still has them. client_page() says how to add them.
+void hold_back_entrances(Move& move);
 /// What clients must change, and what is left to remove.
 std::string client_page(const Move& move);
 

@@ -61,8 +61,9 @@ class HclReader {
     const auto from = in_.at;
     do {
       in_.at += placeholder_length(in_.rest());
-      in_.until(" \t\n=,{}[]\"#$");
-    } while (placeholder_length(in_.rest()) > 0);
+      in_.until(" \t\n=,{}[]\"#$/");
+    } while (placeholder_length(in_.rest()) > 0 ||
+             (!in_.sees("//") && !in_.sees("/*") && in_.take("/")));
     if (in_.at == from) {
       in_.stop("is not valid HCL");
     }

@@ -151,10 +151,10 @@ json::value typed_scalar(std::string_view text) {
   if (word.empty() || word == "~" || word == "null") {
     return nullptr;
   }
-  if (word == "true" || word == "yes" || word == "on") {
+  if (word == "true" || word == "yes" || word == "y" || word == "on") {
     return true;
   }
-  if (word == "false" || word == "no" || word == "off") {
+  if (word == "false" || word == "no" || word == "n" || word == "off") {
     return false;
   }
   const int base = text.starts_with("0x") ? 16 : text.starts_with('0') ? 8 : 10;

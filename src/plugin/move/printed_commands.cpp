@@ -1,0 +1,25 @@
+#include "printed_commands.hpp"
+
+namespace baokeeper::plugin::moving {
+
+std::string flags_for(const Move& move, const std::string& namespace_) {
+  std::string flags = " -n " + namespace_;
+  for (const std::string& flag : connection_flags(move.request)) {
+    flags += " " + flag;
+  }
+  return flags;
+}
+
+std::string patch_command(const Move& move,
+                          const std::string& object,
+                          const std::string& namespace_,
+                          const Object& fields) {
+  std::string patch;
+  for (const char letter : json::serialize(Object{{"spec", fields}})) {
+    patch += letter == '\'' ? std::string("'\\''") : std::string(1, letter);
+  }
+  return "kubectl patch " + object + flags_for(move, namespace_) + " --type merge -p '" + patch +
+         "'";
+}
+
+}  // namespace baokeeper::plugin::moving
