@@ -8,6 +8,10 @@
 #include <openssl/err.h>
 #include <openssl/x509v3.h>
 
+#include <algorithm>
+#include <arpa/inet.h>
+#include <array>
+#include <cctype>
 #include <cerrno>
 #include <new>
 #include <sys/socket.h>
@@ -20,6 +24,49 @@ using boost::system::error_code;
 
 constexpr std::size_t kRecord = SSL3_RT_MAX_PLAIN_LENGTH;
 constexpr std::size_t kTurn = 256u << 10;  // written before others have their turn
+
+/// " (the certificate is for a, b)". The other side wrote them, so only the letters of names pass.
+std::string names_shown(const SSL* ssl) {
+  constexpr int kMostNames = 12, kLongestName = 253;
+  const auto* chain = SSL_get_peer_cert_chain(ssl);
+  if (chain == nullptr || sk_X509_num(chain) < 1) {
+    return {};
+  }
+  const std::unique_ptr<GENERAL_NAMES, decltype(&GENERAL_NAMES_free)> names(
+      static_cast<GENERAL_NAMES*>(
+          X509_get_ext_d2i(sk_X509_value(chain, 0), NID_subject_alt_name, nullptr, nullptr)),
+      &GENERAL_NAMES_free);
+  const int count = names ? sk_GENERAL_NAME_num(names.get()) : 0;
+  std::string list;
+  for (int index = 0; index < std::min(count, kMostNames); ++index) {
+    int type = 0;
+    const auto* value = static_cast<const ASN1_STRING*>(
+        GENERAL_NAME_get0_value(sk_GENERAL_NAME_value(names.get(), index), &type));
+    if ((type != GEN_DNS && type != GEN_IPADD) || ASN1_STRING_length(value) > kLongestName) {
+      continue;
+    }
+    const unsigned char* bytes = ASN1_STRING_get0_data(value);
+    std::string name(bytes, bytes + ASN1_STRING_length(value));
+    if (type == GEN_IPADD) {
+      std::array<char, INET6_ADDRSTRLEN> text{};
+      const bool fits = name.size() == sizeof(in_addr) || name.size() == sizeof(in6_addr);
+      name = fits && ::inet_ntop(name.size() == sizeof(in_addr) ? AF_INET : AF_INET6,
+                                 bytes,
+                                 text.data(),
+                                 text.size()) != nullptr
+                 ? text.data()
+                 : "";
+    }
+    std::erase_if(name, [](unsigned char letter) {
+      return std::isalnum(letter) == 0 &&
+             std::string_view("-_.*:").find(static_cast<char>(letter)) == std::string_view::npos;
+    });
+    list += (list.empty() || name.empty() ? "" : ", ") + name;
+  }
+  return list.empty()
+             ? " (the certificate has no alternative names)"
+             : " (the certificate is for " + list + (count > kMostNames ? ", and more)" : ")");
+}
 
 TlsConnection::Wire& wire_of(BIO* bio) {
   return *static_cast<TlsConnection::Wire*>(BIO_get_data(bio));
@@ -183,7 +230,11 @@ error_code TlsConnection::expect_name(const std::string& name) {
 
 std::string TlsConnection::refusal() const {
   const long verdict = SSL_get_verify_result(ssl_.get());
-  return verdict == X509_V_OK ? "" : X509_verify_cert_error_string(verdict);
+  const bool of_name =
+      verdict == X509_V_ERR_HOSTNAME_MISMATCH || verdict == X509_V_ERR_IP_ADDRESS_MISMATCH;
+  return verdict == X509_V_OK
+             ? ""
+             : X509_verify_cert_error_string(verdict) + (of_name ? names_shown(ssl_.get()) : "");
 }
 
 /// Of what SSL_get_error says. None: the socket is not ready yet.

@@ -15,8 +15,10 @@
 namespace baokeeper::resources {
 
 /// The retry_join blocks of the old servers, for ConfigMap <c>-members. `ca_pem`: who signed their
-/// certificates; "" without TLS.
-std::string join_blocks(const api::MoveFrom& from, std::string_view ca_pem);
+/// certificates; "" without TLS. `server_name`: what those have in place of the hosts, or "".
+std::string join_blocks(const api::MoveFrom& from,
+                        std::string_view ca_pem,
+                        std::string_view server_name);
 std::string join_blocks(const api::PeerSite& peer, std::string_view ca_pem);
 
 /// dnsConfig of the servers' pods. The old ones may know each other by names that only their own

@@ -8,6 +8,7 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/base/image_reference.hpp"
 #include "baokeeper/base/quantity.hpp"
+#include "baokeeper/base/tagged_version.hpp"
 #include "baokeeper/base/version.hpp"
 
 #include <fmt/format.h>
@@ -114,7 +115,7 @@ void check_image(const Cluster& cluster, Problems& problems) {
   const std::string image = cluster.image();
   const auto wanted = parse_version(cluster.version());
   const auto tagged = parse_version(image_tag(image));
-  if (wanted.ok() && tagged.ok() && *tagged != *wanted) {
+  if (wanted.ok() && tagged.ok() && !is_build_of(*tagged, *wanted)) {
     problems.push_back({"spec.image",
                         "ImageVersionMismatch",
                         "spec.image has the tag " + std::string(image_tag(image)) +

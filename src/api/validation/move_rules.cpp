@@ -2,9 +2,11 @@
 // means nothing, and nobody judges it.
 #include "field_rules.hpp"
 #include "host_checks.hpp"
+#include "value_checks.hpp"
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/seal.hpp"
+#include "baokeeper/base/text.hpp"
 
 #include <fmt/format.h>
 
@@ -59,6 +61,18 @@ void check_move(const Cluster& cluster, Problems& problems) {
             "spec.moveFrom.caSecretRef",
             "must name a Secret whose key ca.crt holds the CA of the old servers' certificates, "
             "because their addresses begin with https");
+  }
+  const std::string_view name = text_at(cluster.spec, schema::kSpec.moveFrom.tlsServerName);
+  if (!name.empty() && !is_ip_address(name) &&
+      !check_dns_subdomain(kube::json::value(lower(name))).empty()) {
+    invalid(problems,
+            "spec.moveFrom.tlsServerName",
+            "must be one name that the old servers' certificates cover, such as vault.example.com, "
+            "without scheme, port or wildcard");
+  } else if (!name.empty() && !tls) {
+    invalid(problems,
+            "spec.moveFrom.tlsServerName",
+            "needs addresses that begin with https; remove it if the old servers have no TLS");
   }
   if (from->token_secret.empty()) {
     invalid(problems,

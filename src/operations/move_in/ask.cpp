@@ -157,6 +157,14 @@ async::Task<void> ask_before(const Services& services,
                              BeforeMove& before) {
   before.seal = answer_of(co_await services.bao.seal_status(at));
   before.audit = answer_of(co_await services.bao.audit_devices(at, token));
+  const auto shown = co_await services.bao.read_at(at, token, "sys/config/state/sanitized", "");
+  if (shown) {
+    const auto devices = co_await services.bao.read_at(at, token, "sys/audit", "");
+    if (devices) {
+      before.configuration =
+          old_configuration(*shown, *devices, resources::declared_audit(*cluster));
+    }
+  }
   before.rights = answer_of(co_await services.bao.capabilities(at, token, needed_rights()));
   before.mounts = answer_of(co_await servers::ask_mount_needs(services.bao, at, token));
   if (before.mounts) {
@@ -225,6 +233,7 @@ Endpoints endpoints_of(const Services& services,
       at.address = address->host;
       at.port = address->port;
       at.tls = address->tls;
+      at.server_name = text_at(cluster.spec, schema::kSpec.moveFrom.tlsServerName);
       at.ca_pem = memory.old_ca;
       at.cluster = cluster.key.text() + " (old)";
       found.old.emplace(static_cast<int>(index), std::move(at));

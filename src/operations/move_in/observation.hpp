@@ -5,6 +5,7 @@
 
 #include "../lock/decide.hpp"
 #include "keys_view.hpp"
+#include "old_configuration.hpp"
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/bao/client.hpp"
@@ -39,6 +40,7 @@ struct BeforeMove {
   std::optional<servers::MountNeeds> mounts{};
   std::string cut_off{};  // why new servers could not reach what those connect to; "" = they can
   std::optional<bool> may_review_tokens{};  // the new servers; asked only where a mount needs it
+  std::optional<OldConfiguration> configuration{};
 };
 
 /// What spec asks for.

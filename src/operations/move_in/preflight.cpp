@@ -30,6 +30,28 @@ std::string why_silent(const OldView& old) {
                                      : error;
 }
 
+/// A server that is well must not be taken out of Raft because it was asked in the wrong way.
+std::string_view way_out(const std::string& error) {
+  const auto has = [&error](std::string_view words) {
+    return error.find(words) != std::string::npos;
+  };
+  if (has("TLS: hostname mismatch") || has("TLS: IP address mismatch")) {
+    return "Set spec.moveFrom.tlsServerName to a name that its certificate has.";
+  }
+  if (has("TLS: certificate has expired") || has("TLS: certificate is not yet valid")) {
+    return "Give the old servers a certificate that is valid now.";
+  }
+  if (has("TLS: ") || has("HTTP request to an HTTPS server")) {
+    return "Check that the address begins with https exactly if the server has TLS, and that the "
+           "Secret in spec.moveFrom.caSecretRef has the root CA of its certificate.";
+  }
+  if (has("cannot resolve ")) {
+    return "Correct the name in spec.moveFrom.addresses, or start the server's pod.";
+  }
+  return "Bring the server back, or take it out of Raft (bao operator raft remove-peer) and out of "
+         "spec.moveFrom.addresses.";
+}
+
 Finding check_answers(const Observation& seen) {
   if (seen.secrets) {
     return {Refused, seen.secrets->message};
@@ -37,16 +59,34 @@ Finding check_answers(const Observation& seen) {
   for (const OldView& old : seen.old) {
     if (!old.server.answered) {
       return {Refused,
-              fmt::format("{} does not answer: {}. Bring the server back, or take it out of Raft "
-                          "(bao operator raft remove-peer) and out of spec.moveFrom.addresses.",
+              fmt::format("{} does not answer: {}. {}",
                           old.address,
-                          why_silent(old))};
+                          why_silent(old),
+                          way_out(old.server.error))};
     }
     if (old.server.sealed) {
       return {Refused, fmt::format("{} is sealed. Unseal it first.", old.address)};
     }
   }
   return seen.old.empty() ? Finding{Unknown, kUnasked} : Finding{};
+}
+
+/// OpenBao's standbys crash on Vault's log, and Vault crashes on that of an OpenBao that leads.
+Finding check_program(const Observation& seen) {
+  const auto& configuration = seen.before.configuration;
+  for (const OldView& old : seen.old) {
+    const std::string& version = old.server.version;
+    if ((configuration && configuration->of_vault) || is_newer("2.0.0-0", version)) {
+      return {
+          Refused,
+          fmt::format(
+              "{} runs HashiCorp Vault {}, which OpenBao cannot join safely. Delete this "
+              "OpenBaoCluster, and bring the data over a snapshot: kubectl baokeeper move RELEASE",
+              old.address,
+              version)};
+    }
+  }
+  return {};
 }
 
 Finding check_one_cluster(const Observation& seen) {
@@ -100,6 +140,14 @@ Finding check_rights(const Observation& seen) {
 
 Finding check_version(const Observation& seen) {
   for (const OldView& old : seen.old) {
+    if (old.server.answered && is_newer("2.4.0-0", old.server.version)) {
+      return {
+          Refused,
+          fmt::format("{} runs version {}, and the operator needs OpenBao 2.4.0 or later. Upgrade "
+                      "the old servers first. If they run Vault, use kubectl baokeeper move.",
+                      old.address,
+                      old.server.version)};
+    }
     if (old.server.answered && !same_version(old.server.version, seen.wish.version)) {
       return {Refused,
               fmt::format("{0} runs version {1}, and spec.version is {2}. Set spec.version to {1}; "
@@ -244,20 +292,40 @@ bool can_write(const Wish& wish, const bao::AuditDevice& device) {
          });
 }
 
+/// Why a device of the old servers that spec.audit has, too, would keep new servers from leading.
+std::string audit_clash(const std::optional<OldConfiguration>& old, const std::string& name) {
+  if (!old) {
+    return fmt::format(
+        "Audit device {} is in the old servers' data and in spec.audit. If it was made over the "
+        "API, no new server could lead: take it out of spec.audit. If their configuration declares "
+        "it, let the token read sys/config/state/sanitized, which shows that.",
+        name);
+  }
+  return std::ranges::count(old->declared_audit, name) > 0
+             ? fmt::format(
+                   "The old servers declare audit device {} with another type, description or "
+                   "options than spec.audit, and then no new server could lead. Make them the "
+                   "same, or give it another path in spec.audit.",
+                   name)
+             : fmt::format(
+                   "Audit device {} was made over the API and is in spec.audit, too, and then "
+                   "no new server could lead. Take it out of spec.audit: it stays anyway.",
+                   name);
+}
+
 Finding check_audit(const Observation& seen) {
   if (!seen.before.audit) {
     return {Unknown, "The audit devices of the old servers could not be read."};
   }
   std::string hint;
   for (const auto& device : *seen.before.audit) {
-    const std::string name = device.path.substr(0, device.path.find('/'));
+    const std::string name = device.path.substr(0, device.path.find_last_not_of('/') + 1);
+    const auto& configuration = seen.before.configuration;
+    if (configuration && std::ranges::count(configuration->same_audit, name) > 0) {
+      continue;  // spec.audit is valid, so the servers can write to it
+    }
     if (std::ranges::count(seen.wish.audit_paths, name) > 0) {
-      return {Refused,
-              fmt::format("Audit device {0} is in the old servers' data and in spec.audit. If it "
-                          "was made over the API, no new server could lead: take it out of "
-                          "spec.audit. If their configuration declares it with the same options, "
-                          "name AuditDevicesMatch in spec.upgrade.skipChecks.",
-                          name)};
+      return {Refused, audit_clash(configuration, name)};
     }
     if (!can_write(seen.wish, device)) {
       return {Refused,
@@ -352,12 +420,17 @@ Finding check_autopilot(const Observation& seen) {
   return {};
 }
 
-constexpr std::array<CheckRow, 14> kMoveChecks{{
+constexpr std::array<CheckRow, 15> kMoveChecks{{
     {"OldServersAnswer",
      "Every address answers, with a certificate of the given CA, and is unsealed.",
      "OldServersAway",
      kAlways,
      check_answers},
+    {"NotVault",
+     "Neither their version nor their configuration is that of HashiCorp Vault.",
+     "OldServersRunVault",
+     kAlways,
+     check_program},
     {"OneOldCluster",
      "They are one cluster, and one of them leads.",
      "LeaderUnknown",
@@ -400,7 +473,8 @@ constexpr std::array<CheckRow, 14> kMoveChecks{{
      kAlways,
      check_free},
     {"AuditDevicesMatch",
-     "New servers can write to every audit device.",
+     "New servers can write to every audit device, and one that is in spec.audit, too, is declared "
+     "with the same options.",
      "AuditDevicesDiffer",
      kMayBeSkipped,
      check_audit},

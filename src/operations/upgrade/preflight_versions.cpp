@@ -3,6 +3,7 @@
 #include "preflight_checks.hpp"
 
 #include "baokeeper/base/image_reference.hpp"
+#include "baokeeper/base/tagged_version.hpp"
 #include "baokeeper/base/version.hpp"
 
 #include <fmt/format.h>
@@ -110,7 +111,7 @@ Finding check_image_matches(const Checked& seen) {
   }
   const auto tag = parse_version(image_tag(upgrade.target_image));
   const auto version = parse_version(upgrade.target_version);
-  if (!tag.ok() || !version.ok() || *tag == *version) {
+  if (!tag.ok() || !version.ok() || is_build_of(*tag, *version)) {
     return {};
   }
   return {Refused,

@@ -109,11 +109,16 @@ std::string join_blocks(const api::PeerSite& peer, std::string_view ca_pem) {
   return hcl.text();
 }
 
-std::string join_blocks(const api::MoveFrom& from, std::string_view ca_pem) {
+std::string join_blocks(const api::MoveFrom& from,
+                        std::string_view ca_pem,
+                        std::string_view server_name) {
   HclWriter hcl(Placeholders::Literal);
   for (const std::string& address : from.addresses) {
     hcl.begin("retry_join");
     hcl.attribute("leader_api_addr", address);
+    if (!server_name.empty() && address.starts_with("https://")) {
+      hcl.attribute("leader_tls_servername", server_name);
+    }
     if (!ca_pem.empty()) {
       hcl.attribute("leader_ca_cert", ca_pem);
     }

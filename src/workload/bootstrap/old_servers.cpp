@@ -58,7 +58,10 @@ async::Task<bool> name_old_servers(Pass& pass, resources::Inputs& inputs) {
     }
     authority = read->reveal();
   }
-  inputs.join = resources::join_blocks(*from, authority.value_or(std::string()));
+  inputs.join =
+      resources::join_blocks(*from,
+                             authority.value_or(std::string()),
+                             text_at(pass.cluster.spec, schema::kSpec.moveFrom.tlsServerName));
   co_return true;
 }
 

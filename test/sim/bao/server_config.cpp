@@ -57,6 +57,12 @@ void read_initialize(const HclBlock& initialize, ServerConfig& config) {
   }
 }
 
+/// Simulated clients reach no other port, so further listeners say nothing about TLS.
+bool is_api_listener(const HclBlock& listener) {
+  const std::string address = listener.body.text("address");
+  return address.empty() || address.ends_with(":8200");
+}
+
 }  // namespace
 
 boost::json::object request_data(const HclBody& request) {
@@ -81,7 +87,7 @@ Result<ServerConfig> read_server_config(std::string_view text) {
       read_storage(block.body, config);
     } else if (block.type == "seal") {
       read_seal(block, config);
-    } else if (block.type == "listener") {
+    } else if (block.type == "listener" && is_api_listener(block)) {
       config.tls = !block.body.flag("tls_disable");
     } else if (block.type == "initialize") {
       read_initialize(block, config);

@@ -615,12 +615,34 @@ TEST(Supported, SummaryNamesEveryFieldWithItsWayOut) {
             "most of them; for more servers that answer reads, set spec.readReplicas.replicas.");
 }
 
+TEST(Supported, TheNameOfOldCertificatesIsOneHostAndNeedsTls) {
+  const auto refused = [](const std::string& scheme, const std::string& name) {
+    const auto problems = validate(changed(
+        "{moveFrom: {addresses: ['" + scheme +
+        "://a.b.svc:8200'], caSecretRef: {name: c}, tokenSecretRef: {name: t}, tlsServerName: '" +
+        name + "'}}"));
+    return !problems.empty() && problems.front().path == "spec.moveFrom.tlsServerName";
+  };
+  for (const std::string name : {"Keys.example.org", "localhost", "127.0.0.1"}) {
+    EXPECT_FALSE(refused("https", name)) << name;
+  }
+  for (const std::string name : {"*.example.org", "https://a.example.org", "a:8200", "a\" b"}) {
+    EXPECT_TRUE(refused("https", name)) << name;
+  }
+  EXPECT_TRUE(refused("http", "a.example.org"));
+}
+
 TEST(Supported, AnImageThatNamesAnotherVersionIsRefused) {
   const auto reasons = [](const std::string& spec) {
     const auto problems = validate(changed(spec));
     return problems.empty() ? std::string() : problems.front().path + " " + problems.front().reason;
   };
   EXPECT_EQ(reasons("{version: 2.6.2, image: 'r.example:5000/o/openbao:2.7.2'}"),
+            "spec.image ImageVersionMismatch");
+  EXPECT_EQ(reasons("{version: 2.6.2, image: 'openbao:2.6.2-7'}"), "");
+  EXPECT_EQ(reasons("{version: 2.6.2, image: 'openbao:2.6.2-rc1'}"),
+            "spec.image ImageVersionMismatch");
+  EXPECT_EQ(reasons("{version: 2.6.2, image: 'openbao:2.6.1-7'}"),
             "spec.image ImageVersionMismatch");
   EXPECT_EQ(reasons("{version: v2.6.2, image: 'r.example:5000/o/openbao:2.6.2'}"), "");
   EXPECT_EQ(

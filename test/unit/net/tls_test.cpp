@@ -109,6 +109,8 @@ TEST_F(TlsTest, RefusesAnotherName) {
     const auto response = get(origin);
     ASSERT_TRUE(response.is(ErrorKind::Unreachable)) << name;
     EXPECT_EQ(response.error().reason, "CertificateRefused") << name;
+    EXPECT_NE(response.error().message.find("mismatch (the certificate is for "), std::string::npos)
+        << response.error().message;
   }
 }
 

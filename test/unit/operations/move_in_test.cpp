@@ -337,6 +337,61 @@ TEST_F(Move, ChecksFindEachDifference) {
   }
 }
 
+TEST_F(Move, AServerThatWasAskedWronglyIsNotToLeaveRaft) {
+  nothing_of_ours();
+  seen.old[1].server.answered = false;
+  for (const auto& [error, advice] :
+       {std::pair("TLS: hostname mismatch (the certificate is for a.example.org)", "tlsServerName"),
+        {"TLS: unable to get local issuer certificate", "caSecretRef"},
+        {"TLS: certificate has expired", "valid now"},
+        {"cannot resolve a: Host not found", "Correct the name"}}) {
+    seen.old[1].server.error = error;
+    const std::string message = preflight(seen).message;
+    EXPECT_NE(message.find(error), std::string::npos) << message;
+    EXPECT_NE(message.find(advice), std::string::npos) << message;
+    EXPECT_EQ(message.find("remove-peer"), std::string::npos) << message;
+  }
+}
+
+TEST_F(Move, VaultIsKnownByItsVersionOrItsConfiguration) {
+  nothing_of_ours();
+  seen.old[0].server.version = "1.21.4";
+  EXPECT_EQ(preflight(seen).reason, "OldServersRunVault");
+  EXPECT_NE(preflight(seen).message.find("kubectl baokeeper move"), std::string::npos);
+  seen.old[0].server.version = "2.0.1";
+  EXPECT_NE(preflight(seen).message.find("If they run Vault"), std::string::npos);
+  seen.old[0].server.version = "2.6.2";
+  seen.before.configuration = old_configuration({{"disable_mlock", true}}, {}, {});
+  EXPECT_EQ(preflight(seen).reason, "OldServersRunVault");
+}
+
+TEST_F(Move, ADeclaredAuditDevicePassesOnlyWithTheSameOptions) {
+  nothing_of_ours();
+  const kube::Object options{{"file_path", "stdout"}};
+  const kube::Object declares{{"audits", kube::json::array{kube::Object{{"path", "to/out"}}}}};
+  const kube::Object devices{{"to/out/", kube::Object{{"type", "file"}, {"options", options}}}};
+  resources::DeclaredAudit wanted;
+  wanted.name = "to/out";
+  wanted.type = "file";
+  wanted.options = options;
+  seen.wish.audit_paths = {"to/out"};
+  seen.before.audit->push_back({"to/out/", "file", "stdout"});
+  const auto says = [this](std::string_view words) {
+    return preflight(seen).reason == "AuditDevicesDiffer" &&
+           preflight(seen).message.find(words) != std::string::npos;
+  };
+  EXPECT_TRUE(says("sys/config/state/sanitized"));
+  seen.before.configuration = old_configuration({}, devices, {wanted});
+  EXPECT_TRUE(says("was made over the API and"));
+  seen.before.configuration = old_configuration(declares, devices, {wanted});
+  EXPECT_EQ(preflight(seen).kind, phased::PreflightResult::Kind::Passed);
+  seen.before.audit->push_back({"file/", "file", "/vault/audit.log"});
+  EXPECT_TRUE(says("writes to /vault/audit.log"));
+  wanted.options["log_raw"] = "true";
+  seen.before.configuration = old_configuration(declares, devices, {wanted});
+  EXPECT_TRUE(says("another type, description or options"));
+}
+
 TEST_F(Move, ReadsBackWhatItWrites) {
   record.move_in->old_servers = {{"id-0", "https://a:8200", "a:8201"}};
   record.move_in->started_at = seen.now;

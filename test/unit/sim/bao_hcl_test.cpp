@@ -58,6 +58,15 @@ TEST(Hcl, SaysTheLineOfWhatItCannotRead) {
   }
 }
 
+TEST(ServerConfig, OnlyTheListenerOfTheApiDecidesOnTls) {
+  const auto config = read_server_config(
+      "listener \"tcp\" { address = \"[::]:8200\" }\n"
+      "listener \"tcp\" {\n address = \"[::]:8300\"\n tls_disable = 1\n}\n"
+      "storage \"raft\" { node_id = \"c-0\" }\n");
+  ASSERT_TRUE(config.ok());
+  EXPECT_TRUE(config->tls);
+}
+
 TEST(ServerConfig, KnowsItsDefaultsAndIgnoresTheUnknown) {
   const auto config = read_server_config(
       "listener \"tcp\" { tls_disable = 1 }\nstorage \"raft\" { node_id = \"c-0\" }\nunknown = "
