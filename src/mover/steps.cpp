@@ -1,7 +1,10 @@
 // The table of steps.
+#include "inventory/steps.hpp"
+
 #include "join/join_steps.hpp"
 #include "step.hpp"
 #include "vault/vault_steps.hpp"
+#include "vault_checks/check_vault.hpp"
 
 #include <utility>
 
@@ -26,6 +29,9 @@ constexpr NamedStep kNamedSteps[] = {
     {"read-issuers", read_issuers},
 
     // Inventories and the checks of a Vault
+    {"inventory", take_inventory},
+    {"compare", compare_inventory},
+    {"check-vault", check_vault},
 
     // From Vault
     {"store", describe_store},

@@ -94,7 +94,7 @@ Result<Done> stop_vault(VaultRun& run) {
   Move& move = run.move;
   const auto limit = timeout_of(move.request);
   RETURN_IF_ERROR(limit);
-  Object order = snapshot_order(run, false);
+  Object order = snapshot_order(run);
   order["seal"] = !move.release.empty();
   order["seconds"] = std::min(*limit, kStopPatience).count();
   const auto frozen = run_step(move, "freeze", order);

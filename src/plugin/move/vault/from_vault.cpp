@@ -133,6 +133,18 @@ Result<Done> close_store(Move& move) {
   return remove_objects(move, move.mover_namespace, {"networkpolicy/" + name + "-in"});
 }
 
+/// A server whose data names an audit file that it cannot open seals itself.
+void provide_audit_files(VaultRun& run) {
+  Object& spec = kube::make_at(run.move.manifest, {"spec"});
+  json::array files = array_at(spec, schema::kSpec.formerAuditFiles);
+  for (const auto& file : kube::array_at(run.facts, {"auditFiles"})) {
+    if (std::ranges::count(files, file) == 0) {
+      files.push_back(file);
+      put_at(spec, schema::kSpec.formerAuditFiles) = files;
+    }
+  }
+}
+
 /// Vault may have changed since the first check, and while the person was asked.
 Result<Done> check_again(VaultRun& run) {
   auto facts = ask_vault_checks(run.move);
@@ -145,6 +157,7 @@ Result<Done> check_again(VaultRun& run) {
   if (show_findings(run.move, blocking) > 0) {
     return stopped("Mend the lines with STOP. Vault serves as before.");
   }
+  provide_audit_files(run);
   const auto quotas = run_step(run.move, "quotas", order_for_old(run.move));
   RETURN_IF_ERROR(quotas);
   vault_progress(run.move)["quotas"] = kube::object_at(*quotas, {"quotas"});

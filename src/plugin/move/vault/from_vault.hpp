@@ -38,7 +38,7 @@ Object rehearsal_restore(const VaultRun& run, const Object& snapshot);
 /// The manifest with spec.restoreFrom.
 Object restoring_cluster(const VaultRun& run, bool waits);
 /// For the steps that take a snapshot.
-Object snapshot_order(const VaultRun& run, bool rehearsal);
+Object snapshot_order(const VaultRun& run);
 
 // New servers (new_servers.cpp)
 

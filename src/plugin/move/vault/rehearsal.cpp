@@ -43,7 +43,7 @@ Result<Done> try_in_copy(VaultRun& run) {
   Move& move = run.move;
   const auto before = take_inventory(move);
   RETURN_IF_ERROR(before);
-  const auto snapshot = run_step(move, "rehearsal-snapshot", snapshot_order(run, true));
+  const auto snapshot = run_step(move, "rehearsal-snapshot", snapshot_order(run));
   RETURN_IF_ERROR(snapshot);
   vault_progress(move)["size"] = kube::number_at(*snapshot, {"size"});
   const auto key =

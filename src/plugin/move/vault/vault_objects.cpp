@@ -19,6 +19,7 @@ constexpr std::string_view kCopiedFields[] = {"version",
                                               "env",
                                               "volumes",
                                               "plugins",
+                                              "formerAuditFiles",
                                               "probes",
                                               "resources",
                                               "jobResources",
@@ -187,16 +188,12 @@ Object restoring_cluster(const VaultRun& run, bool waits) {
   return cluster;
 }
 
-Object snapshot_order(const VaultRun& run, bool rehearsal) {
+Object snapshot_order(const VaultRun& run) {
   const Move& move = run.move;
   Object order = order_for_old(move);
   json::array dropped = kube::array_at(run.facts, {"leaveOut"});
   // Those of the freeze would turn the new cluster's clients away. The others are written again.
   dropped.emplace_back("sys/quotas/rate-limit/");
-  if (rehearsal) {  // a copy that is shut in reaches no audit device
-    dropped.emplace_back("core/audit");
-    dropped.emplace_back("core/local-audit");
-  }
   order["leaveOut"] = std::move(dropped);
   order["version"] = kube::text_at(move.manifest, {"spec", "version"});
   order["vaultVersion"] = kube::text_at(run.facts, {"version"});
