@@ -57,9 +57,11 @@ Result<Imported> convert(const Order& order) {
                           carry_routes,
                           carry_network_policy,
                           carry_backup,
+                          find_old_servers,
                           carry_move,
                           judge_rest,
                           remove_refused,
+                          leave_version_open,
                           ask_for_variables,
                           ask_for_copies,
                           sweep_values}) {

@@ -2,9 +2,11 @@
 #pragma once
 
 #include "convert.hpp"
+#include "readers/chart_versions.hpp"
 #include "readers/template.hpp"
 #include "secrets.hpp"
 
+#include "baokeeper/api/names.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 
 #include <deque>
@@ -62,8 +64,11 @@ struct Draft {
   std::string old_namespace;
   std::string name;
   std::string namespace_;
+  ChartFacts facts;
+  bool version_is_open = false;  // spec.version stands in for one that the person has to name
   bool highly_available = false;
   bool shamir = false;
+  std::int64_t old_port = api::kApiPort;
 
   Object spec;
   Ledger ledger;
@@ -72,6 +77,8 @@ struct Draft {
   bool runs() const { return !order.pods.empty(); }
   bool changes_namespace() const { return !order.into.empty() && order.into != old_namespace; }
   void note(std::string words);
+  /// The first reason counts.
+  void cannot_move(std::string why);
 
   /// Writes `node` into the field, in the field's type. Does nothing for an empty node, and marks
   /// it as lost where it does not fit or looks like a secret. Whether it was written.
@@ -104,7 +111,11 @@ struct Draft {
   /// Says where the content of the file that `node` names comes from.
   SecretSource file_source(std::string_view file, const Node& node);
 
-  /// Adds the step that creates a Secret in the new namespace.
+  /// The step that creates a Secret in the new namespace.
+  Step secret_step(const std::string& secret,
+                   const SecretKeys& keys,
+                   std::string_view purpose) const;
+  /// Adds that step, and has `move` create the Secret.
   void ask_for_secret(const std::string& secret, const SecretKeys& keys, std::string_view purpose);
   /// " -n NAMESPACE" of the new cluster, where that is known.
   std::string namespace_flag() const;
@@ -140,10 +151,13 @@ void carry_service(Draft& draft);
 void carry_routes(Draft& draft);
 void carry_network_policy(Draft& draft);
 void carry_backup(Draft& draft);
+void find_old_servers(Draft& draft);
 void carry_move(Draft& draft);
 void judge_rest(Draft& draft);
 /// Takes out what the operator or the CRD would refuse, and lists what it cannot take out.
 void remove_refused(Draft& draft);
+/// After validation, which needs a version.
+void leave_version_open(Draft& draft);
 /// Only for those that the operator has accepted.
 void ask_for_variables(Draft& draft);
 void ask_for_copies(Draft& draft);

@@ -7,6 +7,7 @@
 #include "convert.hpp"
 #include "readers/directives.hpp"
 
+#include "baokeeper/base/base64.hpp"
 #include "baokeeper/base/yaml.hpp"
 
 #include <fstream>
@@ -22,6 +23,9 @@ using chart::Source;
 Error import_error(std::string words) { return make_error(ErrorKind::Invalid, std::move(words)); }
 
 Result<Source> source_in(std::string_view text, const std::string& release) {
+  for (const std::string_view title : {"USER-SUPPLIED VALUES:", "COMPUTED VALUES:"}) {
+    text.remove_prefix(text.starts_with(title) ? title.size() : 0);  // of `helm get values`
+  }
   const auto documents = chart::read_yaml(text);
   RETURN_IF_ERROR(documents);
   // Helm takes an empty file, and `helm get values` prints null for a release without values.
@@ -55,7 +59,19 @@ Result<Source> read_values_file(World& world, const std::string& name, const std
       source->first_directive = plain.first_line;
     }
   }
-  return source ? source : import_error(failed + source.error().message + ".");
+  if (source) {
+    return source;
+  }
+  const std::string way =
+      "Helm has a record of the values that it made: kubectl baokeeper import RELEASE -n NAMESPACE";
+  const bool is_program =
+      chart::is_among(name.substr(std::min(name.rfind('.'), name.size())),
+                      ".tf .tofu .hcl .py .ts .js .go .cs .java .nix .jsonnet .cue");
+  return import_error(
+      failed + (is_program
+                    ? "it is a program, and import reads YAML. " + way
+                    : source.error().message +
+                          ".\nIf the file is for a tool such as Terraform or Pulumi, " + way));
 }
 
 Result<Source> read_values_files(World& world, const Request& request, const std::string& release) {
@@ -171,6 +187,38 @@ Result<kube::json::array> read_old_pods(World& world,
   return pods;
 }
 
+/// Whether `order` has got the old servers' certificate. Without it import goes by the values.
+bool read_old_certificate(World& world, const chart::Imported& imported, chart::Order& order) {
+  const chart::SecretSource& source = imported.certificate;
+  if (order.pods.empty() || source.secret.empty() || source.in_config_map()) {
+    return false;
+  }
+  const Answer answer = world.kubectl.run({"get",
+                                           "secret/" + source.secret,
+                                           "--namespace=" + imported.old.namespace_,
+                                           "--output=json"});
+  const auto secret = kube::parse_or_null(answer.ok() ? answer.out : "");
+  const Node data = Node{&secret, {}, {}}["data"];
+  const auto pem = base64_decode(data.member(source.key).text());
+  order.certificate = pem ? chart::read_certificates(*pem) : std::nullopt;
+  order.ca_beside_certificate = static_cast<bool>(data.member("ca.crt"));
+  return answer.ok();
+}
+
+/// With the flags that made this import.
+std::string move_command_for(const Request& request, const std::string& release) {
+  std::string command = "kubectl baokeeper move " + release + repeated_flags(request);
+  for (const std::string& file : chart::split_at(request.flag("filename"), '\n')) {
+    const bool plain =
+        file != "-" && file.find_first_of(" \t'\"\\$`;&|<>()*?") == std::string::npos;
+    command += " -f " + (plain ? printable(file) : "FILE");
+  }
+  for (const std::string flag : {"name", "into"}) {
+    command += request.has(flag) ? " --" + flag + " " + request.flag(flag) : "";
+  }
+  return command;
+}
+
 bool is_label(std::string_view name) {
   return !name.empty() && name.size() <= 63 && !name.starts_with('-') && !name.ends_with('-') &&
          name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-.") == std::string_view::npos;
@@ -204,6 +252,12 @@ Result<chart::Imported> import_release(World& world, const Request& request) {
     order.source.namespace_ = flags[1];
   }
   auto imported = chart::convert(order);
+  if (imported && read_old_certificate(world, *imported, order)) {
+    imported = chart::convert(order);
+  }
+  if (imported && !release.empty()) {
+    imported->move_command = move_command_for(request, release);
+  }
   return imported ? imported : import_error("Could not import: " + imported.error().message + ".");
 }
 
@@ -222,7 +276,9 @@ int run_import(World& world, const Request& request) {
   }
   world.out << yaml_text(imported->manifest) << std::flush;
   world.err << chart::import_page(*imported);
-  const bool stranded = !release.empty() && !imported->immovable.empty();
+  // A script that applied this manifest would get an empty cluster.
+  const bool stranded =
+      !release.empty() && kube::object_at(imported->manifest, {"spec", "moveFrom"}).empty();
   return stranded || !imported->refused.empty() || !imported->to_fill.empty() ? kNotDone : kDone;
 }
 
