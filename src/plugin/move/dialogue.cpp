@@ -4,6 +4,7 @@
 #include "baokeeper/base/text.hpp"
 
 #include <algorithm>
+#include <array>
 #include <istream>
 #include <ostream>
 
@@ -66,15 +67,16 @@ Findings findings_in(const Object& answer) {
 
 std::size_t show_findings(Move& move, const Findings& findings) {
   constexpr std::size_t kColumn = 9;
+  constexpr std::array kLabels{"ok", "note", "warning", "STOP"};
   std::size_t blocking = 0;
   for (const Finding& finding : findings) {
     const bool skipped = is_skipped(move, finding.skip);
     const bool blocks = finding.grade == Finding::Grade::Blocks && !skipped;
-    const char* lesser = finding.grade == Finding::Grade::Passed ? "ok" : "warning";
-    const char* label = skipped && finding.grade != Finding::Grade::Passed ? "skipped" : lesser;
+    const char* label = kLabels.at(static_cast<std::size_t>(finding.grade));
+    const bool accepted = skipped && finding.grade == Finding::Grade::Blocks;
     blocking += blocks ? 1 : 0;
     move.world.out << paragraph(
-        blocks ? "STOP" : label, finding.check + ": " + harmless(finding.words), kColumn);
+        accepted ? "skipped" : label, finding.check + ": " + harmless(finding.words), kColumn);
     for (const std::string& line : chart::split_at(harmless(finding.command), '\n')) {
       move.world.out << (line.empty() ? "" : std::string(kColumn + 2, ' ') + line + "\n");
     }

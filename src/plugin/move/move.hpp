@@ -17,7 +17,7 @@ namespace json = kube::json;
 
 /// One line of the check.
 struct Finding {
-  enum class Grade { Passed, Warning, Blocks };
+  enum class Grade { Passed, Note, Warning, Blocks };
 
   Grade grade = Grade::Passed;
   std::string check;      // CamelCase

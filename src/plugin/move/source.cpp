@@ -108,7 +108,9 @@ Result<Findings> take_release(Move& move) {
     }
   }
   for (const std::string& note : imported->notes) {
-    found.push_back({Finding::Grade::Passed, "Import", note});
+    if (!note.starts_with("There is no spec.moveFrom")) {  // that is about applying it by hand
+      found.push_back({Finding::Grade::Note, "Import", note});
+    }
   }
   return found;
 }

@@ -263,6 +263,8 @@ Result<Done> settle(VaultRun& run, const Object& before) {
   const auto cluster = read_new_cluster(move, move.name);
   RETURN_IF_ERROR(cluster);
   run.facts["leftOutMounts"] = kube::array_at(vault_progress(move), {"leftOutMounts"});
+  const auto limited = restore_quotas(move, *cluster);
+  RETURN_IF_ERROR(limited);
   Result<Done> compared = Done{};
   if (before.empty()) {
     say(move, "The inventory from before is gone with the mover pod, so nothing is compared.");
@@ -271,14 +273,6 @@ Result<Done> settle(VaultRun& run, const Object& before) {
   }
   const auto cleaned = remove_dead_mounts(move, *cluster);
   RETURN_IF_ERROR(cleaned);
-  Object order;
-  order["quotas"] = kube::object_at(vault_progress(move), {"quotas"});
-  const auto limited = await(move, [&]() -> Result<std::string> {
-    const auto answer = run_step_in(move, *cluster, "thaw", order);
-    RETURN_IF_ERROR(answer);
-    return std::string(kube::text_at(*answer, {"waiting"}));
-  });
-  RETURN_IF_ERROR(limited);
   if (!compared && !compared.is(ErrorKind::Conflict)) {
     return compared;
   }

@@ -48,6 +48,8 @@ Result<Object> run_step_in(Move& move,
                            const Object& cluster,
                            const std::string& step,
                            Object order);
+/// Vault's own rate limits, which the snapshot lacks because the freeze has changed them.
+Result<Done> restore_quotas(Move& move, const Object& cluster);
 /// Shows every difference from `before`. The error says that data is missing.
 Result<Done> compare_with(VaultRun& run,
                           const Object& cluster,

@@ -95,6 +95,16 @@ Result<Object> run_step_in(Move& move,
   return run_step_at(move, place, step, order);
 }
 
+Result<Done> restore_quotas(Move& move, const Object& cluster) {
+  Object order;
+  order["quotas"] = kube::object_at(vault_progress(move), {"quotas"});
+  return await(move, [&]() -> Result<std::string> {
+    const auto answer = run_step_in(move, cluster, "thaw", order);
+    RETURN_IF_ERROR(answer);
+    return std::string(kube::text_at(*answer, {"waiting"}));
+  });
+}
+
 Result<Done> compare_with(VaultRun& run,
                           const Object& cluster,
                           const Object& before,

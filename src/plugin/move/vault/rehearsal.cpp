@@ -55,15 +55,12 @@ Result<Done> try_in_copy(VaultRun& run) {
   RETURN_IF_ERROR(restored);
   const auto copy = read_new_cluster(move, copy_name(move));
   RETURN_IF_ERROR(copy);
-  Object quotas;
-  quotas["quotas"] = kube::object_at(move.progress, {"vault", "quotas"});
+  const auto limited = restore_quotas(move, *copy);
+  RETURN_IF_ERROR(limited);
   const auto compared = compare_with(run, *copy, *before, true);
   if (!compared) {
     return stopped("The rehearsal failed, and Vault serves as before. " + compared.error().message);
   }
-  // Last, because they would limit the comparison.
-  const auto written = run_step_in(move, *copy, "thaw", quotas);
-  RETURN_IF_ERROR(written);
   return Done{};
 }
 
