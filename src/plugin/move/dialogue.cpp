@@ -23,7 +23,7 @@ Result<Done> confirm(Move& move, std::string_view question) {
     return make_error(ErrorKind::Misconfigured,
                       "There is no terminal on which to answer that. To say yes to every "
                       "question: " +
-                          command_again(move, "--yes"));
+                          command_again(move, move.request.has("back") ? "--back --yes" : "--yes"));
   }
   move.world.out << "Type yes to go on: " << std::flush;
   std::string line;

@@ -91,6 +91,7 @@ Result<Done> go_forward(Move& move) {
 }
 
 Result<Done> go_back(Move& move) {
+  move.progress[kMoveDone] = false;  // stored with the first step back
   const auto undone = move.old.vault ? undo_vault(move) : undo_join(move);
   RETURN_IF_ERROR(undone);
   const auto files = undo_files(move);
@@ -183,10 +184,11 @@ int run_move(World& world, const Request& request) {
   if (played) {
     return kDone;
   }
-  const std::string ways = move.begun
-                               ? "\nTo go on: " + command_again(move) +
-                                     "\nTo take the move back: " + command_again(move, "--back")
-                               : "";
+  std::string ways;
+  if (move.begun && !played.is(ErrorKind::Misconfigured)) {
+    ways = request.has("back") ? "" : "\nTo go on: " + command_again(move);
+    ways += "\nTo take the move back: " + command_again(move, "--back");
+  }
   const Exit other = played.is(ErrorKind::Timeout) ? kTimedOut : kNotDone;
   return fail(world,
               harmless(played.error().message) + ways,

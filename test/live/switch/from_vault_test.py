@@ -96,7 +96,9 @@ class Switch(VaultStory):
             status, answer = new.call("POST", "sys/rotate/recovery/update", body, old.token())
         self.assertTrue(answer.get("data", answer)["complete"], answer)
 
-        self.assertEqual(mover.run("--back").returncode, 2)  # it asks
+        asked = mover.run("--back")
+        self.assertEqual(asked.returncode, 2)
+        self.assertTrue(asked.stdout.endswith("--back --yes"))
         self.assertEqual(mover.run("--back", "--yes").returncode, 0)
         self.assert_vault_serves()
         self.assertEqual(self.quotas(old), {"everybody": 5000, "shop": 700})

@@ -300,6 +300,16 @@ Result<Done> settle(VaultRun& run, const Object& before) {
   return remove_objects(move, move.namespace_, {"secret/" + move.name + "-root-token"});
 }
 
+/// A cluster on the volumes of an earlier attempt would run beside Vault, with its credentials.
+Result<Done> keep_names_free(Move& move) {
+  const auto removed = remove_copy(move);
+  RETURN_IF_ERROR(removed);
+  if (!is_marked(move, kMadeCluster) && show_findings(move, check_names_free(move)) > 0) {
+    return stopped("Delete what is in the way, or take the move back. Vault serves as before.");
+  }
+  return Done{};
+}
+
 /// Whether the restore that an earlier run has released has happened, or still can.
 Result<bool> can_go_on(VaultRun& run) {
   const auto cluster =
@@ -346,6 +356,8 @@ Result<Done> move_from_vault(Move& move) {
   } else {
     const auto returned = return_to_vault(move);
     RETURN_IF_ERROR(returned);
+    const auto free = keep_names_free(move);
+    RETURN_IF_ERROR(free);
     before = hand_over(run, frozen_at);
     RETURN_IF_ERROR(before);
   }

@@ -76,8 +76,6 @@ Result<Done> rehearse(VaultRun& run) {
   Move& move = run.move;
   say(move, "Rehearsal: a snapshot goes into a copy that is shut in. Vault serves meanwhile.");
   const Time begun = move.world.now();
-  const auto clear = remove_copy(move);
-  RETURN_IF_ERROR(clear);
   const auto tried = try_in_copy(run);
   const auto removed = remove_copy(move);
   RETURN_IF_ERROR(tried);
