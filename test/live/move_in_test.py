@@ -1,9 +1,38 @@
 """Three servers of OpenBao's own Helm chart become a Baokeeper cluster while a client writes (dev/stage/cases/move_story.py)."""
 
+import tempfile
+
 from dev.sandbox import world
 from dev.stage.cases import move_story
 from dev.stage.clients import moving_in, secrecy
+from dev.stage.clients.openbao import Endpoint
+from dev.stage.clients.writer import Writer
+from dev.stage.services import certificates, vault_program
+from dev.stage.services.old_cluster import TLS_SECRET, OldCluster
+from dev.stage.services.vault_release import VaultRelease
 from test.live.live_story import LiveStory, main
+
+PUBLIC_NAME = "keys.example.org"
+
+
+class PubliclyNamed(OldCluster):
+    """Its certificate has one name, which is none of Kubernetes'. Its configuration declares an audit device."""
+
+    def _make_certificate(self):
+        with tempfile.TemporaryDirectory() as made:
+            data = {path.name: path.read_bytes() for path in certificates.issue(made, f"DNS:{PUBLIC_NAME}")}
+        self._ca = data["ca.crt"].decode()
+        certificates.put(self.namespace, TLS_SECRET, data)
+
+    def _config(self):
+        text = super()._config().replace("retry_join {\n", f'retry_join {{\n    leader_tls_servername = "{PUBLIC_NAME}"\n')
+        return text + 'audit "file" "out" {\n  options {\n    file_path = "stdout"\n  }\n}\n'
+
+    def servers(self):
+        return {name: Endpoint(one.address, self._ca, PUBLIC_NAME) for name, one in super().servers().items()}
+
+    def service(self, suffix):
+        return Endpoint(super().service(suffix).address, self._ca, PUBLIC_NAME)
 
 
 class MoveIn(LiveStory, move_story.MoveStory):
@@ -19,6 +48,37 @@ class MoveIn(LiveStory, move_story.MoveStory):
 
     def test_static_key_without_tls(self):
         self.move("static", tls=False)
+
+    def test_a_certificate_with_only_a_public_name_and_a_declared_audit_device(self):
+        old = PubliclyNamed(f"{self.vault.namespace}-old", "static").create()
+        old.write(old.leader_endpoint(), "before", "yes")
+        device = {"path": "out", "type": "file", "options": {"file_path": "stdout"}}
+        self.vault.create(3, audit=[device], **moving_in.spec(self.vault, old))
+        self.vault.sign_in(old.token())
+        told = lambda: str(moving_in.status(self.vault))
+        moving_in.MOVE.wait(self.vault, "list the names", lambda: f"the certificate is for {PUBLIC_NAME})" in told())
+        self.assertNotIn("remove-peer", told())
+        with Writer(old, "") as writer:
+            self.vault.change(moveFrom={"tlsServerName": PUBLIC_NAME})
+            self.promote("AwaitingPromotion")
+            moving_in.wait_word(self.vault, "AwaitingRelease")
+            writer.go_to(self.vault)
+            moving_in.ask(self.vault, "promote")
+            self.finish(old)
+        self.assertEqual(writer.lost(), [])
+        devices = self.vault.leader_endpoint().call("GET", "sys/audit", token=old.token())[1]["data"]
+        self.assertEqual(list(devices), ["out/"])
+
+    def test_a_vault_whose_version_could_be_openbaos_is_not_joined(self):
+        if lacking := vault_program.lacks(vault_program.NEWEST):
+            self.skipTest(lacking)
+        old = VaultRelease(self.vault.namespace, version=vault_program.NEWEST, pre_stop=0).create()
+        self.addCleanup(old.stop)
+        certificates.put(self.vault.namespace, moving_in.TOKEN, {"token": old.token().encode()})
+        self.vault.create(3, moveFrom={"addresses": old.addresses(), "tokenSecretRef": {"name": moving_in.TOKEN}})
+        moving_in.wait_word(self.vault, "OldServersRunVault")
+        self.assertIn("kubectl baokeeper move", str(moving_in.status(self.vault)))
+        self.assertEqual(self.vault.pods(), [])
 
     def test_people_unseal_the_old_servers_and_the_operator_is_killed(self):
         self.kill_in_each_phase("shamir")
