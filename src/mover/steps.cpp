@@ -1,5 +1,10 @@
 // The table of steps.
+#include "inventory/steps.hpp"
+
+#include "join/join_steps.hpp"
 #include "step.hpp"
+#include "vault/vault_steps.hpp"
+#include "vault_checks/check_vault.hpp"
 
 #include <utility>
 
@@ -14,12 +19,28 @@ struct NamedStep {
 constexpr NamedStep kNamedSteps[] = {
     // For every move
     {"request", send_request},
+    {"unseal", unseal_server},
+    {"verify-keys", verify_keys},
+    {"serve", serve_snapshots},
 
     // From OpenBao
+    {"check-join", check_join},
+    {"verify-stored-keys", verify_stored_keys},
+    {"read-issuers", read_issuers},
 
     // Inventories and the checks of a Vault
+    {"inventory", take_inventory},
+    {"compare", compare_inventory},
+    {"check-vault", check_vault},
 
     // From Vault
+    {"store", describe_store},
+    {"rehearsal-snapshot", snapshot_for_rehearsal},
+    {"keep", keep_note},
+    {"quotas", read_quotas},
+    {"freeze", freeze_vault},
+    {"await-stop", await_stop},
+    {"thaw", thaw_server},
 };
 
 }  // namespace

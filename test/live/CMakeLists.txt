@@ -92,6 +92,13 @@ foreach(path health/hung_leader health/next_start login/logins raft/forwarded_li
     LABELS live TIMEOUT 1500 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 endforeach()
 
+# kubectl baokeeper move, from releases of OpenBao's chart.
+foreach(story chart files)
+  add_test(NAME live_switch_${story} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/switch/${story}_test.py)
+  set_tests_properties(live_switch_${story} PROPERTIES
+    LABELS "live;needs=kubernetes;sampled" COST 600 TIMEOUT 2400 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+endforeach()
+
 foreach(story can_lead stale_cache witness)
   add_test(NAME live_${story}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
@@ -134,8 +141,16 @@ set_tests_properties(live_life_plan PROPERTIES LABELS live TIMEOUT 600)
 baokeeper_in_gate(baokeeper live_life_plan)
 
 # Vault, which comes from conda-forge: the release that other stories move away from, the checks, the inventory.
-foreach(story vault_release)
+foreach(story vault_release traps)
   add_test(NAME live_${story} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/switch/${story}_test.py)
   set_tests_properties(live_${story} PROPERTIES
     LABELS live TIMEOUT 900 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+endforeach()
+
+# The move from Vault as a whole: one entry for each class of stories.
+foreach(class Switch Refusals NotShutIn Interruptions)
+  string(TOLOWER live_from_vault_${class} name)
+  add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/switch/from_vault_test.py ${class})
+  set_tests_properties(${name} PROPERTIES
+    LABELS "live;needs=kubernetes;sampled" COST 600 TIMEOUT 2400 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 endforeach()
