@@ -1,14 +1,11 @@
 """Three servers of OpenBao's own Helm chart become a Baokeeper cluster while a client writes (dev/stage/cases/move_story.py)."""
 
-import tempfile
-
 from dev.sandbox import world
 from dev.stage.cases import move_story
 from dev.stage.clients import moving_in, secrecy
-from dev.stage.clients.openbao import Endpoint
 from dev.stage.clients.writer import Writer
 from dev.stage.services import certificates, vault_program
-from dev.stage.services.old_cluster import TLS_SECRET, OldCluster
+from dev.stage.services.old_cluster import OldCluster
 from dev.stage.services.vault_release import VaultRelease
 from test.live.live_story import LiveStory, main
 
@@ -16,23 +13,17 @@ PUBLIC_NAME = "keys.example.org"
 
 
 class PubliclyNamed(OldCluster):
-    """Its certificate has one name, which is none of Kubernetes'. Its configuration declares an audit device."""
+    """Its certificate has none of the names of Kubernetes. Its configuration declares an audit device."""
 
-    def _make_certificate(self):
-        with tempfile.TemporaryDirectory() as made:
-            data = {path.name: path.read_bytes() for path in certificates.issue(made, f"DNS:{PUBLIC_NAME}")}
-        self._ca = data["ca.crt"].decode()
-        certificates.put(self.namespace, TLS_SECRET, data)
+    def _names(self):
+        return [PUBLIC_NAME]
+
+    def _name_of(self, host):
+        return PUBLIC_NAME
 
     def _config(self):
         text = super()._config().replace("retry_join {\n", f'retry_join {{\n    leader_tls_servername = "{PUBLIC_NAME}"\n')
         return text + 'audit "file" "out" {\n  options {\n    file_path = "stdout"\n  }\n}\n'
-
-    def servers(self):
-        return {name: Endpoint(one.address, self._ca, PUBLIC_NAME) for name, one in super().servers().items()}
-
-    def service(self, suffix):
-        return Endpoint(super().service(suffix).address, self._ca, PUBLIC_NAME)
 
 
 class MoveIn(LiveStory, move_story.MoveStory):
@@ -56,7 +47,7 @@ class MoveIn(LiveStory, move_story.MoveStory):
         self.vault.create(3, audit=[device], **moving_in.spec(self.vault, old))
         self.vault.sign_in(old.token())
         told = lambda: str(moving_in.status(self.vault))
-        moving_in.MOVE.wait(self.vault, "list the names", lambda: f"the certificate is for {PUBLIC_NAME})" in told())
+        moving_in.MOVE.wait(self.vault, "list the names", lambda: f"the certificate is for 127.0.0.1, {PUBLIC_NAME})" in told())
         self.assertNotIn("remove-peer", told())
         with Writer(old, "") as writer:
             self.vault.change(moveFrom={"tlsServerName": PUBLIC_NAME})
