@@ -63,7 +63,7 @@ class MoveIn(LiveStory, move_story.MoveStory):
     def test_a_vault_whose_version_could_be_openbaos_is_not_joined(self):
         if lacking := vault_program.lacks(vault_program.NEWEST):
             self.skipTest(lacking)
-        old = VaultRelease(self.vault.namespace, version=vault_program.NEWEST, pre_stop=0).create()
+        old = VaultRelease(f"{self.vault.namespace}-old", version=vault_program.NEWEST, pre_stop=0).create()
         self.addCleanup(old.stop)
         certificates.put(self.vault.namespace, moving_in.TOKEN, {"token": old.token().encode()})
         self.vault.create(3, moveFrom={"addresses": old.addresses(), "tokenSecretRef": {"name": moving_in.TOKEN}})

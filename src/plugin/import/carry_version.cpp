@@ -79,7 +79,8 @@ bool runs_vault(const Draft& draft, const OldServer& old) {
   }
   const auto program = std::string_view(old.image).substr(old.image.rfind('/') + 1);
   return !has_text(program, "bao") && !has_text(old.image, "openbao/") &&
-         (draft.chart == "vault" || has_text(old.image, "hashicorp/vault"));
+         (draft.chart == "vault" || has_text(old.image, "hashicorp/vault") ||
+          (has_text(program, "vault") && old.version.starts_with("1.")));  // OpenBao began with 2
 }
 
 void replace_vault(Draft& draft, const OldServer& old) {

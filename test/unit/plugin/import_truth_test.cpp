@@ -75,6 +75,9 @@ TEST_F(PluginImportTruth, AnImageCalledVaultMayBeOpenBao) {
   again(with_hcl("", "  image: {repository: hashicorp/vault, tag: 2.0.1}\n") +
         "fullnameOverride: openbao");
   EXPECT_TRUE(says("The servers are Vault's"));
+  again(with_hcl("", "  image: {repository: r.example.org/vault, tag: 1.19.0}\n") +
+        "fullnameOverride: openbao");
+  EXPECT_TRUE(says("The servers are Vault's"));
 }
 
 TEST_F(PluginImportTruth, ThePodsLabelSaysWhichProgramRuns) {
