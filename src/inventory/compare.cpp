@@ -71,10 +71,10 @@ Grade grade_of_change(std::string_view name,
                       bool live) {
   constexpr std::string_view kNeverEdited[] = {
       fact::kType, fact::kUuid, fact::kAccessor, fact::kId, fact::kCertificate, fact::kPublicKey};
-  const Grade of_use = live ? Grade::Expected : Grade::Changed;
   if (name == fact::kAnswers) {
-    return is == "yes" ? Grade::Expected : Grade::Lost;
+    return Grade::Expected;  // it did not before
   }
+  const Grade of_use = live ? Grade::Expected : Grade::Changed;
   if (name == fact::kLastRotation) {
     return Grade::Changed;
   }
@@ -97,6 +97,12 @@ struct Remark {
 };
 
 Remark remark_on_facts(const Facts& before, const Facts& after, bool live) {
+  const std::string answered = fact_of(before, fact::kAnswers);
+  if (fact_of(after, fact::kAnswers) == "no" && answered != "no") {
+    return {Grade::Lost,
+            "does not answer any more: the server lacks its plugin",
+            "do not answer any more: the server lacks their plugins"};
+  }
   Remark remark;
   std::vector<std::string> changes;
   for (const auto& [name, was] : before) {
@@ -106,10 +112,8 @@ Remark remark_on_facts(const Facts& before, const Facts& after, bool live) {
     }
     remark.grade = std::max(remark.grade, grade_of_change(name, was, is->second, live));
     if (name == fact::kAnswers) {
-      const bool answers = is->second == "yes";
-      return {remark.grade,
-              answers ? "answers again" : "does not answer any more: the server lacks its plugin",
-              answers ? "answer again" : "do not answer any more: the server lacks their plugins"};
+      changes.emplace_back("its plugin again");
+      continue;
     }
     const auto shown = [](const std::string& value) { return value.empty() ? "none" : value; };
     changes.push_back(fmt::format("{} {} instead of {}", name, shown(is->second), shown(was)));
@@ -119,8 +123,8 @@ Remark remark_on_facts(const Facts& before, const Facts& after, bool live) {
   return remark;
 }
 
-/// Null: that side has no such item.
-Remark remark_on(const Facts* before, const Facts* after, bool live) {
+/// Null: that side has no such item. A folder is an item only where it could not be listed.
+Remark remark_on(const Facts* before, const Facts* after, bool is_folder, bool live) {
   const auto alike = [](Grade grade, const std::string& words) {
     return Remark{grade, words, words};
   };
@@ -131,8 +135,7 @@ Remark remark_on(const Facts* before, const Facts* after, bool live) {
   if (remark.grade == Grade::Lost) {
     return remark;
   }
-  if (before != nullptr && before->contains(fact::kUnread) &&
-      (after != nullptr || before->size() == 1)) {
+  if (before != nullptr && before->contains(fact::kUnread) && (after != nullptr || is_folder)) {
     return alike(Grade::Unknown,
                  "could not be read before, so a difference would be unknown: " +
                      fact_of(*before, fact::kUnread));
@@ -235,7 +238,8 @@ class Comparison {
     std::map<Remark, std::vector<std::string>> remarks;
     const auto look_at = [&](const std::string& name, const Facts* was, const Facts* is) {
       const Facts& facts = was != nullptr ? *was : *is;
-      Remark remark = remark_on(was, is, given_.live);
+      const bool is_folder = name.ends_with('/') && !owns_parts(before.kind);
+      Remark remark = remark_on(was, is, is_folder, given_.live);
       if (remark.grade == Grade::Same) {
         ++same_[before.kind];
         return;

@@ -8,6 +8,17 @@
 #include <algorithm>
 
 namespace baokeeper::mover {
+namespace {
+
+/// Where programs delete these all the time, no comparison would ever pass.
+bool is_deleted_by_clients(inventory::Kind kind) {
+  using enum inventory::Kind;
+  constexpr inventory::Kind kKinds[] = {
+      Secrets, Entities, Groups, EntityAliases, GroupAliases, Roles, Users};
+  return std::ranges::count(kKinds, kind) > 0;
+}
+
+}  // namespace
 
 inventory::Circumstances circumstances_of(const json::object& order) {
   using enum inventory::Kind;
@@ -63,11 +74,10 @@ std::vector<Finding> findings_of(const std::vector<inventory::Difference>& diffe
     if (difference.grade > Of::Expected) {
       finding.grade = difference.is_harm() ? Finding::Grade::Blocks : Finding::Grade::Warning;
     }
-    // Where clients delete secrets all the time, no rehearsal would ever pass.
-    if (difference.grade == Of::Lost && difference.kind == inventory::Kind::Secrets &&
+    if (difference.grade == Of::Lost && is_deleted_by_clients(difference.kind) &&
         flag_at(order, {"live"})) {
-      finding.words += " A client may have deleted that while the inventory was taken.";
-      finding.skip = "deleted:" + difference.place;
+      finding.words += " A client may have deleted that after the inventory was taken.";
+      finding.skip = "deleted:" + (difference.place.empty() ? "identity/" : difference.place);
       if (std::ranges::count(skipped, finding.skip) > 0) {
         finding.grade = Finding::Grade::Warning;
       }

@@ -24,7 +24,7 @@ void judge_policies(const VaultFacts& facts, const Wish& wish, Verdict& verdict)
   const char* check = "PoliciesParse";
   const std::string version = wish.cluster.version();
   for (const auto& [name, data] : facts.policies.items) {
-    const auto mended = mend_policy(text_at(data, {"policy"}), version);
+    const auto mended = mend_policy(text_at(data, {"policy"}));
     if (!mended) {
       verdict.findings.push_back(unknown(
           check, "OpenBao parses the policy " + name, "this check does not understand its text"));
@@ -43,14 +43,10 @@ void judge_policies(const VaultFacts& facts, const Wish& wish, Verdict& verdict)
            policy_command(name, mended->text),
            is_indispensable(name, facts.token.data()) ? "" : "policy:" + name});
     }
-    if (mended->has_control_group) {
-      verdict.findings.push_back(
-          {Grade::Warning,
-           "ControlGroups",
-           fmt::format("The policy {} has a control_group. Vault without a license ignores that, "
-                       "and OpenBao {} asks for its approvals.",
-                       name,
-                       version)});
+    if (mended->removed.contains("control_group")) {
+      verdict.findings.back().words +=
+          " From 2.7 on OpenBao parses some control groups, and then enforces what Vault without a "
+          "license ignores.";
     }
   }
   if (!facts.policies.unknown.empty()) {

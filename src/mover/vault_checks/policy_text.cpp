@@ -1,7 +1,5 @@
 #include "policy_text.hpp"
 
-#include "baokeeper/api/least_versions.hpp"
-
 #include <algorithm>
 #include <utility>
 #include <vector>
@@ -9,7 +7,8 @@
 namespace baokeeper::mover::vault_checks {
 namespace {
 
-// test/contract/vault holds these against real servers.
+// test/contract/vault holds these against real servers. control_group is left out on purpose:
+// OpenBao 2.7 refuses its usual form, and enforces the others, which Vault ignored.
 constexpr std::string_view kRuleKeys[] = {"comment",
                                           "policy",
                                           "capabilities",
@@ -24,7 +23,6 @@ constexpr std::string_view kRuleKeys[] = {"comment",
                                           "list_scan_response_keys_filter_path"};
 constexpr std::string_view kCapabilities[] = {
     "deny", "create", "read", "update", "delete", "list", "sudo", "patch", "scan"};
-constexpr std::string_view kControlGroupsSince = "2.7.0";
 
 constexpr auto kNowhere = std::string_view::npos;
 constexpr std::string_view kSigns = "{}[]=:,";
@@ -100,11 +98,8 @@ std::optional<std::vector<PolicyToken>> tokens_of(std::string_view text) {
 /// {"path": {"a": {...}}} come to the same chain of keys; a list adds nothing to it.
 class PolicyReader {
  public:
-  PolicyReader(std::string_view text, std::vector<PolicyToken> tokens, bool knows_control_groups)
-      : text_(text),
-        tokens_(std::move(tokens)),
-        gone_(tokens_.size()),
-        control_groups_(knows_control_groups) {}
+  PolicyReader(std::string_view text, std::vector<PolicyToken> tokens)
+      : text_(text), tokens_(std::move(tokens)), gone_(tokens_.size()) {}
 
   std::optional<MendedPolicy> mend() {
     const bool read = sign() == '{' ? value({}, 0) : members({}, 0);
@@ -168,9 +163,7 @@ class PolicyReader {
         return false;
       }
       const bool of_rule = chain.size() == 2 && chain[0] == "path";
-      const bool is_enforced = of_rule && control_groups_ && word(first) == "control_group";
-      mended_.has_control_group |= is_enforced;
-      finish(first, of_rule && !is_enforced && std::ranges::count(kRuleKeys, word(first)) == 0);
+      finish(first, of_rule && std::ranges::count(kRuleKeys, word(first)) == 0);
     }
     return true;
   }
@@ -207,20 +200,18 @@ class PolicyReader {
   std::string_view text_;
   std::vector<PolicyToken> tokens_;
   std::vector<bool> gone_;
-  bool control_groups_;
   std::size_t at_ = 0;
   MendedPolicy mended_;
 };
 
 }  // namespace
 
-std::optional<MendedPolicy> mend_policy(std::string_view text, std::string_view version) {
+std::optional<MendedPolicy> mend_policy(std::string_view text) {
   auto tokens = tokens_of(text);
   if (!tokens) {
     return std::nullopt;
   }
-  return PolicyReader(text, std::move(*tokens), !api::is_before(version, kControlGroupsSince))
-      .mend();
+  return PolicyReader(text, std::move(*tokens)).mend();
 }
 
 }  // namespace baokeeper::mover::vault_checks

@@ -13,10 +13,9 @@ namespace baokeeper::mover::vault_checks {
 struct MendedPolicy {
   std::string text;
   std::set<std::string> removed{};  // capabilities and keys
-  bool has_control_group = false;   // that stays, and that the new servers enforce
 };
 
-/// `version` is OpenBao's. Nothing where the text is not understood.
-std::optional<MendedPolicy> mend_policy(std::string_view text, std::string_view version);
+/// Nothing where the text is not understood.
+std::optional<MendedPolicy> mend_policy(std::string_view text);
 
 }  // namespace baokeeper::mover::vault_checks

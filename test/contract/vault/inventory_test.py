@@ -6,14 +6,12 @@ import tempfile
 import time
 import unittest
 
-from dev.stage import alone
 from dev.stage.clients import mover_step
 from dev.stage.services import bao_group, vault_data, vault_program
 from dev.stage.services.vault_server import Server
 from dev.stage.waiting import until
-
-SKIPPED = 77
-OLDER, NEWER = TARGETS = ("2.6.2", "2.7.2")
+from test.contract.vault import alone_with_vault
+from test.contract.vault.alone_with_vault import NEWER, OLDER
 
 
 def take(server, token=None):
@@ -60,7 +58,16 @@ class Inventories(unittest.TestCase):
         answer = compare(before, copy, rehearsal=True)
         self.assertEqual(words(answer, "Blocks", "Warning"), [])
         same = " ".join(words(answer, "Passed"))
-        for counted in ("the cluster ID", "2 entities", "2 groups", "3 secrets,", "2 PKI issuers", "1 SSH CA", "3 tokens", "2 leases"):
+        for counted in (
+            "the cluster ID",
+            "2 entities",
+            "2 groups",
+            "3 secrets,",
+            "2 PKI issuers",
+            "1 SSH CA",
+            "3 tokens",
+            "2 leases",
+        ):
             self.assertIn(counted, same)
         self.assertRegex(same, r"OpenBao parses [345] policies")
         self.assertNotIn("baokeeper-move-trial", copy.ask("GET", "sys/policies/acl?list=true")["data"]["keys"])
@@ -80,6 +87,13 @@ class Inventories(unittest.TestCase):
         vault.program = vault_program.program(vault_program.NEWEST)
         vault.start()
         vault.unseal()
+        indexes = []
+
+        def rests():
+            indexes.append(index_of(vault))
+            return indexes[-10:] == indexes[-1:] * 10
+
+        until("Vault to have written what it does when it begins to lead", rests, 60, 0.2)
         self.moves_whole(vault, kept, OLDER)
 
     def test_what_is_removed_is_named(self):
@@ -89,12 +103,22 @@ class Inventories(unittest.TestCase):
         vault.ask("PUT", "sys/policies/acl/events", {"policy": 'path "a" { capabilities = ["subscribe"] }'})
         before = take(vault)
         copy = self.copy_of(vault, NEWER)
-        self.assert_said(words(compare(before, copy, rehearsal=True), "Blocks"), "aws/ does not answer", "policy events")
+        self.assert_said(
+            words(compare(before, copy, rehearsal=True), "Blocks"), "aws/ does not answer", "policy events"
+        )
         accepted = {"leftOut": ["aws/"], "skip": ["policy:events"], "rehearsal": True}
         self.assertEqual(words(compare(before, copy, **accepted), "Blocks"), [])
 
-        for path in ("sys/auth/userpass", "secret/metadata/shop/payments/provider", "settings/shop/mail", "pki/root",
-                     "ssh/config/ca", "identity/group/name/team", "auth/approle/role/shop", "sys/policies/acl/team"):
+        for path in (
+            "sys/auth/userpass",
+            "secret/metadata/shop/payments/provider",
+            "settings/shop/mail",
+            "pki/root",
+            "ssh/config/ca",
+            "identity/group/name/team",
+            "auth/approle/role/shop",
+            "sys/policies/acl/team",
+        ):
             copy.ask("DELETE", path)
         copy.ask("POST", "identity/oidc/config", {"issuer": ""})
         copy.ask("POST", "transit/keys/orders/config", {"min_decryption_version": 2})
@@ -120,12 +144,16 @@ class Inventories(unittest.TestCase):
         vault = self.start(vault_program.program())
         vault_data.fill(vault.endpoint, vault.token)
         text = 'path "*" { capabilities = ["read", "list", "sudo"] }\n'
-        text += "".join(f'path "{path}*" {{ capabilities = ["deny"] }}\n' for path in ("transit/", "secret/metadata/shop/payments"))
+        text += "".join(
+            f'path "{path}*" {{ capabilities = ["deny"] }}\n' for path in ("transit/", "secret/metadata/shop/payments")
+        )
         vault.ask("PUT", "sys/policies/acl/narrow", {"policy": text})
         token = vault.ask("POST", "auth/token/create", {"policies": ["narrow"]})["auth"]["client_token"]
         pieces = "payments/ in secret/ {}", "The keys in transit/ {}"
         answer = compare(take(vault, token), vault)
-        self.assert_said(words(answer, "Blocks", "Warning"), *[piece.format("could not be read before") for piece in pieces])
+        self.assert_said(
+            words(answer, "Blocks", "Warning"), *[piece.format("could not be read before") for piece in pieces]
+        )
         answer = compare(take(vault), vault, token=token)
         self.assert_said(words(answer, "Blocks"), *[piece.format("cannot be read any more") for piece in pieces])
 
@@ -148,14 +176,11 @@ class Inventories(unittest.TestCase):
         index = index_of(vault)
         before = take(vault)
         self.assertNotRegex(json.dumps(before), "unknown|unread")
-        self.assertEqual(until("the limit to pass", lambda: vault.endpoint.call("GET", "sys/leader")[1].get("raft_applied_index")), index)
+        self.assertEqual(
+            until("the limit to pass", lambda: vault.endpoint.call("GET", "sys/leader")[1].get("raft_applied_index")),
+            index,
+        )
 
 
 if __name__ == "__main__":
-    missing = [version for version in TARGETS if not bao_group.program(version).exists()]
-    lacking = vault_program.lacks(*vault_program.VERSIONS)
-    lacking = lacking or (f"fetch OpenBao with BAO_ONLY=1 dev/cluster/openbao-image {' '.join(missing)}" if missing else "")
-    if lacking or not alone.enter({}):
-        print(f"SKIPPED: {lacking or 'this machine gives no network namespace'}")
-        raise SystemExit(SKIPPED)
-    unittest.main(verbosity=2)
+    alone_with_vault.main()

@@ -4,18 +4,17 @@ The servers are processes in a network that has only loopback.
 """
 
 import json
-import subprocess
 import tempfile
 import unittest
 
-from dev.stage import NODE_ADDRESS, alone
+from dev.stage import NODE_ADDRESS
 from dev.stage.clients import mover_step
-from dev.stage.services import bao_group, postgres, sandbox, vault_data, vault_program
+from dev.stage.services import bao_group, postgres, vault_data, vault_program
 from dev.stage.services.vault_server import Server
 from dev.stage.waiting import stays, until
+from test.contract.vault import alone_with_vault
+from test.contract.vault.alone_with_vault import NEWER, OLDER, TARGETS
 
-SKIPPED = 77
-OLDER, NEWER = TARGETS = ("2.6.2", "2.7.2")
 PASSWORD = "of-the-database-owner"
 READS = 'path "cubbyhole/*" { capabilities = ["read"] }'
 EVENTS = """# It's the shop's.
@@ -101,7 +100,11 @@ class Data(Trap):
                 vault.stop()
 
     def connect(self, vault, name="shop", **more):
-        wish = {"plugin_name": "postgresql-database-plugin", "connection_url": postgres.CONNECTION_URL, "allowed_roles": "*"}
+        wish = {
+            "plugin_name": "postgresql-database-plugin",
+            "connection_url": postgres.CONNECTION_URL,
+            "allowed_roles": "*",
+        }
         vault.ask("POST", f"db/config/{name}", {**wish, "username": postgres.USER, "password": PASSWORD, **more})
 
     @unittest.skipIf(postgres.lacks(), postgres.lacks())
@@ -114,7 +117,12 @@ class Data(Trap):
                 postgres.execute(PASSWORD, f"create role {user} login")
                 vault.ask("POST", "sys/mounts/db", {"type": "database"})
                 self.connect(vault)
-                role = {"db_name": "shop", "username": user, "rotation_schedule": "0 3 * * SAT", "rotation_window": "2h"}
+                role = {
+                    "db_name": "shop",
+                    "username": user,
+                    "rotation_schedule": "0 3 * * SAT",
+                    "rotation_window": "2h",
+                }
                 vault.ask("POST", "db/static-roles/app", role)
                 password = vault.ask("GET", "db/static-creds/app")["data"]["password"]
                 unmended = vault.endpoint.snapshot(vault.token)
@@ -159,7 +167,9 @@ class Data(Trap):
         self.assertEqual(answer["leftOutMounts"], ["auth/github/"])
         self.assertEqual(answer["leaveOut"], [f"auth/{uuid}/", "sys/expire/id/auth/github/"])
         declared = {"type": "auth", "name": "github", "version": "v0.1.0", "command": "github", "sha256sum": "0" * 64}
-        self.one(self.passes(self.check(vault, {"plugins": [declared]})), "MountsSupported", "spec.plugins", grade="Warning")
+        self.one(
+            self.passes(self.check(vault, {"plugins": [declared]})), "MountsSupported", "spec.plugins", grade="Warning"
+        )
         self.mend(vault, "MountsSupported", "auth/github/ needs the plugin github", "0 tokens")
         vault.ask("POST", "sys/auth/ldap", {"type": "ldap"})
         self.passes(self.check(vault, {"version": OLDER}))
@@ -174,7 +184,10 @@ class Data(Trap):
         self.connect(vault, "warehouse", plugin_name="redshift-database-plugin")  # it speaks to PostgreSQL too
         users = {}
         for name, connection in (("r", "warehouse"), ("r2", "shop")):
-            role = {"db_name": connection, "creation_statements": """create role "{{name}}" login password '{{password}}'"""}
+            role = {
+                "db_name": connection,
+                "creation_statements": """create role "{{name}}" login password '{{password}}'""",
+            }
             vault.ask("POST", f"db/roles/{name}", {**role, "revocation_statements": 'drop role "{{name}}"'})
             users[connection] = vault.ask("GET", f"db/creds/{name}")["data"]
         self.mend(vault, "MountsSupported", "warehouse (redshift-database-plugin)", "2 leases", spec=spec)
@@ -207,11 +220,15 @@ class Data(Trap):
         self.passes(self.check(vault, spec))
         vault.ask("POST", "sys/auth/kubernetes", {"type": "kubernetes"})
         ca = vault_data.fill(vault.endpoint, vault.token).root_certificate
-        vault.ask("POST", "auth/kubernetes/config", {"kubernetes_host": "https://127.0.0.1:6443", "kubernetes_ca_cert": ca})
+        vault.ask(
+            "POST", "auth/kubernetes/config", {"kubernetes_host": "https://127.0.0.1:6443", "kubernetes_ca_cert": ca}
+        )
         self.one(self.check(vault, spec), "TokenReviewAllowed", "auth/kubernetes/", "spec.serviceAccount.tokenReview")
         self.passes(self.check(vault, {**spec, "serviceAccount": {"tokenReview": True}}))
         vault.ask("POST", "pki/roles/strict", {"serial_number_source": "json"})
-        self.one(self.check(vault, spec), "SettingsKept", "serial_number_source", "strict in pki/roles", grade="Warning")
+        self.one(
+            self.check(vault, spec), "SettingsKept", "serial_number_source", "strict in pki/roles", grade="Warning"
+        )
 
 
 class Tokens(Trap):
@@ -239,7 +256,13 @@ class Tokens(Trap):
     def test_a_token_without_rights(self):
         vault = self.start()
         everything = 'path "*" { capabilities = ["create", "read", "update", "delete", "list", "sudo"] }\n'
-        for path in ("sys/storage/raft/snapshot", "sys/seal", "sys/quotas/config", "sys/leases/lookup/*", "auth/jwt-operator/*"):
+        for path in (
+            "sys/storage/raft/snapshot",
+            "sys/seal",
+            "sys/quotas/config",
+            "sys/leases/lookup/*",
+            "auth/jwt-operator/*",
+        ):
             with self.subTest(path):
                 token = self.token_with(vault, everything + f'path "{path}" {{ capabilities = ["deny"] }}')
                 self.one(self.check(vault, token=token), "TokenRights", f"lacks rights at {path} (")
@@ -258,7 +281,9 @@ class Servers(Trap):
         second.stop()
         self.assertIn(f"{second.address} does not answer", json.dumps(self.check(first, addresses=both)))
         second.start()
-        sealed = [one for one in mover_step.graded(self.check(first, addresses=both), "Blocks") if "is sealed" in one["words"]]
+        sealed = [
+            one for one in mover_step.graded(self.check(first, addresses=both), "Blocks") if "is sealed" in one["words"]
+        ]
         for key in first.keys[:3]:  # which a person types
             first.shell(f"{sealed[0]['command']} {key}")
         until("the check to pass", lambda: not mover_step.graded(self.check(first, addresses=both), "Blocks"), 60, 0.5)
@@ -283,20 +308,15 @@ class Servers(Trap):
         found = [one for one in self.check(vault)["findings"] if one["check"] == "NoSealMigration"]
         for key in vault.keys[:3]:
             vault.shell(f"{found[0]['command']} {key}")
-        until("the migration to end", lambda: vault.endpoint.health()[0] == 200 and not vault.ask("GET", "sys/seal-status")["migration"], 60)
+        until(
+            "the migration to end",
+            lambda: vault.endpoint.health()[0] == 200 and not vault.ask("GET", "sys/seal-status")["migration"],
+            60,
+        )
         self.one(self.check(vault), "SameSeal", "seal transit", "asks for static")
         transit = {"unseal": {"type": "transit", "transit": {"address": keys.address, "keyName": "k"}}}
         self.assertEqual(self.passes(self.check(vault, transit))["sealType"], "transit")
 
 
 if __name__ == "__main__":
-    lacking = vault_program.lacks(*vault_program.VERSIONS)
-    if not all(bao_group.program(version).exists() for version in TARGETS):
-        lacking = f"fetch OpenBao with BAO_ONLY=1 dev/cluster/openbao-image {' '.join(TARGETS)}"
-    if lacking or not alone.enter({}):
-        print(f"SKIPPED: {lacking or 'this machine gives no network namespace'}")
-        raise SystemExit(SKIPPED)
-    if not sandbox.build():
-        raise SystemExit(1)
-    subprocess.run(["ip", "address", "add", NODE_ADDRESS, "dev", "lo"], check=True)  # PostgreSQL's
-    unittest.main(verbosity=2)
+    alone_with_vault.main()
