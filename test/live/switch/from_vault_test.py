@@ -120,6 +120,7 @@ class Switch(VaultStory):
         self.assertEqual(self.kept.prove(self.vault.leader_endpoint()), [])
 
     def test_a_shared_auto_unseal(self):
+        api.create({"kind": "Namespace", "metadata": {"name": f"{self.namespace}-keys"}})
         self.release(key_store=KeyStore(f"{self.namespace}-keys"))
         mover = self.person("--kms-cidrs=10.0.0.0/8")
         mover.kill_after("mover freeze")
@@ -201,7 +202,7 @@ class NotShutIn(live_story.LiveStory):
     def test_no_move_without_a_rehearsal(self):
         old = VaultRelease(f"{self.namespace}-old").create()
         self.addCleanup(old.stop)
-        ended = from_vault.person(old, self.vault).run("--yes")
+        ended = from_vault.person(old, Cluster(self.namespace, "bao")).run("--yes")
         self.assertEqual(ended.returncode, 1)
         self.assertIn("a connection that its NetworkPolicy forbids", ended.stdout)
         self.assertNotIn("acceptRisk", ended.stdout)
