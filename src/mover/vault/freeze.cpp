@@ -16,6 +16,8 @@ constexpr std::string_view kFrozenNote = "frozen.json";
 constexpr std::chrono::milliseconds kStillFor{250};
 constexpr std::chrono::milliseconds kWatchPause{20};
 constexpr std::chrono::seconds kStillWithin{10};
+/// Less than it takes to elect a leader.
+constexpr std::chrono::seconds kUnwatchedAtMost{3};
 constexpr int kSnapshotTries = 4;
 
 Error keeps_writing() {
@@ -87,6 +89,7 @@ async::Task<Error> thawed_after(Tools& tools, json::object order, Error error) {
 struct Sight {
   async::TimePoint answered_at;
   bool answers = true;  // until it is known not to
+  bool was_seen = false;
   bool leads = false;
   std::int64_t led_to = 0;  // the highest index that it showed as the leader
 };
@@ -97,12 +100,31 @@ async::Task<void> watch_server(Tools& tools, Server server, Sight* sight) {
     // A sealed server says so in JSON. A load balancer without servers has other words.
     sight->answers = reply.body.contains("errors") || reply.body.contains("is_self");
     sight->answered_at = sight->answers ? tools.clock.now() : sight->answered_at;
+    sight->was_seen = sight->was_seen || sight->answers;
     sight->leads = flag_at(reply.body, {"is_self"});
     if (sight->leads) {
       sight->led_to = std::max(sight->led_to, number_at(reply.body, {"raft_committed_index"}));
     }
     co_await tools.clock.sleep_for(kWatchPause);
   }
+}
+
+/// `late`: the watch did not begin right after the freeze.
+Result<Done> judge_end(bool behind,
+                       bool late,
+                       const std::vector<Sight>& sights,
+                       const std::string& why) {
+  if (behind) {
+    return make_error(
+        ErrorKind::Conflict,
+        "Vault was written to after its last snapshot, so that is not restored. " + why);
+  }
+  if (late && !std::ranges::all_of(sights, &Sight::was_seen)) {
+    return make_error(ErrorKind::Unknown,
+                      "A Vault server stopped while nobody watched it, so it may have been written "
+                      "to after the last snapshot. That is not restored.");
+  }
+  return Done{};
 }
 
 async::Task<void> follow_to_end(Tools& tools,
@@ -112,7 +134,10 @@ async::Task<void> follow_to_end(Tools& tools,
   const std::vector<Server> servers = servers_of(tools, order);
   const std::chrono::seconds quiet(number_at(order, {"quietSeconds"}));
   const auto end = tools.clock.now() + std::chrono::seconds(number_at(order, {"seconds"}));
-  std::int64_t has = number_at(read_note(tools, kFrozenNote), {"index"});
+  const json::object frozen = read_note(tools, kFrozenNote);
+  const bool late = tools.clock.wall_now().time_since_epoch() >
+                    std::chrono::milliseconds(number_at(frozen, {"at"})) + kUnwatchedAtMost;
+  std::int64_t has = number_at(frozen, {"index"});
   std::string trouble;
   while (tools.clock.now() < end) {
     const auto newest = std::ranges::max_element(*sights, {}, &Sight::led_to);
@@ -121,11 +146,7 @@ async::Task<void> follow_to_end(Tools& tools,
     if (std::ranges::none_of(*sights, [since](const Sight& sight) {
           return sight.answers || sight.answered_at > since;
         })) {
-      *outcome = behind ? make_error(ErrorKind::Conflict,
-                                     "Vault was written to after its last snapshot, so that is "
-                                     "not restored. " +
-                                         trouble)
-                        : Result<Done>(Done{});
+      *outcome = judge_end(behind, late, *sights, trouble);
       co_return;
     }
     if (behind && newest->leads) {
@@ -164,6 +185,9 @@ StepResult freeze_vault(Tools& tools, json::object order) {
   }
   json::object note;
   note["index"] = *index;
+  note["at"] = std::chrono::floor<std::chrono::milliseconds>(tools.clock.wall_now())
+                   .time_since_epoch()
+                   .count();
   const auto noted = write_note(tools, kFrozenNote, note);
   CO_RETURN_IF_ERROR(noted);
   co_return note;
