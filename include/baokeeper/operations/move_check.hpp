@@ -18,7 +18,6 @@ struct MoveTrial {
   api::Cluster cluster;
   std::vector<bao::Endpoint> old;  // one for each of spec.moveFrom.addresses
   bao::Token token;
-  int keys = 0;                       // how many unseal keys there are
   std::vector<kube::Object> objects;  // StatefulSets, pods and claims in the cluster's namespace
   bool raft = true;                   // false: the data is yet to be migrated into Raft
 };
@@ -29,7 +28,8 @@ struct MoveCheck {
   bool may_be_skipped = false;
 };
 
-/// In the order of the table. Without Raft, the checks that read it are left out.
+/// In the order of the table. UnsealKeys is left out, because it only counts the keys in a Secret;
+/// without Raft, so are the checks that read it.
 async::Task<std::vector<MoveCheck>> check_move(async::Clock& clock,
                                                bao::Client& bao,
                                                MoveTrial trial);

@@ -56,7 +56,6 @@ StepResult check_join(Tools& tools, json::object order) {
     trial.old.push_back(server.endpoint());
     trial.token = server.token();
   }
-  trial.keys = static_cast<int>(number_at(order, {"keyCount"}));
   trial.raft = flag_at(order, {"raft"});
   for (const auto& object : array_at(order, {"objects"})) {
     if (object.is_object()) {

@@ -5,7 +5,7 @@
 
 namespace baokeeper::mover {
 
-/// The operator's checks before a move, as `findings`. The order has `manifest`, `keyCount`, `raft`
+/// The operator's checks before a move, as `findings`. The order has `manifest`, `raft`
 /// and `objects`, as operations::MoveTrial describes them.
 StepResult check_join(Tools& tools, json::object order);
 
@@ -13,8 +13,8 @@ StepResult check_join(Tools& tools, json::object order);
 StepResult verify_stored_keys(Tools& tools, json::object order);
 
 /// `issuers` has the issuer in identity/oidc/config of each namespace that names one, by the
-/// namespace's path; `unread` lists the namespaces that did not tell. It fails where the token
-/// could not write an issuer again.
+/// namespace's path; `namespaces` lists all but the root, and `unread` those that did not tell. It
+/// fails where the token could not write an issuer again.
 StepResult read_issuers(Tools& tools, json::object order);
 
 }  // namespace baokeeper::mover

@@ -24,6 +24,7 @@ StepResult read_issuers(Tools& tools, json::object order) {
   CO_RETURN_IF_ERROR(server);
   json::object issuers;
   json::array unread;
+  json::array found;
   std::vector<std::string> namespaces{""};
   while (!namespaces.empty()) {
     const std::string here = namespaces.back();
@@ -55,10 +56,12 @@ StepResult read_issuers(Tools& tools, json::object order) {
     }
     for (const std::string& name : texts_in(array_at(below.data(), {"keys"}))) {
       namespaces.push_back(here + percent_encoded(name, "/"));
+      found.emplace_back(namespaces.back());
     }
   }
   json::object answer;
   answer["issuers"] = std::move(issuers);
+  answer["namespaces"] = std::move(found);
   answer["unread"] = std::move(unread);
   co_return answer;
 }

@@ -13,7 +13,6 @@ move_in::Observation glance_at_trial(const MoveTrial& trial) {
   seen.namespace_ = trial.cluster.key.namespace_;
   seen.from = api::move_from(trial.cluster);
   seen.wish = move_in::wish_of(trial.cluster);
-  seen.keys.count = trial.keys;
   for (const kube::Object& object : trial.objects) {
     const auto kind = kube::text_at(object, {"kind"});
     if (kind == "StatefulSet" && kube::key_of(object).name == seen.cluster) {
@@ -38,7 +37,7 @@ std::vector<MoveCheck> judge_trial(const move_in::Observation& seen, bool raft) 
     // RaftStorage is also the check that tells of a refused token.
     const bool reads_raft = (row.name == "RaftStorage" && !seen.token) ||
                             row.name == "NamesMatch" || row.name == "AutopilotHealthy";
-    if (raft || !reads_raft) {
+    if ((raft || !reads_raft) && row.name != "UnsealKeys") {
       checks.push_back({results.at(index), std::string(row.sentence), row.overridable});
     }
   }

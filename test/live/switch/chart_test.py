@@ -1,5 +1,7 @@
 """Releases of OpenBao's chart with Raft switch by `kubectl baokeeper move`, or stay whole."""
 
+import sys
+
 from dev.stage.cases.switch_story import SwitchStory, wrong_key
 from dev.stage.clients import api, moving_in, plugin, secrecy
 from dev.stage.services.old_cluster import OldCluster
@@ -104,4 +106,4 @@ class Chart(LiveStory, SwitchStory):
 
 if __name__ == "__main__":
     plugin.build()
-    main()
+    main(only="".join(sys.argv[1:2]).removesuffix("--inside"))

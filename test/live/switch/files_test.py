@@ -1,6 +1,7 @@
 """Releases with file and PebbleDB storage switch by `kubectl baokeeper move`, or stay whole."""
 
 import hashlib
+import sys
 
 from dev.sandbox.volumes import CLAIMS
 from dev.stage.cases.switch_story import ISSUER, SwitchStory, wrong_key
@@ -27,6 +28,7 @@ class Files(LiveStory, SwitchStory):
         self.home = f"{self.namespace}-old"
 
     def tearDown(self) -> None:
+        api.delete("StatefulSet", self.home, "openbao-interim", missing_ok=True)
         self.old.stop()
 
     def old_files(self) -> dict[str, tuple[str, int]]:
@@ -45,7 +47,10 @@ class Files(LiveStory, SwitchStory):
     def test_file_storage(self) -> None:
         mover = self.begin(Standalone(self.home).create())
         self.ask_old("PUT", "sys/namespaces/team", {})
-        self.ask_old("PUT", "team/identity/oidc/config", {"issuer": f"{ISSUER}:8443"})
+        self.assertIn("STOP NoNamespaces", self.ends(1, "--yes"))
+        self.ask_old("DELETE", "sys/namespaces/team")
+        listed = lambda: self.old.leader_endpoint().call("GET", "sys/namespaces?list=true", token=mover.token)[1]
+        until("the namespace to be gone", lambda: not api.at(listed(), "data", "keys"), 30)
         token, keys, pod = mover.token, mover.keys, self.old_pod()
         self.assertIn("ok UnsealKeys", self.ends(0, "--check"))
         mover.keys = [*keys[:-1], wrong_key(keys[-1])]
@@ -59,11 +64,11 @@ class Files(LiveStory, SwitchStory):
         self.assertEqual(self.old_pod(), pod)
 
         self.switch_in_time()
-        answer = self.vault.leader_endpoint().call("GET", "team/identity/oidc/config", token=token)[1]
-        self.assertEqual(answer["data"]["issuer"], f"{ISSUER}:8443")
 
     def test_pebbledb_on_an_existing_claim(self) -> None:
         mover = self.begin(Standalone(self.home, storage="pebbledb", version=WITH_PEBBLEDB, existing_claim=True).create())
+        self.ask_old("PUT", "sys/namespaces/team", {})
+        self.ask_old("PUT", "team/identity/oidc/config", {"issuer": f"{ISSUER}:8443"})
         keys, pod = mover.keys, self.old_pod()
         mover.keys = [*keys[:-1], wrong_key(keys[-1])]
         self.assertIn("The old server was not stopped", self.ends(1, "--yes"))
@@ -71,6 +76,8 @@ class Files(LiveStory, SwitchStory):
         self.assertEqual(self.old_pod(), pod)
         mover.keys = keys
         self.switch_in_time()
+        answer = self.vault.leader_endpoint().call("GET", "team/identity/oidc/config", token=mover.token)[1]
+        self.assertEqual(answer["data"]["issuer"], f"{ISSUER}:8443")
 
     def test_it_is_killed_after_each_change(self) -> None:
         mover = self.begin(Standalone(self.home).create())
@@ -135,4 +142,4 @@ class Files(LiveStory, SwitchStory):
 
 if __name__ == "__main__":
     plugin.build()
-    main(VERSION, WITH_PEBBLEDB)
+    main(VERSION, WITH_PEBBLEDB, only="".join(sys.argv[1:2]).removesuffix("--inside"))

@@ -78,6 +78,9 @@ Findings check_issuers(Move& move) {
   if (!read) {
     return {{Blocks, "OidcIssuerKept", read.error().message}};
   }
+  if (const std::string why = why_namespaces_break(move, *read); !why.empty()) {
+    return {{Blocks, "NoNamespaces", why}};
+  }
   Findings findings;
   for (const auto& name : kube::array_at(*read, {"unread"})) {
     findings.push_back(

@@ -136,6 +136,9 @@ Result<Done> stop_old_server(Move& move, const Release& release) {
     RETURN_IF_ERROR(agreed);
     const auto read = read_issuers(move);
     if (read) {
+      if (const std::string why = why_namespaces_break(move, *read); !why.empty()) {
+        return stopped(why);
+      }
       record_of(move)["issuers"] = kube::object_at(*read, {"issuers"});
     } else if (!record_of(move).contains("issuers")) {
       return read.error();

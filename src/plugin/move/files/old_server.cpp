@@ -88,6 +88,27 @@ Finding judge_keys(Move& move,
   return {Finding::Grade::Passed, kKeysCheck, "The unseal keys are those of the old server."};
 }
 
+// At its first start with Raft, OpenBao splits the mount tables of file storage. It writes the
+// mounts of all namespaces into the root's table, and leaves their old tables. At the next start it
+// reads only those, and crashes. Measured with 2.6.2. PebbleDB has split tables from the beginning.
+std::string why_namespaces_break(const Move& move, const Object& read) {
+  const auto& found = kube::array_at(read, {"namespaces"});
+  if (move.old.storage != "file" || move.old.vault) {
+    return {};
+  }
+  const std::string harm =
+      "OpenBao damages the mount tables of namespaces when it takes them from file storage into "
+      "Raft, and does not start again. ";
+  if (!found.empty()) {
+    return harm + "This server has " + counted(std::ssize(found), "namespace") + ", such as " +
+           json::serialize(found.front()) +
+           ". Save what they hold, delete them, and create them again after the move.";
+  }
+  return kube::array_at(read, {"unread"}).empty()
+             ? ""
+             : harm + "The token may not list sys/namespaces. Use that of an administrator.";
+}
+
 Result<Object> read_issuers(Move& move) {
   return run_step(move, "read-issuers", order_for_old(move));
 }

@@ -33,6 +33,9 @@ Finding judge_keys(Move& move,
 /// error where the token is refused, or could not write an issuer again.
 Result<Object> read_issuers(Move& move);
 
+/// Why the namespaces in that answer forbid the migration; "" where they do not. Pure.
+std::string why_namespaces_break(const Move& move, const Object& read);
+
 /// The end of what a program printed, on one line and without secrets.
 std::string last_words(std::string_view output);
 

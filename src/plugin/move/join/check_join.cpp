@@ -30,7 +30,6 @@ Result<Findings> dry_run(Move& move) {
   RETURN_IF_ERROR(objects);
   Object order = order_for_old(move);
   order["manifest"] = joining_manifest(move);
-  order["keyCount"] = kube::number_at(move.progress, {"threshold"});  // as many as it asks for
   order["raft"] = move.old.storage == "raft";
   order["objects"] = std::move(*objects);
   const auto answer = run_step(move, "check-join", order);

@@ -67,7 +67,7 @@ class Follower {
       say(move_, news_);
     }
     for (const std::string& trouble : standing.troubles) {
-      if (standing.kind == Kind::Working && told_.insert(trouble).second) {
+      if (standing.kind == Kind::Working && told_.insert(first_sentence(trouble)).second) {
         say(move_, "The operator reports: " + trouble);
       }
     }
