@@ -10,7 +10,7 @@ from dev.stage.clients import api, move_command, secrecy
 from dev.stage.clients.cluster import Cluster
 from dev.stage.clients.move_command import QUESTION, Mover
 from dev.stage.clients.writer import Writer
-from dev.stage.services.old_cluster import THRESHOLD, OldCluster
+from dev.stage.services.old_cluster import THRESHOLD, TLS_SECRET, OldCluster
 from dev.stage.services.openbao_chart import RELEASE
 from dev.stage.waiting import until
 
@@ -47,7 +47,10 @@ class SwitchStory(unittest.TestCase):
         return answer
 
     def objects(self) -> dict[str, object]:
-        return move_command.objects(*{self.old.namespace, self.vault.namespace})
+        """But for the copy of the certificate that the new cluster needs, which stays after --back."""
+        found = move_command.objects(self.old.namespace, self.vault.namespace)
+        found.pop(f"Secret {self.vault.namespace}/{TLS_SECRET}", None)
+        return found
 
     def weak_token(self) -> str:
         """It may read everything, and change nothing."""

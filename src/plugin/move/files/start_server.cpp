@@ -113,9 +113,10 @@ bool is_surely_closed(Move& move, const Release& release, const Interim& interim
       run_script(move,
                  interim.pod,
                  interim.container,
-                 server_program(release) + " status -tls-skip-verify >&2 || echo closed");
+                 server_program(release) + " status -tls-skip-verify 2>&1 || echo \"exit $?\"");
   if (printed) {
-    return printed->starts_with("closed");
+    const bool is_sealed = printed->ends_with("exit 2\n");
+    return is_sealed || printed->find("connection refused") != std::string::npos;
   }
   const auto pod = read_object(move, move.old.namespace_, "pod", interim.pod);
   return pod && !kube::at(state_of(*pod, interim.container), {"state", "running"}).is_object();

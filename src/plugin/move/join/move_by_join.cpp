@@ -190,8 +190,38 @@ Result<Done> clean_up(Move& move) {
 }
 
 Error too_late(const Move& move, const std::string& why) {
-  return stopped("The move cannot be taken back, because " + why +
-                 ". To finish it, run: " + command_again(move));
+  return stopped("The move cannot be taken back, because " + why + "." +
+                 (move.progress.contains("files")
+                      ? " The old volume still has the data as it was when its server was stopped."
+                      : ""));
+}
+
+bool is_released(const Move& move) { return kube::flag_at(move.progress, {"join", "released"}); }
+
+/// Up to the moment at which the old servers have left Raft. The record keeps that, because the
+/// cluster may be gone when the command runs again.
+Result<Done> join_and_release(Move& move) {
+  const auto cluster = own_cluster(move);
+  RETURN_IF_ERROR(cluster);
+  if (standing_of(*cluster).kind != Kind::Over) {
+    const auto prepared = prepare(move, *cluster);
+    RETURN_IF_ERROR(prepared);
+    const auto followed = follow_to_end(move);
+    RETURN_IF_ERROR(followed);
+  }
+  kube::make_at(move.progress, {"join"})["released"] = true;
+  return save(move);
+}
+
+/// Somebody may have deleted the cluster while its servers had votes.
+Result<Done> await_old_leader(Move& move) {
+  Object order = order_for_old(move);
+  order["leader"] = true;
+  order["path"] = "sys/health";
+  return await(move, [&]() -> Result<std::string> {
+    const auto answer = run_step(move, "request", order);
+    return answer ? "" : "The new cluster is gone. " + answer.error().message;
+  });
 }
 
 Result<Done> roll_back(Move& move, const Standing& standing) {
@@ -231,14 +261,8 @@ Result<Done> remove_cluster(Move& move) {
 
 Result<Done> move_by_join(Move& move) {
   using namespace joining;
-  const auto cluster = own_cluster(move);
-  RETURN_IF_ERROR(cluster);
-  if (standing_of(*cluster).kind != Standing::Kind::Over) {
-    const auto prepared = prepare(move, *cluster);
-    RETURN_IF_ERROR(prepared);
-    const auto followed = follow_to_end(move);
-    RETURN_IF_ERROR(followed);
-  }
+  const auto released = is_released(move) ? Done{} : join_and_release(move);
+  RETURN_IF_ERROR(released);
   say(move, "Stopping the old servers. Their volumes stay.");
   const auto ended = stop_servers(move, move.old.stateful_set, move.old.pods);
   RETURN_IF_ERROR(ended);
@@ -250,8 +274,11 @@ Result<Done> move_by_join(Move& move) {
 
 Result<Done> undo_join(Move& move) {
   using namespace joining;
-  const auto cluster =
-      kube::flag_at(move.progress, {"join", "created"}) ? own_cluster(move) : Object{};
+  if (is_released(move)) {
+    return too_late(move, "the old servers have been released from Raft");
+  }
+  const bool created = kube::flag_at(move.progress, {"join", "created"});
+  const auto cluster = created ? own_cluster(move) : Object{};
   RETURN_IF_ERROR(cluster);
   if (!cluster->empty()) {
     const auto back = roll_back(move, standing_of(*cluster));
@@ -260,6 +287,8 @@ Result<Done> undo_join(Move& move) {
     RETURN_IF_ERROR(removed);
     say(move, "OpenBaoCluster " + move.name + " is deleted.");
   }
+  const auto leads = created && !move.progress.contains("files") ? await_old_leader(move) : Done{};
+  RETURN_IF_ERROR(leads);
   const auto cleaned = clean_up(move);
   RETURN_IF_ERROR(cleaned);
   move.progress.erase("join");
