@@ -94,19 +94,21 @@ std::string leases_of(const MountFacts& facts) {
 Finding missing_mount(const MountFacts& facts, const Wish& wish) {
   const inventory::Mount& mount = facts.mount;
   const std::string version = mount.external_version.value_or("");
-  return {Grade::Blocks,
-          kMountsSupported,
-          fmt::format("{} needs the plugin {}{}, which is neither built into OpenBao {} nor in "
-                      "spec.plugins. It has {}, which could not be renewed. Declare the plugin, or "
-                      "disable the mount, which revokes them and deletes its data.",
-                      mount.path,
-                      mount.type,
-                      version.empty() ? "" : " " + version,
-                      wish.cluster.version(),
-                      leases_of(facts)),
-          mount.is_auth() ? "vault auth disable " +
-                                shell_word(mount.path.substr(std::string_view("auth/").size()))
-                          : "vault secrets disable " + shell_word(mount.path)};
+  return {
+      Grade::Blocks,
+      kMountsSupported,
+      fmt::format(
+          "{} needs the plugin {}{}, which is neither built into OpenBao {} nor in spec.plugins, "
+          "so nothing could be issued, renewed or revoked there. It has {}. Declare the plugin, or "
+          "disable the mount, which revokes all that it issued and deletes its data.",
+          mount.path,
+          mount.type,
+          version.empty() ? "" : " " + version,
+          wish.cluster.version(),
+          leases_of(facts)),
+      mount.is_auth()
+          ? "vault auth disable " + shell_word(mount.path.substr(std::string_view("auth/").size()))
+          : "vault secrets disable " + shell_word(mount.path)};
 }
 
 Finding missing_connections(const MountFacts& facts, const Wish& wish) {

@@ -1,8 +1,10 @@
 """Inventories of real servers: a Vault against its snapshot in OpenBao, and OpenBao against itself."""
 
+import http.server
 import json
 import sys
 import tempfile
+import threading
 import time
 import unittest
 
@@ -28,6 +30,25 @@ def words(answer, *grades):
 
 def index_of(server):
     return server.ask("GET", "sys/leader")["raft_applied_index"]
+
+
+class ManyLeases(http.server.BaseHTTPRequestHandler):
+    """Stands for a Vault whose list of leases has 7 MB: a real one takes a quarter of an hour to fill."""
+
+    ANSWERS = {
+        "sys/health": {"standby": False},
+        "sys/auth": {"data": {"token/": {"type": "token"}}},
+        "sys/leases/lookup/auth/token/?list=true": {"data": {"keys": [f"h{n:064x}" for n in range(100_000)]}},
+    }
+
+    def do_GET(self):
+        answer = self.ANSWERS.get(self.path.removeprefix("/v1/"))
+        self.send_response(200 if answer else 404)
+        self.end_headers()
+        self.wfile.write(json.dumps(answer or {"errors": []}).encode())
+
+    def log_message(self, *_words):
+        pass
 
 
 class Inventories(unittest.TestCase):
@@ -156,6 +177,13 @@ class Inventories(unittest.TestCase):
         )
         answer = compare(take(vault), vault, token=token)
         self.assert_said(words(answer, "Blocks"), *[piece.format("cannot be read any more") for piece in pieces])
+
+    def test_a_list_that_is_larger_than_the_operator_takes(self):
+        server = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), ManyLeases))
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.addCleanup(server.shutdown)
+        taken = mover_step.run("inventory", {"addresses": [f"http://127.0.0.1:{server.server_port}"]})["inventory"]
+        self.assertIn({"kind": "leases", "place": "auth/token/", "count": 100_000}, taken["parts"])
 
     def test_namespaces_of_openbao(self):
         older = self.start(bao_group.program(OLDER))

@@ -1,5 +1,7 @@
-"""The Vault that other stories move away from is one: it serves, and keeps its data."""
+"""The Vault that other stories move away from is one: it serves, keeps its data, and can be imported."""
 
+from dev.stage import installation
+from dev.stage.clients import plugin
 from dev.stage.clients.writer import Writer
 from dev.stage.services import vault_data, vault_program
 from dev.stage.services.key_store import KeyStore
@@ -16,6 +18,10 @@ class Releases(live_story.LiveStory):
         with Writer(release) as writer:
             until("writes", lambda: len(writer.succeeded) > 5)
         self.assertEqual(writer.lost(), [])
+        kubeconfig = str(installation.operator_log.with_name("kubeconfig"))
+        imported = plugin.run("import", "vault", "-n", self.namespace, KUBECONFIG=kubeconfig)
+        self.assertIn("kind: OpenBaoCluster", imported.stdout, imported.stderr)
+        self.assertIn("OpenBao instead of Vault", " ".join(imported.stderr.split()))
         return release, kept
 
     def test_file_storage_through_an_upgrade(self):
