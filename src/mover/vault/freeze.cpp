@@ -88,8 +88,8 @@ async::Task<Error> thawed_after(Tools& tools, json::object order, Error error) {
 /// What one server showed last.
 struct Sight {
   async::TimePoint answered_at;
-  bool answers = true;  // until it is known not to
-  bool was_seen = false;
+  bool answers = true;    // until it is known not to
+  bool was_seen = false;  // or was sealed by the freeze
   bool leads = false;
   std::int64_t led_to = 0;  // the highest index that it showed as the leader
 };
@@ -185,6 +185,7 @@ StepResult freeze_vault(Tools& tools, json::object order) {
   }
   json::object note;
   note["index"] = *index;
+  note["sealed"] = flag_at(order, {"seal"}) ? leader->endpoint().cluster : "";
   note["at"] = std::chrono::floor<std::chrono::milliseconds>(tools.clock.wall_now())
                    .time_since_epoch()
                    .count();
@@ -199,6 +200,10 @@ StepResult await_stop(Tools& tools, json::object order) {
     co_return make_error(ErrorKind::Invalid, "The order names no server.");
   }
   std::vector<Sight> sights(servers.size(), Sight{tools.clock.now()});
+  const json::object frozen = read_note(tools, kFrozenNote);
+  for (std::size_t place = 0; place < servers.size(); ++place) {
+    sights[place].was_seen = servers[place].endpoint().cluster == text_at(frozen, {"sealed"});
+  }
   Result<Done> outcome;
   async::TaskGroup watchers(tools.context);
   for (std::size_t place = 0; place < servers.size(); ++place) {

@@ -4,6 +4,8 @@
 #include "../join/old_release.hpp"
 #include "from_vault.hpp"
 
+#include "baokeeper/base/sentences.hpp"
+
 #include <algorithm>
 
 namespace baokeeper::plugin::moving {
@@ -13,12 +15,6 @@ namespace {
 constexpr std::chrono::seconds kStopPatience{300};
 /// A machine that hangs for a moment is not off.
 constexpr int kQuietSeconds = 3;
-
-Result<Done> scale_vault(Move& move, std::size_t replicas) {
-  const auto scaled = joining::scale(move, move.old.stateful_set, static_cast<int>(replicas));
-  RETURN_IF_ERROR(scaled);
-  return Done{};
-}
 
 /// The leader is sealed, so the chart's preStop has no client to wait for.
 Call delete_pods_call(const Move& move, const std::vector<std::string>& pods) {
@@ -51,12 +47,23 @@ Result<std::string> look_at_old_pods(Move& move) {
   return std::string();
 }
 
+/// All at once, so that the watch has begun before a standby can be elected.
 Result<Done> stop_release(Move& move, const Object& order) {
-  const auto scaled = scale_vault(move, 0);
-  RETURN_IF_ERROR(scaled);
-  const std::vector<Call> calls{step_call(mover_place(move), "await-stop", order),
-                                delete_pods_call(move, move.old.pods)};
-  const auto stop = step_answer(move, mover_place(move), move.world.kubectl.run(calls).front());
+  const Call scale{{"patch",
+                    "statefulset",
+                    move.old.stateful_set,
+                    "--type=merge",
+                    R"(--patch={"spec":{"replicas":0}})",
+                    "--namespace=" + move.old.namespace_}};
+  const auto answers =
+      move.world.kubectl.run(std::vector<Call>{step_call(mover_place(move), "await-stop", order),
+                                               delete_pods_call(move, move.old.pods),
+                                               scale});
+  if (!answers.back().ok()) {
+    return stopped(
+        as_sentence(explain(answers.back(), "scale Vault to 0", repeated_flags(move.request))));
+  }
+  const auto stop = step_answer(move, mover_place(move), answers.front());
   RETURN_IF_ERROR(stop);
   return await(move, [&move] { return look_at_old_pods(move); });
 }
@@ -111,7 +118,10 @@ Result<Done> revive_vault(Move& move) {
       move.release.empty()
           ? "Start the Vault servers that are stopped. Their clients are let in once they run."
           : "Vault is started again.");
-  const auto scaled = move.release.empty() ? Done{} : scale_vault(move, move.old.pods.size());
+  const auto scaled =
+      move.release.empty()
+          ? Object()
+          : joining::scale(move, move.old.stateful_set, static_cast<int>(move.old.pods.size()));
   RETURN_IF_ERROR(scaled);
   for (std::size_t place = 0; place < move.old.addresses.size(); ++place) {
     const auto restarted = move.old.shamir ? Done{} : restart_if_sealed(move, place);

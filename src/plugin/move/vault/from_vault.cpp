@@ -151,6 +151,9 @@ Result<Done> check_again(VaultRun& run) {
   RETURN_IF_ERROR(facts);
   run.facts = std::move(*facts);
   Findings blocking = findings_in(run.facts);
+  if (!run.move.release.empty()) {
+    std::ranges::move(check_keepers(run.move), std::back_inserter(blocking));
+  }
   std::erase_if(blocking, [&run](const Finding& one) {
     return one.grade != Finding::Grade::Blocks || is_skipped(run.move, one.skip);
   });
