@@ -47,9 +47,10 @@ class SwitchStory(unittest.TestCase):
         return answer
 
     def objects(self) -> dict[str, object]:
-        """But for the copy of the certificate that the new cluster needs, which stays after --back."""
+        """But for the copies of certificate and seal key that the new cluster needs, which stay after --back."""
         found = move_command.objects(self.old.namespace, self.vault.namespace)
-        found.pop(f"Secret {self.vault.namespace}/{TLS_SECRET}", None)
+        for name in (TLS_SECRET, "old-key"):
+            found.pop(f"Secret {self.vault.namespace}/{name}", None)
         return found
 
     def weak_token(self) -> str:
@@ -85,6 +86,7 @@ class SwitchStory(unittest.TestCase):
             writer.go_to(self.vault)
             terminal.type("yes")
             self.assertEqual(terminal.end(), 0)
+            self.assertEqual(terminal.shown.count("WHAT STILL POINTS AT THE OLD RELEASE"), 2)
             gap: float = writer.gap_since(began)[0]
         self.assert_moved()
         return gap
@@ -105,7 +107,8 @@ class SwitchStory(unittest.TestCase):
         """Every object is as it was, and the old servers serve."""
         with contextlib.suppress(AssertionError):  # for the message below
             until("what the move made to be gone", lambda: self.objects() == self.before, 30, 0.2)
-        self.assertEqual(self.objects(), self.before)
+        now = self.objects()
+        self.assertEqual([name for name in now | self.before if now.get(name) != self.before.get(name)], [])
         wanted = [f"{RELEASE}-{number}" for number in range(self.old.count)]
         names = lambda: sorted(pod["metadata"]["name"] for pod in api.items("Pod", self.old.namespace))
         until("only the old pods to be left", lambda: names() == wanted, 30, 0.2, last=names)

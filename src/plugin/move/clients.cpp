@@ -100,6 +100,12 @@ std::string new_addresses(const Move& move, const api::Cluster& cluster) {
   return text;
 }
 
+/// After a migration of file storage, move.old describes the interim server.
+std::string_view release_set(const Move& move) {
+  const auto before = kube::text_at(move.progress, {"files", "statefulSet"});
+  return before.empty() ? std::string_view(move.old.stateful_set) : before;
+}
+
 bool is_of_release(const Move& move, const Node& object) {
   return object["metadata.labels"].member("app.kubernetes.io/instance").text() == move.release;
 }
@@ -125,9 +131,8 @@ bool names_service(const Node& node, const std::vector<std::string>& services) {
 
 std::string old_entrances(const Move& move, const Remains& remains) {
   const auto sets = remains.of("StatefulSet");
-  const auto set = std::ranges::find_if(sets, [&move](const Node& one) {
-    return one["metadata.name"].text() == move.old.stateful_set;
-  });
+  const auto set = std::ranges::find_if(
+      sets, [&move](const Node& one) { return one["metadata.name"].text() == release_set(move); });
   const Node labels = set == sets.end() ? Node() : (*set)["spec.template.metadata.labels"];
   std::vector<std::string> services;
   std::string list;
@@ -169,7 +174,7 @@ std::string old_entrances(const Move& move, const Remains& remains) {
 std::string release_removal(const Move& move, const Remains& remains, const std::string& address) {
   Object set;
   for (const Node& one : remains.of("StatefulSet")) {
-    set = one["metadata.name"].text() == move.old.stateful_set ? one.value->get_object() : set;
+    set = one["metadata.name"].text() == release_set(move) ? one.value->get_object() : set;
   }
   const std::string flags = flags_for(move, move.old.namespace_);
   std::string text;
