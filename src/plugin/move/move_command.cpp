@@ -75,8 +75,6 @@ Result<Done> go_forward(Move& move) {
     const auto done = step(move);
     RETURN_IF_ERROR(done);
   }
-  // After the migration the old server has Raft, and only the record knows of the files.
-  move.progress["hadFiles"] = has_files(move) || kube::flag_at(move.progress, {"hadFiles"});
   const auto migrated = migrate_files(move);
   RETURN_IF_ERROR(migrated);
   const auto moved = move.old.vault ? move_from_vault(move) : move_by_join(move);

@@ -174,15 +174,21 @@ Result<Done> ask_to_stop(VaultRun& run) {
                  "new cluster has the data. What is written from then on is lost if you go back.");
 }
 
+Result<Done> remove_restored(Move& move) {
+  if (!is_marked(move, kReleased)) {
+    return Done{};
+  }
+  const auto removed = remove_cluster(move);
+  RETURN_IF_ERROR(removed);
+  vault_progress(move)["unused"] = false;
+  vault_progress(move)[kMadeCluster] = false;
+  return mark(move, kReleased, false);
+}
+
 /// The new cluster first: it must not run beside Vault.
 Result<Done> return_to_vault(Move& move) {
-  if (is_marked(move, kReleased)) {
-    const auto removed = remove_cluster(move);
-    RETURN_IF_ERROR(removed);
-    vault_progress(move)["unused"] = vault_progress(move)[kMadeCluster] = false;
-    const auto marked = mark(move, kReleased, false);
-    RETURN_IF_ERROR(marked);
-  }
+  const auto removed = remove_restored(move);
+  RETURN_IF_ERROR(removed);
   return revive_vault(move);
 }
 
@@ -387,10 +393,7 @@ Result<Done> undo_vault(Move& move) {
   const auto copy = remove_copy(move);
   RETURN_IF_ERROR(copy);
   // The server that a migration of files has made is not the way back: the old release is.
-  if (kube::flag_at(move.progress, {"hadFiles"})) {
-    vault_progress(move)[kFrozen] = false;
-  }
-  const auto returned = return_to_vault(move);
+  const auto returned = move.progress.contains("files") ? remove_restored(move) : return_to_vault(move);
   RETURN_IF_ERROR(returned);
   const auto removed = is_marked(move, kMadeCluster) ? remove_cluster(move) : Done{};
   RETURN_IF_ERROR(removed);
