@@ -1,5 +1,7 @@
 """The Vault that other stories move away from is one: it serves, keeps its data, and can be imported."""
 
+from pathlib import Path
+
 from dev.stage import installation
 from dev.stage.clients import plugin
 from dev.stage.clients.writer import Writer
@@ -18,7 +20,7 @@ class Releases(live_story.LiveStory):
         with Writer(release) as writer:
             until("writes", lambda: len(writer.succeeded) > 5)
         self.assertEqual(writer.lost(), [])
-        kubeconfig = str(installation.operator_log.with_name("kubeconfig"))
+        kubeconfig = str(Path(installation.operator_log).with_name("kubeconfig"))
         imported = plugin.run("import", "vault", "-n", self.namespace, KUBECONFIG=kubeconfig)
         self.assertIn("kind: OpenBaoCluster", imported.stdout, imported.stderr)
         self.assertIn("OpenBao instead of Vault", " ".join(imported.stderr.split()))
