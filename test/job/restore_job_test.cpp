@@ -162,6 +162,20 @@ CORO_TEST_F(RestoreJob, WithoutAManifestMustBeForced) {
   co_await end();
 }
 
+// Whoever writes into the bucket must not get a cluster with data to skip its check of the seal.
+CORO_TEST_F(RestoreJob, OfVaultsDataIsForcedOnlyIntoAnEmptyServer) {
+  co_await begin(R"(path "sys/storage/raft/snapshot" { capabilities = ["read"] }
+                    path "sys/storage/raft/snapshot-force" { capabilities = ["update"] })");
+  change_manifest([](snapshot::Manifest& manifest) { manifest.vault = "1.21.4"; });
+  EXPECT_EQ((co_await restore(inputs())).submission, Submission::Refused);
+  request();
+  auto into_empty = inputs();
+  into_empty.into_empty = true;
+  const auto report = co_await restore(std::move(into_empty));
+  EXPECT_TRUE(report.succeeded()) << report.message;
+  co_await end();
+}
+
 // S3 answers "access denied" of a missing object to whoever may not list the bucket.
 CORO_TEST_F(RestoreJob, IsForcedWithoutAManifestByWhoMayOnlyRead) {
   co_await begin();

@@ -1,17 +1,22 @@
 """`kubectl baokeeper move` brings a real Vault over with everything, and loses no acknowledged write."""
 
 import base64
+import os
 import sys
 import tempfile
+import unittest
 
 from dev.stage.clients import api, from_vault, move_command
 from dev.stage.clients.cluster import NEWER_VERSION, VERSION, Cluster
-from dev.stage.services import vault_data, vault_program
+from dev.stage.clients.openbao import Endpoint
+from dev.stage.services import postgres, vault_data, vault_program
 from dev.stage.services.key_store import KeyStore
 from dev.stage.services.vault_release import AUDIT_FILE, THRESHOLD, VaultRelease
 from dev.stage.waiting import until
 from test.live import live_story
 
+PASSWORD = "of-the-database-owner"
+CREATE_USER = """create role "{{name}}" login password '{{password}}'"""
 QUOTAS = "sys/quotas/rate-limit"
 
 
@@ -158,6 +163,55 @@ class Switch(VaultStory):
         self.assertEqual(self.vault.read(self.vault.leader_endpoint(), "late"), "after the first snapshot")
 
 
+class WithTraps(VaultStory):
+    @unittest.skipIf(postgres.lacks(), postgres.lacks())
+    def test_a_database_and_a_mount_that_is_left_out(self):
+        self.enterContext(postgres.running(PASSWORD))
+        postgres.execute(PASSWORD, "create role app login")
+        old = self.release()
+        old.ask("POST", "sys/mounts/db", {"type": "database"})
+        old.ask("POST", "db/config/shop", {"plugin_name": "postgresql-database-plugin", "allowed_roles": "*",
+                "connection_url": postgres.CONNECTION_URL, "username": postgres.USER, "password": PASSWORD})
+        old.ask("POST", "db/roles/reader", {"db_name": "shop", "creation_statements": CREATE_USER})
+        role = {"db_name": "shop", "username": "app"}
+        old.ask("POST", "db/static-roles/app", {**role, "rotation_schedule": "0 3 * * SAT"})
+        old.ask("POST", "sys/mounts/aws", {"type": "aws"})
+        old.ask("POST", "aws/roles/deploy", {"credential_type": "assumed_role", "role_arns": "arn:aws:iam::1:role/x"})
+        lease, password = old.ask("GET", "db/creds/reader"), old.ask("GET", "db/static-creds/app")["data"]["password"]
+        mover = self.person("--skip=mount:aws/,NoRotationSchedule")
+        refused = mover.run("--yes")
+        self.assertEqual(refused.returncode, 1)
+        self.assertIn("STOP NoRotationSchedule", refused.stdout)
+        self.assertEqual(api.items("OpenBaoRestore", self.namespace), [])
+
+        old.ask("POST", "db/static-roles/app", {**role, "rotation_period": "168h"})
+        self.assert_moved(mover.run("--yes"))
+        new, token = self.vault.leader_endpoint(), old.token()
+        self.assertNotIn("aws/", new.call("GET", "sys/mounts", None, token)[1]["data"])
+        self.assertTrue(postgres.admits("app", password))
+        self.assertTrue(postgres.admits(lease["data"]["username"], lease["data"]["password"]))
+        self.assertEqual(new.call("PUT", "sys/leases/revoke", {"lease_id": lease["lease_id"], "sync": True}, token)[0], 204)
+        self.assertFalse(postgres.admits(lease["data"]["username"], lease["data"]["password"]))
+
+
+class Large(VaultStory):
+    def test_a_gibibyte(self):
+        old = self.release(tls=False)
+        old.enable_store()
+        leader, values = old.leader_endpoint(), {}
+        for number in range(2048):
+            value = base64.b64encode(os.urandom(384 * 1024)).decode()
+            values[f"large-{number}"] = hash(value)
+            self.assertEqual(leader.call("PUT", f"kv/large-{number}", {"value": value}, old.token(), 60)[0], 204)
+        with from_vault.StubbornWriter(old, self.vault) as writer:
+            self.assertEqual(self.person("--timeout=15m").run("--yes").returncode, 0)
+            until("a write to the new cluster", lambda: writer.at_new)
+        new = Endpoint(self.vault.pod(0)["status"]["podIP"], None, "")
+        print(f"from the freeze to the first write: {writer.gap():.1f} s")
+        self.assertEqual((writer.lost(new), self.kept.prove(new)), ([], []))
+        self.assertEqual({key: hash(self.vault.read(new, key)) for key in values}, values)
+
+
 class Refusals(VaultStory):
     def test_a_wrong_key_and_a_token_without_rights(self):
         old = self.release()
@@ -243,6 +297,21 @@ class Interruptions(VaultStory):
         self.assertEqual(writer.lost(self.vault.leader_endpoint()), [])
         self.assertEqual(self.vault.read(self.vault.leader_endpoint(), "between"), "two runs")
         self.assertEqual(self.quotas(self.vault), {})
+
+    def test_vault_is_started_while_the_restore_waits(self):
+        old = self.release()
+        mover = self.person()
+        mover.kill_after("mover await-stop")
+        until("Vault to be off", lambda: not old.pods())
+        old.start()
+        old.ask("DELETE", f"{QUOTAS}/baokeeper-move")
+        old.ask("PUT", "sys/mounts/kv", {"type": "kv"})
+        old.ask("PUT", "kv/later", {"value": "than the snapshot"})
+        self.vault.change(restoreFrom={"wait": False})
+        self.vault.wait_condition("Degraded", "RestoreFromFailed", "True")
+        self.assertFalse(self.vault.status().get("initialized"))
+        self.assert_moved(mover.run("--yes"))
+        self.assertEqual(self.vault.read(self.vault.leader_endpoint(), "later"), "than the snapshot")
 
 
 if __name__ == "__main__":

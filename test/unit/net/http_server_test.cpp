@@ -170,6 +170,26 @@ TEST_F(HttpServerTest, StreamsAndEndsThem) {
   EXPECT_TRUE(destroyed);
 }
 
+TEST_F(HttpServerTest, StreamOfKnownLengthIsNotChunked) {
+  async::Notify more(context_);
+  bool destroyed = false;
+  const auto origin = serve([&](HttpRequest) {
+    HttpReply reply;
+    reply.headers.add("Content-Length", "4");
+    reply.body = "0";
+    reply.source = std::make_unique<Counter>(more, destroyed);
+    return [](HttpReply ready) -> async::Task<HttpReply> { co_return ready; }(std::move(reply));
+  });
+  const auto talking = start(exchange(origin.port, "GET / HTTP/1.1\r\n\r\n"));
+  poll();
+  for (int i = 0; i < 4; ++i) {
+    more.notify_all();
+    poll();
+  }
+  EXPECT_TRUE(talking->done);
+  EXPECT_EQ(talk_, "HTTP/1.1 200 OK\r\nContent-Length: 4\r\nConnection: close\r\n\r\n0123");
+}
+
 TEST_F(HttpServerTest, StreamEndsWhenItsClientLeaves) {
   async::Notify more(context_);
   bool destroyed = false;
