@@ -71,7 +71,7 @@ class Files(LiveStory, SwitchStory):
         self.ask_old("PUT", "team/identity/oidc/config", {"issuer": f"{ISSUER}:8443"})
         keys, pod = mover.keys, self.old_pod()
         mover.keys = [*keys[:-1], wrong_key(keys[-1])]
-        self.assertIn("The old server was not stopped", self.ends(1, "--yes"))
+        self.assertIn("The old server was not touched", self.ends(1, "--yes"))
         self.assert_as_before()
         self.assertEqual(self.old_pod(), pod)
         mover.keys = keys
@@ -120,6 +120,8 @@ class Files(LiveStory, SwitchStory):
         write_to_the_old_server("first")
         api.merge("StatefulSet", self.home, "openbao", {"spec": {"replicas": 0}})
         self.assertIn("may have data that the copy lacks", self.ends(1, "--yes"))
+        mover.kill_after(CREATED, "--skip=OldServerRanAgain")
+        self.assertEqual([self.old.read(self.old.service(), key) for key in ("before", "meanwhile")], ["yes", None])
         self.ends(0, "--back", "--yes")
         self.assertEqual(self.old.read(self.old.service(), "meanwhile"), "first")
 

@@ -109,7 +109,7 @@ Error give_up(Move& move, const Error& failure) {
       failure.kind,
       failure.message + (was_stopped ? " The migration was taken back, and the old server "
                                        "serves again with all its data."
-                                     : " The old server was not stopped, and serves as before."));
+                                     : " The old server was not touched."));
 }
 
 Result<Done> verify_stored_keys(Move& move, const Interim& interim) {
@@ -143,6 +143,9 @@ Result<Done> stop_old_server(Move& move, const Release& release) {
     } else if (!record_of(move).contains("issuers")) {
       return read.error();
     }
+  }
+  if (!record_of(move).contains("issuers")) {
+    return stopped("The old server does not run. Start it and unseal it first.");
   }
   const auto entered = enter(move, "Stopping");
   RETURN_IF_ERROR(entered);
