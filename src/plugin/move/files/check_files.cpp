@@ -1,5 +1,6 @@
 // Whether a server with file or PebbleDB storage can be stopped, migrated, and started again.
 #include "old_server.hpp"
+#include "scripts.hpp"
 
 namespace baokeeper::plugin::moving {
 namespace files {

@@ -2,6 +2,7 @@
 
 #include "../join/old_release.hpp"
 #include "raft_config.hpp"
+#include "scripts.hpp"
 
 #include "baokeeper/base/base64.hpp"
 
@@ -12,21 +13,8 @@ namespace {
 
 constexpr const char* kInterimLabel = "openbao.org/interim";
 constexpr const char* kNewVolume = "baokeeper-data";
-constexpr const char* kOldPath = "/baokeeper-old";
 
 Error unfit(std::string words) { return make_error(ErrorKind::Invalid, std::move(words)); }
-
-std::string word(std::string_view text) {
-  std::string quoted = "'";
-  for (const char letter : text) {
-    quoted += letter == '\'' ? std::string("'\\''") : std::string(1, letter);
-  }
-  return quoted + "'";
-}
-
-std::string as_directory(std::string_view path) {
-  return std::string(path.substr(0, path.find_last_not_of('/') + 1)) + "/";
-}
 
 /// The objects of a list in `owner`, to be changed in place.
 std::vector<Object*> items_of(Object& owner, std::string_view list) {
@@ -288,55 +276,6 @@ Object claim_of(const Release& release, const Object& manifest) {
   return claim;
 }
 
-/// The whole mount, because plugins or certificates may lie beside the data.
-std::string copy_script(const std::string& to) {
-  return "mkdir -p " + word(to) + "\nfor f in " + kOldPath + "/* " + kOldPath +
-         "/.[!.]*; do\n  if [ -e \"$f\" ] && [ \"${f##*/}\" != lost+found ]; then cp -RP \"$f\" " +
-         word(to) + "; fi\ndone\n";
-}
-
-std::string migrate_script(const Release& release,
-                           const std::string& from,
-                           const std::string& destination,
-                           const std::string& file) {
-  const std::string config = "storage_source \"" + release.old.storage +
-                             "\" {\n  path = " + json::serialize(json::string(from)) + "\n}\n" +
-                             destination;
-  return "printf %s " + word(config) + " > " + word(file) + "\n" + server_program(release) +
-         " operator migrate -log-level=error -config=" + word(file);
-}
-
-/// `root`: where the data's volume is mounted, with a slash at its end.
-void write_scripts(const Release& release,
-                   const std::string& root,
-                   const std::string& cluster_address,
-                   Interim& interim) {
-  const std::string raft = root + "baokeeper-raft";
-  const std::string below = as_directory(release.old.storage_path).substr(root.size());
-  interim.migrate =
-      copy_script(root) + "mkdir " + word(raft) + "\n" +
-      migrate_script(release,
-                     root + below,
-                     "storage_destination \"raft\" {\n" + raft_settings(raft, interim.pod) +
-                         "}\ncluster_addr = \"" + cluster_address + "\"\n",
-                     raft + ".hcl");
-  interim.start = ": > " + word(raft + ".start");
-  if (release.old.storage == "file") {
-    interim.print_stored_keys = stored_keys_script(kOldPath + ("/" + below));
-    return;
-  }
-  // Only OpenBao can read PebbleDB, so it writes the entries of a copy as files.
-  const std::string trial = root + "baokeeper-trial/";
-  interim.print_stored_keys =
-      "trial=" + word(trial) + "\ntrap 'rm -rf \"$trial\"' EXIT\n" + copy_script(trial + "copy/") +
-      migrate_script(release,
-                     trial + "copy/" + below,
-                     "storage_destination \"file\" {\n  path = " +
-                         json::serialize(json::string(trial + "files")) + "\n}\n",
-                     trial + "migrate.hcl") +
-      " -start=core/hsm >&2\n" + stored_keys_script(trial + "files");
-}
-
 bool can_share(const Release& release) {
   const auto& modes = kube::array_at(release.claim, {"spec", "accessModes"});
   return std::ranges::count(modes, json::value("ReadWriteOncePod")) == 0 &&
@@ -348,18 +287,6 @@ bool can_share(const Release& release) {
 std::string server_container(const Release& release) {
   Object spec = kube::object_at(release.stateful_set, {"spec", "template", "spec"});
   return named(spec, "containers", "openbao") != nullptr ? "openbao" : "vault";
-}
-
-std::string server_program(const Release& release) { return release.old.vault ? "vault" : "bao"; }
-
-// Vault's chart starts OpenBao's image under the name vault.
-std::string stop_script(const Release& release) {
-  return std::string("kill -TERM $(pidof ") + (release.old.vault ? "vault" : "bao vault") +
-         ") || true";
-}
-
-std::string stored_keys_script(std::string_view path) {
-  return "cat " + word(as_directory(path) + "core/hsm/_barrier-unseal-keys");
 }
 
 std::vector<std::pair<std::string, std::string>> mounted_configs(const Release& release) {
@@ -409,7 +336,7 @@ Result<Interim> plan_interim(const Release& release, const Object& manifest) {
         "Give it the chart's own command, and a subPath.");
   }
   const std::string root = as_directory(kube::text_at(place.mount, {"mountPath"}));
-  interim.config = replace_config(release, interim, root + "baokeeper-raft", spec);
+  interim.config = replace_config(release, interim, root + kRaftDirectory, spec);
   if (interim.config.empty()) {
     return unfit(
         "No .hcl or .json file in a ConfigMap or Secret that the server mounts has a "
@@ -418,10 +345,8 @@ Result<Interim> plan_interim(const Release& release, const Object& manifest) {
   const std::string cluster_address =
       "https://" + interim.host + ":" + std::to_string(joining::api_port(release.old) + 1);
   const bool has_old_volume = replace_data(place, interim.name, spec);
-  adapt_server(release,
-               cluster_address,
-               root + "baokeeper-raft.start",
-               *named(spec, "containers", interim.container));
+  adapt_server(
+      release, cluster_address, root + kStartFile, *named(spec, "containers", interim.container));
   // They would keep it away from the old pod's node.
   kube::make_at(spec, {"affinity"}).erase("podAntiAffinity");
   spec.erase("topologySpreadConstraints");

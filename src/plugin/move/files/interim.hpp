@@ -51,12 +51,7 @@ struct Interim {
 /// why this release cannot be migrated.
 Result<Interim> plan_interim(const Release& release, const Object& manifest);
 
-/// The name of the server's container, and that of its program.
+/// The name of the server's container.
 std::string server_container(const Release& release);
-std::string server_program(const Release& release);
-/// A script that ends the server in its container.
-std::string stop_script(const Release& release);
-/// A script that prints the entry with the sealed root key, from file storage at `path`.
-std::string stored_keys_script(std::string_view path);
 
 }  // namespace baokeeper::plugin::moving::files

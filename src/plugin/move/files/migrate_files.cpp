@@ -10,6 +10,7 @@
 #include "../join/move_from.hpp"
 #include "../join/old_release.hpp"
 #include "old_server.hpp"
+#include "scripts.hpp"
 #include "start_server.hpp"
 
 #include "baokeeper/base/url.hpp"

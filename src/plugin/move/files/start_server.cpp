@@ -2,6 +2,7 @@
 
 #include "../join/old_release.hpp"
 #include "old_server.hpp"
+#include "scripts.hpp"
 
 #include "baokeeper/base/url.hpp"
 
