@@ -113,6 +113,8 @@ clusterDomain: $CLUSTER_DOMAIN
 resolvConf: $CLUSTER_DIR/resolv.conf
 imageGCHighThresholdPercent: 100
 imageGCLowThresholdPercent: 99
+# The default is a share of the disk: on a large one, images would be deleted with tens of GB free.
+evictionHard: {memory.available: 100Mi, nodefs.available: 2Gi, imagefs.available: 2Gi}
 EOT
   # The kubelet knows this field since 1.31.
   [ "$CLUSTER_KUBERNETES" = 1.30 ] || echo "failCgroupV1: false" >>kubelet.yaml
