@@ -63,6 +63,13 @@ class SwitchStory(unittest.TestCase):
         self.assertEqual(ended.returncode, code, ended.stdout)
         return ended.stdout
 
+    def go_back_killed_after_each_change(self) -> None:
+        """Its last change deletes the record. The pod that it would delete next ends by itself, but only after a day."""
+        kills, ended = self.mover.kill_after_each_change("--back")
+        self.assertGreater(kills, 5)
+        self.assertIn("No move has begun here", ended.stdout)
+        api.delete("Pod", self.old.namespace, f"{RELEASE}-mover", missing_ok=True)
+
     @contextlib.contextmanager
     def writing(self, suffix: str = "") -> Iterator[Writer]:
         """A client at the old address. No write that it was told had succeeded is lost at the end."""

@@ -70,7 +70,7 @@ class Chart(LiveStory, SwitchStory):
                 if phase:
                     moving_in.wait_word(self.vault, phase)
                 if phase == "AwaitingRelease":
-                    self.assertEqual(mover.kill_after_each_change("--back")[1].returncode, 1)  # its last change is the record's end
+                    self.go_back_killed_after_each_change()
                 else:
                     self.ends(0, "--back")
                 self.assert_as_before()

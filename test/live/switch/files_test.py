@@ -102,9 +102,11 @@ class Files(LiveStory, SwitchStory):
         mover.kill_after(CREATED)
         self.assertTrue(self.old.write(self.old.service(), "lost", "yes"))
         self.assertEqual(self.old_files(), files)
+        api.delete("Pod", self.home, "openbao-interim-0")
+        until("the interim server to be sealed", lambda: self.old.service().health()[0] == 503)
         self.assertIn("since is lost", self.ends(2, "--back"))  # nobody can answer
         self.assertEqual(self.old.read(self.old.service(), "lost"), "yes")
-        mover.kill_after_each_change("--back")
+        self.go_back_killed_after_each_change()
         self.assert_as_before()
         self.assertIsNone(self.old.read(self.old.service(), "lost"))
 

@@ -123,13 +123,25 @@ Result<Object> own_cluster(Move& move) {
   return Object{};
 }
 
+/// Nobody else knows of the interim server, which may have restarted. It is not awaited: once a new
+/// server leads, it no longer tells the state of its seal.
+Result<Done> unseal_interim(Move& move) {
+  if (!move.progress.contains("files") || move.keys.empty()) {
+    return Done{};
+  }
+  Object order = order_for_old(move);
+  order["path"] = "sys/seal-status";
+  const auto answer = run_step(move, "request", order);
+  RETURN_IF_ERROR(answer);
+  return kube::flag_at(*answer, {"body", "sealed"}) ? unseal(move, move.old.addresses.front())
+                                                    : Done{};
+}
+
 Result<Done> prepare(Move& move, const Object& cluster) {
   const Standing standing = standing_of(cluster);
   const bool has_old_seal = standing.no_way_back.empty();
-  if (has_old_seal && move.progress.contains("files") && !move.keys.empty()) {
-    const auto open = unseal(move, move.old.addresses.front());  // it may have restarted
-    RETURN_IF_ERROR(open);
-  }
+  const auto open = has_old_seal ? unseal_interim(move) : Done{};
+  RETURN_IF_ERROR(open);
   const auto provided = provide_move_secrets(move, has_old_seal);
   RETURN_IF_ERROR(provided);
   const auto admitted = admit_new_servers(move);
@@ -231,7 +243,9 @@ Result<Done> roll_back(Move& move, const Standing& standing) {
   if (standing.kind == Kind::TakenBack) {
     return Done{};
   }
-  // The operator needs a token for the way back, too.
+  // The operator needs a leader and a token for the way back, too.
+  const auto open = unseal_interim(move);
+  RETURN_IF_ERROR(open);
   const auto provided = provide_move_secrets(move, false);
   RETURN_IF_ERROR(provided);
   if (standing.kind != Kind::GoingBack) {
