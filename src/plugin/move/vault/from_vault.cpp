@@ -393,7 +393,8 @@ Result<Done> undo_vault(Move& move) {
   const auto copy = remove_copy(move);
   RETURN_IF_ERROR(copy);
   // The server that a migration of files has made is not the way back: the old release is.
-  const auto returned = move.progress.contains("files") ? remove_restored(move) : return_to_vault(move);
+  const auto returned =
+      move.progress.contains("files") ? remove_restored(move) : return_to_vault(move);
   RETURN_IF_ERROR(returned);
   const auto removed = is_marked(move, kMadeCluster) ? remove_cluster(move) : Done{};
   RETURN_IF_ERROR(removed);
