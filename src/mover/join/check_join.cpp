@@ -1,6 +1,7 @@
 // The operator's checks before a move, in the words of the command.
 #include "join_steps.hpp"
 
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/operations/move_check.hpp"
 
 #include <array>
@@ -49,7 +50,7 @@ bool is_precondition(std::string_view check) {
 StepResult check_join(Tools& tools, json::object order) {
   auto cluster = api::parse_cluster(object_at(order, {"manifest"}));
   CO_RETURN_IF_ERROR(cluster);
-  const std::string secret(text_at(cluster->spec, {"moveFrom", "tokenSecretRef", "name"}));
+  const std::string secret(text_at(cluster->spec, schema::kSpec.moveFrom.tokenSecretRef.name));
   operations::MoveTrial trial;
   trial.cluster = std::move(*cluster);
   for (const Server& server : servers_of(tools, order)) {

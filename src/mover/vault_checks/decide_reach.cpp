@@ -3,6 +3,7 @@
 #include "judge.hpp"
 
 #include "baokeeper/api/audit_storage.hpp"
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/base/url.hpp"
 #include "baokeeper/resources/reachability.hpp"
@@ -20,7 +21,7 @@ constexpr const char* kAuditCheck = "AuditDevicesMatch";
 
 /// The manifest's own rule decides, so that the move never writes one that is refused.
 bool can_be_provided(std::string_view file, api::Cluster cluster) {
-  cluster.spec["formerAuditFiles"] = json::array(1, json::value(file));
+  put_at(cluster.spec, schema::kSpec.formerAuditFiles) = json::array(1, json::value(file));
   return std::ranges::none_of(api::broken_rules(cluster), [](const auto& problem) {
     return problem.path.starts_with("spec.formerAuditFiles");
   });
@@ -104,10 +105,12 @@ std::string judge_socket(const std::string& path,
 }
 
 bool is_declared(const api::Cluster& cluster, std::string_view path) {
-  return std::ranges::any_of(array_at(cluster.spec, {"audit"}), [path](const auto& device) {
-    const std::string name(device.is_object() ? text_at(device.get_object(), {"path"}) : "");
-    return name == path || name + "/" == path;
-  });
+  return std::ranges::any_of(
+      array_at(cluster.spec, schema::kSpec.audit), [path](const auto& device) {
+        const std::string name(
+            device.is_object() ? text_at(device.get_object(), schema::kAuditDevice.path) : "");
+        return name == path || name + "/" == path;
+      });
 }
 
 void judge_devices_together(const AuditDevices& all, Verdict& verdict) {
@@ -143,7 +146,7 @@ void judge_devices_together(const AuditDevices& all, Verdict& verdict) {
 void judge_token_review(const servers::MountNeeds& needs, const Wish& wish, Verdict& verdict) {
   const char* check = "TokenReviewAllowed";
   if (!needs.review_with_pod.empty() &&
-      !flag_at(wish.cluster.spec, {"serviceAccount", "tokenReview"})) {
+      !flag_at(wish.cluster.spec, schema::kSpec.serviceAccount.tokenReview)) {
     verdict.findings.push_back(
         {Grade::Blocks,
          check,

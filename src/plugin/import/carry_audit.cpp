@@ -64,12 +64,13 @@ void carry_device(Draft& draft, const std::string& type, const Node& block) {
     }
   }
   // OpenBao refuses to lead with other options for a device that the data has.
-  const std::string_view file = kube::text_at(device, {"options", "file_path"});
-  if (draft.runs() && (device.contains("httpOptions") || block["local"].flag() ||
-                       is_among(file, "/dev/stdout stderr"))) {
-    std::string path(kube::text_at(device, {"path"}));
+  const std::string_view file =
+      kube::text_at(object_at(device, schema::kAuditDevice.options), {"file_path"});
+  if (draft.runs() && (!at(device, schema::kAuditDevice.httpOptions).is_null() ||
+                       block["local"].flag() || is_among(file, "/dev/stdout stderr"))) {
+    std::string path(text_at(device, schema::kAuditDevice.path));
     path.erase(path.find_last_not_of('/') + 1);
-    device["path"] = path + "-moved";
+    put_at(device, schema::kAuditDevice.path) = path + "-moved";
     draft.note("The operator writes the options of audit device " + shown(path) +
                " differently, so it is called " + shown(path) +
                "-moved and hashes with a new salt.");

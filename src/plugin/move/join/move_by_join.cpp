@@ -6,6 +6,8 @@
 #include "old_release.hpp"
 #include "standing.hpp"
 
+#include "baokeeper/api/schema/paths.hpp"
+
 #include <algorithm>
 #include <ostream>
 #include <set>
@@ -89,7 +91,7 @@ Result<Done> provide_cluster(Move& move, const Object& cluster) {
     say(move, "Creating OpenBaoCluster " + move.name + " in namespace " + move.namespace_ + ".");
     return apply_object(move, move.manifest);
   }
-  json::array skipped = kube::array_at(cluster, {"spec", "upgrade", "skipChecks"});
+  json::array skipped = array_at(cluster, schema::kOpenBaoCluster.spec.upgrade.skipChecks);
   const std::size_t before = skipped.size();
   for (const auto& check : kube::array_at(cluster, {"status", "moveIn", "checks"})) {
     const json::value name(check.is_object() ? kube::text_at(check.get_object(), {"name"}) : "");

@@ -1,6 +1,7 @@
 #include "standing.hpp"
 
 #include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/schema/paths.hpp"
 
 #include <algorithm>
 
@@ -65,7 +66,8 @@ Standing::Kind kind_of(const api::Cluster& cluster, const api::MoveInStatus& sta
   using enum Standing::Kind;
   const auto handled = api::handled_requests(cluster);
   const auto is_pending = [&](std::string_view request, const std::string& last) {
-    const auto value = kube::text_at(cluster.spec, {"upgrade", "requests", request});
+    const auto value =
+        kube::text_at(object_at(cluster.spec, schema::kSpec.upgrade.requests), {request});
     return !value.empty() && value != last;
   };
   if (status.completed_at) {
