@@ -40,6 +40,7 @@ constexpr NamedStep kNamedSteps[] = {
     {"quotas", read_quotas},
     {"freeze", freeze_vault},
     {"await-stop", await_stop},
+    {"call-off", call_off},
     {"thaw", thaw_server},
 };
 

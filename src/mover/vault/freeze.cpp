@@ -13,6 +13,7 @@ namespace baokeeper::mover {
 namespace {
 
 constexpr std::string_view kFrozenNote = "frozen.json";
+constexpr std::string_view kRunNote = "run.json";
 constexpr std::chrono::milliseconds kStillFor{250};
 constexpr std::chrono::milliseconds kWatchPause{20};
 constexpr std::chrono::seconds kStillWithin{10};
@@ -26,6 +27,27 @@ Error keeps_writing() {
                     "has all data. Each client address gets one request through, and leases that "
                     "expire and passwords that rotate write too. Cut the clients off in the "
                     "network, or choose a quieter time.");
+}
+
+/// A step outlives an interrupted command, and must not act against the next one.
+bool is_called_off(const Tools& tools, const json::object& order) {
+  return text_at(read_note(tools, kRunNote), {"run"}) != text_at(order, {"run"});
+}
+
+Error called_off() {
+  return make_error(ErrorKind::Cancelled, "Another run of the command has taken this move over.");
+}
+
+/// Ends the steps of the run before, and withdraws what they have made.
+Result<Done> begin_run(const Tools& tools, std::string_view run) {
+  json::object note;
+  note["run"] = run;
+  for (const std::string_view name : {kRunNote, kGuardFile, kFrozenNote}) {
+    const auto written = write_note(tools, name, name == kRunNote ? note : json::object());
+    RETURN_IF_ERROR(written);
+  }
+  withdraw_snapshot(tools, kFinalSnapshot);
+  return Done{};
 }
 
 /// Nothing where the server does not lead, or has not applied all that is committed.
@@ -62,6 +84,9 @@ async::Task<Result<std::int64_t>> whole_snapshot(Tools& tools, Server leader, js
     const auto taken = co_await take_snapshot(tools, leader, order);
     CO_RETURN_IF_ERROR(taken);
     const Reply after = co_await leader.get("sys/leader");
+    if (is_called_off(tools, order)) {
+      co_return called_off();
+    }
     if (settled_index(after) != *index) {
       continue;
     }
@@ -79,7 +104,7 @@ async::Task<Result<std::int64_t>> whole_snapshot(Tools& tools, Server leader, js
 /// So that an interrupted command does not leave the clients outside.
 async::Task<Error> thawed_after(Tools& tools, json::object order, Error error) {
   const auto leader = co_await leader_among(servers_of(tools, order));
-  if (leader) {
+  if (leader && !is_called_off(tools, order)) {
     static_cast<void>(co_await let_clients_in(*leader, object_at(order, {"quotas"})));
   }
   co_return error;
@@ -140,6 +165,10 @@ async::Task<void> follow_to_end(Tools& tools,
   std::int64_t has = number_at(frozen, {"index"});
   std::string trouble;
   while (tools.clock.now() < end) {
+    if (is_called_off(tools, order)) {
+      *outcome = called_off();
+      co_return;
+    }
     const auto newest = std::ranges::max_element(*sights, {}, &Sight::led_to);
     const bool behind = has == 0 || newest->led_to > has;
     const auto since = tools.clock.now() - quiet;
@@ -166,12 +195,15 @@ async::Task<void> follow_to_end(Tools& tools,
 
 }  // namespace
 
+StepResult call_off(Tools& tools, json::object /*order*/) {
+  const auto begun = begin_run(tools, "none");
+  CO_RETURN_IF_ERROR(begun);
+  co_return json::object();
+}
+
 StepResult freeze_vault(Tools& tools, json::object order) {
-  for (const std::string_view note : {kGuardFile, kFrozenNote}) {
-    const auto cleared = write_note(tools, note, {});
-    CO_RETURN_IF_ERROR(cleared);
-  }
-  withdraw_snapshot(tools, kFinalSnapshot);
+  const auto begun = begin_run(tools, text_at(order, {"run"}));
+  CO_RETURN_IF_ERROR(begun);
   withdraw_snapshot(tools, kRehearsalSnapshot);
   const auto leader = co_await leader_among(servers_of(tools, order));
   CO_RETURN_IF_ERROR(leader);
@@ -219,7 +251,12 @@ StepResult await_stop(Tools& tools, json::object order) {
   }
   const auto noted = write_note(tools, kGuardFile, guard);
   CO_RETURN_IF_ERROR(noted);
-  co_return offer_snapshot(tools, kFinalSnapshot, order);
+  auto offered = offer_snapshot(tools, kFinalSnapshot, order);
+  if (is_called_off(tools, order)) {
+    withdraw_snapshot(tools, kFinalSnapshot);
+    co_return called_off();
+  }
+  co_return offered;
 }
 
 }  // namespace baokeeper::mover

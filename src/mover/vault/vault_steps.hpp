@@ -29,6 +29,9 @@ StepResult freeze_vault(Tools& tools, json::object order);
 /// Waits until no server has answered for `quietSeconds`, with a new snapshot after every write,
 /// and puts the last one into the store. After `seconds` it lets clients in again, and fails.
 StepResult await_stop(Tools& tools, json::object order);
+/// Ends a freeze or a wait that still runs, and withdraws the final snapshot. Those two steps know
+/// their run by `run` in their orders.
+StepResult call_off(Tools& tools, json::object order);
 /// Takes a freeze back, at Vault or in the restored data. `waiting` says why it could not yet.
 StepResult thaw_server(Tools& tools, json::object order);
 

@@ -129,7 +129,12 @@ async::Task<void> ask_for_snapshot(Pass& pass, std::optional<api::Restore> resto
     co_return;
   }
   pass.requeue_after(kAwaitCorrection);  // no watch tells of the seal key
-  if (!restore && flag_at(pass.cluster.spec, schema::kSpec.restoreFrom.wait)) {
+  const bool has_failed = restore && restore->status.phase == api::RestorePhase::Failed;
+  if ((!restore || has_failed) && flag_at(pass.cluster.spec, schema::kSpec.restoreFrom.wait)) {
+    if (has_failed && !restore->deleting) {  // so that the next one begins at once
+      co_await remove_by_uid(
+          pass, pass.ref(kube::kOpenBaoRestores, restore->key.name), restore->uid);
+    }
     pass.facts.progress =
         "The empty server runs. It gets its snapshot when spec.restoreFrom.wait is removed.";
     co_return;

@@ -2,6 +2,7 @@
 
 import base64
 import os
+import subprocess
 import sys
 import tempfile
 import unittest
@@ -297,6 +298,17 @@ class Interruptions(VaultStory):
         self.assertEqual(writer.lost(self.vault.leader_endpoint()), [])
         self.assertEqual(self.vault.read(self.vault.leader_endpoint(), "between"), "two runs")
         self.assertEqual(self.quotas(self.vault), {})
+
+    def test_a_step_that_outlives_the_command_does_not_disturb_the_next(self):
+        old = self.release(tls=False)
+        mover = self.person(by_address=True)
+        with mover.at_a_terminal("--yes") as terminal:
+            terminal.until("Stop every Vault server now")
+            until("the watch", lambda: subprocess.run(["pgrep", "-f", "^/baokeeper mover await-stop"]).returncode == 0)
+        self.assertEqual(mover.run("--back", "--yes").returncode, 0)
+        self.assertEqual(subprocess.run(["pgrep", "-f", "mover await-stop"]).returncode, 1)
+        self.assert_vault_serves()
+        self.assertEqual(old.leader_endpoint().health()[0], 200)
 
     def test_vault_is_started_while_the_restore_waits(self):
         old = self.release()

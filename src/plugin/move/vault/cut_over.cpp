@@ -82,6 +82,18 @@ Result<Done> have_person_stop(Move& move, Object order) {
                  "leases and rotating passwords beside the new cluster. Are they all off?");
 }
 
+/// A pod that is being deleted still answers, and would take the keys in vain.
+Result<std::string> look_at_ending_pod(Move& move, std::size_t place) {
+  if (place >= move.old.pods.size()) {
+    return std::string();
+  }
+  const auto pod = read_object(move, move.old.namespace_, "pod", move.old.pods[place]);
+  RETURN_IF_ERROR(pod);
+  return pod->empty() || kube::is_deleting(*pod)
+             ? "Pod " + move.old.pods[place] + " has not been made again yet."
+             : "";
+}
+
 /// A server with auto-unseal that was sealed by a request unseals itself only when it starts.
 Result<Done> restart_if_sealed(Move& move, std::size_t place) {
   Object order = order_for_old(move);
@@ -102,6 +114,7 @@ Result<Done> stop_vault(VaultRun& run) {
   const auto limit = timeout_of(move.request);
   RETURN_IF_ERROR(limit);
   Object order = snapshot_order(run);
+  order["run"] = move.world.token();
   order["seal"] = !move.release.empty();
   order["seconds"] = std::min(*limit, kStopPatience).count();
   const auto frozen = run_step(move, "freeze", order);
@@ -114,6 +127,8 @@ Result<Done> revive_vault(Move& move) {
   if (!kube::flag_at(vault_progress(move), {kFrozen})) {
     return Done{};
   }
+  const auto called_off = run_step(move, "call-off", {});
+  RETURN_IF_ERROR(called_off);
   say(move,
       move.release.empty()
           ? "Start the Vault servers that are stopped. Their clients are let in once they run."
@@ -124,6 +139,8 @@ Result<Done> revive_vault(Move& move) {
           : joining::scale(move, move.old.stateful_set, static_cast<int>(move.old.pods.size()));
   RETURN_IF_ERROR(scaled);
   for (std::size_t place = 0; place < move.old.addresses.size(); ++place) {
+    const auto stays = await(move, [&move, place] { return look_at_ending_pod(move, place); });
+    RETURN_IF_ERROR(stays);
     const auto restarted = move.old.shamir ? Done{} : restart_if_sealed(move, place);
     RETURN_IF_ERROR(restarted);
     const auto unsealed = unseal(move, move.old.addresses[place]);

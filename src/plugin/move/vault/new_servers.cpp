@@ -31,6 +31,12 @@ Result<std::string> look_at_empty(Move& move) {
   if (has_data(*cluster)) {
     return stopped("OpenBaoCluster " + move.name + " has data already, so it takes no snapshot.");
   }
+  const auto earlier = read_object(
+      move, move.namespace_, full_name(kube::kOpenBaoRestores), move.name + "-from-bucket");
+  RETURN_IF_ERROR(earlier);
+  if (!earlier->empty() || condition_of(*cluster, "Degraded").reason == "RestoreFromFailed") {
+    return std::string("An earlier restore has not ended yet.");
+  }
   const bool current = kube::number_at(*cluster, {"metadata", "generation"}) ==
                        number_at(*cluster, schema::kOpenBaoCluster.status.observedGeneration);
   return current && !text_at(*cluster, kRestoreState.origin).empty() && !holds(*cluster, "Stalled")
