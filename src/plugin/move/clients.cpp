@@ -273,7 +273,13 @@ std::string client_page(const Move& move) {
   } else {
     const Remains remains = read_remains(move);
     page += page_part("WHAT STILL POINTS AT THE OLD RELEASE", old_entrances(move, remains));
-    last = release_removal(move, remains, leader_address(move, cluster));
+    if (move.old.vault) {
+      last = page_item(
+          "Until then, let nothing start Vault's pods, as a helm upgrade would: Vault would revoke "
+          "leases and rotate passwords that the new cluster owns now. Removing the release ends "
+          "the way back with --back.");
+    }
+    last += release_removal(move, remains, leader_address(move, cluster));
   }
   if (const Object& held = kube::object_at(move.progress, {"entrances"}); !held.empty()) {
     last += page_item(

@@ -88,12 +88,44 @@ Result<Done> go_forward(Move& move) {
   return Done{};
 }
 
+/// Going back ends the new cluster, so there must be something to go back to.
+Result<Done> find_old_release(Move& move) {
+  if (move.release.empty()) {
+    return Done{};
+  }
+  const std::string before(kube::text_at(move.progress, {"files", "statefulSet"}));
+  const std::string name = before.empty() ? move.old.stateful_set : before;
+  const auto set = read_object(move, move.old.namespace_, "statefulset", name);
+  RETURN_IF_ERROR(set);
+  std::string missing = set->empty() ? "StatefulSet " + name : "";
+  const json::value tree = *set;
+  for (const chart::Node& claim : chart::Node{&tree, {}, {}}["spec.volumeClaimTemplates"].items()) {
+    for (std::size_t ordinal = 0; ordinal < move.old.pods.size(); ++ordinal) {
+      const std::string wanted =
+          claim["metadata.name"].text() + "-" + name + "-" + std::to_string(ordinal);
+      const auto found = read_object(move, move.old.namespace_, "persistentvolumeclaim", wanted);
+      RETURN_IF_ERROR(found);
+      missing = found->empty() ? "PersistentVolumeClaim " + wanted : missing;
+    }
+  }
+  if (missing.empty()) {
+    return Done{};
+  }
+  return make_error(ErrorKind::Gone,
+                    missing +
+                        " is gone, so there is nothing to go back to, and nothing was changed. If "
+                        "the old volumes exist, install the release again with 0 replicas first.");
+}
+
 Result<Done> go_back(Move& move) {
+  const auto there = find_old_release(move);
+  RETURN_IF_ERROR(there);
   move.progress[kMoveDone] = false;  // stored with the first step back
   const auto undone = move.old.vault ? undo_vault(move) : undo_join(move);
   RETURN_IF_ERROR(undone);
   const auto files = undo_files(move);
   RETURN_IF_ERROR(files);
+  stop_mover(move);
   const auto forgotten = forget(move);
   RETURN_IF_ERROR(forgotten);
   say(move, "The move is taken back, and the old servers serve.");
@@ -183,7 +215,7 @@ int run_move(World& world, const Request& request) {
     return kDone;
   }
   std::string ways;
-  if (move.begun && !played.is(ErrorKind::Misconfigured)) {
+  if (move.begun && !played.is(ErrorKind::Misconfigured) && !played.is(ErrorKind::Gone)) {
     ways = request.has("back") ? "" : "\nTo go on: " + command_again(move);
     ways += "\nTo take the move back: " + command_again(move, "--back");
   }

@@ -134,6 +134,10 @@ class Switch(VaultStory):
         self.assert_vault_serves()
         self.move_under_a_writer(mover)
         self.assertEqual(self.vault.object()["spec"]["unseal"]["type"], "transit")
+        api.delete("PersistentVolumeClaim", self.old.namespace, "data-vault-0")
+        until("the claim to be gone", lambda: not api.items("PersistentVolumeClaim", self.old.namespace))
+        self.assertIn("there is nothing to go back to", mover.run("--back", "--yes").stdout)
+        self.assert_new_serves()
 
     def test_file_storage(self):
         self.release(storage="file")

@@ -204,10 +204,12 @@ Result<Done> clean_up(Move& move) {
 }
 
 Error too_late(const Move& move, const std::string& why) {
-  return stopped("The move cannot be taken back, because " + why + "." +
-                 (move.progress.contains("files")
-                      ? " The old volume still has the data as it was when its server was stopped."
-                      : ""));
+  return make_error(
+      ErrorKind::Gone,
+      "The move cannot be taken back, because " + why + "." +
+          (move.progress.contains("files")
+               ? " The old volume still has the data as it was when its server was stopped."
+               : ""));
 }
 
 bool is_released(const Move& move) { return kube::flag_at(move.progress, {"join", "released"}); }
