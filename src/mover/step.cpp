@@ -148,13 +148,16 @@ StepResult unseal_server(Tools& tools, json::object order) {
     co_return make_error(ErrorKind::Invalid, "The order names no server.");
   }
   Result<Reply> status = co_await ask_briefly(tools, servers.front(), "sys/seal-status");
-  if (flag_at(status->body, {"sealed"}) && flag_at(status->body, {"initialized"}) &&
-      text_at(status->body, {"type"}) == "shamir") {
+  const bool takes_keys = flag_at(status->body, {"sealed"}) &&
+                          flag_at(status->body, {"initialized"}) &&
+                          text_at(status->body, {"type"}) == "shamir";
+  if (takes_keys) {
     status = co_await give_keys(servers.front(), texts_in(array_at(order, {"keys"})));
   }
   CO_RETURN_IF_ERROR(status);
   const std::string& address = servers.front().endpoint().cluster;
   json::object answer;
+  answer["opened"] = takes_keys && !flag_at(status->body, {"sealed"}, true);
   answer["sealed"] = flag_at(status->body, {"sealed"});
   if (!status->body.contains("sealed")) {
     answer["waiting"] = address + " does not answer yet: " + status->error;

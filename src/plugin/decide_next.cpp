@@ -57,6 +57,11 @@ std::string next_step(const Object& cluster, const View& view, const std::string
     default:
       break;
   }
+  if (const std::string command = open_move(cluster); !command.empty()) {
+    return "the move goes on only while its command runs, and the old servers may be sealed or "
+           "stopped. If it no longer runs, run it again: " +
+           command;
+  }
   if (!view.operations.empty() && view.operations.front().stopped) {
     return view.operations.front().next;
   }

@@ -110,7 +110,9 @@ Operation moving_in(const ClusterStatus& cluster, std::string_view name, const s
   const bool open = status.way_back != api::WayBack::Closed;
   const std::string rollback = command_for("upgrade rollback", name, flags);
   made.way_back = open ? "Open" : "Closed";
-  made.how_back = open ? "way back: " + rollback : "no way back: old servers have left";
+  const char* why =
+      status.release_approved_at ? "old servers have left" : "the data has the new seal";
+  made.how_back = open ? "way back: " + rollback : std::string("no way back: ") + why;
   const auto reason = status.waiting_reason;
   const std::string promote = command_for("upgrade promote", name, flags);
   if (reason == "AwaitingPromotion" || reason == "AwaitingRelease") {
@@ -120,7 +122,7 @@ Operation moving_in(const ClusterStatus& cluster, std::string_view name, const s
     made.problem = first ? "The new servers have all data and wait for your word."
                          : "The new servers lead. Let clients use them, then let the old ones go.";
     made.next = (first ? "let them take over: " : "let the old servers go: ") + promote +
-                "\nor go back: " + rollback;
+                (open ? "\nor go back: " + rollback : std::string());
   } else if (status.failure) {
     set_failure(made, *status.failure);
     const bool only_back =
@@ -218,6 +220,11 @@ bool carries_out_edit(const Object& cluster) {
 
 }  // namespace
 
+std::string open_move(const Object& cluster) {
+  const std::string command = printable(kube::annotation_of(cluster, kOpenMoveAnnotation));
+  return command.starts_with("kubectl baokeeper move ") ? command : "";
+}
+
 std::vector<Operation> operations_of(const Object& cluster, const std::string& flags) {
   const auto name = text_at(cluster, {"metadata", "name"});
   const ClusterStatus status = read_status(cluster);
@@ -238,6 +245,14 @@ std::vector<Operation> operations_of(const Object& cluster, const std::string& f
     found.push_back(taken_back(status, name, flags));
   } else if (auto other = status.upgrade ? std::nullopt : registered(cluster)) {
     found.push_back(std::move(*other));
+  }
+  if (const std::string command = open_move(cluster); !command.empty()) {
+    if (!is_active(status.move_in)) {
+      found.push_back(
+          {.kind = "move", .what = "by kubectl baokeeper move, which has not finished"});
+    } else if (found.front().way_back == "Open") {
+      found.front().how_back = "way back: " + command + " --back";
+    }
   }
   const api::Condition upgrading = condition_of(cluster, "Upgrading");
   if (found.empty() && upgrading.reason == "UpgradePending") {

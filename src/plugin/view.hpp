@@ -15,6 +15,9 @@ namespace baokeeper::plugin {
 
 using kube::Object;
 
+/// On a cluster that `kubectl baokeeper move` has not finished: that command.
+inline constexpr std::string_view kOpenMoveAnnotation = "openbao.org/open-move";
+
 /// What the operator does, or did until it needed a person.
 struct Operation {
   std::string kind;       // "upgrade", "backup", "restore", "restart", "start", "change"
@@ -84,6 +87,9 @@ bool holds(const Object& object, std::string_view type);
 
 /// "kubectl baokeeper VERB NAME FLAGS"
 std::string command_for(std::string_view verb, std::string_view name, const std::string& flags);
+
+/// The command in kOpenMoveAnnotation; "" without one.
+std::string open_move(const Object& cluster);
 
 /// All operations that go on or stopped; those that need a person first.
 std::vector<Operation> operations_of(const Object& cluster, const std::string& flags);

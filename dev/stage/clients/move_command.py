@@ -92,6 +92,12 @@ class Mover:
         ended.stdout = " ".join(ended.stdout.split())
         return ended
 
+    def other(self, *words: str) -> str:
+        """What another command of the plugin prints, with single blanks between the words."""
+        with self._started() as environment:
+            ended = subprocess.run([plugin.PROGRAM, *words], env=environment, capture_output=True, text=True, check=False)
+        return " ".join((ended.stdout + ended.stderr).split())
+
     def kill_after(self, pattern: str, *words: str) -> None:
         """Runs it until a kubectl whose arguments and input match has ended."""
         ended = self.run("--yes", *words, KUBECTL=f"{KUBECTL}_cut", CUT_AFTER=pattern)

@@ -14,19 +14,20 @@ namespace {
 
 constexpr std::string_view kFrozenNote = "frozen.json";
 constexpr std::string_view kRunNote = "run.json";
-constexpr std::chrono::milliseconds kStillFor{250};
+/// For requests that were admitted before the freeze.
+constexpr std::chrono::milliseconds kDrainFor{250};
 constexpr std::chrono::milliseconds kWatchPause{20};
-constexpr std::chrono::seconds kStillWithin{10};
+constexpr std::chrono::seconds kTriesFor{30};
 /// Less than it takes to elect a leader.
 constexpr std::chrono::seconds kUnwatchedAtMost{3};
-constexpr int kSnapshotTries = 4;
+constexpr int kLeastTries = 3;
 
 Error keeps_writing() {
   return make_error(ErrorKind::Conflict,
-                    "Vault goes on writing although its clients are turned away, so no snapshot "
-                    "has all data. Each client address gets one request through, and leases that "
-                    "expire and passwords that rotate write too. Cut the clients off in the "
-                    "network, or choose a quieter time.");
+                    "Vault wrote during every snapshot for more than 30 s, although its clients "
+                    "were turned away. Each client address gets one request through, and each "
+                    "lease that expires is a write. Choose a quieter time; or stop the clients "
+                    "that log in most, and wait until their leases have ended.");
 }
 
 /// A step outlives an interrupted command, and must not act against the next one.
@@ -58,29 +59,20 @@ std::optional<std::int64_t> settled_index(const Reply& leader) {
   return settled ? std::optional(index) : std::nullopt;
 }
 
-async::Task<Result<std::int64_t>> still_index(Tools& tools, Server leader) {
-  const async::TimePoint end = tools.clock.now() + kStillWithin;
-  std::optional<std::int64_t> before;
-  while (tools.clock.now() < end) {
-    const Reply reply = co_await leader.get("sys/leader");
-    if (!flag_at(reply.body, {"is_self"})) {
-      co_return make_error(ErrorKind::NoLeader, "Vault's leader stopped leading. " + reply.error);
-    }
-    const auto index = settled_index(reply);
-    if (index && index == before) {
-      co_return *index;
-    }
-    before = index;
-    co_await tools.clock.sleep_for(kStillFor);
-  }
-  co_return keeps_writing();
-}
-
-/// Gives the index that the snapshot has. With `seal`, no write can follow it.
+/// Gives the index that the snapshot has. With `seal`, no write can follow it. A Vault whose leases
+/// expire never stands still for long, so it tries every gap between two writes.
 async::Task<Result<std::int64_t>> whole_snapshot(Tools& tools, Server leader, json::object order) {
-  for (int tries = 0; tries < kSnapshotTries; ++tries) {
-    const auto index = co_await still_index(tools, leader);
-    CO_RETURN_IF_ERROR(index);
+  const async::TimePoint end = tools.clock.now() + kTriesFor;
+  for (int tries = 0; tries < kLeastTries || tools.clock.now() < end; ++tries) {
+    const Reply before = co_await leader.get("sys/leader");
+    if (!flag_at(before.body, {"is_self"})) {
+      co_return make_error(ErrorKind::NoLeader, "Vault's leader stopped leading. " + before.error);
+    }
+    const auto index = settled_index(before);
+    if (!index) {
+      co_await tools.clock.sleep_for(kWatchPause);
+      continue;
+    }
     const auto taken = co_await take_snapshot(tools, leader, order);
     CO_RETURN_IF_ERROR(taken);
     const Reply after = co_await leader.get("sys/leader");
@@ -96,7 +88,7 @@ async::Task<Result<std::int64_t>> whole_snapshot(Tools& tools, Server leader, js
         co_return make_error(ErrorKind::Forbidden, "Vault was not sealed: " + sealed.error);
       }
     }
-    co_return index;
+    co_return *index;
   }
   co_return keeps_writing();
 }
@@ -210,6 +202,7 @@ StepResult freeze_vault(Tools& tools, json::object order) {
   const auto closed = co_await turn_clients_away(*leader, object_at(order, {"quotas"}));
   Result<std::int64_t> index = closed ? Result<std::int64_t>(0) : closed.error();
   if (closed) {
+    co_await tools.clock.sleep_for(kDrainFor);
     index = co_await whole_snapshot(tools, *leader, order);
   }
   if (!index) {

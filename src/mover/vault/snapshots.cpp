@@ -72,7 +72,9 @@ async::Task<Result<Done>> read_snapshot(Tools& tools,
   const auto stream = co_await tools.bao.snapshot(leader.endpoint(), leader.token());
   if (!stream) {
     co_return make_error(stream.error().kind,
-                         "The old leader gives no snapshot: " + stream.error().message);
+                         "The old leader gives no snapshot: " + (stream.is(ErrorKind::Forbidden)
+                                                                     ? "the token may not take one."
+                                                                     : stream.error().message));
   }
   while (file != nullptr || surveyor.so_far().seal_config.empty() ||
          surveyor.so_far().stored_keys.empty()) {

@@ -8,6 +8,7 @@
 #include "baokeeper/api/cluster.hpp"
 #include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/seal.hpp"
 #include "baokeeper/base/text.hpp"
 #include "baokeeper/kube/resource.hpp"
 
@@ -17,6 +18,9 @@ namespace baokeeper::plugin::moving {
 namespace {
 
 using chart::Node;
+
+/// With a limit, kubectl's complaints about kinds that do not exist here stay off the terminal.
+constexpr std::chrono::seconds kListLimit{60};
 
 /// The objects in the old namespace that the page speaks of.
 struct Remains {
@@ -43,7 +47,8 @@ Remains read_remains(const Move& move) {
   std::vector<Call> calls;
   calls.reserve(kinds.size());
   for (const std::string& kind : kinds) {
-    calls.push_back({{"get", kind, "--namespace=" + move.old.namespace_, "--output=json"}, {}});
+    calls.push_back(
+        {{"get", kind, "--namespace=" + move.old.namespace_, "--output=json"}, {}, kListLimit});
   }
   Remains remains;
   auto kind = kinds.begin();
@@ -223,6 +228,20 @@ std::string release_removal(const Move& move, const Remains& remains, const std:
                    {"helm uninstall " + move.release + helm_flags});
 }
 
+/// People who come from Shamir keys believe that those still open the data.
+std::string seal_key_item(const Move& move, const api::Cluster& cluster) {
+  if (!api::has_static_seal(cluster)) {
+    return {};
+  }
+  const std::string secret = api::unseal_key_name(cluster);
+  return page_item(
+      "Only the key in Secret " + secret +
+          " opens the new volumes and their snapshots; your unseal keys do not. Keep a "
+          "copy outside Kubernetes:",
+      {"(umask 077; kubectl get secret " + secret + flags_for(move, move.namespace_) +
+       " -o yaml > " + secret + ".yaml)"});
+}
+
 }  // namespace
 
 void hold_back_entrances(Move& move) {
@@ -281,6 +300,9 @@ std::string client_page(const Move& move) {
     }
     last += release_removal(move, remains, leader_address(move, cluster));
   }
+  last += page_item(
+      "Delete the record of the move, which --back needs:",
+      {"kubectl delete configmap " + record_name(move) + flags_for(move, move.old.namespace_)});
   if (const Object& held = kube::object_at(move.progress, {"entrances"}); !held.empty()) {
     last += page_item(
         "A host name, node port or load balancer address can lead to only one installation, so the "
@@ -291,12 +313,13 @@ std::string client_page(const Move& move) {
   if (move.old.shamir) {
     page += page_part(
         "KEYS",
-        page_item("The new servers unseal themselves, and the unseal keys are recovery keys now. "
-                  "They have been in Kubernetes during the move, so rotate them. Keep the old ones "
-                  "for as long as the old volumes:",
-                  {"bao operator rotate-keys -target=recovery -init -key-shares=5 -key-threshold=3",
-                   "bao operator rotate-keys -target=recovery    # with each old key, until there "
-                   "are enough"}));
+        seal_key_item(move, cluster) +
+            page_item(
+                "The unseal keys are recovery keys now. They have passed through Kubernetes, so "
+                "rotate them. Keep the old ones for as long as the old volumes:",
+                {"bao operator rotate-keys -target=recovery -init -key-shares=5 -key-threshold=3",
+                 "bao operator rotate-keys -target=recovery    # with each old key, until there "
+                 "are enough"}));
   }
   return page + page_part("WHEN YOU ARE CONTENT", last);
 }

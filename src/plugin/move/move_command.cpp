@@ -1,7 +1,9 @@
 // kubectl baokeeper move: the order of its parts. Nothing but the mover pod exists before all
 // checks have passed. From then on each part looks at what is there, so a second run goes on.
 #include "../commands/follow.hpp"
+#include "../kubectl/api_group.hpp"
 #include "../run.hpp"
+#include "../view.hpp"
 #include "move.hpp"
 
 #include "baokeeper/base/yaml.hpp"
@@ -70,7 +72,31 @@ void tell_done(Move& move) {
                               0);
 }
 
+/// So that `status` leads whoever is on call to this command.
+void name_command_on_cluster(Move& move) {
+  const bool has_namespace = chart::has_text(repeated_flags(move.request), " -n ");
+  kube::make_at(move.manifest, {"metadata", "annotations"})[kOpenMoveAnnotation] =
+      command_again(move, has_namespace ? "" : "-n " + move.old.namespace_);
+}
+
+Result<Done> close_move(Move& move) {
+  Object patch;
+  kube::make_at(patch, {"metadata", "annotations"})[kOpenMoveAnnotation] = nullptr;
+  const auto closed = kubectl_in(move,
+                                 move.namespace_,
+                                 {"patch",
+                                  full_name(kube::kOpenBaoClusters),
+                                  move.name,
+                                  "--type=merge",
+                                  "--patch=" + json::serialize(patch)},
+                                 "end the move of " + move.name);
+  RETURN_IF_ERROR(closed);
+  move.progress[kMoveDone] = true;
+  return save(move);
+}
+
 Result<Done> go_forward(Move& move) {
+  name_command_on_cluster(move);
   for (const auto step : {save, provide_namespace, provide_secrets}) {
     const auto done = step(move);
     RETURN_IF_ERROR(done);
@@ -81,9 +107,8 @@ Result<Done> go_forward(Move& move) {
   RETURN_IF_ERROR(moved);
   const auto finished = finish_files(move);
   RETURN_IF_ERROR(finished);
-  move.progress[kMoveDone] = true;
-  const auto saved = save(move);
-  RETURN_IF_ERROR(saved);
+  const auto closed = close_move(move);
+  RETURN_IF_ERROR(closed);
   tell_done(move);
   return Done{};
 }
@@ -215,6 +240,9 @@ int run_move(World& world, const Request& request) {
     return kDone;
   }
   std::string ways;
+  if (played.is(ErrorKind::Gone)) {
+    ways = "\nTo go on: " + command_again(move);
+  }
   if (move.begun && !played.is(ErrorKind::Misconfigured) && !played.is(ErrorKind::Gone)) {
     ways = request.has("back") ? "" : "\nTo go on: " + command_again(move);
     ways += "\nTo take the move back: " + command_again(move, "--back");

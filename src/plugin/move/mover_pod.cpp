@@ -10,6 +10,8 @@
 namespace baokeeper::plugin::moving {
 namespace {
 
+/// As long as the pod lives. With a limit, kubectl's words about exit codes stay off the terminal.
+constexpr std::chrono::hours kStepLimit{24};
 constexpr int kMoverUser = 1000;
 
 constexpr std::string_view kMoverPod = R"({
@@ -162,7 +164,8 @@ Object order_for_old(const Move& move) {
 
 Call step_call(const StepPlace& place, const std::string& step, const Object& order) {
   Call call{{"exec", place.pod, "--container=" + place.container, "--stdin"},
-            json::serialize(order)};
+            json::serialize(order),
+            kStepLimit};
   if (!place.namespace_.empty()) {
     call.words.push_back("--namespace=" + place.namespace_);
   }

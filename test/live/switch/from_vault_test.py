@@ -139,6 +139,20 @@ class Switch(VaultStory):
         self.assertIn("there is nothing to go back to", mover.run("--back", "--yes").stdout)
         self.assert_new_serves()
 
+    def test_tokens_that_expire_all_the_time(self):
+        old = self.release()
+        mover = self.person()
+        mover.kill_after('"wait":true')
+        status = mover.other("status", "bao", f"--namespace={self.namespace}")
+        self.assertIn("run it again: kubectl baokeeper move vault", status)
+        leader = old.leader_endpoint()
+        for number in range(450):  # five a second, from now until after the freeze
+            wish = {"ttl": f"{5 + number // 5}s", "policies": ["default"]}
+            self.assertEqual(leader.call("POST", "auth/token/create", wish, old.token())[0], 200)
+        self.move_under_a_writer(mover)
+        until("the end of RootTokenStored", lambda: "RootTokenStored" not in str(self.vault.status()), 20)
+        self.assertIn("next: nothing to do.", mover.other("status", "bao", f"--namespace={self.namespace}"))
+
     def test_file_storage(self):
         self.release(storage="file")
         mover = self.person()

@@ -56,6 +56,7 @@ class Follower {
       }
       standing = standing_of(*cluster);
       tell(standing);
+      keep_unsealed(standing);
       return std::ranges::count(kinds, standing.kind) > 0 ? standing.waiting_for : std::string();
     });
     RETURN_IF_ERROR(waited);
@@ -63,6 +64,24 @@ class Follower {
   }
 
  private:
+  /// An old server that restarts waits for keys, and the operator unseals only its own.
+  void keep_unsealed(const Standing& standing) {
+    constexpr std::chrono::seconds kBetweenLooks{3};
+    if (move_.keys.empty() || !standing.no_way_back.empty() || move_.world.now() < next_look_) {
+      return;
+    }
+    for (const std::string& address : move_.old.addresses) {
+      Object order = order_for_old(move_);
+      order["addresses"] = json::array{address};
+      order["keys"] = keys_json(move_);
+      const auto answer = run_step(move_, "unseal", order);
+      if (answer && kube::flag_at(*answer, {"opened"})) {
+        say(move_, address + " had restarted, and is unsealed again.");
+      }
+    }
+    next_look_ = move_.world.now() + kBetweenLooks;
+  }
+
   void tell(const Standing& standing) {
     if (!standing.news.empty() && standing.news != news_) {
       news_ = standing.news;
@@ -76,6 +95,7 @@ class Follower {
   }
 
   Move& move_;
+  Time next_look_{};
   std::string news_;
   std::set<std::string> told_;
 };

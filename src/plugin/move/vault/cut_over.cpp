@@ -132,7 +132,7 @@ Result<Done> revive_vault(Move& move) {
   say(move,
       move.release.empty()
           ? "Start the Vault servers that are stopped. Their clients are let in once they run."
-          : "Vault is started again.");
+          : "The freeze is taken back, and servers that were stopped are started.");
   const auto scaled =
       move.release.empty()
           ? Object()

@@ -295,6 +295,10 @@ Result<Done> settle(VaultRun& run, const Object& before) {
   }
   const auto ready = await(move, [&move] { return look_at_ready(move); });
   RETURN_IF_ERROR(ready);
+  // Before the edit, at which the operator looks for this Secret.
+  const auto removed =
+      remove_objects(move, move.namespace_, {"secret/" + move.name + "-root-token"});
+  RETURN_IF_ERROR(removed);
   const auto plain = kubectl_in(move,
                                 move.namespace_,
                                 {"patch",
@@ -304,9 +308,7 @@ Result<Done> settle(VaultRun& run, const Object& before) {
                                  R"(--patch={"spec":{"restoreFrom":null}})"},
                                 "remove spec.restoreFrom");
   RETURN_IF_ERROR(plain);
-  const auto closed = close_store(move);
-  RETURN_IF_ERROR(closed);
-  return remove_objects(move, move.namespace_, {"secret/" + move.name + "-root-token"});
+  return close_store(move);
 }
 
 /// A cluster on the volumes of an earlier attempt would run beside Vault, with its credentials.
@@ -365,6 +367,10 @@ Result<Done> move_from_vault(Move& move) {
   } else {
     const auto returned = return_to_vault(move);
     RETURN_IF_ERROR(returned);
+    // An interim server that has restarted has nobody else to unseal it.
+    const auto open =
+        move.progress.contains("files") ? unseal(move, move.old.addresses.front()) : Done{};
+    RETURN_IF_ERROR(open);
     const auto free = keep_names_free(move);
     RETURN_IF_ERROR(free);
     before = hand_over(run, frozen_at);
