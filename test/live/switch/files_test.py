@@ -7,6 +7,7 @@ from dev.sandbox.volumes import CLAIMS
 from dev.stage.cases.switch_story import ISSUER, SwitchStory, wrong_key
 from dev.stage.clients import api, plugin, secrecy
 from dev.stage.clients.cluster import VERSION
+from dev.stage.clients.move_command import QUESTION
 from dev.stage.services.old_releases import Standalone
 from dev.stage.services.openbao_chart import CONFIG_FILE
 from dev.stage.waiting import until
@@ -132,6 +133,27 @@ class Files(LiveStory, SwitchStory):
         self.ends(0, "--yes")
         self.assert_moved()
         self.assertEqual(self.vault.read(self.vault.leader_endpoint(), "meanwhile"), "second")
+
+    def test_the_interim_server_restarts_during_a_question(self) -> None:
+        mover = self.begin(Standalone(self.home).create())
+        status = lambda: mover.other("status", self.vault.name, f"--namespace={self.namespace}")
+        with mover.at_a_terminal() as terminal:
+            while "Let the new servers take over?" not in " ".join(terminal.until(QUESTION).split()):
+                terminal.type("yes")
+            pod = api.get("Pod", self.home, "openbao-interim-0")["metadata"]["uid"]
+            api.delete("Pod", self.home, "openbao-interim-0", grace=1)
+            until("another pod", lambda: api.at(api.get("Pod", self.home, "openbao-interim-0"), "metadata", "uid") not in (None, pod))
+            terminal.type("yes")
+            self.assertIn("is unsealed again", " ".join(terminal.until(QUESTION).split()))
+            self.assertIn("no way back: the data has the new seal", status())
+            self.assertIn("run it again: kubectl baokeeper move openbao", status())
+            self.assertNotIn("rollback", status())
+            terminal.type("yes")
+            self.assertEqual(terminal.end(), 0)
+        self.assertIn(f"Only the key in Secret {self.vault.name}-unseal-key", terminal.shown)
+        self.assertNotIn("resource type", terminal.shown)
+        self.assertNotIn("run it again", status())
+        self.assert_moved()
 
     def test_the_interim_server_does_not_start(self) -> None:
         self.begin(Standalone(self.home).create())
