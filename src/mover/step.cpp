@@ -27,7 +27,7 @@ async::Task<Result<Reply>> give_keys(Server server, std::vector<std::string> key
       reply = co_await server.put("sys/unseal", body);
     }
   }
-  if (reply.status == 400) {
+  if (reply.status == 400 || reply.error.find("authentication failed") != std::string::npos) {
     co_return make_error(ErrorKind::Invalid,
                          server.endpoint().cluster + " refuses the unseal keys: " + reply.error);
   }

@@ -20,6 +20,7 @@ constexpr NamedStep kNamedSteps[] = {
     // For every move
     {"request", send_request},
     {"unseal", unseal_server},
+    {"digest-keys", digest_keys},
     {"verify-keys", verify_keys},
     {"serve", serve_snapshots},
 

@@ -1,7 +1,7 @@
 #include "reseal.hpp"
 
 #include "baokeeper/base/base64.hpp"
-#include "baokeeper/base/json.hpp"
+#include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/protobuf.hpp"
 
 #include <boost/json.hpp>
@@ -184,6 +184,12 @@ Result<OpenedSeal> open_seal(const snapshot::Survey& survey, const std::vector<S
         "The unseal keys do not open the data. At least one is wrong, or is from before a rekey.");
   }
   return OpenedSeal{std::move(*combined), std::move(*opened)};
+}
+
+Result<std::string> digest_of(const std::vector<Secret>& keys) {
+  const auto combined = combined_key(keys);
+  RETURN_IF_ERROR(combined);
+  return sha256_hex(Secret("keys of a move\n" + combined->reveal()).reveal());
 }
 
 bool is_resealed(std::string_view key) {

@@ -23,6 +23,9 @@ struct OpenedSeal {
 /// `keys`: in base64 or hex, as `operator init` prints them. Invalid: they do not open it.
 Result<OpenedSeal> open_seal(const snapshot::Survey& survey, const std::vector<Secret>& keys);
 
+/// The same for any set of keys that opens the same data. It does not help to find them.
+Result<std::string> digest_of(const std::vector<Secret>& keys);
+
 /// Whether resealed_entries() has an entry in the place of this one.
 bool is_resealed(std::string_view key);
 

@@ -220,6 +220,14 @@ StepResult keep_note(Tools& tools, json::object order) {
   co_return json::object();
 }
 
+StepResult digest_keys(Tools& /*tools*/, json::object order) {
+  const auto digest = digest_of(keys_in(order));
+  CO_RETURN_IF_ERROR(digest);
+  json::object answer;
+  answer["digest"] = *digest;
+  co_return answer;
+}
+
 StepResult verify_keys(Tools& tools, json::object order) {
   const auto leader = co_await leader_among(servers_of(tools, order));
   CO_RETURN_IF_ERROR(leader);

@@ -16,6 +16,8 @@ StepResult describe_store(Tools& tools, json::object order);
 /// Keeps its order for a later run of the plugin. An empty order is answered with the kept one.
 StepResult keep_note(Tools& tools, json::object order);
 
+/// Answers with the `digest` of `keys` (reseal.hpp).
+StepResult digest_keys(Tools& tools, json::object order);
 /// Whether `keys` open the data of servers with Raft and Shamir keys. It seals nothing.
 StepResult verify_keys(Tools& tools, json::object order);
 /// Puts a snapshot into the store, and answers with its `key` and `size`.

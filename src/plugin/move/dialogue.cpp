@@ -10,6 +10,25 @@
 
 namespace baokeeper::plugin::moving {
 
+namespace {
+
+/// An answer may take so long that another run has finished the move, or has taken it back.
+Result<Done> is_still_open(Move& move) {
+  if (move.run.empty()) {
+    return Done{};
+  }
+  const auto record = read_object(move, {}, "configmap", record_name(move));
+  RETURN_IF_ERROR(record);
+  if (record->empty()) {
+    return make_error(
+        ErrorKind::AlreadyExists,
+        "ConfigMap " + record_name(move) + " is gone, as after --back, so this run ends.");
+  }
+  return check_claim(move);
+}
+
+}  // namespace
+
 void say(Move& move, std::string_view words) {
   move.world.out << paragraph("", harmless(words), 0) << std::flush;
 }
@@ -29,7 +48,7 @@ Result<Done> confirm(Move& move, std::string_view question) {
   std::string line;
   std::getline(move.world.in, line);
   if (trimmed_view(line) == "yes") {
-    return Done{};
+    return is_still_open(move);
   }
   return make_error(ErrorKind::Cancelled, "The answer was not yes, so that step was not taken.");
 }

@@ -42,6 +42,7 @@ struct Move {
   /// What a later run has to know, without secrets. Each part has a member of its own. save()
   /// stores it in a ConfigMap, with `old`, `manifest` and `secrets`.
   Object progress{};
+  std::string run{};   // names this run on that ConfigMap, once it has claimed it
   bool begun = false;  // that ConfigMap exists
 
   std::string ca{};  // PEM of the CA of the old servers
@@ -106,6 +107,10 @@ Result<Done> await(Move& move, const std::function<Result<std::string>()>& look)
 std::string record_name(const Move& move);
 /// Fills `move` from the ConfigMap of an earlier run, if there is one.
 Result<Done> load(Move& move);
+/// Makes this run the one that acts. Any other stops before its next change.
+Result<Done> claim(Move& move);
+/// AlreadyExists: another run has claimed the move since.
+Result<Done> check_claim(Move& move);
 Result<Done> save(Move& move);
 /// Deletes the ConfigMap.
 Result<Done> forget(Move& move);
@@ -142,6 +147,9 @@ Result<Object> step_answer(const Move& move, const StepPlace& place, const Answe
 
 /// Fills `ca`, `token` and `keys`.
 Result<Done> sign_in(Move& move);
+/// Notes a digest of what the keys combine to. A later run that may have to unseal a stopped server
+/// knows by that whether its keys will do, before it changes anything.
+Result<Done> remember_keys(Move& move);
 json::array keys_json(const Move& move);
 /// The certificates of a PEM text, without a key that may lie beside them.
 std::string certificates_in(std::string_view pem);

@@ -169,6 +169,16 @@ Result<Done> begin_move(Move& move, Findings found) {
                               "All checks have passed, and this cluster is made now. You are asked "
                               "again before each step that stops the old servers.");
   RETURN_IF_ERROR(agreed);
+  const auto record = read_object(move, {}, "configmap", record_name(move));
+  RETURN_IF_ERROR(record);
+  if (!record->empty()) {
+    move.mover_pod.clear();  // it is that run's too
+    return stopped("Another run of this command has begun the move meanwhile, so this one ends.");
+  }
+  for (const auto step : {remember_keys, save, claim}) {
+    const auto done = step(move);
+    RETURN_IF_ERROR(done);
+  }
   return go_forward(move);
 }
 
@@ -192,7 +202,16 @@ Result<Done> play_move(Move& move) {
     return Done{};
   }
   if (move.begun && move.request.has("check")) {
-    return stopped("This move has begun, so there is nothing to check.");
+    return stopped(
+        "This move has begun. Without --check, the command checks again what is needed and goes "
+        "on.");
+  }
+  if (move.begun) {
+    // Loaded again, because the run before may have acted until now.
+    for (const auto step : {claim, load}) {
+      const auto done = step(move);
+      RETURN_IF_ERROR(done);
+    }
   }
   if (move.begun && !back) {
     say(move,
@@ -242,8 +261,8 @@ int run_move(World& world, const Request& request) {
   std::string ways;
   if (played.is(ErrorKind::Gone)) {
     ways = "\nTo go on: " + command_again(move);
-  }
-  if (move.begun && !played.is(ErrorKind::Misconfigured) && !played.is(ErrorKind::Gone)) {
+  } else if (move.begun && !played.is(ErrorKind::Misconfigured) &&
+             !played.is(ErrorKind::AlreadyExists)) {
     ways = request.has("back") ? "" : "\nTo go on: " + command_again(move);
     ways += "\nTo take the move back: " + command_again(move, "--back");
   }

@@ -149,7 +149,7 @@ void stop_mover(Move& move) {
     return;
   }
   const auto removed = remove_objects(move, move.mover_namespace, {"pod/" + move.mover_pod});
-  if (!removed) {
+  if (!removed && !removed.is(ErrorKind::AlreadyExists)) {
     say(move, removed.error().message + " It ends by itself within a day.");
   }
   move.mover_pod.clear();

@@ -26,6 +26,10 @@ Result<std::string> kubectl_in(Move& move,
                                std::vector<std::string> words,
                                std::string_view what,
                                std::string input) {
+  if (chart::is_among(words.front(), "apply patch delete")) {
+    const auto mine = check_claim(move);
+    RETURN_IF_ERROR(mine);
+  }
   if (!namespace_.empty()) {
     words.insert(std::ranges::find(words, "--"), "--namespace=" + namespace_);
   }
@@ -88,6 +92,7 @@ Result<Done> await(Move& move, const std::function<Result<std::string>()>& look)
   const Time begun = move.world.now();
   Time answered = begun;
   Time changed = begun;
+  Time claimed = begun;
   std::string awaited;
   std::string told;
   while (true) {
@@ -107,6 +112,12 @@ Result<Done> await(Move& move, const std::function<Result<std::string>()>& look)
     if (awaited != told && now - changed >= kSilentWait) {
       told = awaited;
       say(move, "[" + span(now - begun) + "] " + printable(told));
+    }
+    if (now - claimed >= kSilentWait) {
+      claimed = now;
+      if (const auto mine = check_claim(move); mine.is(ErrorKind::AlreadyExists)) {
+        return mine.error();
+      }
     }
     if (now - begun >= *limit) {
       return make_error(ErrorKind::Timeout,

@@ -63,6 +63,30 @@ Result<Done> learn_seal(Move& move) {
                            "app.kubernetes.io/name=baokeeper-mover."));
 }
 
+/// "" where the servers take no keys.
+Result<std::string> digest_of_keys(Move& move) {
+  if (move.keys.empty()) {
+    return std::string();
+  }
+  const auto answer = run_step(move, "digest-keys", {{"keys", keys_json(move)}});
+  RETURN_IF_ERROR(answer);
+  return std::string(kube::text_at(*answer, {"digest"}));
+}
+
+Result<Done> check_same_keys(Move& move) {
+  if (!move.progress.contains("files") && !kube::flag_at(move.progress, {"vault", "frozen"})) {
+    return Done{};
+  }
+  const auto digest = digest_of_keys(move);
+  RETURN_IF_ERROR(digest);
+  if (*digest == kube::text_at(move.progress, {"keysDigest"})) {
+    return Done{};
+  }
+  return stopped(
+      "These keys do not unseal the old servers, so nothing was changed. Give the unseal keys from "
+      "before the move, not recovery keys that were rotated since.");
+}
+
 Result<Done> ask_for_token(Move& move) {
   const char* first = move.old.vault ? "VAULT_TOKEN" : "BAO_TOKEN";
   for (const char* name : {first, "BAO_TOKEN", "VAULT_TOKEN"}) {
@@ -111,6 +135,13 @@ Result<Done> sign_in(Move& move) {
     RETURN_IF_ERROR(key);
     move.keys.push_back(std::move(*key));
   }
+  return check_same_keys(move);
+}
+
+Result<Done> remember_keys(Move& move) {
+  const auto digest = digest_of_keys(move);
+  RETURN_IF_ERROR(digest);
+  move.progress["keysDigest"] = *digest;
   return Done{};
 }
 

@@ -7,6 +7,7 @@ namespace baokeeper::plugin::moving {
 namespace {
 
 constexpr std::string_view kRecordKey = "move.json";
+constexpr std::string_view kRunAnnotation = "openbao.org/move-run";
 constexpr int kRecordFormat = 1;
 
 std::string string_at(const Object& object, std::string_view member) {
@@ -107,6 +108,36 @@ Result<Done> load(Move& move) {
   return Done{};
 }
 
+Result<Done> claim(Move& move) {
+  std::string run = move.world.token();
+  const auto marked = kubectl_in(move,
+                                 {},
+                                 {"annotate",
+                                  "configmap",
+                                  record_name(move),
+                                  "--overwrite",
+                                  std::string(kRunAnnotation) + "=" + run},
+                                 "write ConfigMap " + record_name(move));
+  RETURN_IF_ERROR(marked);
+  move.run = std::move(run);
+  return Done{};
+}
+
+Result<Done> check_claim(Move& move) {
+  if (move.run.empty()) {
+    return Done{};
+  }
+  const auto map = read_object(move, {}, "configmap", record_name(move));
+  RETURN_IF_ERROR(map);
+  // Where somebody has deleted the record, the next save() brings it back.
+  const auto other = kube::annotation_of(*map, kRunAnnotation);
+  if (other.empty() || other == move.run) {
+    return Done{};
+  }
+  return make_error(ErrorKind::AlreadyExists,
+                    "Another run of this command has taken the move over, so this one ends.");
+}
+
 Result<Done> save(Move& move) {
   const Object record{{"format", kRecordFormat},
                       {"old", old_servers_json(move.old)},
@@ -125,6 +156,7 @@ Result<Done> save(Move& move) {
 Result<Done> forget(Move& move) {
   const auto removed = remove_objects(move, {}, {"configmap/" + record_name(move)});
   move.begun = move.begun && !removed.ok();
+  move.run = move.begun ? move.run : "";
   return removed;
 }
 

@@ -165,6 +165,11 @@ Findings check_manifest(const Move& move) {
   if (!cluster) {
     return {{Finding::Grade::Blocks, "Manifest", cluster.error().message}};
   }
+  if (flag_at(cluster->spec, kSpec.paused)) {
+    found.push_back({Finding::Grade::Blocks,
+                     "Manifest",
+                     "spec.paused is true, so the cluster would never start. Remove it."});
+  }
   for (const auto& problem : api::validate(*cluster)) {
     found.push_back({Finding::Grade::Blocks, "Manifest", problem.message});
   }

@@ -12,7 +12,7 @@ MOST_SECONDS_WITHOUT_SERVICE = 20
 class SwitchVault(Story):
     def switch(self, replicas: int) -> None:
         from_vault.load_image()
-        new = self.cluster()
+        new = self.cluster("bao")
         old = VaultRelease(f"{self.namespace}-old", replicas=replicas, tls=True, audit=True)
         self.addCleanup(api.delete, "Namespace", None, old.namespace, missing_ok=True)
         kept = vault_data.fill(old.create().leader_endpoint(), old.token())

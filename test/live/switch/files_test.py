@@ -136,6 +136,8 @@ class Files(LiveStory, SwitchStory):
 
     def test_the_interim_server_restarts_during_a_question(self) -> None:
         mover = self.begin(Standalone(self.home).create())
+        large = "x" * (3 << 20)  # more than Raft takes by default
+        self.ask_old("PUT", "kv/large", {"value": large})
         status = lambda: mover.other("status", self.vault.name, f"--namespace={self.namespace}")
         with mover.at_a_terminal() as terminal:
             while "Let the new servers take over?" not in " ".join(terminal.until(QUESTION).split()):
@@ -153,6 +155,7 @@ class Files(LiveStory, SwitchStory):
         self.assertIn(f"Only the key in Secret {self.vault.name}-unseal-key", terminal.shown)
         self.assertNotIn("resource type", terminal.shown)
         self.assertNotIn("run it again", status())
+        self.assertTrue(self.vault.read(self.vault.leader_endpoint(), "large") == large)
         self.assert_moved()
 
     def test_the_interim_server_does_not_start(self) -> None:

@@ -102,6 +102,15 @@ class Switch(VaultStory):
             status, answer = new.call("POST", "sys/rotate/recovery/update", body, old.token())
         self.assertTrue(answer.get("data", answer)["complete"], answer)
 
+        # Neither the rotated keys nor a token of the new cluster would open Vault.
+        other = self.person()
+        other.keys = [*answer.get("data", answer)["keys_base64"], old.keys[0]]
+        self.assertIn("do not unseal the old servers", other.run("--back", "--yes").stdout)
+        other = self.person()
+        other.token = new.call("POST", "auth/token/create", {}, old.token())[1]["auth"]["client_token"]
+        self.assertIn("Vault does not know it", other.run("--back", "--yes").stdout)
+        self.assert_new_serves()
+
         asked = mover.run("--back")
         self.assertEqual(asked.returncode, 2)
         self.assertTrue(asked.stdout.endswith("--back --yes"))
@@ -327,6 +336,17 @@ class Interruptions(VaultStory):
         self.assertEqual(subprocess.run(["pgrep", "-f", "mover await-stop"]).returncode, 1)
         self.assert_vault_serves()
         self.assertEqual(old.leader_endpoint().health()[0], 200)
+
+    def test_a_second_run_takes_over(self):
+        self.release()
+        with self.person().at_a_terminal() as first:
+            first.agree()
+            first.until("turns its clients away")
+            self.assert_moved(self.person().run("--yes"))
+            first.agree()
+            self.assertNotEqual(first.end(), 0)
+        self.assertIn("Another run of this command", first.shown)
+        self.assert_new_serves()
 
     def test_vault_is_started_while_the_restore_waits(self):
         old = self.release()

@@ -60,6 +60,16 @@ TEST(Reseal, AnyThreeOfFiveSharesOpenIt) {
   EXPECT_TRUE(opened_by({kOnlyKey}, kStoredForOnlyKey).ok());
 }
 
+TEST(Reseal, TheDigestIsThatOfTheWholeKey) {
+  const auto of = [](std::size_t first, std::size_t second, std::size_t third) {
+    return digest_of(
+               {Secret(kShares.at(first)), Secret(kShares.at(second)), Secret(kShares.at(third))})
+        .value();
+  };
+  EXPECT_EQ(of(0, 1, 2), of(4, 3, 1));
+  EXPECT_NE(of(0, 1, 2), digest_of({Secret(kShares[0]), Secret(kShares[1])}).value());
+}
+
 TEST(Reseal, SaysWhatIsWrongAndNamesNoKey) {
   const std::pair<std::vector<std::string>, const char*> rows[] = {
       {{kShares[0], kShares[1]}, "do not open the data"},

@@ -34,7 +34,8 @@ Object with_raft_read(std::string_view text, bool vault = false) {
 
 TEST(RaftConfig, ReplacesTheStorageAndKeepsTheRest) {
   const Object raft =
-      parsed(R"({"raft": {"path": "/d/raft", "node_id": "one", "performance_multiplier": "1"}})");
+      parsed(R"({"raft": {"path": "/d/raft", "node_id": "one", "performance_multiplier": "1",
+                          "max_entry_size": "67108864"}})");
   for (const char* storage : {R"(storage "file" { path = "/d" })",
                               R"(backend file { path = "/d/}" /* } */ })",
                               "storage \"file\" {\n # }\n path = \"\\\"}\"\n}",

@@ -75,8 +75,10 @@ std::vector<std::string> alternative_names(std::string_view extensions) {
 bool CertificateChain::covers(std::string_view host) const {
   const std::string wanted = lower(host);
   const auto dot = wanted.find('.');
+  // OpenSSL, unlike Go, takes no wildcard before a single label.
+  const bool may_be_wild = dot != std::string::npos && dot != wanted.rfind('.');
   return std::ranges::count(names, wanted) > 0 ||
-         (dot != std::string::npos && std::ranges::count(names, "*" + wanted.substr(dot)) > 0);
+         (may_be_wild && std::ranges::count(names, "*" + wanted.substr(dot)) > 0);
 }
 
 std::optional<CertificateChain> read_certificates(std::string_view pem) {

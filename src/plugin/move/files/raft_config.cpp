@@ -10,6 +10,9 @@ namespace {
 namespace json = kube::json;
 using chart::Cursor;
 
+/// Files have no limit, and Raft takes 1 MiB by default.
+constexpr const char* kLargestEntry = "67108864";
+
 bool is_storage(std::string_view key) { return key == "storage" || key == "backend"; }
 /// Raft storage takes none.
 bool is_ha_storage(std::string_view key) { return key == "ha_storage" || key == "ha_backend"; }
@@ -102,7 +105,7 @@ std::optional<std::string> json_with_raft(kube::Object config, kube::Object raft
 std::string raft_settings(std::string_view path, std::string_view node_id) {
   return "  path = " + json::serialize(json::string(path)) +
          "\n  node_id = " + json::serialize(json::string(node_id)) +
-         "\n  performance_multiplier = \"1\"\n";
+         "\n  performance_multiplier = \"1\"\n  max_entry_size = \"" + kLargestEntry + "\"\n";
 }
 
 std::optional<std::string> with_raft(std::string_view text,
@@ -111,7 +114,10 @@ std::optional<std::string> with_raft(std::string_view text,
                                      bool vault) {
   if (const json::value config = kube::parse_or_null(text); config.is_object()) {
     return json_with_raft(config.get_object(),
-                          {{"path", path}, {"node_id", node_id}, {"performance_multiplier", "1"}},
+                          {{"path", path},
+                           {"node_id", node_id},
+                           {"performance_multiplier", "1"},
+                           {"max_entry_size", kLargestEntry}},
                           vault);
   }
   const Remainder rest = without_storage(text);

@@ -119,6 +119,8 @@ Result<Done> stop_vault(VaultRun& run) {
   order["seconds"] = std::min(*limit, kStopPatience).count();
   const auto frozen = run_step(move, "freeze", order);
   RETURN_IF_ERROR(frozen);
+  vault_progress(move)["frozenAt"] =
+      kube::number_at(*frozen, {"at"}) / 1000;  // by the cluster's clock
   say(move, "Vault is frozen, and the snapshot has every write.");
   return move.release.empty() ? have_person_stop(move, order) : stop_release(move, order);
 }
@@ -150,6 +152,13 @@ Result<Done> revive_vault(Move& move) {
   order["quotas"] = kube::object_at(vault_progress(move), {"quotas"});
   const auto thawed = await(move, [&]() -> Result<std::string> {
     const auto answer = run_step(move, "thaw", order);
+    if (answer.is(ErrorKind::Invalid)) {
+      return stopped(
+          "Vault runs, but still turns its clients away, because it refuses this token. "
+          "Run this again with a token of an administrator from before the move, or one "
+          "from vault operator generate-root. " +
+          answer.error().message);
+    }
     RETURN_IF_ERROR(answer);
     return std::string(kube::text_at(*answer, {"waiting"}));
   });

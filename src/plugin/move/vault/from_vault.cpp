@@ -193,6 +193,8 @@ Result<Done> return_to_vault(Move& move) {
 }
 
 Result<Done> after_failure(Move& move, const Error& error) {
+  const auto mine = check_claim(move);
+  RETURN_IF_ERROR(mine);
   move.keeps_mover = false;
   say(move, error.message);
   const auto returned = return_to_vault(move);
@@ -219,6 +221,8 @@ Result<Object> hand_over(VaultRun& run, Time& frozen_at) {
   note["inventory"] = *before;
   const auto kept = run_step(move, "keep", note);
   RETURN_IF_ERROR(kept);
+  const auto remembered = remember_keys(move);
+  RETURN_IF_ERROR(remembered);
   const auto marked = mark(move, kFrozen, true);
   RETURN_IF_ERROR(marked);
   frozen_at = move.world.now();
@@ -311,6 +315,25 @@ Result<Done> settle(VaultRun& run, const Object& before) {
   return close_store(move);
 }
 
+/// Only a token from before the freeze can take the freeze back. The new cluster knows its age.
+Result<Done> check_token_is_vaults(Move& move) {
+  const auto cluster = read_new_cluster(move, move.name);
+  const Object request{{"method", "GET"}, {"path", "auth/token/lookup-self"}};
+  const auto answer = cluster ? run_step_in(move, *cluster, "request", request) : cluster;
+  const auto made_at = answer ? kube::number_at(*answer, {"body", "data", "creation_time"}) : 0;
+  if (made_at > kube::number_at(vault_progress(move), {"frozenAt"}, made_at)) {
+    return stopped(
+        "The new cluster has made this token, so Vault does not know it, and nothing was "
+        "changed. Give a token of an administrator from before the move.");
+  }
+  if (made_at == 0) {
+    say(move,
+        "It is unknown whether Vault accepts this token. Without a token from before the move that "
+        "has not ended, Vault starts and goes on turning its clients away.");
+  }
+  return Done{};
+}
+
 /// A cluster on the volumes of an earlier attempt would run beside Vault, with its credentials.
 Result<Done> keep_names_free(Move& move) {
   const auto removed = remove_copy(move);
@@ -390,6 +413,8 @@ Result<Done> move_from_vault(Move& move) {
 
 Result<Done> undo_vault(Move& move) {
   if (is_marked(move, kReleased)) {
+    const auto known = move.progress.contains("files") ? Done{} : check_token_is_vaults(move);
+    RETURN_IF_ERROR(known);
     const auto agreed = confirm(move,
                                 "Going back deletes the new cluster and starts Vault with the data "
                                 "of the freeze. Vault lacks all that was written since, and does "

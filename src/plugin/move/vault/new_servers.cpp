@@ -184,9 +184,13 @@ Result<Done> remove_cluster(Move& move) {
         "The new cluster's volumes and keys stay, because they have what was written since the "
         "move. Before another move, delete them or choose another --name: kubectl -n " +
             move.namespace_ + " delete pvc,secret -l " + std::string(api::kClusterLabel) + "=" +
-            move.name);
+            move.name + " && kubectl -n " + move.namespace_ + " delete secret " + move.name +
+            "-unseal-key-copy --ignore-not-found");
     return remove_objects(move, move.namespace_, {"secret/" + move.name + "-root-token"});
   }
+  const auto copy =
+      remove_objects(move, move.namespace_, {"secret/" + move.name + "-unseal-key-copy"});
+  RETURN_IF_ERROR(copy);
   const auto cleared =
       kubectl_in(move,
                  move.namespace_,
