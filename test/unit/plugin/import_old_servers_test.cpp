@@ -209,6 +209,14 @@ TEST_F(PluginImportOld, ACertificateThatCannotBeReadIsAdmitted) {
   EXPECT_TRUE(says("could not read the old servers' certificate"));
 }
 
+// The chart's TLS tutorial has both.
+TEST(PluginCertificate, AWildcardNeedsTwoLabelsAfterIt) {
+  chart::CertificateChain chain;
+  chain.names = {"*.openbao-internal", "*.openbao-internal.old.svc.cluster.local"};
+  EXPECT_FALSE(chain.covers("openbao-0.openbao-internal"));
+  EXPECT_TRUE(chain.covers("openbao-0.openbao-internal.old.svc.cluster.local"));
+}
+
 TEST(PluginCertificate, NoDamageLeadsOutOfTheBytes) {
   std::string encoded = certificate_file("public_name");
   const auto whole = chart::read_certificates(encoded);
