@@ -68,6 +68,8 @@ class Node:
                 del self._lives[uid]
         elif life:
             life.see(pod)
+        elif pod["spec"].get("schedulingGates"):
+            return  # no scheduler looks at it
         elif pod.get("status", {}).get("phase") not in ("Succeeded", "Failed"):
             key = pod["metadata"]["namespace"], pod["metadata"]["name"]
             life = Life(pod, self._images, self._logs, self.services, self._last.get(key))

@@ -110,6 +110,12 @@ Remark remark_on_facts(const Facts& before, const Facts& after, bool live) {
     if (is == after.end() || is->second == was || name == fact::kMount || name == fact::kUnread) {
       continue;
     }
+    // Vault stores the number that OpenBao has for this other type. Measured with 1.21 and 2.6.
+    if (name == fact::kType && was == "hmac" && is->second == "xchacha20-poly1305") {
+      remark.grade = std::max(remark.grade, Grade::Changed);
+      changes.emplace_back("the same HMACs, but type xchacha20-poly1305, which also encrypts");
+      continue;
+    }
     remark.grade = std::max(remark.grade, grade_of_change(name, was, is->second, live));
     if (name == fact::kAnswers) {
       changes.emplace_back("its plugin again");

@@ -18,6 +18,7 @@ from dev.stage.waiting import until
 
 SHARES, THRESHOLD = 5, 3
 TLS_SECRET, SEAL_SECRET = "vault-server-tls", "vault-seal"
+UNGATED = {"template": {"spec": {"schedulingGates": None}}}  # as a person takes away the gate of a move
 AUDIT_FILE = "/vault/audit/audit.log"
 # With more time than the chart gives: the probe starts a program of 400 MB, on a machine that may be busy.
 READINESS = {"enabled": True, "initialDelaySeconds": 2, "periodSeconds": 5, "timeoutSeconds": 20, "failureThreshold": 2}
@@ -227,7 +228,7 @@ class VaultRelease(Servers):
 
     def start(self) -> None:
         """Scales it up again, and unseals it."""
-        api.merge("StatefulSet", self.namespace, RELEASE, {"spec": {"replicas": self.replicas}})
+        api.merge("StatefulSet", self.namespace, RELEASE, {"spec": {"replicas": self.replicas, **UNGATED}})
         self.unseal()
 
     def upgrade(self, version: str) -> None:

@@ -1,6 +1,7 @@
 // spec.moveFrom, from the pods that run, and the Secrets that a move needs.
 #include "draft.hpp"
 
+#include "baokeeper/api/least_versions.hpp"
 #include "baokeeper/base/manual.hpp"
 
 namespace baokeeper::plugin::chart {
@@ -24,6 +25,13 @@ std::string_view kind_named_at(std::string_view path) {
 
 void carry_move(Draft& draft) {
   const OldServers& old = draft.made.old;
+  if (draft.made.immovable.empty() && draft.runs() && !old.vault && old.storage == "file" &&
+      !old.version.empty() && !api::is_before(old.version, "2.7.0")) {
+    draft.made.immovable =
+        "OpenBao " + old.version +
+        " does not start with file storage. Set the image back to 2.6, for example with helm "
+        "rollback, delete the pod, unseal it, and move then.";
+  }
   if (!draft.made.immovable.empty()) {
     return;
   }

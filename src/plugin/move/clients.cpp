@@ -41,6 +41,7 @@ struct Remains {
 Remains read_remains(const Move& move) {
   const auto kinds = chart::split_at(
       "services ingresses deployments daemonsets statefulsets cronjobs persistentvolumeclaims "
+      "secrets configmaps serviceaccounts "
       "httproutes.gateway.networking.k8s.io tlsroutes.gateway.networking.k8s.io "
       "routes.route.openshift.io",
       ' ');
@@ -176,13 +177,48 @@ std::string old_entrances(const Move& move, const Remains& remains) {
   return text;
 }
 
+bool names_object(const Node& node, const std::string& name) {
+  return node.text() == name ||
+         std::ranges::any_of(node.is_map() ? node.members() : node.items(),
+                             [&name](const Node& child) { return names_object(child, name); });
+}
+
+/// Those that go with the release, although the new cluster needs them.
+std::string shared_objects(const Move& move, const Remains& remains) {
+  const json::value spec = kube::object_at(move.manifest, {"spec"});
+  std::string text;
+  for (const Node& one : remains.of("Secret ConfigMap ServiceAccount")) {
+    const std::string name = one["metadata.name"].text();
+    const Node notes = one["metadata.annotations"];
+    if (move.namespace_ != move.old.namespace_ || !names_object({&spec, {}, {}}, name) ||
+        notes.member("helm.sh/resource-policy").text() == "keep") {
+      continue;
+    }
+    const std::string needs = "The new cluster needs " + one["kind"].text() + " " + name;
+    if (notes.member("meta.helm.sh/release-name").text() == move.release ||
+        is_of_release(move, one)) {
+      text +=
+          page_item(needs +
+                    ", which is part of the release. Without it no new server can start. Give it "
+                    "the annotation helm.sh/resource-policy: keep in the values and upgrade the "
+                    "release, before you remove that.");
+    } else if (one["metadata.ownerReferences"] ||
+               notes.member("cert-manager.io/certificate-name")) {
+      text += page_item(needs +
+                        ", which another object keeps up to date. If that is part of the "
+                        "release, take it out of the release first.");
+    }
+  }
+  return text;
+}
+
 std::string release_removal(const Move& move, const Remains& remains, const std::string& address) {
   Object set;
   for (const Node& one : remains.of("StatefulSet")) {
     set = one["metadata.name"].text() == release_set(move) ? one.value->get_object() : set;
   }
   const std::string flags = flags_for(move, move.old.namespace_);
-  std::string text;
+  std::string text = shared_objects(move, remains);
   for (const Node& claim : remains.of("PersistentVolumeClaim")) {
     const Node notes = claim["metadata.annotations"];
     if (notes.member("meta.helm.sh/release-name").text() == move.release &&
@@ -292,12 +328,10 @@ std::string client_page(const Move& move) {
   } else {
     const Remains remains = read_remains(move);
     page += page_part("WHAT STILL POINTS AT THE OLD RELEASE", old_entrances(move, remains));
-    if (move.old.vault) {
-      last = page_item(
-          "Until then, let nothing start Vault's pods, as a helm upgrade would: Vault would revoke "
-          "leases and rotate passwords that the new cluster owns now. Removing the release ends "
-          "the way back with --back.");
-    }
+    last = page_item(
+        "Until then the scheduling gate openbao.org/moved keeps the old pods from starting, also "
+        "after a helm upgrade. Leave it: they would revoke leases and rotate passwords that the "
+        "new cluster owns now. Removing the release ends the way back with --back.");
     last += release_removal(move, remains, leader_address(move, cluster));
   }
   last += page_item(

@@ -52,6 +52,7 @@ struct Move {
   std::string image{};      // the operator's
   std::string mover_pod{};  // "" until it runs
   std::string mover_namespace{};
+  bool only_back = false;    // running it again cannot help
   bool keeps_mover = false;  // after a failure, because a restore may be reading from it
 };
 

@@ -263,8 +263,14 @@ int run_move(World& world, const Request& request) {
     ways = "\nTo go on: " + command_again(move);
   } else if (move.begun && !played.is(ErrorKind::Misconfigured) &&
              !played.is(ErrorKind::AlreadyExists)) {
-    ways = request.has("back") ? "" : "\nTo go on: " + command_again(move);
+    ways = request.has("back") || move.only_back ? "" : "\nTo go on: " + command_again(move);
     ways += "\nTo take the move back: " + command_again(move, "--back");
+  }
+  if (kube::text_at(move.progress, {"files", "stage"}) == "Serving" && !request.has("back") &&
+      move.begun) {
+    ways.insert(0,
+                "\nThe old server is stopped, and the interim server has taken its place. --back "
+                "loses what is written to that, so decide soon.");
   }
   const Exit other = played.is(ErrorKind::Timeout) ? kTimedOut : kNotDone;
   return fail(world,

@@ -8,6 +8,7 @@
 #include "baokeeper/api/cluster.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/api/supported.hpp"
+#include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/url.hpp"
 #include "baokeeper/base/version.hpp"
 #include "baokeeper/kube/resource.hpp"
@@ -82,6 +83,11 @@ Result<Findings> take_release(Move& move) {
   RETURN_IF_ERROR(imported);
   if (!imported->immovable.empty()) {
     return stopped(imported->immovable + " Nothing was changed.");
+  }
+  if (const std::string& first = imported->old.pods.back(); first.ends_with("-interim-0")) {
+    return stopped("Pod " + first + " is the interim server of a move whose record, ConfigMap " +
+                   record_name(move) + ", is gone. Its volume has the current data. See " +
+                   manual_page("docs/switch.md#if-the-record-is-lost"));
   }
   move.old = imported->old;
   move.manifest = imported->manifest;
@@ -169,6 +175,12 @@ Findings check_manifest(const Move& move) {
     found.push_back({Finding::Grade::Blocks,
                      "Manifest",
                      "spec.paused is true, so the cluster would never start. Remove it."});
+  }
+  if (!array_at(cluster->spec, kSpec.selfInit.requests).empty()) {
+    found.push_back({Finding::Grade::Warning,
+                     "Manifest",
+                     "spec.selfInit.requests do not run, because the cluster gets the old data. "
+                     "Its logins stay as they are."});
   }
   for (const auto& problem : api::validate(*cluster)) {
     found.push_back({Finding::Grade::Blocks, "Manifest", problem.message});

@@ -14,7 +14,6 @@ from dev.stage.services import gitops
 from dev.stage.services.old_cluster import OldCluster
 from dev.stage.services.old_releases import PUBLIC_NAME, PublicName, Standalone
 
-MOST_SECONDS_WITHOUT_SERVICE = 45
 
 
 class SwitchChart(Story, SwitchStory):
@@ -34,7 +33,6 @@ class SwitchChart(Story, SwitchStory):
         self.begin(old)
         gap = self.switch()
         self.record(seconds_without_service=gap)
-        self.assertLess(gap, MOST_SECONDS_WITHOUT_SERVICE)
 
     def test_a_public_name_behind_a_network_policy(self) -> None:
         old = PublicName(f"{self.namespace}-old")

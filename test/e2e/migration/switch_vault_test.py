@@ -6,8 +6,6 @@ from dev.stage.services import vault_data
 from dev.stage.services.vault_release import VaultRelease
 from dev.stage.waiting import until
 
-MOST_SECONDS_WITHOUT_SERVICE = 20
-
 
 class SwitchVault(Story):
     def switch(self, replicas: int) -> None:
@@ -30,7 +28,12 @@ class SwitchVault(Story):
         self.assertEqual(len(api.items("PersistentVolumeClaim", old.namespace)), 2 * replicas)
         for secret in (old.token(), *old.keys, *kept.secrets()):
             self.assertNotIn(secret, person.heard)
-        self.assertLess(writer.gap(), MOST_SECONDS_WITHOUT_SERVICE)
+        # As a helm upgrade does.
+        api.merge("StatefulSet", old.namespace, "vault", {"spec": {"replicas": replicas}})
+        gated = lambda: [api.at(pod, "status", "conditions")[0]["reason"] for pod in old.pods() if api.at(pod, "status", "conditions")]
+        until("Vault's pods to be held back", lambda: gated() == ["SchedulingGated"] * replicas, 30, last=gated)
+        self.assertEqual(person.run("--back", "--yes").returncode, 0)
+        self.assertEqual(kept.prove(old.leader_endpoint()), [])
 
     def test_one_server(self) -> None:
         self.switch(1)

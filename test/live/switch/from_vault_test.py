@@ -203,6 +203,8 @@ class WithTraps(VaultStory):
         old.ask("POST", "db/roles/reader", {"db_name": "shop", "creation_statements": CREATE_USER})
         role = {"db_name": "shop", "username": "app"}
         old.ask("POST", "db/static-roles/app", {**role, "rotation_schedule": "0 3 * * SAT"})
+        old.ask("POST", "transit/keys/digests", {"type": "hmac", "key_size": 64})
+        digest = old.ask("POST", "transit/hmac/digests", {"input": "AA=="})["data"]
         old.ask("POST", "sys/mounts/aws", {"type": "aws"})
         old.ask("POST", "aws/roles/deploy", {"credential_type": "assumed_role", "role_arns": "arn:aws:iam::1:role/x"})
         lease, password = old.ask("GET", "db/creds/reader"), old.ask("GET", "db/static-creds/app")["data"]["password"]
@@ -216,6 +218,7 @@ class WithTraps(VaultStory):
         self.assert_moved(mover.run("--yes"))
         new, token = self.vault.leader_endpoint(), old.token()
         self.assertNotIn("aws/", new.call("GET", "sys/mounts", None, token)[1]["data"])
+        self.assertEqual(new.call("POST", "transit/hmac/digests", {"input": "AA=="}, token)[1]["data"], digest)
         self.assertTrue(postgres.admits("app", password))
         self.assertTrue(postgres.admits(lease["data"]["username"], lease["data"]["password"]))
         self.assertEqual(new.call("PUT", "sys/leases/revoke", {"lease_id": lease["lease_id"], "sync": True}, token)[0], 204)
@@ -336,6 +339,24 @@ class Interruptions(VaultStory):
         self.assertEqual(subprocess.run(["pgrep", "-f", "mover await-stop"]).returncode, 1)
         self.assert_vault_serves()
         self.assertEqual(old.leader_endpoint().health()[0], 200)
+
+    def test_the_pod_or_the_cluster_is_deleted_while_vault_is_off(self):
+        old = self.release()
+        mover = self.person()
+        for lost in ("pod", "cluster"):
+            with mover.at_a_terminal("--yes") as terminal:
+                terminal.until("Vault is stopped")
+                if lost == "pod":
+                    api.delete("Pod", old.namespace, "vault-mover", grace=0)
+                else:
+                    self.vault.delete()
+                self.assertEqual(terminal.end(), 1)
+            said = " ".join(terminal.shown.split())
+            if lost == "cluster":
+                self.assertIn("Vault is off, so nobody is served", said)
+                self.assertNotIn("To go on", said)
+                self.assertEqual(mover.run("--back", "--yes").returncode, 0)
+            self.assert_vault_serves()
 
     def test_a_second_run_takes_over(self):
         self.release()

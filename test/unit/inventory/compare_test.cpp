@@ -86,6 +86,16 @@ TEST(Compare, GradesAChangeByWhatItIsAndWhetherTheSourceServed) {
   }
 }
 
+TEST(Compare, OnlyAnHmacKeyOfVaultMayChangeItsType) {
+  Inventory before = usual();
+  Inventory after = usual();
+  in(after, Kind::Keys).items["k"][fact::kType] = "xchacha20-poly1305";
+  in(before, Kind::Keys).items["k"][fact::kType] = "hmac";
+  EXPECT_THAT(said(before, after), ElementsAre(testing::StartsWith("Changed")));
+  in(before, Kind::Keys).items["k"][fact::kType] = "aes256-gcm96";
+  EXPECT_THAT(said(before, after), ElementsAre(testing::StartsWith("Lost")));
+}
+
 TEST(Compare, WhatIsMissingIsLostAlsoFromASourceThatServed) {
   Inventory after = usual();
   in(after, Kind::Secrets).items.clear();

@@ -58,6 +58,9 @@ Object* named(Object& owner, std::string_view list, std::string_view name) {
 Object old_pod_spec(const Release& release) {
   Object set = kube::object_at(release.stateful_set, {"spec"});
   Object spec = kube::object_at(set, {"template", "spec"});
+  if (joining::is_gated(spec)) {
+    spec.erase("schedulingGates");
+  }
   for (const Object* claim : items_of(set, "volumeClaimTemplates")) {
     const std::string name(kube::text_at(*claim, {"metadata", "name"}));
     keep_named(spec, "volumes", [&](std::string_view other) { return other != name; });

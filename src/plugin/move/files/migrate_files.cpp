@@ -150,7 +150,9 @@ Result<Done> stop_old_server(Move& move, const Release& release) {
   }
   const auto entered = enter(move, "Stopping");
   RETURN_IF_ERROR(entered);
-  say(move, "Stopping the old server. Clients are not served until the interim server runs.");
+  say(move,
+      "Stopping the old server. Clients are not served until the interim server runs. If this is "
+      "interrupted, run it again at once.");
   const auto set = joining::scale(move, move.old.stateful_set, 0);
   RETURN_IF_ERROR(set);
   record_of(move)["generation"] = kube::number_at(*set, {"metadata", "generation"});
@@ -192,13 +194,15 @@ Result<Done> make_copy(Move& move, const Release& release, const Interim& interi
   return Done{};
 }
 
-/// Any change of the replicas shows in the generation, also one that was taken back since.
+/// Without the gate, any change of the replicas shows in the generation, also one that was taken
+/// back since.
 Result<bool> has_run_again(Move& move) {
   const auto set =
       read_object(move, move.old.namespace_, "statefulset", recorded(move, "statefulSet"));
   RETURN_IF_ERROR(set);
-  return !set->empty() && kube::number_at(*set, {"metadata", "generation"}) !=
-                              kube::number_at(move.progress, {"files", "generation"});
+  return !set->empty() && !joining::is_gated(kube::object_at(*set, {"spec", "template", "spec"})) &&
+         kube::number_at(*set, {"metadata", "generation"}) !=
+             kube::number_at(move.progress, {"files", "generation"});
 }
 
 Result<Done> refuse_stale_copy(Move& move) {
@@ -327,7 +331,8 @@ Result<Done> undo_files(Move& move) {
     const auto agreed =
         confirm(move,
                 "The old server has its data as it was when it was stopped. Whatever clients have "
-                "written to the interim server since is lost. Go back to the old server?");
+                "written to the interim server since is lost, and is deleted with its volume. Go "
+                "back to the old server?");
     RETURN_IF_ERROR(agreed);
   }
   return return_to_old(move);

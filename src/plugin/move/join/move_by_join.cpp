@@ -173,7 +173,11 @@ Result<Done> prepare(Move& move, const Object& cluster) {
 
 Result<Done> decide(Move& move, const Standing& standing) {
   if (standing.kind == Kind::AwaitsRelease) {
-    move.world.out << "\n" << client_page(move) << "\n" << std::flush;
+    // Removing the release now would end the way back, and the move.
+    const std::string page = client_page(move);
+    move.world.out << "\n"
+                   << page.substr(0, page.find("\nWHEN YOU ARE CONTENT")) << "\n"
+                   << std::flush;
     return confirm(move,
                    "The new servers lead, and the old ones hand requests on to them. Next the old "
                    "servers leave and are stopped, which cannot be taken back, and their addresses "
@@ -213,6 +217,8 @@ Result<Done> follow_to_end(Move& move) {
     const auto done =
         standing->kind == agreed ? ask_operator(move, "promote") : decide(move, *standing);
     RETURN_IF_ERROR(done);
+    const auto fresh = migrate_files(move);  // the old file server may have run meanwhile
+    RETURN_IF_ERROR(fresh);
     agreed = standing->kind;
   }
 }

@@ -62,6 +62,33 @@ Result<Done> await_gone(Move& move,
   });
 }
 
+json::value gates_of(const Object& spec, bool gated) {
+  const json::value ours = Object{{"name", kMovedGate}};
+  json::array gates;
+  for (const auto& gate : kube::array_at(spec, {"schedulingGates"})) {
+    if (gate != ours) {
+      gates.push_back(gate);
+    }
+  }
+  if (gated) {
+    gates.push_back(ours);
+  }
+  return gates.empty() ? json::value() : json::value(std::move(gates));
+}
+
+bool is_gated(const Object& spec) {
+  const json::value ours = Object{{"name", kMovedGate}};
+  return std::ranges::count(kube::array_at(spec, {"schedulingGates"}), ours) > 0;
+}
+
+Object scaling_patch(const Object& stateful_set, int replicas) {
+  Object patch;
+  kube::make_at(patch, {"spec"})["replicas"] = replicas;
+  kube::make_at(patch, {"spec", "template", "spec"})["schedulingGates"] =
+      gates_of(kube::object_at(stateful_set, {"spec", "template", "spec"}), replicas == 0);
+  return patch;
+}
+
 Result<Object> scale(Move& move, const std::string& stateful_set, int replicas) {
   auto set = read_object(move, move.old.namespace_, "statefulset", stateful_set);
   if (!set || set->empty()) {
@@ -75,11 +102,20 @@ Result<Object> scale(Move& move, const std::string& stateful_set, int replicas) 
                    " has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so stopping its "
                    "servers would delete their volumes. Set that to Retain.");
   }
-  return patch_object(move,
-                      move.old.namespace_,
-                      "statefulset",
-                      stateful_set,
-                      Object{{"spec", Object{{"replicas", replicas}}}});
+  auto scaled = patch_object(
+      move, move.old.namespace_, "statefulset", stateful_set, scaling_patch(*set, replicas));
+  RETURN_IF_ERROR(scaled);
+  // A pod that was made with the gate keeps it.
+  for (int ordinal = 0; ordinal < replicas; ++ordinal) {
+    const std::string name = stateful_set + "-" + std::to_string(ordinal);
+    const auto pod = read_object(move, move.old.namespace_, "pod", name);
+    RETURN_IF_ERROR(pod);
+    if (is_gated(kube::object_at(*pod, {"spec"}))) {
+      const auto removed = remove_objects(move, move.old.namespace_, {"pod/" + name});
+      RETURN_IF_ERROR(removed);
+    }
+  }
+  return scaled;
 }
 
 Result<Done> stop_servers(Move& move,

@@ -26,6 +26,17 @@ Result<Done> await_gone(Move& move,
                         const std::string& kind,
                         const std::vector<std::string>& names);
 
+/// A scheduling gate in the pod template of a StatefulSet that the move has stopped. Helm sets the
+/// replicas again at each upgrade and leaves this alone, so no old server starts on stale data.
+inline constexpr std::string_view kMovedGate = "openbao.org/moved";
+
+/// `spec` is that of a pod. Pure.
+bool is_gated(const Object& spec);
+/// Its gates without ours, and with it if `gated`. Null where there are none. Pure.
+json::value gates_of(const Object& spec, bool gated);
+/// The merge patch that gives `stateful_set` these replicas, and for 0 the gate. Pure.
+Object scaling_patch(const Object& stateful_set, int replicas);
+
 /// Of a StatefulSet in the old namespace. It refuses to scale one down that would lose its volumes.
 /// Gives the StatefulSet as it is then; an empty object where there is none.
 Result<Object> scale(Move& move, const std::string& stateful_set, int replicas);

@@ -15,6 +15,7 @@ namespace {
 constexpr std::chrono::seconds kStopPatience{300};
 /// A machine that hangs for a moment is not off.
 constexpr int kQuietSeconds = 3;
+constexpr std::chrono::seconds kKillLimit{5};
 
 /// The leader is sealed, so the chart's preStop has no client to wait for.
 Call delete_pods_call(const Move& move, const std::vector<std::string>& pods) {
@@ -48,17 +49,30 @@ Result<std::string> look_at_old_pods(Move& move) {
 }
 
 /// All at once, so that the watch has begun before a standby can be elected.
-Result<Done> stop_release(Move& move, const Object& order) {
-  const Call scale{{"patch",
+Result<Done> stop_release(Move& move, const Object& order, const Object& stateful_set) {
+  const std::string in_namespace = "--namespace=" + move.old.namespace_;
+  std::vector<Call> calls{step_call(mover_place(move), "await-stop", order),
+                          delete_pods_call(move, move.old.pods)};
+  // The kubelet may wait for the chart's preStop all the same. Where this fails, that ends Vault.
+  for (const std::string& pod : move.old.pods) {
+    calls.push_back({{"exec",
+                      pod,
+                      "--container=vault",
+                      in_namespace,
+                      "--",
+                      "/bin/sh",
+                      "-c",
+                      "sleep 0.3; kill -TERM $(pidof vault)"},
+                     {},
+                     kKillLimit});
+  }
+  calls.push_back({{"patch",
                     "statefulset",
                     move.old.stateful_set,
                     "--type=merge",
-                    R"(--patch={"spec":{"replicas":0}})",
-                    "--namespace=" + move.old.namespace_}};
-  const auto answers =
-      move.world.kubectl.run(std::vector<Call>{step_call(mover_place(move), "await-stop", order),
-                                               delete_pods_call(move, move.old.pods),
-                                               scale});
+                    "--patch=" + json::serialize(joining::scaling_patch(stateful_set, 0)),
+                    in_namespace}});
+  const auto answers = move.world.kubectl.run(calls);
   if (!answers.back().ok()) {
     return stopped(
         as_sentence(explain(answers.back(), "scale Vault to 0", repeated_flags(move.request))));
@@ -117,12 +131,19 @@ Result<Done> stop_vault(VaultRun& run) {
   order["run"] = move.world.token();
   order["seal"] = !move.release.empty();
   order["seconds"] = std::min(*limit, kStopPatience).count();
+  const auto set =
+      move.release.empty()
+          ? Object()
+          : read_object(move, move.old.namespace_, "statefulset", move.old.stateful_set);
+  RETURN_IF_ERROR(set);
   const auto frozen = run_step(move, "freeze", order);
   RETURN_IF_ERROR(frozen);
   vault_progress(move)["frozenAt"] =
       kube::number_at(*frozen, {"at"}) / 1000;  // by the cluster's clock
-  say(move, "Vault is frozen, and the snapshot has every write.");
-  return move.release.empty() ? have_person_stop(move, order) : stop_release(move, order);
+  say(move,
+      "Vault is frozen, and the snapshot has every write. If this is interrupted, run it again at "
+      "once.");
+  return move.release.empty() ? have_person_stop(move, order) : stop_release(move, order, *set);
 }
 
 Result<Done> revive_vault(Move& move) {

@@ -147,6 +147,8 @@ void provide_audit_files(VaultRun& run) {
 
 /// Vault may have changed since the first check, and while the person was asked.
 Result<Done> check_again(VaultRun& run) {
+  const auto fresh = migrate_files(run.move);  // the old file server may have run meanwhile
+  RETURN_IF_ERROR(fresh);
   auto facts = ask_vault_checks(run.move);
   RETURN_IF_ERROR(facts);
   run.facts = std::move(*facts);
@@ -197,6 +199,8 @@ Result<Done> after_failure(Move& move, const Error& error) {
   RETURN_IF_ERROR(mine);
   move.keeps_mover = false;
   say(move, error.message);
+  const auto mover = start_mover(move);  // its loss may be the failure
+  RETURN_IF_ERROR(mover);
   const auto returned = return_to_vault(move);
   RETURN_IF_ERROR(returned);
   return stopped("The switch did not happen. Vault serves again, with all its data.");
@@ -403,7 +407,12 @@ Result<Done> move_from_vault(Move& move) {
   if (served.is(ErrorKind::NotFound)) {
     return after_failure(move, served.error());
   }
-  RETURN_IF_ERROR(served);
+  if (!served) {
+    return make_error(
+        served.error().kind,
+        served.error().message +
+            " Vault is off, so nobody is served until the new cluster runs or you go back.");
+  }
   say(move,
       *goes_on
           ? "The new cluster serves."

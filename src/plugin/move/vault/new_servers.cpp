@@ -54,6 +54,14 @@ Result<std::string> look_at_restore(Move& move) {
   if (condition_of(*cluster, "Degraded").reason == "RestoreFromFailed") {
     return make_error(ErrorKind::NotFound, printable(cluster_words(*cluster)));
   }
+  const auto pod = read_object(move, move.mover_namespace, "pod", move.mover_pod);
+  RETURN_IF_ERROR(pod);
+  const bool arrived = text_at(*cluster, kRestoreState.stage) != api::kStageEmpty ||
+                       !text_at(*cluster, kRestoreState.snapshotKey).empty();
+  if (!arrived && (pod->empty() || kube::is_deleting(*pod))) {
+    return make_error(ErrorKind::NotFound,
+                      "Pod " + move.mover_pod + " is gone, and the snapshot with it.");
+  }
   return "The snapshot is being restored. " + cluster_words(*cluster);
 }
 
@@ -77,6 +85,7 @@ Result<std::string> look_at_removal(Move& move) {
 Result<Object> read_new_cluster(Move& move, const std::string& name) {
   auto cluster = read_object(move, move.namespace_, full_name(kube::kOpenBaoClusters), name);
   if (cluster && (cluster->empty() || kube::is_deleting(*cluster))) {
+    move.only_back = kube::flag_at(vault_progress(move), {kReleased});
     return stopped("Somebody has deleted OpenBaoCluster " + name + ".");
   }
   return cluster;
