@@ -8,77 +8,17 @@
 #include "../../openbao/reply.hpp"
 #include "../../view.hpp"
 
-#include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/base/text.hpp"
 
 #include <fstream>
-#include <iterator>
 
 namespace baokeeper::plugin::moving {
 namespace {
 
 constexpr std::size_t kSealKeyBytes = 32;
-
-bool is_marked(Move& move, std::string_view member) {
-  return kube::flag_at(vault_progress(move), {member});
-}
-
-Result<Object> ask_vault_checks(Move& move) {
-  Object order = order_for_old(move);
-  order["manifest"] = move.manifest;
-  order["skip"] = json::value_from(chart::split_at(move.request.flag("skip"), ','));
-  order["fileStorage"] = move.old.storage != "raft";
-  return run_step(move, "check-vault", order);
-}
-
-/// Going back deletes what has these names, so they must be the move's own.
-Findings check_names_free(Move& move) {
-  Findings found;
-  for (const std::string& name : {move.name, copy_name(move)}) {
-    const auto named = kubectl_in(move,
-                                  move.namespace_,
-                                  {"get",
-                                   full_name(kube::kOpenBaoClusters) + "/" + name,
-                                   full_name(kube::kOpenBaoRestores) + "/" + name,
-                                   "statefulset/" + name,
-                                   "secret/" + name + "-unseal-key",
-                                   "secret/" + name + "-root-token",
-                                   "persistentvolumeclaim/data-" + name + "-0",
-                                   "--ignore-not-found",
-                                   "--output=name"},
-                                  "look for objects with the new cluster's name");
-    const auto labelled = kubectl_in(move,
-                                     move.namespace_,
-                                     {"get",
-                                      "persistentvolumeclaims,secrets",
-                                      "--selector=" + std::string(api::kClusterLabel) + "=" + name,
-                                      "--output=name"},
-                                     "look for volumes of an earlier cluster");
-    if (!named || !labelled) {
-      return {{Finding::Grade::Blocks, "NameFree", (named ? labelled : named).error().message}};
-    }
-    if (const std::string taken = *named + *labelled; !taken.empty()) {
-      found.push_back({Finding::Grade::Blocks,
-                       "NameFree",
-                       "Namespace " + move.namespace_ + " has " +
-                           taken.substr(0, taken.find('\n')) + ", which belongs to a cluster " +
-                           name + ". Choose another name with --name."});
-    }
-  }
-  const Object& spec = kube::object_at(move.manifest, {"spec"});
-  const bool brings_key = !text_at(spec, schema::kSpec.unseal.credentialsSecretRef.name).empty();
-  if (at(spec, schema::kSpec.restoreFrom).is_object() || (move.old.shamir && brings_key)) {
-    found.push_back({Finding::Grade::Blocks,
-                     "Manifest",
-                     "The move sets spec.restoreFrom, and for Shamir keys it makes the key of the "
-                     "static seal. Remove spec.restoreFrom and spec.unseal from the manifest; you "
-                     "can change the seal afterwards."});
-  }
-  return found;
-}
 
 /// That of an earlier run, whose empty server may run with it, or a new one.
 Result<Done> choose_seal_key(VaultRun& run) {
@@ -123,87 +63,10 @@ Result<Done> open_store(VaultRun& run) {
   return Done{};
 }
 
-Result<Done> close_store(Move& move) {
-  const std::string name = store_name(move);
-  const auto inner = remove_objects(
-      move,
-      move.namespace_,
-      {"secret/" + name, "networkpolicy/" + name, "networkpolicy/" + name + "-copy"});
-  RETURN_IF_ERROR(inner);
-  return remove_objects(move, move.mover_namespace, {"networkpolicy/" + name + "-in"});
-}
-
-/// A server whose data names an audit file that it cannot open seals itself.
-void provide_audit_files(VaultRun& run) {
-  Object& spec = kube::make_at(run.move.manifest, {"spec"});
-  json::array files = array_at(spec, schema::kSpec.formerAuditFiles);
-  for (const auto& file : kube::array_at(run.facts, {"auditFiles"})) {
-    if (std::ranges::count(files, file) == 0) {
-      files.push_back(file);
-      put_at(spec, schema::kSpec.formerAuditFiles) = files;
-    }
-  }
-}
-
-/// Vault may have changed since the first check, and while the person was asked.
-Result<Done> check_again(VaultRun& run) {
-  const auto fresh = migrate_files(run.move);  // the old file server may have run meanwhile
-  RETURN_IF_ERROR(fresh);
-  auto facts = ask_vault_checks(run.move);
-  RETURN_IF_ERROR(facts);
-  run.facts = std::move(*facts);
-  Findings blocking = findings_in(run.facts);
-  if (!run.move.release.empty()) {
-    std::ranges::move(check_keepers(run.move), std::back_inserter(blocking));
-  }
-  std::erase_if(blocking, [&run](const Finding& one) {
-    return one.grade != Finding::Grade::Blocks || is_skipped(run.move, one.skip);
-  });
-  if (show_findings(run.move, blocking) > 0) {
-    return stopped("Mend the lines with STOP. Vault serves as before.");
-  }
-  provide_audit_files(run);
-  const auto quotas = run_step(run.move, "quotas", order_for_old(run.move));
-  RETURN_IF_ERROR(quotas);
-  vault_progress(run.move)["quotas"] = kube::object_at(*quotas, {"quotas"});
-  vault_progress(run.move)["leftOutMounts"] = kube::array_at(run.facts, {"leftOutMounts"});
-  return Done{};
-}
-
 Result<Done> ask_to_stop(VaultRun& run) {
   return confirm(run.move,
                  "Next, Vault turns its clients away and is stopped. Nobody is served until the "
                  "new cluster has the data. What is written from then on is lost if you go back.");
-}
-
-Result<Done> remove_restored(Move& move) {
-  if (!is_marked(move, kReleased)) {
-    return Done{};
-  }
-  const auto removed = remove_cluster(move);
-  RETURN_IF_ERROR(removed);
-  vault_progress(move)["unused"] = false;
-  vault_progress(move)[kMadeCluster] = false;
-  return mark(move, kReleased, false);
-}
-
-/// The new cluster first: it must not run beside Vault.
-Result<Done> return_to_vault(Move& move) {
-  const auto removed = remove_restored(move);
-  RETURN_IF_ERROR(removed);
-  return revive_vault(move);
-}
-
-Result<Done> after_failure(Move& move, const Error& error) {
-  const auto mine = check_claim(move);
-  RETURN_IF_ERROR(mine);
-  move.keeps_mover = false;
-  say(move, error.message);
-  const auto mover = start_mover(move);  // its loss may be the failure
-  RETURN_IF_ERROR(mover);
-  const auto returned = return_to_vault(move);
-  RETURN_IF_ERROR(returned);
-  return stopped("The switch did not happen. Vault serves again, with all its data.");
 }
 
 /// From a Vault that serves to a restore that may begin. Gives the inventory from before.
@@ -319,35 +182,6 @@ Result<Done> settle(VaultRun& run, const Object& before) {
   return close_store(move);
 }
 
-/// Only a token from before the freeze can take the freeze back. The new cluster knows its age.
-Result<Done> check_token_is_vaults(Move& move) {
-  const auto cluster = read_new_cluster(move, move.name);
-  const Object request{{"method", "GET"}, {"path", "auth/token/lookup-self"}};
-  const auto answer = cluster ? run_step_in(move, *cluster, "request", request) : cluster;
-  const auto made_at = answer ? kube::number_at(*answer, {"body", "data", "creation_time"}) : 0;
-  if (made_at > kube::number_at(vault_progress(move), {"frozenAt"}, made_at)) {
-    return stopped(
-        "The new cluster has made this token, so Vault does not know it, and nothing was "
-        "changed. Give a token of an administrator from before the move.");
-  }
-  if (made_at == 0) {
-    say(move,
-        "It is unknown whether Vault accepts this token. Without a token from before the move that "
-        "has not ended, Vault starts and goes on turning its clients away.");
-  }
-  return Done{};
-}
-
-/// A cluster on the volumes of an earlier attempt would run beside Vault, with its credentials.
-Result<Done> keep_names_free(Move& move) {
-  const auto removed = remove_copy(move);
-  RETURN_IF_ERROR(removed);
-  if (!is_marked(move, kMadeCluster) && show_findings(move, check_names_free(move)) > 0) {
-    return stopped("Delete what is in the way, or take the move back. Vault serves as before.");
-  }
-  return Done{};
-}
-
 /// Whether the restore that an earlier run has released has happened, or still can.
 Result<bool> can_go_on(VaultRun& run) {
   const auto cluster =
@@ -364,24 +198,31 @@ Result<bool> can_go_on(VaultRun& run) {
 
 Object& vault_progress(Move& move) { return kube::make_at(move.progress, {"vault"}); }
 
+bool is_marked(Move& move, std::string_view member) {
+  return kube::flag_at(vault_progress(move), {member});
+}
+
+Result<Done> close_store(Move& move) {
+  const std::string name = store_name(move);
+  const auto inner = remove_objects(
+      move,
+      move.namespace_,
+      {"secret/" + name, "networkpolicy/" + name, "networkpolicy/" + name + "-copy"});
+  RETURN_IF_ERROR(inner);
+  return remove_objects(move, move.mover_namespace, {"networkpolicy/" + name + "-in"});
+}
+
 Result<Done> mark(Move& move, std::string_view member, bool value) {
   vault_progress(move)[member] = value;
   return save(move);
-}
-
-Findings check_vault(Move& move) {
-  const auto answer = ask_vault_checks(move);
-  Findings found = answer
-                       ? findings_in(*answer)
-                       : Findings{{Finding::Grade::Blocks, "VaultAnswers", answer.error().message}};
-  std::ranges::move(check_names_free(move), std::back_inserter(found));
-  return found;
 }
 
 Result<Done> move_from_vault(Move& move) {
   VaultRun run{move};
   const auto found = find_store(run);
   RETURN_IF_ERROR(found);
+  const auto noticed = notice_restore(move);
+  RETURN_IF_ERROR(noticed);
   const auto goes_on = is_marked(move, kReleased) ? can_go_on(run) : false;
   RETURN_IF_ERROR(goes_on);
   Result<Object> before = Object();
@@ -418,27 +259,6 @@ Result<Done> move_from_vault(Move& move) {
           ? "The new cluster serves."
           : "The new cluster serves, " + span(move.world.now() - frozen_at) + " after the freeze.");
   return settle(run, *before);
-}
-
-Result<Done> undo_vault(Move& move) {
-  if (is_marked(move, kReleased)) {
-    const auto known = move.progress.contains("files") ? Done{} : check_token_is_vaults(move);
-    RETURN_IF_ERROR(known);
-    const auto agreed = confirm(move,
-                                "Going back deletes the new cluster and starts Vault with the data "
-                                "of the freeze. Vault lacks all that was written since, and does "
-                                "not know passwords that were rotated since.");
-    RETURN_IF_ERROR(agreed);
-  }
-  const auto copy = remove_copy(move);
-  RETURN_IF_ERROR(copy);
-  // The server that a migration of files has made is not the way back: the old release is.
-  const auto returned =
-      move.progress.contains("files") ? remove_restored(move) : return_to_vault(move);
-  RETURN_IF_ERROR(returned);
-  const auto removed = is_marked(move, kMadeCluster) ? remove_cluster(move) : Done{};
-  RETURN_IF_ERROR(removed);
-  return close_store(move);
 }
 
 }  // namespace baokeeper::plugin::moving

@@ -21,7 +21,25 @@ inline constexpr std::string_view kFrozen = "frozen";      // Vault may turn cli
 inline constexpr std::string_view kReleased = "released";  // the restore may have begun
 
 Object& vault_progress(Move& move);
+bool is_marked(Move& move, std::string_view member);
 Result<Done> mark(Move& move, std::string_view member, bool value);
+
+/// Deletes the Secret and the policies by which restores reach the mover pod.
+Result<Done> close_store(Move& move);
+
+// The checks (check_vault.cpp)
+
+/// Fills `facts`, and the quotas in the record.
+Result<Done> check_again(VaultRun& run);
+Result<Done> keep_names_free(Move& move);
+
+// Going back (going_back.cpp)
+
+/// Marks the restore as released where a person has removed spec.restoreFrom.wait.
+Result<Done> notice_restore(Move& move);
+Result<Done> return_to_vault(Move& move);
+/// Tells `error`, and goes back. Always an error.
+Result<Done> after_failure(Move& move, const Error& error);
 
 // The objects of the move (vault_objects.cpp). Pure.
 
