@@ -78,7 +78,9 @@ Result<Done> choose_name(Draft& draft) {
   const bool has_its_services =
       !draft.changes_namespace() && draft.name.starts_with(draft.full_name) &&
       is_among(draft.name.substr(draft.full_name.size()), "-active -standby -internal -ui");
-  if (draft.runs() && (draft.name == draft.full_name || has_its_services)) {
+  // Vault and the new servers are never in one Raft cluster.
+  const bool is_apart = draft.chart == "vault" && draft.changes_namespace();
+  if (draft.runs() && ((draft.name == draft.full_name && !is_apart) || has_its_services)) {
     return make_error(ErrorKind::Invalid,
                       "the release uses the name " + draft.name +
                           " for its pods, Services or Raft nodes; choose another with --name");
