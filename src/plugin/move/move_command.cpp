@@ -72,6 +72,20 @@ void tell_done(Move& move) {
                               0);
 }
 
+Result<Done> repeat_last_page(Move& move) {
+  const auto cluster =
+      read_object(move, move.namespace_, full_name(kube::kOpenBaoClusters), move.name);
+  RETURN_IF_ERROR(cluster);
+  if (cluster->empty()) {
+    move.only_back = true;
+    return stopped("An earlier move made OpenBaoCluster " + move.name +
+                   ", which is gone. To begin a new move, delete ConfigMap " + record_name(move) +
+                   ".");
+  }
+  tell_done(move);
+  return Done{};
+}
+
 /// So that `status` leads whoever is on call to this command.
 void name_command_on_cluster(Move& move) {
   const bool has_namespace = chart::has_text(repeated_flags(move.request), " -n ");
@@ -198,8 +212,7 @@ Result<Done> play_move(Move& move) {
   move.name = kube::key_of(move.manifest).name;
   move.namespace_ = kube::key_of(move.manifest).namespace_;
   if (kube::flag_at(move.progress, {kMoveDone}) && !back) {
-    tell_done(move);
-    return Done{};
+    return repeat_last_page(move);
   }
   if (move.begun && move.request.has("check")) {
     return stopped(
@@ -267,7 +280,7 @@ int run_move(World& world, const Request& request) {
     ways += "\nTo take the move back: " + command_again(move, "--back");
   }
   if (kube::text_at(move.progress, {"files", "stage"}) == "Serving" && !request.has("back") &&
-      move.begun) {
+      move.begun && !kube::flag_at(move.progress, {moving::kMoveDone})) {
     ways.insert(0,
                 "\nThe old server is stopped, and the interim server has taken its place. --back "
                 "loses what is written to that, so decide soon.");
