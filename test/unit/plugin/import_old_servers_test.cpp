@@ -104,6 +104,18 @@ TEST_F(PluginImportOld, FileStorageMovesWithItsSettings) {
   EXPECT_TRUE(kube::object_at(made.manifest, {"spec", "moveFrom"}).empty());
 }
 
+TEST_F(PluginImportOld, AReleaseThatDoesNotStartWithItsFilesIsToldTheWayOut) {
+  helm_has({record(
+      1, R"(server: {standalone: {config: 'storage "file" { path = "/openbao/data" }'}})")});
+  stage.kubectl.answer(
+      "get pods",
+      list_of({yaml_object("{metadata: {name: bao-0, namespace: old}, spec: {volumes: [{name: d, "
+                           "persistentVolumeClaim: {claimName: d}}], containers: [{name: openbao, "
+                           "image: 'openbao:2.7.2', volumeMounts: [{name: d, mountPath: "
+                           "/openbao/data}]}]}}")}));
+  EXPECT_EQ(imported().immovable.substr(0, 47), "OpenBao 2.7.2 does not start with file storage.");
+}
+
 TEST_F(PluginImportOld, FilesOnNoVolumeCannotMove) {
   helm_has({record(1, "{}")});
   stage.kubectl.answer(

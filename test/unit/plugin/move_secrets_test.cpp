@@ -174,6 +174,19 @@ struct MoveClients : MoveSecrets {
   bool says(std::string_view words) const { return page().find(words) != std::string::npos; }
 };
 
+TEST_F(MoveClients, ThePageNamesWhatTheNewClusterWouldLoseWithTheRelease) {
+  move.namespace_ = "old";
+  move.manifest = yaml_object("spec: {tls: {publicSecretName: tls}}");
+  const std::string of_release = "annotations: {meta.helm.sh/release-name: bao}";
+  release_has(of_release,
+              "{kind: Secret, metadata: {name: tls, " + of_release +
+                  "}}, {kind: Secret, metadata: {name: other, " + of_release + "}}");
+  EXPECT_TRUE(says("The new cluster needs Secret tls, which is part of the release."));
+  EXPECT_FALSE(says("Secret other"));
+  move.namespace_ = "new";  // it has a copy there
+  EXPECT_FALSE(says("Secret tls, which"));
+}
+
 TEST_F(MoveClients, ThePageNamesWhatLeadsToTheOldServersAndNothingElse) {
   move.old.vault = move.old.shamir = true;
   request.kubectl = {"--context=prod"};
