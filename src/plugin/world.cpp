@@ -30,20 +30,6 @@ std::string verdict(std::string_view text) {
   return std::string(text);
 }
 
-/// As a shell takes it for one word.
-std::string quoted(const std::string& word) {
-  constexpr std::string_view kPlain =
-      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_=.,:/@%+";
-  if (word.find_first_not_of(kPlain) == std::string::npos) {
-    return word;
-  }
-  std::string text = "'";
-  for (const char letter : word) {
-    text += letter == '\'' ? std::string("'\\''") : std::string(1, letter);
-  }
-  return text + "'";
-}
-
 std::string between(std::string_view text, std::string_view begin, std::string_view end) {
   const auto from = text.find(begin);
   if (from == std::string_view::npos) {
@@ -56,7 +42,18 @@ std::string between(std::string_view text, std::string_view begin, std::string_v
 
 }  // namespace
 
-std::string shell_word(const std::string& word) { return quoted(word); }
+std::string shell_word(const std::string& word) {
+  constexpr std::string_view kPlain =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_=.,:/@%+";
+  if (word.find_first_not_of(kPlain) == std::string::npos) {
+    return word;
+  }
+  std::string text = "'";
+  for (const char letter : word) {
+    text += letter == '\'' ? std::string("'\\''") : std::string(1, letter);
+  }
+  return text + "'";
+}
 
 std::string read_hidden(World& world, std::string_view what) {
   termios before{};
@@ -81,7 +78,7 @@ std::vector<std::string> connection_flags(const Request& request) {
   for (const auto& flag : request.kubectl) {
     const auto name = flag.substr(0, flag.find('='));
     if (name != "--namespace" && name != "--token" && name != "--request-timeout") {
-      flags.push_back(quoted(flag));
+      flags.push_back(shell_word(flag));
     }
   }
   return flags;

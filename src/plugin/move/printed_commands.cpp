@@ -14,12 +14,8 @@ std::string patch_command(const Move& move,
                           const std::string& object,
                           const std::string& namespace_,
                           const Object& fields) {
-  std::string patch;
-  for (const char letter : json::serialize(Object{{"spec", fields}})) {
-    patch += letter == '\'' ? std::string("'\\''") : std::string(1, letter);
-  }
-  return "kubectl patch " + object + flags_for(move, namespace_) + " --type merge -p '" + patch +
-         "'";
+  return "kubectl patch " + object + flags_for(move, namespace_) + " --type merge -p " +
+         shell_word(json::serialize(Object{{"spec", fields}}));
 }
 
 }  // namespace baokeeper::plugin::moving
