@@ -30,56 +30,56 @@ using enum State;
 // Backups go on whenever an operation waits for a person, because that can take days.
 // clang-format off
 constexpr std::array kRows{
-  //                        Restart     StepDown ChangeSeal  RestoreTest Recover
-  //                        |  Repair   |  Grow  |  Upgrade  |  Restore  |  SwitchOver
-  //                        |  |  Recreate |  Shrink|  Backup|  |  OneSecret|  Configure
-  //                        |  |  |     |  |  |  |  |  |     |  |  |     |  |  |
-  Row{Paused,               W, W, W,    W, W, W, W, W, W,    W, W, o,    W, W, W},
+  //                        Restart     StepDown ChangeSeal  RestoreTest Recover     ReplaceVolumes
+  //                        |  Repair   |  Grow  |  Upgrade  |  Restore  |  SwitchOver  Rehearse
+  //                        |  |  Recreate |  Shrink|  Backup|  |  OneSecret|  Configure|  Inspect
+  //                        |  |  |     |  |  |  |  |  |     |  |  |     |  |  |     |  |  |
+  Row{Paused,               W, W, W,    W, W, W, W, W, W,    W, W, o,    W, W, W,    W, W, W},
   // A restore that waited here would replace the recovered data.
-  Row{Fenced,               W, W, W,    W, W, W, W, W, W,    o, R, R,    o, R, W},
-  Row{Restoring,            W, W, W,    W, W, W, W, W, W,    o, W, R,    W, R, W},
+  Row{Fenced,               W, W, W,    W, W, W, W, W, W,    o, R, R,    o, R, W,    W, W, W},
+  Row{Restoring,            W, W, W,    W, W, W, W, W, W,    o, W, R,    W, R, W,    W, W, W},
   // A recovery is the way out when the link fails while both sites vote.
-  Row{SwitchingOver,        o, o, o,    o, W, W, W, W, R,    R, R, R,    o, R, W},
-  Row{Standby,              o, o, o,    o, o, o, W, o, R,    R, R, R,    o, o, W},
-  Row{AwaitingSnapshot,     o, o, o,    W, W, W, W, W, W,    o, R, R,    R, R, W},
+  Row{SwitchingOver,        o, o, o,    o, W, W, W, W, R,    R, R, R,    o, R, W,    W, W, o},
+  Row{Standby,              o, o, o,    o, o, o, W, o, R,    R, R, R,    o, o, W,    W, W, W},
+  Row{AwaitingSnapshot,     o, o, o,    W, W, W, W, W, W,    o, R, R,    R, R, W,    W, W, W},
   // The old servers of a move are its way back. They share the data and its seal.
-  Row{MovingVotes,          W, o, W,    W, o, W, W, W, o,    o, r, o,    o, o, W},
-  Row{MovingIn,             o, o, o,    o, o, o, W, W, o,    o, r, o,    o, o, W},
+  Row{MovingVotes,          W, o, W,    W, o, W, W, W, o,    o, r, o,    o, o, W,    W, W, o},
+  Row{MovingIn,             o, o, o,    o, o, o, W, W, o,    o, r, o,    o, o, W,    W, W, o},
   // They may still elect a leader, and a recovery could not stop them.
-  Row{OldServersVote,       o, o, o,    o, o, o, o, o, o,    o, o, o,    W, o, o},
-  Row{Returning,            o, o, o,    W, W, W, W, W, W,    o, r, R,    o, R, W},
-  Row{Starting,             o, o, o,    W, W, W, W, W, W,    o, r, R,    R, R, W},
+  Row{OldServersVote,       o, o, o,    o, o, o, o, o, o,    o, o, o,    W, o, o,    o, o, o},
+  Row{Returning,            o, o, o,    W, W, W, W, W, W,    o, r, R,    o, R, W,    W, W, W},
+  Row{Starting,             o, o, o,    W, W, W, W, W, W,    o, r, R,    R, R, W,    W, W, W},
   // No server leads, so a restore could only hold up the recovery until it has failed.
-  Row{Surveying,            o, o, o,    o, o, o, o, o, o,    o, R, o,    o, o, o},
+  Row{Surveying,            o, o, o,    o, o, o, o, o, o,    o, R, o,    o, o, o,    o, o, W},
   // New servers that never come to lead may be recovered from in turn.
-  Row{Recovering,           o, o, o,    o, o, o, W, W, o,    o, w, o,    o, R, o},
-  Row{HasStandby,           o, o, o,    o, o, o, W, o, o,    o, o, o,    o, R, o},
+  Row{Recovering,           o, o, o,    o, o, o, W, W, o,    o, w, o,    o, R, o,    W, W, o},
+  Row{HasStandby,           o, o, o,    o, o, o, W, o, o,    o, o, o,    o, R, o,    o, o, o},
   // The checks wait for room on the leader's volume, so a full leader may still step down.
-  Row{RollingChecks,        W, o, W,    o, W, W, W, W, W,    o, r, o,    o, o, o},
+  Row{RollingChecks,        W, o, W,    o, W, W, W, W, W,    o, r, o,    o, o, o,    W, o, o},
   // An upgrade's snapshot Job deletes old snapshots, and does not know of a test that begins later.
-  Row{RollingUpgrade,       W, o, W,    W, W, W, W, W, W,    W, r, o,    o, o, o},
+  Row{RollingUpgrade,       W, o, W,    W, W, W, W, W, W,    W, r, o,    o, o, o,    W, o, o},
   // A new server would start with a version whose turn it is not.
-  Row{RollingStoppedMidway, W, o, o,    o, W, W, W, W, o,    o, r, o,    o, o, o},
+  Row{RollingStoppedMidway, W, o, o,    o, W, W, W, W, o,    o, r, o,    o, o, o,    W, o, o},
   // Another number of servers may be what the upgrade needs.
-  Row{RollingStopped,       W, o, o,    o, o, o, W, W, o,    o, o, o,    o, o, o},
+  Row{RollingStopped,       W, o, o,    o, o, o, W, W, o,    o, o, o,    o, o, o,    W, o, o},
   // Settings that were edited together with the version reach the servers during these checks.
-  Row{BlueGreenChecks,      o, o, W,    W, W, W, W, W, W,    o, r, o,    o, o, o},
-  Row{BlueGreen,            W, o, W,    W, W, W, W, W, W,    W, r, o,    o, o, o},
-  Row{BlueGreenWaits,       W, o, W,    W, W, W, W, W, o,    o, r, o,    o, o, o},
-  Row{BlueGreenStopped,     W, o, W,    W, W, W, W, W, o,    o, o, o,    o, o, o},
+  Row{BlueGreenChecks,      o, o, W,    W, W, W, W, W, W,    o, r, o,    o, o, o,    W, o, o},
+  Row{BlueGreen,            W, o, W,    W, W, W, W, W, W,    W, r, o,    o, o, o,    W, o, o},
+  Row{BlueGreenWaits,       W, o, W,    W, W, W, W, W, o,    o, r, o,    o, o, o,    W, o, o},
+  Row{BlueGreenStopped,     W, o, W,    W, W, W, W, W, o,    o, o, o,    o, o, o,    W, o, o},
   // Both consist of restarts, which a restore would hold up while the servers have different keys.
-  Row{ChangingSeal,         o, o, o,    o, o, o, W, W, o,    o, w, R,    o, o, W},
-  Row{RotatingKey,          o, o, o,    o, o, o, W, W, o,    o, w, R,    o, o, o},
+  Row{ChangingSeal,         o, o, o,    o, o, o, W, W, o,    o, w, R,    o, o, W,    W, W, o},
+  Row{RotatingKey,          o, o, o,    o, o, o, W, W, o,    o, w, R,    o, o, o,    W, W, o},
   // A recovery takes the lock from anybody: without a quorum no other operation can end.
-  Row{BackingUp,            W, o, W,    o, o, W, W, W, W,    W, W, o,    o, o, o},
-  Row{Reserved,             W, o, W,    o, o, W, W, W, W,    o, W, o,    o, o, o},
+  Row{BackingUp,            W, o, W,    o, o, W, W, W, W,    W, W, o,    o, o, o,    W, o, o},
+  Row{Reserved,             W, o, W,    o, o, W, W, W, W,    o, W, o,    o, o, o,    W, o, o},
   // These are about an upgrade that has not begun. It holds nothing up, least of all backups.
-  Row{TwoServers,           o, o, o,    o, o, o, o, R, o,    o, o, o,    o, o, o},
-  Row{Shrinking,            o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o},
-  Row{SealPluginFirst,      o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o},
-  Row{RestartFirst,         o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o},
+  Row{TwoServers,           o, o, o,    o, o, o, o, R, o,    o, o, o,    o, o, o,    o, o, o},
+  Row{Shrinking,            o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o,    W, o, o},
+  Row{SealPluginFirst,      o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o,    o, o, o},
+  Row{RestartFirst,         o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o,    W, o, o},
   // An upgrade refuses restores, so it would fail one that was told to wait.
-  Row{RestoreFirst,         o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o},
+  Row{RestoreFirst,         o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o,    W, o, o},
 };
 // clang-format on
 
@@ -92,7 +92,8 @@ constexpr Answer cell(Action action, State state) {
 
 /// These actions learn of another holder from the lock itself (Circumstances::takes_lock).
 consteval bool agrees_with_the_lock() {
-  for (const Action action : {Action::Upgrade, Action::Backup, Action::Restore}) {
+  for (const Action action :
+       {Action::Upgrade, Action::Backup, Action::Restore, Action::ReplaceVolumes}) {
     for (const State state : {Restoring, BackingUp, Reserved}) {
       if (cell(action, state) != W) {
         return false;
@@ -185,6 +186,14 @@ std::string_view meaning(Action action) {
       return "A standby takes the votes from its primary.";
     case Action::Configure:
       return "OpenBaoAccesses and OpenBaoConfigurations are written to OpenBao.";
+    case Action::ReplaceVolumes:
+      return "Servers move to new volumes, for an edit of `spec.storage` or because you asked for "
+             "it.";
+    case Action::Rehearse:
+      return "An upgrade is rehearsed on a copy of the data.";
+    case Action::Inspect:
+      return "The operator reads leases, certificates and disk usage from OpenBao, to warn of "
+             "them.";
   }
   return {};
 }

@@ -68,7 +68,10 @@ BOOST_DEFINE_ENUM_CLASS(Action,
                         OneSecret,
                         Recover,
                         SwitchOver,
-                        Configure)
+                        Configure,
+                        ReplaceVolumes,
+                        Rehearse,
+                        Inspect)
 
 inline constexpr auto kAllStates = enumerators<State>();
 inline constexpr auto kAllActions = enumerators<Action>();
