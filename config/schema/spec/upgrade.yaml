@@ -45,11 +45,14 @@ Upgrade:
         - TokenReviewAllowed
         - MountsReachable
         - StandbyFirst
+        - Rehearsal
     preUpgradeSnapshot:
       description: >-
         true takes a snapshot with the settings of backup, which it needs, before an upgrade touches
         anything, and stops the upgrade without it.
       type: boolean
+    rehearsal:
+      $ref: Rehearsal
     jwtAuthRole:
       description: >-
         JWT role at mount jwt-operator that upgrade Jobs sign in with; absent means openbao-operator-upgrade

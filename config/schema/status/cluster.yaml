@@ -96,6 +96,8 @@ Status:
         checks:
           $ref: Checks
           description: Pre-flight checks and what they found.
+    rehearsal:
+      $ref: RehearsalStatus
     upgrade:
       $ref: UpgradeStatus
     blueGreen:

@@ -3353,11 +3353,55 @@ spec:
                       - TokenReviewAllowed
                       - MountsReachable
                       - StandbyFirst
+                      - Rehearsal
                   preUpgradeSnapshot:
                     description: >-
                       true takes a snapshot with the settings of backup, which it needs, before an upgrade touches
                       anything, and stops the upgrade without it.
                     type: boolean
+                  rehearsal:
+                    description: >-
+                      Before each upgrade, a fresh snapshot goes into an isolated copy with one server, which is upgraded
+                      first. If the copy then differs or does not lead, the upgrade does not begin. {} turns it on,
+                      and it needs no bucket.
+                    type: object
+                    properties:
+                      enabled:
+                        description: false turns rehearsals off and keeps the other settings; the default is true.
+                        type: boolean
+                        default: true
+                      isolation:
+                        description: >-
+                          How the copy is kept away from other systems; absent means backup.restoreTest.isolation.
+                          The copy gets no snapshot until its pod has proven that it is isolated.
+                        type: object
+                        properties:
+                          acceptRisk:
+                            description: >-
+                              true restores without that proof. The copy may then drop database users and change passwords
+                              that the original still uses.
+                            type: boolean
+                          kmsCIDRs:
+                            description: >-
+                              Networks in which the copy may reach its KMS, for example 10.0.8.0/28 for a private
+                              endpoint. A cloud seal needs them, because the network policy would otherwise open a
+                              port to every address.
+                            type: array
+                            maxItems: 64
+                            items:
+                              description: An address, or a network of /8 or smaller.
+                              type: string
+                              maxLength: 43
+                      scratchVolume:
+                        description: >-
+                          The snapshot waits on a PVC of the size of spec.storage, which is deleted afterwards; absent
+                          means backup.restoreTest.scratchVolume, then the node's ephemeral storage.
+                        type: object
+                        properties:
+                          storageClassName:
+                            description: StorageClass of that PVC, for example standard; absent means the default
+                              class.
+                            type: string
                   jwtAuthRole:
                     description: >-
                       JWT role at mount jwt-operator that upgrade Jobs sign in with; absent means openbao-operator-upgrade
@@ -9261,6 +9305,117 @@ spec:
                         message:
                           description: What it found, as a sentence.
                           type: string
+              rehearsal:
+                description: >-
+                  The rehearsal that is under way, or the result of the last one; absent when there is neither.
+                type: object
+                nullable: true
+                properties:
+                  phase:
+                    description: Step of the rehearsal, in the order of docs/operations/rehearsal.md.
+                    type: string
+                    enum: [Checking, Preparing, Restoring, Reading, Upgrading, Passed, Failed]
+                  waitingFor:
+                    description: What the rehearsal waits for, as a sentence.
+                    type: string
+                  operationID:
+                    description: Eight hex digits that name this attempt; the name of its copy ends with them.
+                    type: string
+                  request:
+                    description: >-
+                      Value of annotation openbao.org/rehearse-upgrade that this answers; absent when an upgrade waits
+                      for the result.
+                    type: string
+                  retry:
+                    description: >-
+                      Value of spec.upgrade.requests.retry when it began. Another value asks for another rehearsal.
+                    type: string
+                  fromVersion:
+                    description: Version that the servers ran.
+                    type: string
+                  fromImage:
+                    description: Image that the servers ran.
+                    type: string
+                  targetVersion:
+                    description: Version that is rehearsed.
+                    type: string
+                  targetImage:
+                    description: Image that is rehearsed.
+                    type: string
+                  startTime:
+                    description: When it began.
+                    type: string
+                    format: date-time
+                  phaseStartedAt:
+                    description: When the step began; its deadline counts from here.
+                    type: string
+                    format: date-time
+                  completionTime:
+                    description: When it passed or failed.
+                    type: string
+                    format: date-time
+                  reason:
+                    description: Why it passed or failed, in one word.
+                    type: string
+                  message:
+                    description: The result, in sentences.
+                    type: string
+                  overridden:
+                    description: true when it failed and spec.upgrade.skipChecks let the upgrade begin all the same.
+                    type: boolean
+                  findings:
+                    description: >-
+                      What was compared. Refused is a difference. Unknown could not be read before the upgrade either,
+                      or was too much to read, and does not stop it. Findings name paths, and never the value of a
+                      secret.
+                    type: array
+                    maxItems: 64
+                    items:
+                      description: One check.
+                      type: object
+                      required: [name, verdict]
+                      properties:
+                        name:
+                          description: Name of the check, as spec.upgrade.skipChecks takes it.
+                          type: string
+                        verdict:
+                          description: >-
+                            Result of the check. Refused means that it found a reason not to upgrade. Unknown means
+                            that it could not run, which counts as not passed. Overridden means that it did not pass,
+                            but spec.upgrade.skipChecks names it.
+                          type: string
+                          enum: [Passed, Refused, Unknown, Overridden]
+                        message:
+                          description: What it found, as a sentence.
+                          type: string
+                  before:
+                    description: How the copy started with the version that the servers ran.
+                    type: object
+                    properties:
+                      startSeconds:
+                        description: Seconds from the start of the container until its server led; absent means unknown.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      memoryBytes:
+                        description: Memory that the server held after its inventory was read; absent means unknown.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                  after:
+                    description: How the copy started with the target.
+                    type: object
+                    properties:
+                      startSeconds:
+                        description: Seconds from the start of the container until its server led; absent means unknown.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      memoryBytes:
+                        description: Memory that the server held after its inventory was read; absent means unknown.
+                        type: integer
+                        format: int64
+                        minimum: 0
               upgrade:
                 description: The rolling upgrade in progress; absent when there is none.
                 type: object

@@ -6,6 +6,7 @@
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/api/raft/standby.hpp"
+#include "baokeeper/api/rehearsal/rehearsal.hpp"
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/returning.hpp"
@@ -219,6 +220,12 @@ constexpr auto kWords = std::to_array<Words>({
   {State::RestoreFirst, "RestoreInProgress", "is restored first, by OpenBaoRestore {2}",
    "Delete that if you no longer want it.",
    "An OpenBaoRestore waits for its turn, and no upgrade has begun."},
+  {State::Rehearsing, "Rehearsing", "has its upgrade rehearsed on a copy",
+   "status.rehearsal shows how far that is.",
+   "An upgrade waits for its [rehearsal](rehearsal.md)."},
+  {State::RehearsalStopped, "RehearsalFailed", "has an upgrade whose rehearsal failed",
+   "Condition Upgrading says how to go on.",
+   "A rehearsal has failed, so its upgrade does not begin."},
 });
 // clang-format on
 
@@ -286,6 +293,12 @@ bool is_in(State state, const Cluster& cluster, const Circumstances& known) {
       return stands_before_upgrade(state, cluster, known);
     case State::RestoreFirst:
       return !known.waiting_restore.empty();
+    case State::Rehearsing:
+    case State::RehearsalStopped:
+      // Whatever a rehearsal waits for may need restarts, so it must not wait for the rehearsal.
+      return rehearsal_need(cluster) ==
+                 (state == State::Rehearsing ? RehearsalNeed::Due : RehearsalNeed::Stopped) &&
+             !is_blocked(Action::Rehearse, cluster, known);
   }
   return false;
 }

@@ -40,7 +40,7 @@ constexpr std::array kRows{
   Row{Restoring,            W, W, W,    W, W, W, W, W, W,    o, W, R,    W, R, W,    W, W, W},
   // A recovery is the way out when the link fails while both sites vote.
   Row{SwitchingOver,        o, o, o,    o, W, W, W, W, R,    R, R, R,    o, R, W,    W, W, o},
-  Row{Standby,              o, o, o,    o, o, o, W, o, R,    R, R, R,    o, o, W,    W, W, W},
+  Row{Standby,              o, o, o,    o, o, o, W, o, R,    R, R, R,    o, o, W,    W, R, W},
   Row{AwaitingSnapshot,     o, o, o,    W, W, W, W, W, W,    o, R, R,    R, R, W,    W, W, W},
   // The old servers of a move are its way back. They share the data and its seal.
   Row{MovingVotes,          W, o, W,    W, o, W, W, W, o,    o, r, o,    o, o, W,    W, W, o},
@@ -55,18 +55,18 @@ constexpr std::array kRows{
   Row{Recovering,           o, o, o,    o, o, o, W, W, o,    o, w, o,    o, R, o,    W, W, o},
   Row{HasStandby,           o, o, o,    o, o, o, W, o, o,    o, o, o,    o, R, o,    o, o, o},
   // The checks wait for room on the leader's volume, so a full leader may still step down.
-  Row{RollingChecks,        W, o, W,    o, W, W, W, W, W,    o, r, o,    o, o, o,    W, o, o},
+  Row{RollingChecks,        W, o, W,    o, W, W, W, W, W,    o, r, o,    o, o, o,    W, W, o},
   // An upgrade's snapshot Job deletes old snapshots, and does not know of a test that begins later.
-  Row{RollingUpgrade,       W, o, W,    W, W, W, W, W, W,    W, r, o,    o, o, o,    W, o, o},
+  Row{RollingUpgrade,       W, o, W,    W, W, W, W, W, W,    W, r, o,    o, o, o,    W, W, o},
   // A new server would start with a version whose turn it is not.
-  Row{RollingStoppedMidway, W, o, o,    o, W, W, W, W, o,    o, r, o,    o, o, o,    W, o, o},
+  Row{RollingStoppedMidway, W, o, o,    o, W, W, W, W, o,    o, r, o,    o, o, o,    W, W, o},
   // Another number of servers may be what the upgrade needs.
   Row{RollingStopped,       W, o, o,    o, o, o, W, W, o,    o, o, o,    o, o, o,    W, o, o},
   // Settings that were edited together with the version reach the servers during these checks.
-  Row{BlueGreenChecks,      o, o, W,    W, W, W, W, W, W,    o, r, o,    o, o, o,    W, o, o},
-  Row{BlueGreen,            W, o, W,    W, W, W, W, W, W,    W, r, o,    o, o, o,    W, o, o},
-  Row{BlueGreenWaits,       W, o, W,    W, W, W, W, W, o,    o, r, o,    o, o, o,    W, o, o},
-  Row{BlueGreenStopped,     W, o, W,    W, W, W, W, W, o,    o, o, o,    o, o, o,    W, o, o},
+  Row{BlueGreenChecks,      o, o, W,    W, W, W, W, W, W,    o, r, o,    o, o, o,    W, W, o},
+  Row{BlueGreen,            W, o, W,    W, W, W, W, W, W,    W, r, o,    o, o, o,    W, W, o},
+  Row{BlueGreenWaits,       W, o, W,    W, W, W, W, W, o,    o, r, o,    o, o, o,    W, W, o},
+  Row{BlueGreenStopped,     W, o, W,    W, W, W, W, W, o,    o, o, o,    o, o, o,    W, W, o},
   // Both consist of restarts, which a restore would hold up while the servers have different keys.
   Row{ChangingSeal,         o, o, o,    o, o, o, W, W, o,    o, w, R,    o, o, W,    W, W, o},
   Row{RotatingKey,          o, o, o,    o, o, o, W, W, o,    o, w, R,    o, o, o,    W, W, o},
@@ -80,6 +80,10 @@ constexpr std::array kRows{
   Row{RestartFirst,         o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o,    W, o, o},
   // An upgrade refuses restores, so it would fail one that was told to wait.
   Row{RestoreFirst,         o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o,    W, o, o},
+  // Settings that were edited together with the version wait too, so that no pod changes before the
+  // result. Nothing here may hold up Rehearse: is_in() asks for that.
+  Row{Rehearsing,           W, o, o,    o, o, o, W, W, o,    o, o, o,    o, o, o,    W, o, o},
+  Row{RehearsalStopped,     W, o, o,    o, o, o, W, R, o,    o, o, o,    o, o, o,    W, o, o},
 };
 // clang-format on
 

@@ -837,6 +837,24 @@ constexpr RecoveryKeys::RecoveryKeys(const Field* up, const char* own_name) : Bl
 {}
 constinit const RecoveryKeys kRecoveryKeys(nullptr, "");
 
+constexpr Isolation::Isolation(const Field* up, const char* own_name) : Block(up, own_name)
+  , acceptRisk(this, "acceptRisk")
+  , kmsCIDRs(this, "kmsCIDRs")
+{}
+constinit const Isolation kIsolation(nullptr, "");
+
+constexpr ScratchVolume::ScratchVolume(const Field* up, const char* own_name) : Block(up, own_name)
+  , storageClassName(this, "storageClassName")
+{}
+constinit const ScratchVolume kScratchVolume(nullptr, "");
+
+constexpr Rehearsal::Rehearsal(const Field* up, const char* own_name) : Block(up, own_name)
+  , enabled(this, "enabled")
+  , isolation(this, "isolation")
+  , scratchVolume(this, "scratchVolume")
+{}
+constinit const Rehearsal kRehearsal(nullptr, "");
+
 constexpr UpgradeRequests::UpgradeRequests(const Field* up, const char* own_name) : Block(up, own_name)
   , retry(this, "retry")
   , promote(this, "promote")
@@ -880,6 +898,7 @@ constexpr Upgrade::Upgrade(const Field* up, const char* own_name) : Block(up, ow
   , podUpdate(this, "podUpdate")
   , skipChecks(this, "skipChecks")
   , preUpgradeSnapshot(this, "preUpgradeSnapshot")
+  , rehearsal(this, "rehearsal")
   , jwtAuthRole(this, "jwtAuthRole")
   , tokenSecretRef(this, "tokenSecretRef")
   , image(this, "image")
@@ -1041,17 +1060,6 @@ constexpr ClusterTemplate::ClusterTemplate(const Field* up, const char* own_name
   , imagePullSecrets(this, "imagePullSecrets")
 {}
 constinit const ClusterTemplate kClusterTemplate(nullptr, "");
-
-constexpr Isolation::Isolation(const Field* up, const char* own_name) : Block(up, own_name)
-  , acceptRisk(this, "acceptRisk")
-  , kmsCIDRs(this, "kmsCIDRs")
-{}
-constinit const Isolation kIsolation(nullptr, "");
-
-constexpr ScratchVolume::ScratchVolume(const Field* up, const char* own_name) : Block(up, own_name)
-  , storageClassName(this, "storageClassName")
-{}
-constinit const ScratchVolume kScratchVolume(nullptr, "");
 
 constexpr RestoreTest::RestoreTest(const Field* up, const char* own_name) : Block(up, own_name)
   , schedule(this, "schedule")
@@ -1483,6 +1491,34 @@ constexpr StatusUpgradeCheck::StatusUpgradeCheck(const Field* up, const char* ow
   , checks(this, "checks")
 {}
 constinit const StatusUpgradeCheck kStatusUpgradeCheck(nullptr, "");
+
+constexpr RehearsedStart::RehearsedStart(const Field* up, const char* own_name) : Block(up, own_name)
+  , startSeconds(this, "startSeconds")
+  , memoryBytes(this, "memoryBytes")
+{}
+constinit const RehearsedStart kRehearsedStart(nullptr, "");
+
+constexpr RehearsalStatus::RehearsalStatus(const Field* up, const char* own_name) : Block(up, own_name)
+  , phase(this, "phase")
+  , waitingFor(this, "waitingFor")
+  , operationID(this, "operationID")
+  , request(this, "request")
+  , retry(this, "retry")
+  , fromVersion(this, "fromVersion")
+  , fromImage(this, "fromImage")
+  , targetVersion(this, "targetVersion")
+  , targetImage(this, "targetImage")
+  , startTime(this, "startTime")
+  , phaseStartedAt(this, "phaseStartedAt")
+  , completionTime(this, "completionTime")
+  , reason(this, "reason")
+  , message(this, "message")
+  , overridden(this, "overridden")
+  , findings(this, "findings")
+  , before(this, "before")
+  , after(this, "after")
+{}
+constinit const RehearsalStatus kRehearsalStatus(nullptr, "");
 
 constexpr UpgradeSnapshot::UpgradeSnapshot(const Field* up, const char* own_name) : Block(up, own_name)
   , attempts(this, "attempts")
@@ -2022,6 +2058,7 @@ constexpr Status::Status(const Field* up, const char* own_name) : Block(up, own_
   , acceptedUpgradeStrategy(this, "acceptedUpgradeStrategy")
   , upgradeRequests(this, "upgradeRequests")
   , upgradeCheck(this, "upgradeCheck")
+  , rehearsal(this, "rehearsal")
   , upgrade(this, "upgrade")
   , blueGreen(this, "blueGreen")
   , moveIn(this, "moveIn")

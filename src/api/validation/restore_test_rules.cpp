@@ -74,6 +74,9 @@ void add_restore_test_rules(FieldTable& table) {
       {test.scratchVolume.storageClassName, check_dns_subdomain},
       {test.isolation.kmsCIDRs, check_narrow_networks},
       {.field = test.clusterTemplate, .opaque = true},
+      // A rehearsal's copy has the same settings.
+      {schema::kSpec.upgrade.rehearsal.scratchVolume.storageClassName, check_dns_subdomain},
+      {schema::kSpec.upgrade.rehearsal.isolation.kmsCIDRs, check_narrow_networks},
   });
 }
 

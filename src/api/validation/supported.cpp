@@ -30,7 +30,8 @@ const std::vector<std::string_view>& overridable_upgrade_checks() {
                                                    "PluginsMatch",
                                                    "TokenReviewAllowed",
                                                    "MountsReachable",
-                                                   "StandbyFirst"};
+                                                   "StandbyFirst",
+                                                   "Rehearsal"};
   return names;
 }
 

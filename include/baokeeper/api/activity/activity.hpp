@@ -50,7 +50,9 @@ BOOST_DEFINE_ENUM_CLASS(State,
                         Shrinking,
                         SealPluginFirst,
                         RestartFirst,
-                        RestoreFirst)
+                        RestoreFirst,
+                        Rehearsing,
+                        RehearsalStopped)
 
 // The columns of the table, in their order. table.cpp says what each is.
 BOOST_DEFINE_ENUM_CLASS(Action,
@@ -156,6 +158,10 @@ inline constexpr auto kOperationKinds = std::to_array<OperationKind>({
      .busy = State::Recovering},
     // What moves and upgrades keep depends on their phase: workload/return/data_record.cpp.
     {.name = "move-in", .page = "operations/move-in.md", .status = &schema::kStatus.moveIn},
+    {.name = "rehearsal",
+     .page = "operations/rehearsal.md",
+     .status = &schema::kStatus.rehearsal,
+     .busy = State::Rehearsing},
     {.name = "rolling-upgrade",
      .page = "operations/rolling-upgrade.md",
      .status = &schema::kStatus.upgrade,

@@ -942,6 +942,27 @@ struct RecoveryKeys : Block {
 };
 extern const RecoveryKeys kRecoveryKeys;
 
+struct Isolation : Block {
+  constexpr Isolation(const Field*, const char*);
+  Flag acceptRisk;
+  List kmsCIDRs;
+};
+extern const Isolation kIsolation;
+
+struct ScratchVolume : Block {
+  constexpr ScratchVolume(const Field*, const char*);
+  Text storageClassName;
+};
+extern const ScratchVolume kScratchVolume;
+
+struct Rehearsal : Block {
+  constexpr Rehearsal(const Field*, const char*);
+  Flag enabled;
+  Isolation isolation;
+  ScratchVolume scratchVolume;
+};
+extern const Rehearsal kRehearsal;
+
 struct UpgradeRequests : Block {
   constexpr UpgradeRequests(const Field*, const char*);
   Text retry;
@@ -991,6 +1012,7 @@ struct Upgrade : Block {
   Text podUpdate;
   List skipChecks;
   Flag preUpgradeSnapshot;
+  Rehearsal rehearsal;
   Text jwtAuthRole;
   SecretRef tokenSecretRef;
   Text image;
@@ -1169,19 +1191,6 @@ struct ClusterTemplate : Block {
   ListOf<LocalSecretRef> imagePullSecrets;
 };
 extern const ClusterTemplate kClusterTemplate;
-
-struct Isolation : Block {
-  constexpr Isolation(const Field*, const char*);
-  Flag acceptRisk;
-  List kmsCIDRs;
-};
-extern const Isolation kIsolation;
-
-struct ScratchVolume : Block {
-  constexpr ScratchVolume(const Field*, const char*);
-  Text storageClassName;
-};
-extern const ScratchVolume kScratchVolume;
 
 struct RestoreTest : Block {
   constexpr RestoreTest(const Field*, const char*);
@@ -1656,6 +1665,36 @@ struct StatusUpgradeCheck : Block {
   ListOf<ChecksItem> checks;
 };
 extern const StatusUpgradeCheck kStatusUpgradeCheck;
+
+struct RehearsedStart : Block {
+  constexpr RehearsedStart(const Field*, const char*);
+  Integer startSeconds;
+  Integer memoryBytes;
+};
+extern const RehearsedStart kRehearsedStart;
+
+struct RehearsalStatus : Block {
+  constexpr RehearsalStatus(const Field*, const char*);
+  Text phase;
+  Text waitingFor;
+  Text operationID;
+  Text request;
+  Text retry;
+  Text fromVersion;
+  Text fromImage;
+  Text targetVersion;
+  Text targetImage;
+  Text startTime;
+  Text phaseStartedAt;
+  Text completionTime;
+  Text reason;
+  Text message;
+  Flag overridden;
+  ListOf<ChecksItem> findings;
+  RehearsedStart before;
+  RehearsedStart after;
+};
+extern const RehearsalStatus kRehearsalStatus;
 
 struct UpgradeSnapshot : Block {
   constexpr UpgradeSnapshot(const Field*, const char*);
@@ -2237,6 +2276,7 @@ struct Status : Block {
   Text acceptedUpgradeStrategy;
   StatusUpgradeRequests upgradeRequests;
   StatusUpgradeCheck upgradeCheck;
+  RehearsalStatus rehearsal;
   UpgradeStatus upgrade;
   BlueGreenStatus blueGreen;
   MoveInStatus moveIn;
