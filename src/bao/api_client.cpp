@@ -187,6 +187,13 @@ async::Task<Result<std::int64_t>> ApiClient::count_leases(Endpoint at, Token tok
   co_return decode_lease_count(*answer);
 }
 
+async::Task<Result<Measurements>> ApiClient::measurements(Endpoint at, Token token) {
+  auto request = read(std::move(at), "sys/metrics", std::move(token));
+  const auto answer = co_await transport_.send(std::move(request));
+  CO_RETURN_IF_ERROR(answer);
+  co_return decode_measurements(*answer);
+}
+
 async::Task<Result<bool>> ApiClient::lacks_setup(Endpoint at) {
   auto request = read(std::move(at), "sys/host-info");
   request.ns = kUnknownNamespace;

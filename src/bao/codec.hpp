@@ -40,6 +40,7 @@ std::string plugin_path(const CatalogEntry& entry);
 Result<std::vector<FileSystem>> decode_file_systems(const Answer& answer);
 /// Of GET sys/metrics, whose names begin with a prefix and may have the host's name.
 Result<std::int64_t> decode_lease_count(const Answer& answer);
+Result<Measurements> decode_measurements(const Answer& answer);
 Result<SealStatus> decode_seal_status(const Answer& answer);
 Result<std::vector<AuditDevice>> decode_audit_devices(const Answer& answer);
 /// Of each of `paths`; of one that the answer leaves out nothing is granted.

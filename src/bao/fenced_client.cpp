@@ -99,6 +99,10 @@ async::Task<Result<std::int64_t>> FencedClient::count_leases(Endpoint at, Token 
   return inner_.count_leases(std::move(at), std::move(token));
 }
 
+async::Task<Result<Measurements>> FencedClient::measurements(Endpoint at, Token token) {
+  return inner_.measurements(std::move(at), std::move(token));
+}
+
 async::Task<Result<bool>> FencedClient::lacks_setup(Endpoint at) {
   return inner_.lacks_setup(std::move(at));
 }

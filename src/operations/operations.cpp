@@ -11,6 +11,7 @@
 #include "rolling/turn.hpp"
 #include "standby/turn.hpp"
 #include "upgrade/trial.hpp"
+#include "warnings/turn.hpp"
 
 #include "baokeeper/api/activity/activity.hpp"
 
@@ -101,6 +102,7 @@ constexpr auto kRunners = std::to_array<RunnerRow>({
     {"restore-test", make_runner<OfLoop<drill::Drills>>},
     {"upgrade-check", make_runner<OfClusters<upgrade::TrialMemory, upgrade::begin_trial>>},
     {"backup-listing", make_runner<OfLoop<Listings>>},
+    {"warnings", make_runner<OfClusters<warnings::Memory, warnings::begin>>},
 });
 static_assert(std::ranges::equal(
                   kRunners, api::kOperationKinds, {}, &RunnerRow::name, &api::OperationKind::name),

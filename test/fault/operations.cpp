@@ -58,8 +58,8 @@ const std::vector<Operation>& operations() {
      .phases = {"BackingUp", "Paused", "Returning", "Shrinking", "TwoServers", "Restarting",
                 "RollingStopped", "RollingStoppedMidway", "BlueGreenStopped", "Standby",
                 "HasStandby"}},
-    // A backup is the state BackingUp above. The other two only read, and have no phases.
-    {.name = "backup"}, {.name = "upgrade-check"}, {.name = "backup-listing"},
+    // A backup is the state BackingUp above. The others only read, and have no phases.
+    {.name = "backup"}, {.name = "upgrade-check"}, {.name = "backup-listing"}, {.name = "warnings"},
   };
   // clang-format on
   return all;

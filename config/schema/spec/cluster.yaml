@@ -283,6 +283,9 @@ Spec:
     observability:
       $ref: Observability
       $inPodHash: true
+    warnings:
+      $ref: Warnings
+      $inPodHash: false
     telemetry:
       $ref: Telemetry
       $inPodHash: true

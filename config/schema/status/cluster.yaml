@@ -110,6 +110,8 @@ Status:
       $ref: StandbyStatus
     backup:
       $ref: BackupStatus
+    warnings:
+      $ref: WarningsStatus
     lastBackupTime:
       description: Older form of backup.lastBackupTime.
       type: string

@@ -7749,6 +7749,63 @@ spec:
                                   key:
                                     description: Key in it; absent means ca.crt.
                                     type: string
+              warnings:
+                description: >-
+                  When the operator warns of leases, PKI mounts, unused space and slow starts. An edit restarts no
+                  server.
+                type: object
+                properties:
+                  enabled:
+                    description: false stops all these checks and their requests to OpenBao; absent means true.
+                    type: boolean
+                  leases:
+                    description: >-
+                      Number of leases that is too many, for example 50000; absent means half of those that fit into
+                      resources.limits.memory, or 100000 without a limit.
+                    type: integer
+                    format: int32
+                    minimum: 1
+                  issuerDays:
+                    description: >-
+                      Days before a CA of a PKI mount expires, for example 90; absent means 30, or a third of the
+                      CA's lifetime if that is less.
+                    type: integer
+                    format: int32
+                    minimum: 1
+                    maximum: 3650
+                  reclaimableMiB:
+                    description: >-
+                      Unused space in the leader's database files, for example 4096; absent means 5 % of storage.size,
+                      but at least 128 and at most 1024.
+                    type: integer
+                    format: int32
+                    minimum: 1
+                  startPercent:
+                    description: Share of the startup probe's limit that a start may take, for example 80; absent
+                      means 50.
+                    type: integer
+                    format: int32
+                    minimum: 1
+                    maximum: 100
+                  ignore:
+                    description: Checks to leave out, for the whole cluster or for one PKI mount.
+                    type: array
+                    maxItems: 64
+                    items:
+                      description: One check.
+                      type: object
+                      required: [check]
+                      properties:
+                        check:
+                          description: Which check.
+                          type: string
+                          enum: [Leases, Issuers, CRLs, Space, Start]
+                        mount:
+                          description: >-
+                            With Issuers or CRLs, the path of a PKI mount with its OpenBao namespace, for example
+                            team/pki; absent means every mount.
+                          type: string
+                          maxLength: 512
               telemetry:
                 description: Telemetry of the server; observability.metrics sets what Prometheus needs.
                 type: object
@@ -10612,6 +10669,69 @@ spec:
                               type: integer
                               format: int64
                               minimum: 0
+              warnings:
+                description: >-
+                  Warnings from inside OpenBao; absent while there are none. It changes only when a threshold is crossed,
+                  so its figures are those of that moment.
+                type: object
+                nullable: true
+                properties:
+                  active:
+                    description: Thresholds that are crossed, the most urgent first.
+                    type: array
+                    maxItems: 32
+                    items:
+                      description: One finding.
+                      type: object
+                      properties:
+                        reason:
+                          description: What was found, for example LeasesGrowing.
+                          type: string
+                        subject:
+                          description: The mount, server or check that it is about; absent where that is unknown.
+                          type: string
+                        message:
+                          description: What was found and what to do, in sentences.
+                          type: string
+                        since:
+                          description: When it was found.
+                          type: string
+                          format: date-time
+                        value:
+                          description: >-
+                            The figure that crossed the threshold: leases, leases an hour, bytes, seconds, or the
+                            Unix time of an expiry.
+                          type: integer
+                          format: int64
+                          minimum: 0
+                  unchecked:
+                    description: What the operator cannot read, and why.
+                    type: array
+                    maxItems: 8
+                    items:
+                      description: One finding.
+                      type: object
+                      properties:
+                        reason:
+                          description: What was found, for example LeasesGrowing.
+                          type: string
+                        subject:
+                          description: The mount, server or check that it is about; absent where that is unknown.
+                          type: string
+                        message:
+                          description: What was found and what to do, in sentences.
+                          type: string
+                        since:
+                          description: When it was found.
+                          type: string
+                          format: date-time
+                        value:
+                          description: >-
+                            The figure that crossed the threshold: leases, leases an hour, bytes, seconds, or the
+                            Unix time of an expiry.
+                          type: integer
+                          format: int64
+                          minimum: 0
               lastBackupTime:
                 description: Older form of backup.lastBackupTime.
                 type: string

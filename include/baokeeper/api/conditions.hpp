@@ -55,6 +55,7 @@ inline constexpr std::string_view kRequestsWaiting = "RequestsWaiting";  // only
 inline constexpr std::string_view kMovingIn = "MovingIn";  // only where spec.moveFrom is, or was
 inline constexpr std::string_view kQuorumRecovery = "QuorumRecovery";  // from the first request on
 inline constexpr std::string_view kStandby = "Standby";                // only with a peer
+inline constexpr std::string_view kWarnings = "Warnings";              // from the first one on
 // What `kubectl wait`, Helm, Flux and Argo CD understand (kstatus).
 inline constexpr std::string_view kReady = "Ready";
 inline constexpr std::string_view kReconciling = "Reconciling";

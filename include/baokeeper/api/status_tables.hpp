@@ -52,5 +52,7 @@ void describe(MemberTable&, struct UpgradeSnapshot&);
 void describe(MemberTable&, struct UpgradeStatus&);
 void describe(MemberTable&, struct UpgradeTrial&);
 void describe(MemberTable&, struct VerifiedImage&);
+void describe(MemberTable&, struct Warning&);
+void describe(MemberTable&, struct WarningsStatus&);
 
 }  // namespace baokeeper::api

@@ -198,6 +198,20 @@ struct FileSystem {
   std::uint64_t available = 0;  // of those
 };
 
+/// One gauge or counter of GET sys/metrics.
+struct Measurement {
+  std::string name;  // begins with the server's prefix, and may have its host name
+  double value = 0;  // of a counter: the sum within the interval
+  boost::json::object labels{};
+};
+
+/// What a server measured in its last complete interval of ten seconds.
+struct Measurements {
+  std::string interval;  // when that began; equal for two answers about the same one
+  std::vector<Measurement> gauges;
+  std::vector<Measurement> counters;
+};
+
 using Token = Sensitive<std::string>;
 
 struct Login {
@@ -255,6 +269,8 @@ class Client {
   /// GET sys/metrics at the leader: its gauge of leases, tokens among them. NotFound in its first
   /// seconds, and where a filter hides the gauge.
   virtual async::Task<Result<std::int64_t>> count_leases(Endpoint at, Token token) = 0;
+  /// GET sys/metrics, whole. It needs no telemetry in the configuration.
+  virtual async::Task<Result<Measurements>> measurements(Endpoint at, Token token) = 0;
   /// Whether an unsealed server of 2.6 or later has not completed its setup after unsealing: it
   /// then answers no request itself. Needs no token and no leader, and is not audited.
   virtual async::Task<Result<bool>> lacks_setup(Endpoint at) = 0;

@@ -43,6 +43,7 @@ class FencedClient final : public Client {
   async::Task<Result<Done>> serves(Endpoint at) override;
   async::Task<Result<Done>> test_seal(Endpoint at) override;
   async::Task<Result<std::int64_t>> count_leases(Endpoint at, Token token) override;
+  async::Task<Result<Measurements>> measurements(Endpoint at, Token token) override;
   async::Task<Result<bool>> lacks_setup(Endpoint at) override;
   async::Task<Result<std::vector<FileSystem>>> file_systems(Endpoint at, Token token) override;
   async::Task<Result<VersionHistory>> version_history(Endpoint at, Token token) override;

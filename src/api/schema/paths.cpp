@@ -1320,6 +1320,22 @@ constexpr Observability::Observability(const Field* up, const char* own_name) : 
 {}
 constinit const Observability kObservability(nullptr, "");
 
+constexpr IgnoredCheck::IgnoredCheck(const Field* up, const char* own_name) : Block(up, own_name)
+  , check(this, "check")
+  , mount(this, "mount")
+{}
+constinit const IgnoredCheck kIgnoredCheck(nullptr, "");
+
+constexpr Warnings::Warnings(const Field* up, const char* own_name) : Block(up, own_name)
+  , enabled(this, "enabled")
+  , leases(this, "leases")
+  , issuerDays(this, "issuerDays")
+  , reclaimableMiB(this, "reclaimableMiB")
+  , startPercent(this, "startPercent")
+  , ignore(this, "ignore")
+{}
+constinit const Warnings kWarnings(nullptr, "");
+
 constexpr Telemetry::Telemetry(const Field* up, const char* own_name) : Block(up, own_name)
   , usageGaugePeriod(this, "usageGaugePeriod")
   , maximumGaugeCardinality(this, "maximumGaugeCardinality")
@@ -1451,6 +1467,7 @@ constexpr Spec::Spec(const Field* up, const char* own_name) : Block(up, own_name
   , clientConfig(this, "clientConfig")
   , management(this, "management")
   , observability(this, "observability")
+  , warnings(this, "warnings")
   , telemetry(this, "telemetry")
   , audit(this, "audit")
   , formerAuditFiles(this, "formerAuditFiles")
@@ -1851,6 +1868,21 @@ constexpr BackupStatus::BackupStatus(const Field* up, const char* own_name) : Bl
 {}
 constinit const BackupStatus kBackupStatus(nullptr, "");
 
+constexpr WarningItem::WarningItem(const Field* up, const char* own_name) : Block(up, own_name)
+  , reason(this, "reason")
+  , subject(this, "subject")
+  , message(this, "message")
+  , since(this, "since")
+  , value(this, "value")
+{}
+constinit const WarningItem kWarningItem(nullptr, "");
+
+constexpr WarningsStatus::WarningsStatus(const Field* up, const char* own_name) : Block(up, own_name)
+  , active(this, "active")
+  , unchecked(this, "unchecked")
+{}
+constinit const WarningsStatus kWarningsStatus(nullptr, "");
+
 constexpr StatusRestore::StatusRestore(const Field* up, const char* own_name) : Block(up, own_name)
   , name(this, "name")
   , uid(this, "uid")
@@ -2065,6 +2097,7 @@ constexpr Status::Status(const Field* up, const char* own_name) : Block(up, own_
   , recovery(this, "recovery")
   , standby(this, "standby")
   , backup(this, "backup")
+  , warnings(this, "warnings")
   , lastBackupTime(this, "lastBackupTime")
   , restore(this, "restore")
   , operationLock(this, "operationLock")

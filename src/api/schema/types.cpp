@@ -34,6 +34,7 @@ std::span<const std::string_view> fields_outside_pod_hash() {
       "network",
       "clientConfig",
       "management",
+      "warnings",
       "readReplicas",
   };
   return kRows;
@@ -1324,6 +1325,15 @@ std::span<const FieldType> cluster_spec_types() {
       {"observability.metrics.serviceMonitor.tlsConfig.caSecret", Shape::Object},
       {"observability.metrics.serviceMonitor.tlsConfig.caSecret.name", Shape::Text},
       {"observability.metrics.serviceMonitor.tlsConfig.caSecret.key", Shape::Text},
+      {"warnings", Shape::Object},
+      {"warnings.enabled", Shape::Flag},
+      {"warnings.leases", Shape::Integer},
+      {"warnings.issuerDays", Shape::Integer},
+      {"warnings.reclaimableMiB", Shape::Integer},
+      {"warnings.startPercent", Shape::Integer},
+      {"warnings.ignore", Shape::Objects},
+      {"warnings.ignore[].check", Shape::Text, "Leases|Issuers|CRLs|Space|Start"},
+      {"warnings.ignore[].mount", Shape::Text},
       {"telemetry", Shape::Object},
       {"telemetry.usageGaugePeriod", Shape::Text},
       {"telemetry.maximumGaugeCardinality", Shape::Integer},

@@ -177,6 +177,7 @@ inline constexpr auto kOperationKinds = std::to_array<OperationKind>({
      .page = "operations/rolling-upgrade.md",
      .status = &schema::kStatus.upgradeCheck},
     {.name = "backup-listing", .page = "operations/from-a-bucket.md"},
+    {.name = "warnings", .page = "operations/warnings.md", .status = &schema::kStatus.warnings},
 });
 
 /// The first operation whose state `busy` the cluster is in, or null.

@@ -1482,6 +1482,24 @@ struct Observability : Block {
 };
 extern const Observability kObservability;
 
+struct IgnoredCheck : Block {
+  constexpr IgnoredCheck(const Field*, const char*);
+  Text check;
+  Text mount;
+};
+extern const IgnoredCheck kIgnoredCheck;
+
+struct Warnings : Block {
+  constexpr Warnings(const Field*, const char*);
+  Flag enabled;
+  Integer leases;
+  Integer issuerDays;
+  Integer reclaimableMiB;
+  Integer startPercent;
+  ListOf<IgnoredCheck> ignore;
+};
+extern const Warnings kWarnings;
+
 struct Telemetry : Block {
   constexpr Telemetry(const Field*, const char*);
   Text usageGaugePeriod;
@@ -1621,6 +1639,7 @@ struct Spec : Block {
   ClientConfig clientConfig;
   Management management;
   Observability observability;
+  Warnings warnings;
   Telemetry telemetry;
   ListOf<AuditDevice> audit;
   List formerAuditFiles;
@@ -2048,6 +2067,23 @@ struct BackupStatus : Block {
 };
 extern const BackupStatus kBackupStatus;
 
+struct WarningItem : Block {
+  constexpr WarningItem(const Field*, const char*);
+  Text reason;
+  Text subject;
+  Text message;
+  Text since;
+  Integer value;
+};
+extern const WarningItem kWarningItem;
+
+struct WarningsStatus : Block {
+  constexpr WarningsStatus(const Field*, const char*);
+  ListOf<WarningItem> active;
+  ListOf<WarningItem> unchecked;
+};
+extern const WarningsStatus kWarningsStatus;
+
 struct StatusRestore : Block {
   constexpr StatusRestore(const Field*, const char*);
   Text name;
@@ -2283,6 +2319,7 @@ struct Status : Block {
   RecoveryStatus recovery;
   StandbyStatus standby;
   BackupStatus backup;
+  WarningsStatus warnings;
   Text lastBackupTime;
   StatusRestore restore;
   StatusOperationLock operationLock;
