@@ -18,8 +18,9 @@ reasons:
   StorageShrinkNotSupported:
     under: [Degraded=True, Event]
     blocks_ready: true
-    means: A volume is larger than `spec.storage.size`. Before Kubernetes 1.32, a pending expansion cannot be withdrawn either.
-    do: Set at least the size in the message.
+    means: >-
+      A volume is larger than `spec.storage.size`, although you did not lower that. Before Kubernetes 1.32, a pending expansion cannot be withdrawn either.
+    do: Set at least the size in the message, or [replace the volumes](../operations/volumes.md).
   StorageResizeFailed:
     under: [Degraded=True]
     blocks_ready: true
@@ -29,12 +30,12 @@ reasons:
     under: [Degraded=True, Event]
     blocks_ready: true
     means: The storage class cannot expand volumes.
-    do: Use the old size, or another class.
+    do: Use the old size, or [replace the volumes](../operations/volumes.md).
   StorageClassChangeNotSupported:
     under: [Degraded=True]
     blocks_ready: true
-    means: A volume cannot change its class.
-    do: Revert the class.
+    means: A volume has another class than `spec.storage` names, although you did not change that.
+    do: Name the volume's class, or [replace the volumes](../operations/volumes.md).
   StorageRestartRequired:
     under: [Degraded=True]
     means: The file system grows when its pod restarts.

@@ -84,16 +84,6 @@ spec:
             that must fit in 63; use RollingUpdate or a shorter name
           fieldPath: .spec.upgrade.strategy
           optionalOldSelf: true
-        - rule: >-
-            !has(self.status) || !has(self.status.initialized) || !self.status.initialized ||
-            (has(self.spec.storage.storageClassName) == has(oldSelf.spec.storage.storageClassName) &&
-            (!has(self.spec.storage.storageClassName) ||
-            self.spec.storage.storageClassName == oldSelf.spec.storage.storageClassName))
-            || self.spec == oldSelf.spec
-          message: >-
-            cannot be set, changed or removed once the cluster is initialized, because volumes keep their class; for
-            another class, create a new cluster and restore a backup into it
-          fieldPath: .spec.storage.storageClassName
         properties:
           apiVersion:
             description: 'Version of this API: openbao.org/v1alpha1.'

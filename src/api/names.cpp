@@ -24,7 +24,11 @@ std::optional<std::string> revision_after(std::string_view name, std::string_vie
   const std::string_view revision = name.substr(base.size() + 1);
   const bool of_upgrade = revision.size() == kDigits && is_only(revision, "0123456789abcdef");
   const bool of_recovery = revision.starts_with('r') && is_only(revision.substr(1), "0123456789");
-  return of_upgrade || of_recovery ? std::optional(std::string(revision)) : std::nullopt;
+  // A replacement of volumes uses fewer digits where the cluster's name leaves no room for all.
+  const bool is_short = revision.starts_with('s') && revision.size() >= 3 && revision.size() <= 5 &&
+                        is_only(revision.substr(1), "0123456789abcdef");
+  return of_upgrade || of_recovery || is_short ? std::optional(std::string(revision))
+                                               : std::nullopt;
 }
 
 }  // namespace

@@ -96,6 +96,7 @@ constexpr auto kRunners = std::to_array<RunnerRow>({
     {"move-in", make_runner<OfClusters<move_in::Memory, move_in::begin>>},
     {"rehearsal", make_runner<OfClusters<ClusterMemory, rehearsal::begin>>},
     {"rolling-upgrade", make_runner<OfClusters<upgrade::Memory, upgrade::begin>>},
+    {"volumes", nullptr},  // the next one carries it out
     {"blue-green", make_runner<OfClusters<blue_green::Memory, blue_green::begin>>},
     {"backup", make_runner<OfClusters<backup::Memory, backup::begin>>},
     {"restore", make_runner<OfLoop<restore::Restores>>},
@@ -117,7 +118,9 @@ struct Operations::Kinds {
 Operations::Operations(Services services)
     : services_(std::move(services)), kinds_(std::make_unique<Kinds>()) {
   for (const RunnerRow& row : kRunners) {
-    kinds_->runners.push_back(row.make(services_));
+    if (row.make != nullptr) {
+      kinds_->runners.push_back(row.make(services_));
+    }
   }
 }
 Operations::~Operations() = default;

@@ -26,8 +26,8 @@ Storage:
   properties:
     size:
       description: >-
-        Size of the volume of each server, for example 10Gi. It may grow later, where the class allows
-        it. A volume never shrinks, but a size that no volume has reached yet may be taken back.
+        Size of the volume of each server, for example 10Gi. A larger size expands the volumes, where the class
+        allows it. For a smaller size the servers move to new volumes, if the data fits.
       anyOf:
       - type: integer
       - type: string
@@ -44,9 +44,30 @@ Storage:
     storageClassName:
       description: >-
         StorageClass of the volumes, for example fast-ssd; absent means the default class of the
-        Kubernetes cluster. It can be changed until the cluster is initialized.
+        Kubernetes cluster. For another class the servers move to new volumes.
       type: string
       maxLength: 253
+    replace:
+      description: >-
+        Asks for new volumes although size and class stay the same: to win back space, or to leave a node or a
+        zone. Removing it cancels a replacement that is under way.
+      type: object
+      required: [request]
+      properties:
+        request:
+          description: Each new value, for example the date, starts one replacement or retries a failed one.
+          type: string
+          minLength: 1
+          maxLength: 256
+        server:
+          description: Name of the one pod that gets a new volume; absent means all servers.
+          type: string
+          maxLength: 253
+        deletePVC:
+          description: >-
+            The new PVC of a single server needs the name of its old one, so that one is deleted. With
+            deletionPolicy Retain, this must be true to allow that.
+          type: boolean
     metadata:
       $ref: PodMetadata
       description: Further labels and annotations of the servers' PVCs; a change reaches those that exist.

@@ -1,7 +1,7 @@
 # A blue-green upgrade.
 
 BlueGreenStatus:
-  description: State of blue-green upgrades.
+  description: State of blue-green upgrades, and of replacements of volumes, which take the same steps.
   type: object
   nullable: true
   properties:
@@ -11,6 +11,7 @@ BlueGreenStatus:
       enum:
       - Idle
       - Preflight
+      - Measuring
       - Snapshot
       - DeployingGreen
       - JoiningMesh
@@ -21,6 +22,9 @@ BlueGreenStatus:
       - RestoringReadReplicas
       - RollingBack
       - RollbackCleanup
+      - Rejoining
+      - DemotingGreen
+      - RemovingGreen
     operationID:
       description: Id of this attempt.
       type: string
@@ -84,7 +88,7 @@ BlueGreenStatus:
     jobAction:
       description: What the executor Job that is under way does; absent while none is.
       type: string
-      enum: [join, promote, demote, remove-peers, repair-consensus]
+      enum: [join, promote, demote, remove-peers, repair-consensus, measure]
     jobAttempt:
       description: Number of executor Jobs that this attempt has started. It is part of the Job's name.
       type: integer
@@ -231,6 +235,54 @@ BlueGreenStatus:
           type: string
         at:
           description: When it was rolled back.
+          type: string
+          format: date-time
+    replacement:
+      description: The replacement of volumes that is under way, or the last one.
+      type: object
+      required: [result]
+      properties:
+        result:
+          description: >-
+            How it ended, or Running. Ignored means that the request was in the manifest that created the cluster.
+          type: string
+          enum: [Running, Succeeded, Failed, Cancelled, Ignored]
+        request:
+          description: Last value of spec.storage.replace.request that was answered.
+          type: string
+        requested:
+          description: true when that request started it, and false when an edit of size or class did.
+          type: boolean
+        server:
+          description: The one pod that gets a new volume; absent when all do.
+          type: string
+        oldVolumeUID:
+          description: UID of that pod's old PVC. No other PVC is deleted in its place.
+          type: string
+        size:
+          description: Size of the new volumes.
+          type: string
+        storageClassName:
+          description: Class of the new volumes; absent means the default class.
+          type: string
+        dataBytes:
+          description: Size of the data, as the leader would put it into a snapshot.
+          type: integer
+          format: int64
+          minimum: 0
+        logFilledAt:
+          description: >-
+            When the operator had written enough empty Raft entries for the leader to drop the beginning of its log.
+          type: string
+          format: date-time
+        reason:
+          description: Why it failed or was cancelled, in one word.
+          type: string
+        message:
+          description: How it ended, as a sentence.
+          type: string
+        endedAt:
+          description: When it ended.
           type: string
           format: date-time
     retired:

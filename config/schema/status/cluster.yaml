@@ -16,7 +16,7 @@ Status:
         One word for the state of the cluster: Initializing before the first start is done, Recovering while
         an initialised cluster lacks servers, Failed when an upgrade failed.
       type: string
-      enum: [Initializing, Running, Recovering, Upgrading, BackingUp, Failed]
+      enum: [Initializing, Running, Recovering, Upgrading, Replacing, BackingUp, Failed]
     activeLeader:
       description: Name of the pod that leads.
       type: string

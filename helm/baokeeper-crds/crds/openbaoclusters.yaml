@@ -86,14 +86,6 @@ spec:
             that must fit in 63; use RollingUpdate or a shorter name
           fieldPath: .spec.upgrade.strategy
           optionalOldSelf: true
-        - rule: >-
-            !has(self.status) || !has(self.status.initialized) || !self.status.initialized || (has(self.spec.storage.storageClassName)
-            == has(oldSelf.spec.storage.storageClassName) && (!has(self.spec.storage.storageClassName) || self.spec.storage.storageClassName
-            == oldSelf.spec.storage.storageClassName)) || self.spec == oldSelf.spec
-          message: >-
-            cannot be set, changed or removed once the cluster is initialized, because volumes keep their class; for
-            another class, create a new cluster and restore a backup into it
-          fieldPath: .spec.storage.storageClassName
         properties:
           apiVersion:
             description: 'Version of this API: openbao.org/v1alpha1.'
@@ -204,8 +196,8 @@ spec:
                 properties:
                   size:
                     description: >-
-                      Size of the volume of each server, for example 10Gi. It may grow later, where the class allows
-                      it. A volume never shrinks, but a size that no volume has reached yet may be taken back.
+                      Size of the volume of each server, for example 10Gi. A larger size expands the volumes, where
+                      the class allows it. For a smaller size the servers move to new volumes, if the data fits.
                     anyOf:
                     - type: integer
                     - type: string
@@ -222,9 +214,31 @@ spec:
                   storageClassName:
                     description: >-
                       StorageClass of the volumes, for example fast-ssd; absent means the default class of the Kubernetes
-                      cluster. It can be changed until the cluster is initialized.
+                      cluster. For another class the servers move to new volumes.
                     type: string
                     maxLength: 253
+                  replace:
+                    description: >-
+                      Asks for new volumes although size and class stay the same: to win back space, or to leave a
+                      node or a zone. Removing it cancels a replacement that is under way.
+                    type: object
+                    required: [request]
+                    properties:
+                      request:
+                        description: Each new value, for example the date, starts one replacement or retries a failed
+                          one.
+                        type: string
+                        minLength: 1
+                        maxLength: 256
+                      server:
+                        description: Name of the one pod that gets a new volume; absent means all servers.
+                        type: string
+                        maxLength: 253
+                      deletePVC:
+                        description: >-
+                          The new PVC of a single server needs the name of its old one, so that one is deleted. With
+                          deletionPolicy Retain, this must be true to allow that.
+                        type: boolean
                   metadata:
                     description: Further labels and annotations of the servers' PVCs; a change reaches those that
                       exist.
@@ -3954,6 +3968,28 @@ spec:
                                   of the Kubernetes cluster. Fixed at creation.
                                 type: string
                                 maxLength: 253
+                              replace:
+                                description: >-
+                                  Asks for new volumes although size and class stay the same: to win back space, or
+                                  to leave a node or a zone. Removing it cancels a replacement that is under way.
+                                type: object
+                                required: [request]
+                                properties:
+                                  request:
+                                    description: Each new value, for example the date, starts one replacement or retries
+                                      a failed one.
+                                    type: string
+                                    minLength: 1
+                                    maxLength: 256
+                                  server:
+                                    description: Name of the one pod that gets a new volume; absent means all servers.
+                                    type: string
+                                    maxLength: 253
+                                  deletePVC:
+                                    description: >-
+                                      The new PVC of a single server needs the name of its old one, so that one is
+                                      deleted. With deletionPolicy Retain, this must be true to allow that.
+                                    type: boolean
                               metadata:
                                 description: Further labels and annotations of the servers' PVCs; a change reaches
                                   those that exist.
@@ -9263,7 +9299,7 @@ spec:
                   One word for the state of the cluster: Initializing before the first start is done, Recovering while
                   an initialised cluster lacks servers, Failed when an upgrade failed.
                 type: string
-                enum: [Initializing, Running, Recovering, Upgrading, BackingUp, Failed]
+                enum: [Initializing, Running, Recovering, Upgrading, Replacing, BackingUp, Failed]
               activeLeader:
                 description: Name of the pod that leads.
                 type: string
@@ -9699,7 +9735,7 @@ spec:
                     type: string
                     format: date-time
               blueGreen:
-                description: State of blue-green upgrades.
+                description: State of blue-green upgrades, and of replacements of volumes, which take the same steps.
                 type: object
                 nullable: true
                 properties:
@@ -9709,6 +9745,7 @@ spec:
                     enum:
                     - Idle
                     - Preflight
+                    - Measuring
                     - Snapshot
                     - DeployingGreen
                     - JoiningMesh
@@ -9719,6 +9756,9 @@ spec:
                     - RestoringReadReplicas
                     - RollingBack
                     - RollbackCleanup
+                    - Rejoining
+                    - DemotingGreen
+                    - RemovingGreen
                   operationID:
                     description: Id of this attempt.
                     type: string
@@ -9782,7 +9822,7 @@ spec:
                   jobAction:
                     description: What the executor Job that is under way does; absent while none is.
                     type: string
-                    enum: [join, promote, demote, remove-peers, repair-consensus]
+                    enum: [join, promote, demote, remove-peers, repair-consensus, measure]
                   jobAttempt:
                     description: Number of executor Jobs that this attempt has started. It is part of the Job's name.
                     type: integer
@@ -10004,6 +10044,56 @@ spec:
                         type: string
                       at:
                         description: When it was rolled back.
+                        type: string
+                        format: date-time
+                  replacement:
+                    description: The replacement of volumes that is under way, or the last one.
+                    type: object
+                    required: [result]
+                    properties:
+                      result:
+                        description: >-
+                          How it ended, or Running. Ignored means that the request was in the manifest that created
+                          the cluster.
+                        type: string
+                        enum: [Running, Succeeded, Failed, Cancelled, Ignored]
+                      request:
+                        description: Last value of spec.storage.replace.request that was answered.
+                        type: string
+                      requested:
+                        description: true when that request started it, and false when an edit of size or class did.
+                        type: boolean
+                      server:
+                        description: The one pod that gets a new volume; absent when all do.
+                        type: string
+                      oldVolumeUID:
+                        description: UID of that pod's old PVC. No other PVC is deleted in its place.
+                        type: string
+                      size:
+                        description: Size of the new volumes.
+                        type: string
+                      storageClassName:
+                        description: Class of the new volumes; absent means the default class.
+                        type: string
+                      dataBytes:
+                        description: Size of the data, as the leader would put it into a snapshot.
+                        type: integer
+                        format: int64
+                        minimum: 0
+                      logFilledAt:
+                        description: >-
+                          When the operator had written enough empty Raft entries for the leader to drop the beginning
+                          of its log.
+                        type: string
+                        format: date-time
+                      reason:
+                        description: Why it failed or was cancelled, in one word.
+                        type: string
+                      message:
+                        description: How it ended, as a sentence.
+                        type: string
+                      endedAt:
+                        description: When it ended.
                         type: string
                         format: date-time
                   retired:

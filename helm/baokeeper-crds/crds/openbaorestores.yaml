@@ -537,6 +537,28 @@ spec:
                           Kubernetes cluster. Fixed at creation.
                         type: string
                         maxLength: 253
+                      replace:
+                        description: >-
+                          Asks for new volumes although size and class stay the same: to win back space, or to leave
+                          a node or a zone. Removing it cancels a replacement that is under way.
+                        type: object
+                        required: [request]
+                        properties:
+                          request:
+                            description: Each new value, for example the date, starts one replacement or retries a
+                              failed one.
+                            type: string
+                            minLength: 1
+                            maxLength: 256
+                          server:
+                            description: Name of the one pod that gets a new volume; absent means all servers.
+                            type: string
+                            maxLength: 253
+                          deletePVC:
+                            description: >-
+                              The new PVC of a single server needs the name of its old one, so that one is deleted.
+                              With deletionPolicy Retain, this must be true to allow that.
+                            type: boolean
                       metadata:
                         description: Further labels and annotations of the servers' PVCs; a change reaches those that
                           exist.

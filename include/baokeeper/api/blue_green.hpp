@@ -18,6 +18,7 @@ namespace baokeeper::api {
 enum class BlueGreenPhase {
   Idle,
   Preflight,
+  Measuring,  // only of a replacement
   Snapshot,
   DeployingGreen,
   JoiningMesh,
@@ -27,10 +28,14 @@ enum class BlueGreenPhase {
   Cleanup,
   RollingBack,
   RollbackCleanup,
+  // Only where a single server gets a new volume. They follow DemotingBlue.
+  Rejoining,
+  DemotingGreen,
+  RemovingGreen,
 };
 enum class Side { Blue, Green };
 /// What an executor Job does; its names are those of `baokeeper job`.
-enum class MeshAction { Join, Promote, Demote, RemovePeers, RepairConsensus };
+enum class MeshAction { Join, Promote, Demote, RemovePeers, RepairConsensus, Measure };
 /// How far the pre-promotion hook is known to have come. Unknown: it may have run, and is never run
 /// again.
 enum class HookStage { Prepared, Committed, Created, TerminalObserved, Unknown };
@@ -91,6 +96,26 @@ struct RetiredRevision {
   bool operator==(const RetiredRevision&) const = default;
 };
 
+/// status.blueGreen.replacement: a run that changes the volumes and keeps the version. It stays
+/// after its end, because it says which request was answered.
+struct Replacement {
+  enum class Result { Running, Succeeded, Failed, Cancelled, Ignored };
+  Result result = Result::Running;
+  std::string request;
+  bool requested = false;  // otherwise an edit of spec.storage began it
+  std::string server;      // "": all. Green is then one temporary server, and Blue stays
+  std::string old_volume_uid;
+  std::string size;
+  std::string storage_class;
+  std::int64_t data_bytes = 0;  // 0: not measured
+  std::optional<WallTime> log_filled_at;
+  Reason reason;
+  std::string message;
+  std::optional<WallTime> ended_at;
+
+  bool operator==(const Replacement&) const = default;
+};
+
 /// status.blueGreen: all that a new leader of the operator needs to go on. While there is no
 /// upgrade it keeps which revision serves.
 struct BlueGreenStatus : Progress {
@@ -132,6 +157,7 @@ struct BlueGreenStatus : Progress {
   std::vector<UpgradeCheck> checks;
   std::optional<UpgradeFailure> failure;  // it stands, until a person asks
   std::optional<FailedTarget> failed_target;
+  std::optional<Replacement> replacement;
   std::vector<RetiredRevision> retired;
 
   bool operator==(const BlueGreenStatus&) const = default;
@@ -183,7 +209,8 @@ std::string revision_of(std::string_view version,
                         int replicas,
                         std::string_view attempt = {});
 
-/// What people tell the colours apart by: the version, or the image where the versions are equal.
+/// What people tell the colours apart by: the version, the image where the versions are equal, or
+/// the volumes in a replacement.
 const std::string& shown(const BlueGreenStatus& status, Side side);
 
 /// `<cluster>-<revision>`, or `<cluster>` without a revision: the StatefulSet, and what its pods'
@@ -192,6 +219,11 @@ std::string workload_name(std::string_view cluster, std::string_view revision);
 
 /// True while an upgrade is under way, also one that failed and stands midway.
 bool is_active(const BlueGreenStatus& status);
+
+/// True while the run that is under way replaces volumes.
+bool replaces_volumes(const BlueGreenStatus& status);
+/// The same where it replaces that of a single server.
+bool replaces_one_volume(const BlueGreenStatus& status);
 
 /// The revision in the name of the StatefulSet that serves: "" until a blue-green upgrade has
 /// ended.

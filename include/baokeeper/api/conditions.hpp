@@ -56,6 +56,7 @@ inline constexpr std::string_view kMovingIn = "MovingIn";  // only where spec.mo
 inline constexpr std::string_view kQuorumRecovery = "QuorumRecovery";  // from the first request on
 inline constexpr std::string_view kStandby = "Standby";                // only with a peer
 inline constexpr std::string_view kWarnings = "Warnings";              // from the first one on
+inline constexpr std::string_view kReplacingVolumes = "ReplacingVolumes";  // from the first one on
 // What `kubectl wait`, Helm, Flux and Argo CD understand (kstatus).
 inline constexpr std::string_view kReady = "Ready";
 inline constexpr std::string_view kReconciling = "Reconciling";

@@ -20,6 +20,11 @@ enum class VolumeRoom {
 /// On pods, written where a volume is nearly full or full, and absent where it has room.
 inline constexpr std::string_view kVolumeRoomAnnotation = "openbao.org/data-volume";
 
+/// On pods, "whole" while the server's Raft log is large and still has its first entries. A server
+/// that joins then replays it, and needs room for everything that was ever written.
+inline constexpr std::string_view kRaftLogAnnotation = "openbao.org/raft-log";
+inline constexpr std::string_view kWholeLog = "whole";
+
 /// Where the data volume is in a server's container.
 inline constexpr std::string_view kDataDirectory = "/bao/data";
 

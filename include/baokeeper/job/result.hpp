@@ -60,6 +60,7 @@ struct JobResult {
   std::string leader = {};
   std::uint64_t leader_index = 0;
   std::uint64_t elections = 0;
+  std::uint64_t data_bytes = 0;  // of `measure`
 
   bool succeeded() const { return outcome != Outcome::Failed; }
   bool operator==(const JobResult&) const = default;

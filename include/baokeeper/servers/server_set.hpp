@@ -98,6 +98,7 @@ struct PodView {
   bool watches = false;         // it reports the next three
   std::string not_serving{};    // which disk or device hangs: not Ready, and maybe still a voter
   std::string seal_error{};     // why it cannot use its seal any more, without secrets
+  bool has_whole_log = false;   // its Raft log is large, and a server that joins would replay it
   std::string leader_killed{};  // the last time that it was, in any container: "TIME CAUSE"
 
   /// Names one start of the container: what a server answered proves nothing after the next start.
@@ -125,6 +126,7 @@ struct ClaimView {
   std::string request;                // size asked for, as a quantity
   std::string capacity{};             // what its volume has; "" = nothing yet
   std::string storage_class;          // "" = none named
+  std::string asked_size{};           // what the operator asked for last, where it has noted that
   bool never_bound = false;           // no volume was ever found for it, so it holds nothing
   bool is_filled = false;             // ... and will hold a snapshot's data, or a chosen volume's
   bool resize_failed = false;         // whoever provides volumes cannot make it as large

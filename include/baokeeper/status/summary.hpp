@@ -29,6 +29,15 @@ struct Upgrade {
   bool operator==(const Upgrade&) const = default;
 };
 
+/// A replacement of volumes. No reason: there never was one.
+struct Replacing {
+  bool active = false;
+  Reason reason;
+  std::string message;
+
+  bool operator==(const Replacing&) const = default;
+};
+
 /// Backups, from status.backup.
 struct Backup {
   enum class State { Idle, Running, Blocked, Failed };
@@ -133,6 +142,7 @@ struct Facts {
   std::string tls_message;
   std::string tls_valid_until;  // RFC 3339, of the server certificate
   Upgrade upgrade;
+  Replacing replacing;
   Backup backup;
   Restoring restoring;
   std::string restarting;        // sentence while pods are restarted for a changed template

@@ -12,6 +12,7 @@
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_change.hpp"
+#include "baokeeper/api/volumes/replacement.hpp"
 #include "baokeeper/base/duration.hpp"
 
 #include <fmt/format.h>
@@ -186,6 +187,12 @@ constexpr auto kWords = std::to_array<Words>({
   {State::RollingStopped, "UpgradeInProgress",
    "is in an upgrade that has stopped", "Condition Upgrading says how to go on.",
    "A rolling upgrade has stopped before it changed a server."},
+  {State::Replacing, "ReplacingVolumes", "is moving to new volumes",
+   "Condition ReplacingVolumes says more.",
+   "[Volumes are replaced](volumes.md)."},
+  {State::ReplacementStopped, "ReplacingVolumes", "is in a replacement of volumes that has stopped",
+   "Condition ReplacingVolumes says how to go on.",
+   "A replacement of volumes has stopped with old and new servers in place."},
   {State::BlueGreenChecks, "UpgradeInProgress", "is being upgraded", "",
    "A blue-green upgrade runs its checks."},
   {State::BlueGreen, "UpgradeInProgress", "is being upgraded", "",
@@ -226,6 +233,8 @@ constexpr auto kWords = std::to_array<Words>({
   {State::RehearsalStopped, "RehearsalFailed", "has an upgrade whose rehearsal failed",
    "Condition Upgrading says how to go on.",
    "A rehearsal has failed, so its upgrade does not begin."},
+  {State::ReplacementDue, "ReplacementPending", "is about to move to new volumes", "",
+   "`spec.storage.replace` has a new request, and the replacement is about to begin."},
 });
 // clang-format on
 
@@ -277,6 +286,13 @@ bool is_in(State state, const Cluster& cluster, const Circumstances& known) {
     case State::BlueGreenWaits:
     case State::BlueGreenStopped:
       return blue_green_state(cluster) == state;
+    case State::Replacing:
+    case State::ReplacementStopped:
+      return is_replacing(cluster) && (blue_green_state(cluster) == State::BlueGreenStopped) ==
+                                          (state == State::ReplacementStopped);
+    case State::ReplacementDue:
+      // What a replacement waits for may need restarts.
+      return has_new_request(cluster) && !is_blocked(Action::ReplaceVolumes, cluster, known);
     case State::ChangingSeal:
       return seal_change(cluster.status).has_value();
     case State::RotatingKey:

@@ -62,6 +62,9 @@ constexpr std::array kRows{
   Row{RollingStoppedMidway, W, o, o,    o, W, W, W, W, o,    o, r, o,    o, o, o,    W, W, o},
   // Another number of servers may be what the upgrade needs.
   Row{RollingStopped,       W, o, o,    o, o, o, W, W, o,    o, o, o,    o, o, o,    W, o, o},
+  // With these two the cluster is also in one of the next four states, which speak of an upgrade.
+  Row{Replacing,            W, o, W,    W, W, W, W, W, W,    o, r, o,    o, o, o,    W, W, o},
+  Row{ReplacementStopped,   W, o, W,    W, W, W, W, W, o,    o, o, o,    o, o, o,    W, W, o},
   // Settings that were edited together with the version reach the servers during these checks.
   Row{BlueGreenChecks,      o, o, W,    W, W, W, W, W, W,    o, r, o,    o, o, o,    W, W, o},
   Row{BlueGreen,            W, o, W,    W, W, W, W, W, W,    W, r, o,    o, o, o,    W, W, o},
@@ -77,13 +80,15 @@ constexpr std::array kRows{
   Row{TwoServers,           o, o, o,    o, o, o, o, R, o,    o, o, o,    o, o, o,    o, o, o},
   Row{Shrinking,            o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o,    W, o, o},
   Row{SealPluginFirst,      o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o,    o, o, o},
-  Row{RestartFirst,         o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o,    W, o, o},
+  Row{RestartFirst,         o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o,    o, o, o},
   // An upgrade refuses restores, so it would fail one that was told to wait.
   Row{RestoreFirst,         o, o, o,    o, o, o, o, W, o,    o, o, o,    o, o, o,    W, o, o},
   // Settings that were edited together with the version wait too, so that no pod changes before the
   // result. Nothing here may hold up Rehearse: is_in() asks for that.
   Row{Rehearsing,           W, o, o,    o, o, o, W, W, o,    o, o, o,    o, o, o,    W, o, o},
   Row{RehearsalStopped,     W, o, o,    o, o, o, W, R, o,    o, o, o,    o, o, o,    W, o, o},
+  // Settings of the same edit may need new volumes, such as another zone, so no old pod gets them.
+  Row{ReplacementDue,       W, o, o,    o, o, o, o, o, o,    o, o, o,    o, o, o,    o, o, o},
 };
 // clang-format on
 

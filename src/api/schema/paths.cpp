@@ -43,6 +43,13 @@ constexpr OpenBaoAccess::OpenBaoAccess(const Field* up, const char* own_name) : 
 {}
 constinit const OpenBaoAccess kOpenBaoAccess(nullptr, "");
 
+constexpr StorageReplace::StorageReplace(const Field* up, const char* own_name) : Block(up, own_name)
+  , request(this, "request")
+  , server(this, "server")
+  , deletePVC(this, "deletePVC")
+{}
+constinit const StorageReplace kStorageReplace(nullptr, "");
+
 constexpr PodMetadata::PodMetadata(const Field* up, const char* own_name) : Block(up, own_name)
   , labels(this, "labels")
   , annotations(this, "annotations")
@@ -52,6 +59,7 @@ constinit const PodMetadata kPodMetadata(nullptr, "");
 constexpr Storage::Storage(const Field* up, const char* own_name) : Block(up, own_name)
   , size(this, "size")
   , storageClassName(this, "storageClassName")
+  , replace(this, "replace")
   , metadata(this, "metadata")
 {}
 constinit const Storage kStorage(nullptr, "");
@@ -1622,6 +1630,22 @@ constexpr BlueGreenStatusFailedTarget::BlueGreenStatusFailedTarget(const Field* 
 {}
 constinit const BlueGreenStatusFailedTarget kBlueGreenStatusFailedTarget(nullptr, "");
 
+constexpr BlueGreenStatusReplacement::BlueGreenStatusReplacement(const Field* up, const char* own_name) : Block(up, own_name)
+  , result(this, "result")
+  , request(this, "request")
+  , requested(this, "requested")
+  , server(this, "server")
+  , oldVolumeUID(this, "oldVolumeUID")
+  , size(this, "size")
+  , storageClassName(this, "storageClassName")
+  , dataBytes(this, "dataBytes")
+  , logFilledAt(this, "logFilledAt")
+  , reason(this, "reason")
+  , message(this, "message")
+  , endedAt(this, "endedAt")
+{}
+constinit const BlueGreenStatusReplacement kBlueGreenStatusReplacement(nullptr, "");
+
 constexpr BlueGreenStatusRetiredItem::BlueGreenStatusRetiredItem(const Field* up, const char* own_name) : Block(up, own_name)
   , revision(this, "revision")
   , version(this, "version")
@@ -1673,6 +1697,7 @@ constexpr BlueGreenStatus::BlueGreenStatus(const Field* up, const char* own_name
   , snapshot(this, "snapshot")
   , failure(this, "failure")
   , failedTarget(this, "failedTarget")
+  , replacement(this, "replacement")
   , retired(this, "retired")
   , rollbackReason(this, "rollbackReason")
   , rollbackMessage(this, "rollbackMessage")

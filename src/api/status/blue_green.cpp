@@ -10,9 +10,10 @@
 namespace baokeeper::api {
 namespace {
 
-constexpr std::array<std::pair<std::string_view, BlueGreenPhase>, 11> kBlueGreenPhases{{
+constexpr std::array<std::pair<std::string_view, BlueGreenPhase>, 15> kBlueGreenPhases{{
     {"Idle", BlueGreenPhase::Idle},
     {"Preflight", BlueGreenPhase::Preflight},
+    {"Measuring", BlueGreenPhase::Measuring},
     {"Snapshot", BlueGreenPhase::Snapshot},
     {"DeployingGreen", BlueGreenPhase::DeployingGreen},
     {"JoiningMesh", BlueGreenPhase::JoiningMesh},
@@ -22,17 +23,21 @@ constexpr std::array<std::pair<std::string_view, BlueGreenPhase>, 11> kBlueGreen
     {"Cleanup", BlueGreenPhase::Cleanup},
     {"RollingBack", BlueGreenPhase::RollingBack},
     {"RollbackCleanup", BlueGreenPhase::RollbackCleanup},
+    {"Rejoining", BlueGreenPhase::Rejoining},
+    {"DemotingGreen", BlueGreenPhase::DemotingGreen},
+    {"RemovingGreen", BlueGreenPhase::RemovingGreen},
 }};
 constexpr std::array<std::pair<std::string_view, Side>, 2> kSides{{
     {"Blue", Side::Blue},
     {"Green", Side::Green},
 }};
-constexpr std::array<std::pair<std::string_view, MeshAction>, 5> kActions{{
+constexpr std::array<std::pair<std::string_view, MeshAction>, 6> kActions{{
     {"join", MeshAction::Join},
     {"promote", MeshAction::Promote},
     {"demote", MeshAction::Demote},
     {"remove-peers", MeshAction::RemovePeers},
     {"repair-consensus", MeshAction::RepairConsensus},
+    {"measure", MeshAction::Measure},
 }};
 constexpr std::array<std::pair<std::string_view, HookStage>, 5> kStages{{
     {"Prepared", HookStage::Prepared},
@@ -40,6 +45,14 @@ constexpr std::array<std::pair<std::string_view, HookStage>, 5> kStages{{
     {"Created", HookStage::Created},
     {"TerminalObserved", HookStage::TerminalObserved},
     {"Unknown", HookStage::Unknown},
+}};
+
+constexpr std::array<std::pair<std::string_view, Replacement::Result>, 5> kReplacementResults{{
+    {"Running", Replacement::Result::Running},
+    {"Succeeded", Replacement::Result::Succeeded},
+    {"Failed", Replacement::Result::Failed},
+    {"Cancelled", Replacement::Result::Cancelled},
+    {"Ignored", Replacement::Result::Ignored},
 }};
 
 constexpr std::pair<std::string_view, bool> kHookResults[] = {
@@ -139,6 +152,24 @@ void describe(MemberTable& table, RetiredRevision& retired) {
   table.require(retired.replicas > 0);  // else nothing could be deleted by name
 }
 
+void describe(MemberTable& table, Replacement& replacement) {
+  const auto& key = schema::kBlueGreenStatus.replacement;
+  table.default_to(replacement.result, Replacement::Result::Ignored);
+  table.add_named(key.result, replacement.result, kReplacementResults);
+  table.add(key.request, replacement.request);
+  table.add(key.requested, replacement.requested);
+  table.add(key.server, replacement.server);
+  table.add(key.oldVolumeUID, replacement.old_volume_uid);
+  table.add(key.size, replacement.size);
+  table.add(key.storageClassName, replacement.storage_class);
+  table.add(key.dataBytes, replacement.data_bytes);
+  table.add(key.logFilledAt, replacement.log_filled_at);
+  table.add(key.reason, replacement.reason);
+  table.add(key.message, replacement.message);
+  table.add(key.endedAt, replacement.ended_at);
+  table.require_any_member();
+}
+
 void describe(MemberTable& table, BlueGreenStatus& status) {
   const auto& key = schema::kBlueGreenStatus;
   describe_phase(table, status);
@@ -165,6 +196,7 @@ void describe(MemberTable& table, BlueGreenStatus& status) {
   table.add(key.rollbackStartTime, status.rollback_started_at);
   table.add(key.rollbackAttempt, status.rollback_attempt);
   table.add(key.failedTarget, status.failed_target);
+  table.add(key.replacement, status.replacement);
   table.add(key.retired, status.retired);
   table.require_any_member();
 }
@@ -180,6 +212,9 @@ std::optional<BlueGreenStatus> blue_green_colours(const Cluster& cluster) {
   describe_colours(table, status);
   table.add_named(schema::kBlueGreenStatus.traffic, status.traffic, kSides);
   table.add_named(schema::kBlueGreenStatus.removing, status.removing, kSides);
+  if (is_active(status)) {
+    table.add(schema::kBlueGreenStatus.replacement, status.replacement);
+  }
   return status;
 }
 

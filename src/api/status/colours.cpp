@@ -27,12 +27,26 @@ std::string workload_name(std::string_view cluster, std::string_view revision) {
 }
 
 const std::string& shown(const BlueGreenStatus& status, Side side) {
+  if (replaces_volumes(status)) {
+    static const std::string kOld = "the old volumes";
+    static const std::string kNew = "the new volumes";
+    return side == Side::Blue ? kOld : kNew;
+  }
   const Colour& colour = side == Side::Blue ? status.blue : status.green;
   return status.blue.version == status.green.version ? colour.image : colour.version;
 }
 
 bool is_active(const BlueGreenStatus& status) {
   return status.phase.value_or(BlueGreenPhase::Idle) != BlueGreenPhase::Idle;
+}
+
+bool replaces_volumes(const BlueGreenStatus& status) {
+  return is_active(status) && status.replacement &&
+         status.replacement->result == Replacement::Result::Running;
+}
+
+bool replaces_one_volume(const BlueGreenStatus& status) {
+  return replaces_volumes(status) && !status.replacement->server.empty();
 }
 
 std::string serving_revision(const Cluster& cluster) {

@@ -11,7 +11,7 @@ using std::chrono::seconds;
 
 // phase, sentence, leaves when, Job, deadline, time of an attempt, at the deadline, way back,
 // reason
-constexpr std::array<PhaseRow, 10> kRows{{
+constexpr std::array<PhaseRow, 14> kRows{{
     {api::BlueGreenPhase::Preflight,
      "The operator takes the lock, notes what Blue is and what Green will be, and asks the servers "
      "whether the upgrade can work. It changes nothing yet. If something will pass by itself, it "
@@ -23,6 +23,17 @@ constexpr std::array<PhaseRow, 10> kRows{{
      OnFailure::GiveUp,
      Reversible::Always,
      "PreflightFailed"},
+    {api::BlueGreenPhase::Measuring,
+     "The operator reads the size of the data, and refuses volumes that are too small for it. "
+     "Where "
+     "the new servers would replay a large Raft log, it makes the leader drop that first.",
+     "The data fits, and the leader will send a snapshot or has had its time.",
+     MeshAction::Measure,
+     minutes(20),
+     minutes(5),
+     OnFailure::GiveUp,
+     Reversible::Always,
+     "MeasuringFailed"},
     {api::BlueGreenPhase::Snapshot,
      "The operator takes the snapshot that preUpgradeSnapshot asks for, as in a rolling upgrade.",
      "It is stored and was found right.",
@@ -113,11 +124,42 @@ constexpr std::array<PhaseRow, 10> kRows{{
      OnFailure::BreakGlass,
      Reversible::IsTheWayBack,
      "RollbackCleanupPeerRemovalFailed"},
+    {api::BlueGreenPhase::Rejoining,
+     "The server's PVC and pod are deleted. It starts on an empty volume, and joins again.",
+     "It votes and has caught up.",
+     std::nullopt,
+     minutes(30),
+     seconds(0),
+     OnFailure::Report,
+     Reversible::IsTheWayBack,
+     "ServerNotBack"},
+    {api::BlueGreenPhase::DemotingGreen,
+     "The temporary server loses its vote. If it leads, it steps down first.",
+     "A Blue server leads, and exactly the Blue servers vote.",
+     MeshAction::RepairConsensus,
+     minutes(10),
+     minutes(3),
+     OnFailure::Report,
+     Reversible::IsTheWayBack,
+     "DemotionFailed"},
+    {api::BlueGreenPhase::RemovingGreen,
+     "The temporary server leaves the cluster, and is removed with its volume.",
+     "It is not in Raft, and its pod and volume are gone.",
+     MeshAction::RemovePeers,
+     minutes(10),
+     minutes(2),
+     OnFailure::Report,
+     Reversible::IsTheWayBack,
+     "CleanupFailed"},
 }};
 
 }  // namespace
 
 std::span<const PhaseRow> phases() { return kRows; }
+
+bool is_of_replacement(api::BlueGreenPhase phase) {
+  return phase == api::BlueGreenPhase::Measuring || phase >= api::BlueGreenPhase::Rejoining;
+}
 
 const PhaseRow& row_of(api::BlueGreenPhase phase) {
   return kRows.at(static_cast<std::size_t>(phase) - 1);

@@ -17,6 +17,7 @@ enum class OnFailure {
   GiveUp,      // nothing was touched: the upgrade ends, and the target is remembered
   TakeBack,    // Green is removed, after Raft is brought back to Blue where it was changed
   BreakGlass,  // automation stops, and a person is asked
+  Report,      // a person is told, and the operator keeps trying
 };
 /// Whether the upgrade can be taken back in this phase.
 enum class Reversible {
@@ -40,6 +41,9 @@ struct PhaseRow {
 
 /// In the order of api::BlueGreenPhase; without Idle, which nobody has to leave.
 std::span<const PhaseRow> phases();
+
+/// Whether only replacements of volumes have this phase.
+bool is_of_replacement(api::BlueGreenPhase phase);
 
 /// REQUIRES: phase != Idle
 const PhaseRow& row_of(api::BlueGreenPhase phase);

@@ -210,7 +210,11 @@ Step decide_phase(const MoveInStatus& status, const Observation& seen) {
       return decide_rolling_back(status, seen);
     case BlueGreenPhase::RollbackCleanup:
       return decide_removal(status, seen);
+    case BlueGreenPhase::Measuring:
     case BlueGreenPhase::Snapshot:
+    case BlueGreenPhase::Rejoining:
+    case BlueGreenPhase::DemotingGreen:
+    case BlueGreenPhase::RemovingGreen:
     case BlueGreenPhase::Idle:
       break;
   }

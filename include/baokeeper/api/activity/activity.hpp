@@ -38,6 +38,8 @@ BOOST_DEFINE_ENUM_CLASS(State,
                         RollingUpgrade,
                         RollingStoppedMidway,
                         RollingStopped,
+                        Replacing,
+                        ReplacementStopped,
                         BlueGreenChecks,
                         BlueGreen,
                         BlueGreenWaits,
@@ -52,7 +54,8 @@ BOOST_DEFINE_ENUM_CLASS(State,
                         RestartFirst,
                         RestoreFirst,
                         Rehearsing,
-                        RehearsalStopped)
+                        RehearsalStopped,
+                        ReplacementDue)
 
 // The columns of the table, in their order. table.cpp says what each is.
 BOOST_DEFINE_ENUM_CLASS(Action,
@@ -166,6 +169,8 @@ inline constexpr auto kOperationKinds = std::to_array<OperationKind>({
      .page = "operations/rolling-upgrade.md",
      .status = &schema::kStatus.upgrade,
      .busy = State::RollingUpgrade},
+    // A blue-green run carries it out, and has its status.
+    {.name = "volumes", .page = "operations/volumes.md", .busy = State::Replacing},
     {.name = "blue-green",
      .page = "operations/blue-green.md",
      .status = &schema::kStatus.blueGreen,

@@ -50,6 +50,14 @@ struct OpenBaoAccess : Block {
 };
 extern const OpenBaoAccess kOpenBaoAccess;
 
+struct StorageReplace : Block {
+  constexpr StorageReplace(const Field*, const char*);
+  Text request;
+  Text server;
+  Flag deletePVC;
+};
+extern const StorageReplace kStorageReplace;
+
 struct PodMetadata : Block {
   constexpr PodMetadata(const Field*, const char*);
   Block labels;
@@ -61,6 +69,7 @@ struct Storage : Block {
   constexpr Storage(const Field*, const char*);
   Text size;
   Text storageClassName;
+  StorageReplace replace;
   PodMetadata metadata;
 };
 extern const Storage kStorage;
@@ -1805,6 +1814,23 @@ struct BlueGreenStatusFailedTarget : Block {
 };
 extern const BlueGreenStatusFailedTarget kBlueGreenStatusFailedTarget;
 
+struct BlueGreenStatusReplacement : Block {
+  constexpr BlueGreenStatusReplacement(const Field*, const char*);
+  Text result;
+  Text request;
+  Flag requested;
+  Text server;
+  Text oldVolumeUID;
+  Text size;
+  Text storageClassName;
+  Integer dataBytes;
+  Text logFilledAt;
+  Text reason;
+  Text message;
+  Text endedAt;
+};
+extern const BlueGreenStatusReplacement kBlueGreenStatusReplacement;
+
 struct BlueGreenStatusRetiredItem : Block {
   constexpr BlueGreenStatusRetiredItem(const Field*, const char*);
   Text revision;
@@ -1858,6 +1884,7 @@ struct BlueGreenStatus : Block {
   UpgradeSnapshot snapshot;
   Failure failure;
   BlueGreenStatusFailedTarget failedTarget;
+  BlueGreenStatusReplacement replacement;
   ListOf<BlueGreenStatusRetiredItem> retired;
   Text rollbackReason;
   Text rollbackMessage;

@@ -21,6 +21,10 @@ using api::BlueGreenStatus;
 Step decide_phase(const Record& record, const Observation& seen) {
   switch (*record.blue_green->phase) {
     case BlueGreenPhase::Idle:
+    case BlueGreenPhase::Measuring:
+    case BlueGreenPhase::Rejoining:
+    case BlueGreenPhase::DemotingGreen:
+    case BlueGreenPhase::RemovingGreen:
       return idle();
     case BlueGreenPhase::Preflight:
       return decide_preflight(record, seen);

@@ -30,7 +30,11 @@ std::string_view news_of(BlueGreenPhase phase) {
       return "Votes and leadership go back to the old servers.";
     case BlueGreenPhase::RollbackCleanup:
       return "The new servers are removed.";
+    case BlueGreenPhase::Measuring:
     case BlueGreenPhase::Snapshot:
+    case BlueGreenPhase::Rejoining:
+    case BlueGreenPhase::DemotingGreen:
+    case BlueGreenPhase::RemovingGreen:
     case BlueGreenPhase::Idle:
       break;
   }
