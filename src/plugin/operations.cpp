@@ -100,6 +100,51 @@ Operation blue_green(const ClusterStatus& cluster,
   return made;
 }
 
+/// One that is under way, waits to begin, or has failed.
+Operation replacement(const Object& object,
+                      const ClusterStatus& cluster,
+                      const std::string& flags) {
+  const api::BlueGreenStatus& status = cluster.blue_green;
+  const api::Condition condition = condition_of(object, api::condition::kReplacingVolumes);
+  const api::Replacement last = status.replacement.value_or(api::Replacement{});
+  const auto name = text_at(object, {"metadata", "name"});
+  const std::string back = last.requested ? command_for("replace", name, " --cancel" + flags)
+                                          : "take the edit of spec.storage back";
+  const std::string next =
+      "remove the cause, then: " +
+      command_for("replace", name, (last.server.empty() ? "" : " " + text(last.server)) + flags) +
+      "\nor give up: " + back;
+  Operation made{.kind = "replacement", .what = "of volumes"};
+  if (!api::replaces_volumes(status)) {
+    if (condition.reason == "ReplacementFailed") {
+      set_failure(made, {last.reason, last.message, last.ended_at.value_or(api::WallTime{})});
+      made.next = next;
+    } else {
+      made.waits_for = text(condition.message);
+    }
+    return made;
+  }
+  made.what = last.server.empty() ? made.what : "of the volume of " + text(last.server);
+  made.step = text(cluster.blue_green_phase);
+  made.waits_for = text(status.waiting_for);
+  made.since = time_text(made.waits_for.empty() ? status.phase_started_at : status.waiting_since);
+  if (status.phase < api::BlueGreenPhase::RollingBack) {
+    const bool open = status.way_back != api::WayBack::Closed;
+    made.way_back = open ? "Open" : "Closed";
+    made.how_back = open ? "way back: " + back : "no way back: the old servers have begun to leave";
+  }
+  if (status.failure) {
+    set_failure(made, *status.failure);
+    made.next = next;
+  }
+  return made;
+}
+
+bool asks_for_volumes(const Object& cluster) {
+  const auto reason = condition_of(cluster, api::condition::kReplacingVolumes).reason;
+  return reason == "ReplacementPending" || reason == "ReplacementFailed";
+}
+
 /// From servers elsewhere, which spec.moveFrom names.
 Operation moving_in(const ClusterStatus& cluster, std::string_view name, const std::string& flags) {
   const api::MoveInStatus& status = cluster.move_in;
@@ -237,6 +282,8 @@ std::vector<Operation> operations_of(const Object& cluster, const std::string& f
     found.push_back(moving_in(status, name, flags));
   } else if (status.break_glass.active) {
     found.push_back(broken_glass(status, name, flags));
+  } else if (api::replaces_volumes(status.blue_green)) {
+    found.push_back(replacement(cluster, status, flags));
   } else if (status.in_blue_green()) {
     found.push_back(blue_green(status, name, flags));
   } else if (status.upgrade && status.upgrade->phase != api::UpgradePhase::Done) {
@@ -245,6 +292,9 @@ std::vector<Operation> operations_of(const Object& cluster, const std::string& f
     found.push_back(taken_back(status, name, flags));
   } else if (auto other = status.upgrade ? std::nullopt : registered(cluster)) {
     found.push_back(std::move(*other));
+  }
+  if (asks_for_volumes(cluster) && !api::replaces_volumes(status.blue_green)) {
+    found.push_back(replacement(cluster, status, flags));
   }
   if (const std::string command = open_move(cluster); !command.empty()) {
     if (!is_active(status.move_in)) {

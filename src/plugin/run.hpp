@@ -18,6 +18,7 @@ int run_recovery_kit(World& world, const Request& request);
 int run_report(World& world, const Request& request);
 int run_pause(World& world, const Request& request);
 int run_resume(World& world, const Request& request);
+int run_replace(World& world, const Request& request);
 int run_restart(World& world, const Request& request);
 int run_exec(World& world, const Request& request);
 int run_recover(World& world, const Request& request);

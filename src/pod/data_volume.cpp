@@ -1,12 +1,17 @@
 #include "data_volume.hpp"
 
+#include "bolt_file.hpp"
 #include "own_pod.hpp"
+#include "raft_log/raft_entry.hpp"
 
 #include <algorithm>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
+#include <fcntl.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -17,11 +22,20 @@ namespace {
 constexpr std::chrono::seconds kTellingTime{5};
 constexpr unsigned kLongestPause = 60;  // looks
 
-/// Writes or removes the annotation.
-Result<Done> tell_operator(VolumeRoom room, const std::string& account) {
-  const std::string word(to_string(room));
-  std::string patch = R"({"metadata":{"annotations":{")" + std::string(kVolumeRoomAnnotation) +
-                      "\":" + (word.empty() ? "null" : "\"" + word + "\"") + "}}}";
+/// A smaller log costs a server that replays it less than dropping it would cost the cluster.
+constexpr std::int64_t kLargeLog = std::int64_t{24} << 20;
+
+std::string annotation_patch(std::string_view name, std::string_view word) {
+  return "\"" + std::string(name) +
+         "\":" + (word.empty() ? "null" : "\"" + std::string(word) + "\"");
+}
+
+/// Writes or removes the annotations.
+Result<Done> tell_operator(VolumeState state, const std::string& account) {
+  std::string patch = R"({"metadata":{"annotations":{)" +
+                      annotation_patch(kVolumeRoomAnnotation, to_string(state.room)) + "," +
+                      annotation_patch(kRaftLogAnnotation, state.whole_log ? kWholeLog : "") +
+                      "}}}";
   const auto status = patch_own_pod(std::move(patch), account, Countdown(kTellingTime));
   RETURN_IF_ERROR(status);
   return *status == 200
@@ -30,9 +44,10 @@ Result<Done> tell_operator(VolumeRoom room, const std::string& account) {
                           "the API server answers with status " + std::to_string(*status));
 }
 
-[[noreturn]] void tell_and_end(VolumeRoom room, const std::string& account) {
+[[noreturn]] void tell_and_end(VolumeState state, const std::string& account) {
+  const VolumeRoom room = state.room;
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-  const auto told = tell_operator(room, account);
+  const auto told = tell_operator(state, account);
   if (!told && room != VolumeRoom::Enough) {
     std::fprintf(
         stderr,
@@ -55,20 +70,58 @@ std::optional<Usage> usage_of(const std::string& directory) {
   return Usage{(found.f_blocks - kept) * found.f_frsize, found.f_bavail * found.f_frsize};
 }
 
+bool has_whole_log(const std::string& directory) {
+  const Descriptor file(::open((directory + "/raft/raft.db").c_str(), O_RDONLY | O_CLOEXEC));
+  struct stat found{};
+  constexpr std::int64_t kBlock = 512;
+  if (!file || ::fstat(file.get(), &found) != 0 || found.st_blocks * kBlock < kLargeLog) {
+    return false;
+  }
+  // The server never shortens the file, and the reader checks every offset.
+  const auto size = static_cast<std::size_t>(found.st_size);
+  void* const mapped = ::mmap(nullptr, size, PROT_READ, MAP_SHARED, file.get(), 0);
+  if (mapped == MAP_FAILED) {
+    return false;
+  }
+  const std::string_view bytes(static_cast<const char*>(mapped), size);
+  const auto has = [bytes](std::uint64_t index) {
+    const auto entry = find_in_bolt(bytes, "logs", log_key(index));
+    return entry && !entry->empty();
+  };
+  // A server that joined by a snapshot may keep the entry that it began with.
+  const bool whole = has(1) && has(2);
+  ::munmap(mapped, size);
+  return whole;
+}
+
+void DataVolume::glance() {
+  if (!told_ && pause_ == 0) {
+    // The first regular look removes what an earlier container has said. Only news cannot wait.
+    const auto usage = usage_of(directory_);
+    if (!usage || (volume_room(usage->total, usage->available) == VolumeRoom::Enough &&
+                   !has_whole_log(directory_))) {
+      return;
+    }
+  }
+  if (pause_ == 0) {
+    look();
+  }
+}
+
 void DataVolume::look() {
   const auto usage = usage_of(directory_);
   if (!usage || !knows_own_pod()) {
     return;
   }
-  room_ = volume_room(usage->total, usage->available, room_);
-  if (teller_ != 0 || told_ == room_ || ++looks_ < pause_) {
+  state_ = {volume_room(usage->total, usage->available, state_.room), has_whole_log(directory_)};
+  if (teller_ != 0 || told_ == state_ || ++looks_ < pause_) {
     return;
   }
   looks_ = 0;
-  telling_ = room_;
+  telling_ = state_;
   const pid_t child = ::fork();
   if (child == 0) {
-    tell_and_end(room_, account_);
+    tell_and_end(state_, account_);
   }
   teller_ = std::max(child, 0);
 }

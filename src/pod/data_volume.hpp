@@ -19,7 +19,18 @@ struct Usage {
 /// Nothing where `directory` is not there.
 std::optional<Usage> usage_of(const std::string& directory);
 
-/// Tells the operator when the room changes. A request may take seconds, and signals must not wait
+/// Whether the Raft log below `directory` is large and still has its first entries.
+bool has_whole_log(const std::string& directory);
+
+/// What the operator is told of a volume.
+struct VolumeState {
+  VolumeRoom room = VolumeRoom::Unknown;
+  bool whole_log = false;
+
+  bool operator==(const VolumeState&) const = default;
+};
+
+/// Tells the operator when that changes. A request may take seconds, and signals must not wait
 /// for it, so that a child process sends it. REQUIRES: ended() is called for every child.
 class DataVolume {
  public:
@@ -30,13 +41,15 @@ class DataVolume {
   bool exists() const { return usage_of(directory_).has_value(); }
   /// To be called now and then. What could not be told is told again, ever more rarely.
   void look();
+  /// The same between those calls, for what fills a volume within seconds. It repeats nothing.
+  void glance();
   void ended(pid_t child, int status);
 
  private:
   std::string directory_, account_;
-  VolumeRoom room_ = VolumeRoom::Unknown;
-  std::optional<VolumeRoom> told_;  // none: an earlier container's word may still stand there
-  VolumeRoom telling_ = VolumeRoom::Unknown;
+  VolumeState state_;
+  std::optional<VolumeState> told_;  // none: an earlier container's word may still stand there
+  VolumeState telling_;
   pid_t teller_ = 0;
   unsigned pause_ = 0, looks_ = 0;  // looks between two tries, and since the last
 };

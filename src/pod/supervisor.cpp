@@ -91,6 +91,8 @@ bool catches(pid_t pid, int signal) {
   ::_exit(number == ENOENT ? kNotFound : kNotRunnable);
 }
 
+constexpr std::chrono::seconds kBetweenGlances{1};
+
 class Supervisor {
  public:
   explicit Supervisor(const SupervisorOptions& options)
@@ -265,6 +267,7 @@ int Supervisor::run() {
   if (!start()) {
     return exit_code_;
   }
+  Countdown glance(kBetweenGlances);
   for (;;) {
     forward();
     if (reap()) {
@@ -276,11 +279,16 @@ int Supervisor::run() {
                         {files_.descriptor(), POLLIN, 0},
                         {leaving_ ? leaving_->descriptor() : -1, POLLIN, 0},
                         watch_.log_events(),
-                        watch_.database_events()};
+                        watch_.database_events(),
+                        {glance.descriptor(), POLLIN, 0}};
     if (::poll(waiting, std::size(waiting), -1) < 0 && errno != EINTR) {
       say(system_error("cannot wait").message);
     }
     watch_.work();
+    if (glance.over()) {
+      volume_.glance();
+      glance = Countdown(kBetweenGlances);
+    }
     if (waiting[3].revents != 0) {
       end_now();
     }

@@ -5,6 +5,7 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/read_replicas.hpp"
+#include "baokeeper/api/volumes/replacement.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/render_report.hpp"
 #include "baokeeper/base/server_report.hpp"
@@ -245,6 +246,7 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
                      kube::annotation_of(object, api::kRequestReadAnnotation).empty());
   const auto room = parse_volume_room(kube::annotation_of(object, kVolumeRoomAnnotation));
   view.room = room == VolumeRoom::Unknown ? view.room : room;
+  view.has_whole_log = kube::annotation_of(object, kRaftLogAnnotation) == kWholeLog;
   for (const auto& entry : kube::array_at(object, {"spec", "containers"})) {
     const auto* container = entry.if_object();
     if (container != nullptr && kube::text_at(*container, {"name"}) == api::kServerContainer) {
@@ -310,6 +312,7 @@ std::optional<std::pair<int, ClaimView>> view_claim(const kube::Object& object,
   view.request = kube::text_at(object, {"spec", "resources", "requests", "storage"});
   view.capacity = kube::text_at(object, {"status", "capacity", "storage"});
   view.storage_class = kube::text_at(object, {"spec", "storageClassName"});
+  view.asked_size = kube::annotation_of(object, api::kAskedSizeAnnotation);
   view.never_bound = kube::text_at(object, {"status", "phase"}) == "Pending" &&
                      kube::text_at(object, {"spec", "volumeName"}).empty();
   for (const auto* source : {"dataSource", "dataSourceRef", "selector"}) {

@@ -70,6 +70,9 @@ api::Problem work_of(const Facts& facts) {
   if (facts.upgrade.state == State::Running || facts.upgrade.state == State::Paused) {
     return {"Upgrading", facts.upgrade.message};
   }
+  if (facts.replacing.active) {
+    return facts.operation;
+  }
   if (facts.upgrade.state == State::Waiting) {
     return {"UpgradePending", facts.upgrade.message};
   }

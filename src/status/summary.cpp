@@ -35,7 +35,7 @@ bool has_no_servers(const Facts& facts) { return facts.refused && !facts.initial
 namespace {
 
 bool has_served(std::string_view phase) {
-  return phase == "Running" || phase == "Upgrading" || phase == "BackingUp";
+  return phase == "Running" || phase == "Upgrading" || phase == "Replacing" || phase == "BackingUp";
 }
 
 Condition degraded(const Facts& facts) {
@@ -305,6 +305,9 @@ std::string phase(const api::Cluster& cluster, const Facts& facts) {
   if (!facts.unserved.empty()) {
     return "Recovering";
   }
+  if (facts.replacing.active) {
+    return "Replacing";
+  }
   if (!lacks_servers(cluster, facts)) {
     return facts.backup.state == Backup::State::Running ? "BackingUp" : "Running";
   }
@@ -416,6 +419,14 @@ kube::Object summarize(const api::Cluster& cluster, const Facts& facts, std::str
   if (const Recovery& recovery = facts.recovery; !recovery.reason.empty()) {
     set(make_condition(
         condition::kQuorumRecovery, truth(recovery.active), recovery.reason, recovery.message));
+  }
+  if (const Replacing& replacing = facts.replacing; !replacing.reason.empty()) {
+    set(make_condition(condition::kReplacingVolumes,
+                       truth(replacing.active),
+                       replacing.reason,
+                       replacing.message));
+  } else {
+    api::remove_condition(conditions, condition::kReplacingVolumes);
   }
   if (const Standby& standby = facts.standby; !standby.reason.empty()) {
     set(make_condition(

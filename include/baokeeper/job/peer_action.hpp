@@ -3,7 +3,8 @@
 // all servers and at the leader's own configuration, does one thing, and looks again, until what it
 // reads is what was asked for. `wait-synced` is for people and scripts: the operator compares the
 // indexes itself. The operator runs the others in its own process where one of the colours is not
-// its own (operations/move_in), with a token in the place of a role. Lifetime: client and clock
+// its own (operations/move_in), with a token in the place of a role. `measure` changes nothing: it
+// reads the size of the leader's data. Lifetime: client and clock
 // outlive it; run() is a task of its owner. Reactor thread only.
 #pragma once
 
@@ -26,8 +27,8 @@
 
 namespace baokeeper::job {
 
-inline constexpr std::array<std::string_view, 6> kPeerActions{
-    "join", "wait-synced", "promote", "demote", "remove-peers", "repair-consensus"};
+inline constexpr std::array<std::string_view, 7> kPeerActions{
+    "join", "wait-synced", "promote", "demote", "remove-peers", "repair-consensus", "measure"};
 
 /// As they stand on the command line.
 struct PeerFlags {
@@ -90,6 +91,7 @@ class PeerAction {
   /// Nothing when it cannot be told now; then this has waited, or finished.
   async::Task<std::optional<PeerSurvey>> survey();
   async::Task<bool> log_in(std::string leader);
+  async::Task<void> measure(std::string leader);
   async::Task<void> wait(Reason reason, std::string message);
   async::Task<void> perform(PeerStep step, std::string leader_address);
   async::Task<Result<Done>> send(PeerStep step, std::string leader_address, std::string leader);

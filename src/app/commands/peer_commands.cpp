@@ -18,6 +18,7 @@ const std::map<std::string_view, const char*> kSentences{
     {"demote", "Moves votes and leadership from Blue to Green"},
     {"remove-peers", "Removes the servers of one colour from the Raft configuration"},
     {"repair-consensus", "Moves votes and leadership back to Blue"},
+    {"measure", "Reads how much data the leader has"},
 };
 
 void add_action(CLI::App& job, Chosen& chosen, std::string_view action) {

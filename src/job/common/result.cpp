@@ -77,6 +77,9 @@ std::string to_termination_message(const JobResult& result) {
     body["leaderIndex"] = result.leader_index;
     body["elections"] = result.elections;
   }
+  if (result.data_bytes > 0) {
+    body["dataBytes"] = result.data_bytes;
+  }
   return json::serialize(body);
 }
 
@@ -106,7 +109,8 @@ std::optional<JobResult> parse_termination_message(std::string_view text) {
                    .message = std::move(*message),
                    .leader = std::move(*leader),
                    .leader_index = *index,
-                   .elections = *elections};
+                   .elections = *elections,
+                   .data_bytes = number_at(body, "dataBytes").value_or(0)};
 }
 
 }  // namespace baokeeper::job

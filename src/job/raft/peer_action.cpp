@@ -10,6 +10,7 @@
 
 #include "baokeeper/async/deadline.hpp"
 #include "baokeeper/bao/commit.hpp"
+#include "baokeeper/snapshot/head.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
 #include <algorithm>
@@ -25,7 +26,38 @@ constexpr milliseconds kShortestPause{100};
 constexpr milliseconds kLongestPause{2000};
 constexpr seconds kLogInterval{10};
 
+class MeasureFsm final : public PeerFsm {
+ public:
+  PeerStep next(const PeerSurvey& survey) override {
+    return effect(PeerStep::Kind::Measure, survey.leader);
+  }
+  void answered(const PeerStep& /*step*/,
+                const Result<Done>& /*answer*/,
+                std::chrono::nanoseconds /*at*/) override {}
+};
+
+/// Begins a snapshot, and breaks it off as soon as its size is known.
+async::Task<Result<std::uint64_t>> read_data_size(bao::Client& client,
+                                                  bao::Endpoint leader,
+                                                  bao::Token token) {
+  auto stream = co_await client.snapshot(std::move(leader), std::move(token));
+  CO_RETURN_IF_ERROR(stream);
+  snapshot::Head head;
+  for (bool more = true; more;) {
+    const auto bytes = co_await (*stream)->next();
+    CO_RETURN_IF_ERROR(bytes);
+    more = !bytes->empty() && head.feed(*bytes);
+  }
+  if (const auto size = head.state_size()) {
+    co_return *size;
+  }
+  co_return make_error(ErrorKind::Malformed, "its answer is no snapshot");
+}
+
 std::unique_ptr<PeerFsm> make_fsm(const PeerInputs& inputs) {
+  if (inputs.action == "measure") {
+    return std::make_unique<MeasureFsm>();
+  }
   const auto threshold = inputs.sync_threshold;
   if (inputs.action == "join") {
     return std::make_unique<JoinFsm>(inputs.green, threshold);
@@ -221,6 +253,10 @@ async::Task<void> PeerAction::perform(PeerStep step, std::string leader_address)
     co_await wait(step.reason, std::move(step.message));
     co_return;
   }
+  if (step.kind == PeerStep::Kind::Measure) {
+    co_await measure(std::move(step.pod));
+    co_return;
+  }
   if (step.kind == PeerStep::Kind::Commit) {
     if (inputs_.login.role.empty()) {
       auto writing = bao::commit_nothing(client_, at(step.pod), token_);
@@ -244,6 +280,25 @@ async::Task<void> PeerAction::perform(PeerStep step, std::string leader_address)
   }
   refusal_ = answer.ok() ? std::nullopt : std::optional(answer.error());
   fsm_->answered(step, answer, clock_.now() - began_);
+}
+
+// The server reads all its data before it sends the first byte, so this may take all the time.
+async::Task<void> PeerAction::measure(std::string leader) {
+  auto reading = read_data_size(client_, at(leader), token_);
+  const auto size = co_await async::with_deadline(clock_, deadline_, std::move(reading));
+  if (size.ok()) {
+    result_.data_bytes = std::max<std::uint64_t>(*size, 1);
+    finish(Outcome::Succeeded,
+           Reason::None,
+           "server " + leader + " has " + std::to_string(*size) + " bytes of data");
+  } else if (lacks_right(size.error())) {
+    finish(Outcome::Failed,
+           Reason::Forbidden,
+           "this role may not read sys/storage/raft/snapshot: " + size.error().message);
+  } else {
+    co_await wait(Reason::ServerError,
+                  "server " + leader + " does not begin a snapshot: " + size.error().message);
+  }
 }
 
 async::Task<Result<Done>> PeerAction::send(PeerStep step,

@@ -31,6 +31,7 @@ struct PeerStep {
     Demote,
     RemovePeer,
     StepDown,
+    Measure,
     Finish,
   };
   Kind kind = Kind::Wait;

@@ -41,17 +41,16 @@ Reading read(const kube::Store& store, const api::Cluster& cluster, const Expect
   return {read_job(expected, &job, pods), std::string(cached->uid())};
 }
 
-bool is_permanent(const JobReading& reading) {
-  return reading.result &&
-         std::find(kPermanentFailures.begin(), kPermanentFailures.end(), reading.result->reason) !=
-             kPermanentFailures.end();
-}
-
-bool ended_with(const JobReading& reading, job::Reason reason) {
-  return reading.result && reading.result->reason == reason;
-}
-
 }  // namespace
+
+void add_result(JobView& view, const job::JobResult& result) {
+  view.data_bytes = static_cast<std::int64_t>(result.data_bytes);
+  if (view.state == JobView::State::Failed) {
+    view.permanent = std::ranges::count(kPermanentFailures, result.reason) > 0;
+    view.login_refused = result.reason == job::Reason::LoginRefused;
+    view.lacks_rights = result.reason == job::Reason::Forbidden;
+  }
+}
 
 std::optional<JobView> read_executor(const kube::Store& store,
                                      const api::Cluster& cluster,
@@ -62,6 +61,9 @@ std::optional<JobView> read_executor(const kube::Store& store,
   }
   ExpectedJob expected;
   expected.name = executor_name(cluster, status);
+  if (memory.own_action && memory.own_action->name == expected.name) {
+    return memory.own_action;
+  }
   expected.cluster_uid = cluster.uid;
   expected.action = api::to_string(*status.job);
   expected.operation = status.operation_id;
@@ -80,10 +82,8 @@ std::optional<JobView> read_executor(const kube::Store& store,
   view.state = reading.kind == JobReadingKind::Succeeded ? JobView::State::Succeeded
                : reading.over()                          ? JobView::State::Failed
                                                          : JobView::State::Running;
-  if (view.state == JobView::State::Failed) {
-    view.permanent = is_permanent(reading);
-    view.login_refused = ended_with(reading, job::Reason::LoginRefused);
-    view.lacks_rights = ended_with(reading, job::Reason::Forbidden);
+  if (reading.result) {
+    add_result(view, *reading.result);
   }
   return view;
 }

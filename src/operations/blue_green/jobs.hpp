@@ -5,9 +5,13 @@
 #include "memory.hpp"
 #include "observation.hpp"
 
+#include "baokeeper/job/result.hpp"
 #include "baokeeper/kube/store.hpp"
 
 namespace baokeeper::operations::blue_green {
+
+/// Adds what an action reported to `view`, whose state is set.
+void add_result(JobView& view, const job::JobResult& result);
 
 /// The executor Job that is under way. Nothing: none is, or it has not been made.
 std::optional<JobView> read_executor(const kube::Store& store,

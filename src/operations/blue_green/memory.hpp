@@ -21,6 +21,8 @@ struct Memory : upgrade::Memory {
   std::string hook_unsent;
   /// The same of the executor Job whose attempt this process has begun.
   std::string job_unsent;
+  /// How the action ended that the operator ran itself, in the place of the Job of this name.
+  std::optional<JobView> own_action;
   /// Whether twice the servers fit, as it was asked last for the operation `room_of`; good until.
   std::optional<RoomView> room;
   std::string room_of;

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 namespace baokeeper::operations::blue_green {
 Mesh::Mesh(const api::BlueGreenStatus& status, const Observation& seen)
@@ -93,8 +94,17 @@ std::string Mesh::vote_trouble(Side side) const {
   if (!seen_.raft) {
     return "The Raft configuration could not be read from the leader.";
   }
-  int ours = 0;
+  std::set<std::string> excused;
+  for (int ordinal = 0; ordinal < replicas(side); ++ordinal) {
+    if (side == Side::Blue && replaces_volumes(status_) && not_up({side, ordinal})) {
+      excused.insert(name({side, ordinal}));
+    }
+  }
+  int ours = static_cast<int>(excused.size());
   for (const auto& found : seen_.raft->peers) {
+    if (excused.contains(found.name)) {
+      continue;
+    }
     bool wanted = false;
     for (int ordinal = 0; ordinal < replicas(side); ++ordinal) {
       wanted = wanted || found.name == name({side, ordinal});
@@ -165,6 +175,30 @@ int Mesh::caught_up(Side side) const {
     count += not_caught_up({side, ordinal}) ? 0 : 1;
   }
   return count;
+}
+
+std::optional<Node> Mesh::single() const {
+  for (int ordinal = 0; replaces_one_volume(status_) && ordinal < replicas(Side::Blue); ++ordinal) {
+    if (name({Side::Blue, ordinal}) == status_.replacement->server) {
+      return Node{Side::Blue, ordinal};
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<Trouble> Mesh::blue_trouble() const {
+  if (!replaces_volumes(status_)) {
+    return any_not_caught_up(Side::Blue);
+  }
+  const auto leaving = single();
+  for (int ordinal = 0; leaving && ordinal < replicas(Side::Blue); ++ordinal) {
+    const Node node{Side::Blue, ordinal};
+    if (auto trouble = node == *leaving ? std::nullopt : not_caught_up(node)) {
+      return trouble;
+    }
+  }
+  return 2 * caught_up(Side::Blue) > replicas(Side::Blue) ? std::nullopt
+                                                          : any_not_caught_up(Side::Blue);
 }
 
 std::optional<Node> Mesh::lacking_commit(Side side) const {

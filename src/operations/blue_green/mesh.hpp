@@ -46,6 +46,7 @@ class Mesh {
   bool any_vote_due(Side side) const;
   bool all_vote(Side side) const;
   /// Every server of `side` votes, nobody else does, and autopilot means to change none of it.
+  /// In a replacement it does not matter whether a Blue server votes that is down.
   bool votes_exactly(Side side) const;
   /// Why votes_exactly() is false.
   std::string vote_trouble(Side side) const;
@@ -59,6 +60,11 @@ class Mesh {
   std::optional<Trouble> any_not_up(Side side) const;
   std::optional<Trouble> any_not_caught_up(Side side) const;
   int caught_up(Side side) const;
+  /// Why Blue is not sound enough to give Green votes. An upgrade needs all its servers. A
+  /// replacement of all volumes needs a majority, because it is the way off a dead node.
+  std::optional<Trouble> blue_trouble() const;
+  /// The server that gets a new volume, where only one does.
+  std::optional<Node> single() const;
   /// A server of `side` for which only a commit is missing to measure with.
   std::optional<Node> lacking_commit(Side side) const;
   /// A pod of `side` that cannot start, and says so.

@@ -7,6 +7,7 @@
 #include "decisions/snapshot_gate.hpp"
 #include "mesh.hpp"
 #include "progress.hpp"
+#include "volumes/progress.hpp"
 
 namespace baokeeper::operations::blue_green {
 namespace {
@@ -78,7 +79,11 @@ void retry(Record& record, const Observation& seen) {
     return;
   }
   BlueGreenStatus& status = *record.blue_green;
-  status.failed_target.reset();
+  if (replaces_volumes(status)) {
+    answer_request(*status.replacement, seen);
+  } else {
+    status.failed_target.reset();
+  }
   if (!is_active(status)) {
     return;
   }
@@ -102,7 +107,9 @@ void after_act(Record& record, const Step& step, const Outcome& outcome, const O
       }
       record.lock = outcome.lock;
       if (!active) {
-        record.blue_green = begun(record, seen, outcome.lock->operation_id);
+        record.blue_green = step.replaces
+                                ? begun_replacement(record, seen, outcome.lock->operation_id)
+                                : begun(record, seen, outcome.lock->operation_id);
       } else {
         status->operation_id = outcome.lock->operation_id;
       }
@@ -163,6 +170,9 @@ void after_act(Record& record, const Step& step, const Outcome& outcome, const O
     case Act::MakeCommit:
     case Act::DeleteWorkload:
     case Act::DeleteVolumes:
+    case Act::FillLog:
+    case Act::DeleteClaim:
+    case Act::DeletePod:
       return;
   }
 }
@@ -180,6 +190,10 @@ void after_note(Record& record, const Step& step, const Observation& seen) {
     retry(record, seen);
     return;
   }
+  if (step.note == Note::IgnoreRequest) {
+    ignore_request(record, seen);
+    return;
+  }
   if (!record.blue_green) {
     return;
   }
@@ -195,7 +209,14 @@ void after_note(Record& record, const Step& step, const Observation& seen) {
       begin_job(status, step.action, seen.now);
       return;
     case Note::FinishJob:
+      if (status.job == api::MeshAction::Measure && status.replacement && seen.job) {
+        status.replacement->data_bytes = seen.job->data_bytes;
+      }
       end_job(status);
+      return;
+    case Note::LogFilled:
+      status.replacement->log_filled_at = now;
+      status.replacement->data_bytes = 0;  // up to 2.6 the next snapshot drops the entries
       return;
     case Note::FailJob:
       fail_job(status, step, seen);
@@ -246,6 +267,7 @@ void after_note(Record& record, const Step& step, const Observation& seen) {
                     [&](const auto& retired) { return retired.revision == step.revision; });
       return;
     case Note::Retry:
+    case Note::IgnoreRequest:
     case Note::AcknowledgeRequests:
     case Note::RefuseRollback:
     case Note::AcknowledgeBreakGlass:
@@ -326,10 +348,11 @@ Record next_status(const Record& record,
       take_back(*next.blue_green, step, seen);
       break;
     case Step::Kind::GiveUp:
-      give_up(next, step, seen);
+      replaces_volumes(*next.blue_green) ? end_replacement(next, step, seen)
+                                         : give_up(next, step, seen);
       break;
     case Step::Kind::Done:
-      finish(next, seen);
+      replaces_volumes(*next.blue_green) ? end_replacement(next, step, seen) : finish(next, seen);
       break;
   }
   return next;

@@ -43,6 +43,18 @@ std::optional<std::chrono::seconds> hold_of(const api::Cluster& cluster,
              : std::optional<std::chrono::seconds>(kDefaultHold);
 }
 
+LogSettings log_settings_of(const api::Cluster& cluster) {
+  const auto& raft = object_at(cluster.spec, schema::kSpec.configuration.raft);
+  const auto or_default = [&raft](const schema::Integer& field, std::uint64_t usual) {
+    const auto set = number_at(raft, field);
+    return set > 0 ? static_cast<std::uint64_t>(set) : usual;
+  };
+  const LogSettings usual;
+  return {or_default(schema::kRaft.trailingLogs, usual.trailing),
+          or_default(schema::kRaft.snapshotThreshold, usual.threshold),
+          duration_at(raft, schema::kRaft.snapshotInterval).value_or(usual.interval)};
+}
+
 }  // namespace
 
 Wish wish_of(const api::Cluster& cluster, std::string_view repository) {
@@ -82,6 +94,14 @@ Wish wish_of(const api::Cluster& cluster, std::string_view repository) {
   wish.requests = requests_of(cluster);
   wish.ack = std::string(text_at(cluster.spec, schema::kSpec.breakGlassAck));
   wish.executor_role = api::executor_role(cluster);
+  wish.volumes = api::wanted_volumes(cluster);
+  wish.log = log_settings_of(cluster);
+  if (api::is_replacing(cluster)) {
+    // These guard against another version, and a replacement brings none.
+    wish.snapshot_first = false;
+    wish.min_sync = {};
+    wish.hook.reset();
+  }
   return wish;
 }
 

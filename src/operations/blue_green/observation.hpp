@@ -6,6 +6,7 @@
 #include "../upgrade/observation.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/volumes/replacement.hpp"
 
 #include <chrono>
 #include <map>
@@ -29,6 +30,13 @@ struct HookWish {
   std::chrono::seconds timeout{300};
 };
 
+/// When a server drops old entries of its Raft log. The defaults are OpenBao's.
+struct LogSettings {
+  std::uint64_t trailing = 10240;
+  std::uint64_t threshold = 8192;
+  std::chrono::seconds interval{120};
+};
+
 /// What spec asks for.
 struct Wish {
   std::string version;
@@ -49,6 +57,8 @@ struct Wish {
   api::HandledRequests requests;             // as they stand in spec and in the annotation
   std::string ack;                           // spec.breakGlassAck
   std::string executor_role;                 // that Jobs log in with; "": there is none
+  api::WantedVolumes volumes{};
+  LogSettings log{};
 };
 
 /// The executor Job of status.blueGreen: its action and attempt.
@@ -57,9 +67,10 @@ struct JobView {
   State state = State::Running;
   bool permanent = false;  // Failed: more attempts end the same way
   std::string name;
-  std::string message;         // a sentence: why it failed, or why it does not start
-  bool login_refused = false;  // Failed: OpenBao did not let it in
-  bool lacks_rights = false;   // Failed: its role may not do what it is for
+  std::string message;          // a sentence: why it failed, or why it does not start
+  bool login_refused = false;   // Failed: OpenBao did not let it in
+  bool lacks_rights = false;    // Failed: its role may not do what it is for
+  std::int64_t data_bytes = 0;  // Succeeded: what `measure` found
 };
 
 struct HookView {
@@ -96,6 +107,8 @@ struct Observation : upgrade::BeforeStart {
   api::Colour serving;  // api::serving_colour(): Blue, also while there is no upgrade
   Wish wish;
   std::optional<api::Blocker> blocker;  // of an upgrade that is asked for and has not begun
+  bool volumes_edited = false;  // an edit of spec.storage asks for other volumes than Blue's
+  std::optional<api::Blocker> replacement_blocker;
   ServerSet blue;
   ServerSet green;
   std::optional<RaftView> raft;

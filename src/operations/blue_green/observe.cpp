@@ -6,6 +6,7 @@
 #include "observation.hpp"
 #include "workloads.hpp"
 
+#include "baokeeper/api/conditions.hpp"
 #include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
@@ -13,6 +14,8 @@
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/kube/store.hpp"
 #include "baokeeper/resources/server_config.hpp"
+#include "baokeeper/servers/circumstances.hpp"
+#include "baokeeper/servers/edited_volumes.hpp"
 #include "baokeeper/servers/read.hpp"
 
 #include <algorithm>
@@ -168,6 +171,9 @@ Observation glance(const api::Cluster& cluster, std::string_view repository, Wal
   seen.serving = api::serving_colour(cluster);
   seen.wish = wish_of(cluster, repository);
   seen.blocker = upgrade::upgrade_blocker(cluster, repository);
+  // The other controller reads the PVCs anyway. Its word only makes observe() look at them.
+  const auto replacing = api::read_condition(cluster.status, api::condition::kReplacingVolumes);
+  seen.volumes_edited = replacing && replacing->reason == "ReplacementPending";
   return seen;
 }
 
@@ -189,6 +195,12 @@ Observation observe(const kube::Store& store,
     claim.nearly_full = upgrade::lacks_room(seen.blue.pods, answers.rooms, ordinal);
   }
   seen.blocker = upgrade::upgrade_blocker(cluster, repository, &store, seen.blue);
+  seen.volumes_edited = servers::has_edited_volumes(seen.wish.volumes, seen.blue);
+  if (seen.volumes_edited || !seen.wish.volumes.request.empty()) {
+    auto known = servers::upgrade_circumstances(store, cluster, seen.blue, false);
+    known.takes_lock = true;
+    seen.replacement_blocker = api::blocker(api::Action::ReplaceVolumes, cluster, known);
+  }
   if (colours.green) {
     seen.green = colour_view(store, cluster, *colours.green, answers.green, memory);
   }

@@ -46,6 +46,12 @@ resources::PeerJob executor_order(const api::Cluster& cluster, const api::BlueGr
   if (status.job == MeshAction::RemovePeers) {
     order.remove = status.phase == BlueGreenPhase::Cleanup ? "blue" : "green";
   }
+  if (status.job == MeshAction::Demote && replaces_one_volume(status)) {
+    // One server hands its vote over, and all others stay.
+    std::erase(order.blue, status.replacement->server);
+    order.green.insert(order.green.end(), order.blue.begin(), order.blue.end());
+    order.blue = {status.replacement->server};
+  }
   const auto time = row_of(*status.phase).job_time - kWords;
   order.timeout_seconds = static_cast<int>(time.count());
   order.sync_threshold = static_cast<int>(kMaxLag);

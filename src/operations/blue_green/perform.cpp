@@ -3,6 +3,7 @@
 #include "../snapshot/make_snapshot_job.hpp"
 #include "decisions/preflight.hpp"
 #include "perform_parts.hpp"
+#include "volumes/perform.hpp"
 
 #include "baokeeper/base/text.hpp"
 
@@ -76,7 +77,25 @@ async::Task<Outcome> perform(const Services& services,
                              Observation seen,
                              Endpoints servers,
                              Memory& memory) {
+  const bool by_itself = step.act == Act::CreateJob && seen.wish.executor_role.empty() &&
+                         replaces_volumes(*record.blue_green);
+  if (by_itself || step.act == Act::FillLog) {
+    const auto* leader = leader_of(seen, servers);
+    if (leader == nullptr) {
+      co_return failed("no server leads");
+    }
+    auto acting = by_itself ? run_own_action(services, cluster, record, servers, *leader, memory)
+                            : fill_log(services, cluster, *leader, step.entries, memory);
+    co_return co_await std::move(acting);
+  }
   switch (step.act) {
+    case Act::DeleteClaim:
+      co_return co_await delete_claim(services, cluster, *record.blue_green->replacement);
+    case Act::DeletePod: {
+      servers::PodView pod =
+          (step.side == Side::Blue ? seen.blue : seen.green).pods.at(step.ordinal);
+      co_return co_await delete_pod(services, std::move(pod), step.permanent);
+    }
     case Act::LookAgain:
       co_return co_await look_again(services, *cluster, record, memory);
     case Act::MakeCommit:
@@ -104,6 +123,7 @@ async::Task<Outcome> perform(const Services& services,
       co_return enter_break_glass();
     case Act::AcquireLock:  // the turn takes it
     case Act::ReleaseLock:
+    case Act::FillLog:
       break;
   }
   co_return Outcome{};

@@ -110,7 +110,8 @@ async::Task<Outcome> delete_executor_job(const Services& services,
                                          Memory& memory) {
   const auto& status = *record.blue_green;
   const kube::Ref ref{kube::kJobs, {cluster.key.namespace_, executor_name(cluster, status)}};
-  if (memory.job_unsent == ref.key.name) {
+  if (memory.job_unsent == ref.key.name ||
+      (replaces_volumes(status) && api::executor_role(cluster).empty())) {
     co_return Outcome{};
   }
   const auto live = co_await services.api.get(ref);

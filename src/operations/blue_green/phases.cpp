@@ -157,6 +157,10 @@ constexpr std::array<PhaseRow, 14> kRows{{
 
 std::span<const PhaseRow> phases() { return kRows; }
 
+std::string_view run_name(const api::BlueGreenStatus& status) {
+  return replaces_volumes(status) ? "replacement" : "upgrade";
+}
+
 bool is_of_replacement(api::BlueGreenPhase phase) {
   return phase == api::BlueGreenPhase::Measuring || phase >= api::BlueGreenPhase::Rejoining;
 }

@@ -42,6 +42,9 @@ struct PhaseRow {
 /// In the order of api::BlueGreenPhase; without Idle, which nobody has to leave.
 std::span<const PhaseRow> phases();
 
+/// What messages call the run: "upgrade" or "replacement".
+std::string_view run_name(const api::BlueGreenStatus& status);
+
 /// Whether only replacements of volumes have this phase.
 bool is_of_replacement(api::BlueGreenPhase phase);
 

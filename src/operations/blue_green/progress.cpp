@@ -91,6 +91,10 @@ BlueGreenStatus ended(const BlueGreenStatus& status) {
   rest.rollback_started_at = status.rollback_started_at;
   rest.checks = status.checks;
   rest.failed_target = status.failed_target;
+  rest.replacement = status.replacement;
+  if (rest.replacement && rest.replacement->result == api::Replacement::Result::Running) {
+    rest.replacement.reset();  // its end is written anew, or it was lost with status
+  }
   rest.retired = status.retired;
   return rest;
 }

@@ -33,6 +33,9 @@ BOOST_DEFINE_ENUM_CLASS(
                      // leader's configuration names no server of that side, else Refused
     DeleteVolumes,   // of `revision`: only with proof of ownership, never while a pod could use it.
                      // Live check before as for DeleteWorkload
+    FillLog,         // empty entries in the leader's Raft log, `entries` at most
+    DeleteClaim,     // of the single server that gets a new one, and only with the UID noted
+    DeletePod,       // `ordinal` of `side`; `permanent`: without waiting for its node
     EnterBreakGlass  // draws the nonce from the system's random source *
 )
 
@@ -56,6 +59,8 @@ BOOST_DEFINE_ENUM_CLASS(
     ApprovePromotion,  // requests.promote, while it waits for it
     SwitchTraffic,     // to `side` *
     BeginRemoval,      // of `side`: its StatefulSet is rendered no more *
+    LogFilled,         // the leader has enough entries to drop the first ones
+    IgnoreRequest,     // spec.storage.replace came with the cluster
     Pause,             // stops the clock of the phase
     Resume,
     Retry,                  // a person asked to try again
@@ -91,6 +96,8 @@ struct Step {
   std::string revision;
   std::string uid;   // RecordHook: of the Job
   int replicas = 0;  // DeleteVolumes: of ordinals below it
+  std::uint64_t entries = 0;
+  bool replaces = false;  // AcquireLock: a replacement of volumes begins, not an upgrade
   bool permanent = false;
   bool succeeded = false;
   Reason reason;

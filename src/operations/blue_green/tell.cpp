@@ -3,6 +3,7 @@
 #include "../phased/deadline.hpp"
 #include "mesh.hpp"
 #include "phases.hpp"
+#include "volumes/tell.hpp"
 
 #include "baokeeper/base/sentences.hpp"
 
@@ -57,11 +58,16 @@ void tell_phase(const Teller& teller, const BlueGreenStatus& before, const BlueG
   teller.audit("BlueGreenPhaseTransition",
                {{"phase_from", std::string(api::to_string(was))},
                 {"phase_to", std::string(api::to_string(is))}});
-  if (is == BlueGreenPhase::Promoting) {
+  if (is == BlueGreenPhase::Promoting && !replaces_volumes(after)) {
     teller.count("openbao_bluegreen_promotions_total");
   }
   if (is != BlueGreenPhase::Idle && was != BlueGreenPhase::Idle) {
-    teller.event("BlueGreenPhase", fmt::format("{}: {}", api::to_string(is), row_of(is).sentence));
+    const bool single = is == BlueGreenPhase::DemotingBlue && replaces_one_volume(after);
+    teller.event("BlueGreenPhase",
+                 fmt::format("{}: {}",
+                             api::to_string(is),
+                             single ? "The server that gets a new volume loses its vote."
+                                    : row_of(is).sentence));
   }
 }
 
@@ -207,7 +213,10 @@ void tell(const Teller& teller,
   const BlueGreenStatus& is = status_of(after);
   upgrade::tell_lock_taken(teller, before.lock, after.lock);
   upgrade::tell_overridden(teller, was.checks, is.checks);
-  if (!is_active(before) && is_active(after)) {
+  const bool replaces = replaces_volumes(was) || replaces_volumes(is);
+  if (replaces) {
+    tell_replacement(teller, step, was, is);
+  } else if (!is_active(before) && is_active(after)) {
     tell_begun(teller, is);
   }
   if (is_active(before) && is_active(after)) {
@@ -219,7 +228,7 @@ void tell(const Teller& teller,
     teller.audit("BlueGreenHoldEntered");
     teller.event("BlueGreenHoldEntered", is.waiting_for);
   }
-  switch (step.kind) {
+  switch (replaces && step.kind != Step::Kind::Note ? Step::Kind::Idle : step.kind) {
     case Step::Kind::Note:
       tell_note(teller, step);
       break;
@@ -243,8 +252,8 @@ void tell(const Teller& teller,
 }
 
 void measure(const Teller& teller, const Record& record, const Observation& seen, bool completed) {
-  const bool active = is_active(record);
   const BlueGreenStatus& status = status_of(record);
+  const bool active = is_active(record) && !replaces_volumes(status);
   const bool stands = (active && status.failure) || status.failed_target;
   teller.set("openbao_upgrade_status", completed ? 2 : stands ? 3 : active ? 1 : 0);
   teller.set("openbao_upgrade_in_progress", active && !status.failure ? 1 : 0);
@@ -254,7 +263,7 @@ void measure(const Teller& teller, const Record& record, const Observation& seen
   teller.set("openbao_break_glass_active",
              record.break_glass && record.break_glass->active ? 1 : 0);
   for (const auto& row : phases()) {
-    const bool is_on = active && status.phase == row.phase;
+    const bool is_on = is_active(record) && status.phase == row.phase;
     teller.set("openbao_bluegreen_phase",
                is_on ? std::optional(1.0) : std::nullopt,
                {std::string(api::to_string(row.phase))});

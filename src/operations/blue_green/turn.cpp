@@ -162,6 +162,9 @@ bool BlueGreenTurn::conclude(const Outcome& outcome) {
     next_ = record_;
     return false;
   }
+  if (is_in(step_, Act::DeletePod) && step_.permanent && outcome.done()) {
+    teller().warn("PodAbandoned", step_.message);
+  }
   next_ = next_status(record_, step_, outcome, seen_);
   in_vain_ = is_in_vain(step_, outcome, record_, next_);
   const bool passing = is_passing(step_, in_vain_, record_, next_, memory_, seen_.now);
@@ -188,7 +191,8 @@ void BlueGreenTurn::tell(bool stored) {
     blue_green::tell(teller(), step_, record_, next_, seen_);
   }
   upgrade::tell_if_blocked(teller(), step_.reason, step_.message, memory_.last_blocked);
-  measure(teller(), next_, seen_, step_.kind == Step::Kind::Done);
+  const bool upgraded = step_.kind == Step::Kind::Done && !replaces_volumes(*record_.blue_green);
+  measure(teller(), next_, seen_, upgraded);
 }
 
 Rest BlueGreenTurn::rest() {
@@ -209,7 +213,8 @@ Rest BlueGreenTurn::rest() {
     question = kForPerson;
   } else if (is_under_way(next_) && !is_held_back()) {
     question = next_question(memory_.waits++);
-  } else if (is_begun(next_) || step_.reason == "OperationLockBlocked" || is_held_back()) {
+  } else if (is_begun(next_) || step_.reason == "OperationLockBlocked" || is_held_back() ||
+             step_.replaces) {
     question = kRarely;
   }
   return {std::min({question, time_until(step_.until, now), volumes})};

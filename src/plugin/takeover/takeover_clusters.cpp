@@ -16,7 +16,10 @@ std::string under_way(const Object& cluster) {
   }
   // The other operator says it in a condition, whatever else its status has.
   constexpr std::pair<std::string_view, std::string_view> kAtWork[] = {
-      {"Upgrading", "upgrade"}, {"BackingUp", "backup"}, {"Restoring", "restore"}};
+      {"Upgrading", "upgrade"},
+      {"ReplacingVolumes", "replacement of volumes"},
+      {"BackingUp", "backup"},
+      {"Restoring", "restore"}};
   for (const auto& [type, name] : kAtWork) {
     if (holds(cluster, type)) {
       return std::string(name);

@@ -2,6 +2,7 @@
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/volumes/replacement.hpp"
 
 #include <fmt/format.h>
 
@@ -50,7 +51,8 @@ std::string why_green_waits(const Observation& seen, const Traffic& traffic) {
   if (!traffic.known) {
     return "the StatefulSet controller has not said which template the serving pods have.";
   }
-  if (traffic.label.first != api::kControllerRevisionLabel) {
+  // A replacement may be the way out of a restart that has stopped halfway.
+  if (traffic.label.first != api::kControllerRevisionLabel || api::is_replacing(seen.cluster)) {
     return {};
   }
   for (const auto& [ordinal, pod] : seen.pods) {

@@ -17,6 +17,7 @@
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/volumes/replacement.hpp"
 #include "baokeeper/resources/catalog.hpp"
 
 #include <fmt/format.h>
@@ -60,7 +61,10 @@ async::Task<Next> step_green(Pass& pass) {
   if (pass.debounce("PrerequisitesMissing", why, kTroublePatience, kHeld)) {
     pass.problem(
         "PrerequisitesMissing",
-        fmt::format("The servers of the upgrade to {} do not start: {}", green->version, why));
+        api::is_replacing(pass.cluster)
+            ? "The servers for the new volumes do not start: " + why
+            : fmt::format(
+                  "The servers of the upgrade to {} do not start: {}", green->version, why));
   }
   if (!why.empty()) {
     co_return Next::Continue;  // a watch tells when that is over, or who could not write tries

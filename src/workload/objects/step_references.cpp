@@ -9,6 +9,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/pod_extras.hpp"
 #include "baokeeper/api/read_replicas.hpp"
+#include "baokeeper/api/volumes/replacement.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/pki/certificate.hpp"
@@ -131,13 +132,12 @@ void check_audit_claims(Pass& pass) {
         text_at(cluster.spec, schema::kSpec.upgrade.strategy) == "BlueGreen" &&
         api::wanted_release(cluster, pass.services.settings.openbao_repository).image !=
             cluster.release()->image;
-    if (!is_frozen(cluster) && !blue_green_comes) {
+    if (!is_frozen(cluster) && !blue_green_comes && !api::has_new_request(cluster)) {
       pass.problem(
           "AuditVolumeMissing",
           "spec.auditFileStorage.mode is PerServer, and Kubernetes cannot add a PVC to the "
           "pods of a StatefulSet that exists, so the servers keep their settings. Take "
-          "the edit back, or set spec.upgrade.strategy: BlueGreen and a new spec.version "
-          "or spec.image: the new servers get the PVCs.",
+          "the edit back, or run kubectl baokeeper replace: the new servers get the PVCs.",
           true);
     }
   } else if (lacks_claims(api::read_set_name(cluster))) {

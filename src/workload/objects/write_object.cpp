@@ -213,7 +213,9 @@ SetRemoval removal_of_set(const Pass& pass, const std::string& name) {
     return SetRemoval::Begun;
   }
   const auto upgrade = api::blue_green_colours(*now);
-  const bool near = upgrade && upgrade->phase == api::BlueGreenPhase::RollbackCleanup &&
+  const bool near = upgrade &&
+                    (upgrade->phase == api::BlueGreenPhase::RollbackCleanup ||
+                     upgrade->phase == api::BlueGreenPhase::RemovingGreen) &&
                     api::stateful_set_name(*now, upgrade->green.revision) == name;
   return near ? SetRemoval::Near : SetRemoval::None;
 }

@@ -9,6 +9,7 @@
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/volumes/replacement.hpp"
 #include "baokeeper/base/duration.hpp"
 
 #include <fmt/format.h>
@@ -51,10 +52,10 @@ bool awaits_its_turn(const Observation& seen, const PodView& pod) {
 }
 
 /// A rollback ends only when every server of Blue votes, so one that lost its volume has to join.
+/// The same goes for the last phases of a replacement of one volume.
 bool goes_back_to_blue(const api::Cluster& cluster) {
   const auto colours = api::blue_green_colours(cluster);
-  return colours && (colours->phase == api::BlueGreenPhase::RollingBack ||
-                     colours->phase == api::BlueGreenPhase::RollbackCleanup);
+  return colours && colours->phase >= api::BlueGreenPhase::RollingBack;
 }
 
 void admit(Pass& pass, const std::string& name) {
@@ -75,7 +76,7 @@ async::Task<void> remove_old_peer(Pass& pass, std::string name) {
     co_return;
   }
   pass.event(
-      true,
+      !api::is_replacing(pass.cluster),
       "EmptyVolume",
       "Repair",
       fmt::format("{} lost its volume. Its old entry has left Raft; it joins as a new server "

@@ -5,6 +5,7 @@
 #include "../storage/decide_storage.hpp"
 
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/servers/edited_volumes.hpp"
 #include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/read.hpp"
 
@@ -62,6 +63,11 @@ bool had_time(const ReadReplicas& seen, const PodView& pod) {
 
 /// Volumes that nobody can make as they were asked for, and spec asks for others by now.
 bool begins_anew(const ReadReplicas& seen) {
+  // So do those that an edit has outdated, once the voters have shown that the data fits.
+  if (!seen.voters_replace && seen.leader &&
+      servers::has_edited_volumes(api::wanted_volumes(seen.cluster), seen)) {
+    return true;
+  }
   const bool mistaken = std::ranges::any_of(seen.claims, [&seen](const auto& entry) {
     return decide_storage(seen.cluster, entry.second).kind == StorageDecision::Kind::MakeAnew;
   });

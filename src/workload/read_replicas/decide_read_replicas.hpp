@@ -33,9 +33,10 @@ struct ReadReplicas : ServerSet {
   api::Cluster cluster;  // api::as_read_replicas() of it
   WallTime now{};
   int wanted = 0;
-  std::string stopped_for;  // why none may run now, as the end of a sentence; "" = they may
-  bool restoring = false;   // that is why
-  bool frozen = false;      // a blue-green upgrade is under way: what runs stays as it is
+  std::string stopped_for;      // why none may run now, as the end of a sentence; "" = they may
+  bool restoring = false;       // that is why
+  bool frozen = false;          // a blue-green upgrade is under way: what runs stays as it is
+  bool voters_replace = false;  // an edit of spec.storage has yet to reach the voters
   std::optional<ServerView> leader;
   std::vector<servers::Peer> peers;  // empty: not read in this pass
   bool without_peers = false;        // the operator cannot read them, and has waited for that

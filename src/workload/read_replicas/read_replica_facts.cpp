@@ -3,6 +3,7 @@
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/read_replicas.hpp"
+#include "baokeeper/servers/edited_volumes.hpp"
 #include "baokeeper/servers/read.hpp"
 
 namespace baokeeper::workload {
@@ -48,6 +49,9 @@ ReadReplicas see_read_replicas(const Pass& pass) {
   seen.stopped_for = why_stopped(pass);
   seen.restoring = pass.held;
   seen.frozen = is_frozen(pass.cluster);
+  const auto voters =
+      servers::read_set(pass.services.store, pass.cluster, api::serving_revision(pass.cluster));
+  seen.voters_replace = servers::has_edited_volumes(api::wanted_volumes(pass.cluster), voters);
   return seen;
 }
 

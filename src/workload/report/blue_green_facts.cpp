@@ -187,7 +187,7 @@ std::optional<status::Upgrade> blue_green_facts(const api::Cluster& cluster,
   if (!upgrade->phase) {
     return not_understood(*upgrade);
   }
-  if (api::is_active(*upgrade)) {
+  if (api::is_active(*upgrade) && !api::replaces_volumes(*upgrade)) {
     return under_way(cluster, *upgrade);
   }
   const auto& failed = upgrade->failed_target;

@@ -2,6 +2,7 @@
 
 #include "../rollout/decide_rollout.hpp"
 #include "../seal/decide_seal_change.hpp"
+#include "replacement_facts.hpp"
 #include "upgrade_facts.hpp"
 #include "waiting_facts.hpp"
 
@@ -11,6 +12,7 @@
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/resources/audit_history.hpp"
 #include "baokeeper/servers/circumstances.hpp"
+#include "baokeeper/servers/edited_volumes.hpp"
 
 namespace baokeeper::workload {
 namespace {
@@ -77,6 +79,29 @@ Requests requests_of(const Pass& pass, const Observation& seen) {
   return asked;
 }
 
+void note_replacement(Pass& pass, const Observation& seen, bool idle) {
+  const api::Cluster& cluster = pass.cluster;
+  if (!pass.workload.initialized) {
+    return;
+  }
+  // The servers of a standby have no votes to move, and step_storage says what to do there.
+  const bool edited = !api::has_no_votes(cluster) &&
+                      servers::has_edited_volumes(api::wanted_volumes(cluster), seen);
+  if (!edited && object_at(cluster.spec, schema::kSpec.storage.replace).empty() &&
+      object_at(cluster.status, schema::kStatus.blueGreen.replacement).empty()) {
+    return;
+  }
+  ReplacementFacts facts = replacement_facts(
+      cluster, edited, servers::upgrade_circumstances(pass.services.store, cluster, seen, false));
+  if (facts.needs_person && !idle) {
+    pass.problem("ReplacementFailed", facts.condition.message, true);
+  }
+  if (facts.condition.active || facts.is_pending) {
+    pass.facts.operation = {facts.condition.reason, facts.condition.message};
+  }
+  pass.facts.replacing = std::move(facts.condition);
+}
+
 }  // namespace
 
 void note_operations(Pass& pass, const Observation& seen, bool idle) {
@@ -93,6 +118,7 @@ void note_operations(Pass& pass, const Observation& seen, bool idle) {
     const api::Blocker busy = api::report_of(*kind->busy, pass.cluster);
     pass.facts.operation = {busy.reason, busy.message()};
   }
+  note_replacement(pass, seen, idle);
 }
 
 }  // namespace baokeeper::workload

@@ -193,7 +193,7 @@ void tell_transitions(Pass& pass, const kube::Object& before, const kube::Object
   const auto phase_now = kube::text_at(after, {"phase"});
   // Upgrades and backups tell themselves how they begin and end.
   const auto told = [](std::string_view phase) {
-    return phase == "Upgrading" || phase == "BackingUp";
+    return phase == "Upgrading" || phase == "Replacing" || phase == "BackingUp";
   };
   const bool stopped = !pass.facts.upgrade.degraded_reason.empty();
   const bool begins = phase_before.empty() && phase_now == "Initializing";  // as everybody expects

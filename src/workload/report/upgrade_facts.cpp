@@ -74,7 +74,8 @@ status::Upgrade upgrade_facts(const api::Cluster& cluster,
   if (auto facts = blue_green_facts(cluster, repository)) {
     const auto progress = api::blue_green_status(cluster);
     const auto lock = lock_in_the_way(cluster);
-    if (lock && progress && api::is_active(*progress) && needs_lock(*progress)) {
+    if (lock && progress && api::is_active(*progress) && !api::replaces_volumes(*progress) &&
+        needs_lock(*progress)) {
       note_lock(*lock, *facts);
     }
     return std::move(*facts);

@@ -42,8 +42,8 @@ constexpr auto kMoveMembers = std::to_array<Member>({"phase",
                                                      "releaseApprovedAt",
                                                      "wayBack",
                                                      "removing"});
-constexpr auto kServingMembers =
-    std::to_array<Member>({"blueRevision", "blueControllerRevision", "retired", "failedTarget"});
+constexpr auto kServingMembers = std::to_array<Member>(
+    {"blueRevision", "blueControllerRevision", "retired", "failedTarget", "replacement"});
 constexpr auto kBlueGreenMembers = std::to_array<Member>({"phase",
                                                           "operationID",
                                                           "blueVersion",

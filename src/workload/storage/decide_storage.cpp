@@ -2,6 +2,10 @@
 
 #include "../health/decide_trouble.hpp"
 
+#include "baokeeper/api/raft/standby.hpp"
+#include "baokeeper/api/read_replicas.hpp"
+#include "baokeeper/api/volumes/replacement.hpp"
+#include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/quantity.hpp"
 
 #include <fmt/format.h>
@@ -24,7 +28,8 @@ StorageDecision report(Reason reason, std::string message) {
 }
 
 /// The claim asks for more than spec does.
-StorageDecision decide_surplus(const ClaimView& claim,
+StorageDecision decide_surplus(const api::Cluster& cluster,
+                               const ClaimView& claim,
                                const std::string& size,
                                double wanted,
                                double requested,
@@ -44,11 +49,12 @@ StorageDecision decide_surplus(const ClaimView& claim,
   return report("StorageShrinkNotSupported",
                 fmt::format("The volume of PersistentVolumeClaim {0} has {1}, {3}.size "
                             "asks for {2}. A volume cannot become smaller: set {3}.size "
-                            "to {1} or more.",
+                            "to {1} or more. {4}",
                             claim.name,
                             smallest,
                             size,
-                            field));
+                            field,
+                            way_to_new_volumes(cluster, claim)));
 }
 
 }  // namespace
@@ -91,14 +97,15 @@ StorageDecision decide_storage(const api::Cluster& cluster,
     return report("StorageClassChangeNotSupported",
                   fmt::format("PersistentVolumeClaim {0} has storage class {1}, {3} asks "
                               "for {2}. A volume keeps its class: set "
-                              "{3}.storageClassName back to {1}.",
+                              "{3}.storageClassName to {1}. {4}",
                               claim.name,
                               claim.storage_class,
                               storage_class,
-                              field));
+                              field,
+                              way_to_new_volumes(cluster, claim)));
   }
   if (*requested > *wanted) {
-    return decide_surplus(claim, size, *wanted, *requested, field);
+    return decide_surplus(cluster, claim, size, *wanted, *requested, field);
   }
   if (claim.resize_failed) {
     return report("StorageResizeFailed",
@@ -126,6 +133,18 @@ StorageDecision decide_storage(const api::Cluster& cluster,
                               claim.name));
   }
   return {};
+}
+
+std::string way_to_new_volumes(const api::Cluster& cluster, const ClaimView& claim) {
+  if (claim.name.starts_with("data-" + api::read_set_name(cluster) + "-")) {
+    return "Or set spec.readReplicas.replicas to 0 and back, for new volumes.";
+  }
+  if (api::has_no_votes(cluster)) {
+    return fmt::format("Or give the standby new volumes: {}.",
+                       manual_page("docs/operations/volumes.md#standbys-and-read-replicas"));
+  }
+  return fmt::format("Or move to new volumes: {}.",
+                     api::replace_command(cluster.key.namespace_, cluster.key.name));
 }
 
 bool claims_are_as_wanted(const api::Cluster& cluster, const StatefulSetView& set) {

@@ -1,6 +1,6 @@
-// What spec.storage asks of one volume that exists. Pure. A volume grows, and nothing else: it
-// never shrinks, and its class is chosen once. What was asked for by mistake can be taken back as
-// long as nobody has met it.
+// What spec.storage asks of one volume that exists. Pure. A volume grows, and nothing else: a
+// smaller size or another class needs a new one (servers/edited_volumes.hpp). What was asked for by
+// mistake can be taken back as long as nobody has met it.
 #pragma once
 
 #include "baokeeper/base/reason.hpp"
@@ -31,6 +31,9 @@ StorageDecision decide_storage(const api::Cluster& cluster,
                                const PodView* pod = nullptr,
                                WallTime now = {},
                                std::string_view field = "spec.storage");
+
+/// A sentence on how the server of `claim` gets a volume as spec says.
+std::string way_to_new_volumes(const api::Cluster& cluster, const ClaimView& claim);
 
 /// Whether the StatefulSet's claims are made as spec.storage says. They cannot be changed in it.
 bool claims_are_as_wanted(const api::Cluster& cluster, const StatefulSetView& set);

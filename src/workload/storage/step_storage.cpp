@@ -11,6 +11,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/read_replicas.hpp"
+#include "baokeeper/servers/edited_volumes.hpp"
 #include "baokeeper/servers/read.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
@@ -42,13 +43,13 @@ void tell_refusal(Pass& pass,
   } else {
     pass.problem(
         "StorageResizeNotSupported",
-        fmt::format("PersistentVolumeClaim {} could not grow to {}: {} Use a storage class "
-                    "that allows expansion, or set {}.size back to {}.",
+        fmt::format("PersistentVolumeClaim {} could not grow to {}: {} Set {}.size back to {}. {}",
                     claim.name,
                     wanted.size,
                     error.message,
                     field,
-                    claim.request),
+                    claim.request,
+                    way_to_new_volumes(pass.cluster, claim)),
         true);
   }
   pass.poll_after(std::chrono::minutes{5});
@@ -57,6 +58,7 @@ void tell_refusal(Pass& pass,
 async::Task<void> resize(Pass& pass, ClaimView claim, StorageDecision wanted, std::string field) {
   kube::Object patch;
   kube::make_at(patch, {"metadata"})["uid"] = claim.uid;
+  kube::make_at(patch, {"metadata", "annotations"})[api::kAskedSizeAnnotation] = wanted.size;
   kube::make_at(patch, {"spec", "resources", "requests"})["storage"] = wanted.size;
   kube::Ref ref = pass.ref(kube::kPersistentVolumeClaims, claim.name);
   kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
@@ -153,11 +155,26 @@ async::Task<bool> was_deleted(Pass& pass, PodView pod) {
                  : live.is(ErrorKind::NotFound);
 }
 
+bool replaces_all_volumes(const api::Cluster& cluster) {
+  if (api::has_new_request(cluster)) {
+    return api::wanted_volumes(cluster).server.empty();
+  }
+  return api::is_replacing(cluster) && !replaces_one_volume(*api::blue_green_colours(cluster));
+}
+
 /// `asking`: the cluster whose spec.storage these servers have; `field`: what people call that.
 async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, std::string field) {
   const WallTime now = pass.services.clock.wall_now();
   const bool of_voters = set.name != api::read_set_name(pass.cluster);
+  // These volumes are about to go. Expanding them, or reporting that they differ, helps nobody.
+  const bool leaving = pass.workload.initialized && !api::has_no_votes(pass.cluster) &&
+                       (servers::has_edited_volumes(api::wanted_volumes(asking), set) ||
+                        (of_voters && replaces_all_volumes(pass.cluster)));
   for (const auto& [ordinal, claim] : set.claims) {
+    const bool replaced = claim.deleting && api::is_replacing(pass.cluster);
+    if (replaced || (leaving && !claim.deleting && !claim.never_bound)) {
+      continue;
+    }
     const auto pod = set.pods.find(ordinal);
     if (!of_voters && (pod == set.pods.end() || claim.deleting)) {
       continue;  // it is about to be deleted

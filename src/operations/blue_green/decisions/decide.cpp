@@ -2,6 +2,7 @@
 
 #include "../../phased/deadline.hpp"
 #include "../../phased/pause.hpp"
+#include "../volumes/decide.hpp"
 #include "decide_phases.hpp"
 #include "decide_requests.hpp"
 #include "snapshot_gate.hpp"
@@ -21,13 +22,11 @@ using api::BlueGreenStatus;
 Step decide_phase(const Record& record, const Observation& seen) {
   switch (*record.blue_green->phase) {
     case BlueGreenPhase::Idle:
-    case BlueGreenPhase::Measuring:
-    case BlueGreenPhase::Rejoining:
-    case BlueGreenPhase::DemotingGreen:
-    case BlueGreenPhase::RemovingGreen:
       return idle();
     case BlueGreenPhase::Preflight:
       return decide_preflight(record, seen);
+    case BlueGreenPhase::Measuring:
+      return decide_measuring(record, seen);
     case BlueGreenPhase::Snapshot:
       return decide_snapshot(record, seen);
     case BlueGreenPhase::DeployingGreen:
@@ -43,9 +42,13 @@ Step decide_phase(const Record& record, const Observation& seen) {
     case BlueGreenPhase::Cleanup:
       return decide_cleanup(record, seen);
     case BlueGreenPhase::RollingBack:
+    case BlueGreenPhase::DemotingGreen:
       return decide_rolling_back(record, seen);
     case BlueGreenPhase::RollbackCleanup:
+    case BlueGreenPhase::RemovingGreen:
       return decide_rollback_cleanup(record, seen);
+    case BlueGreenPhase::Rejoining:
+      return decide_rejoining(record, seen);
   }
   return idle();
 }
@@ -149,11 +152,13 @@ Step decide_active(const Record& record, const Observation& seen) {
   if (const auto step = decide_requests(record, seen)) {
     return *step;
   }
-  if (const auto step = decide_drift(record, seen)) {
+  if (const auto step = replaces_volumes(status) ? decide_changed_wish(record, seen)
+                                                 : decide_drift(record, seen)) {
     return *step;
   }
   // Where there is only one direction left it goes on as soon as it can, whoever was told.
-  const bool stands = status.failure && !(is_closed(status, seen) && !is_early(status, seen));
+  const bool stands = status.failure && !(is_closed(status, seen) && !is_early(status, seen)) &&
+                      row_of(*status.phase).on_failure != OnFailure::Report;
   if (const auto back = stands ? std::nullopt : decide_green_cannot_lead(record, seen)) {
     return *back;
   }
@@ -165,8 +170,9 @@ Step decide_active(const Record& record, const Observation& seen) {
   const bool nothing = step.kind == Step::Kind::Idle || step.kind == Step::Kind::Wait ||
                        step.kind == Step::Kind::Fail;
   if (status.failure && nothing) {
-    return wait(status.failure->reason,
-                "The upgrade stands: " + as_sentence(status.failure->message));
+    return wait(
+        status.failure->reason,
+        fmt::format("The {} stands: {}", run_name(status), as_sentence(status.failure->message)));
   }
   return step;
 }
@@ -209,11 +215,14 @@ lock::Claim claim_of(const Record& record, const Observation& seen) {
                                            format_rfc3339(seen.now)))
                         .substr(0, 8);
   }
+  const bool replaces =
+      begun ? replaces_volumes(*record.blue_green) : is_replacement_due(record, seen);
   return {std::string(api::kUpgradeOperation),
           std::string(api::kUpgradeHolder),
           std::move(id),
-          fmt::format("Blue-green upgrade to {}.",
-                      begun ? record.blue_green->green.version : seen.wish.version)};
+          replaces ? std::string("Replacement of volumes.")
+                   : fmt::format("Blue-green upgrade to {}.",
+                                 begun ? record.blue_green->green.version : seen.wish.version)};
 }
 
 }  // namespace baokeeper::operations::blue_green

@@ -1,4 +1,5 @@
 // The way back: Blue votes and leads again before anything of Green goes.
+#include "../volumes/decide.hpp"
 #include "decide_phases.hpp"
 
 #include <fmt/format.h>
@@ -13,6 +14,10 @@ using api::BlueGreenStatus;
 
 Step end(const BlueGreenStatus& status) {
   Step step;
+  if (status.phase == BlueGreenPhase::RemovingGreen) {
+    step.kind = Step::Kind::Done;
+    return step;
+  }
   step.kind = Step::Kind::GiveUp;
   step.reason = Reason::from_text(status.rollback_reason);
   step.message = status.rollback_message;
@@ -47,13 +52,14 @@ Step remove_green(const BlueGreenStatus& status, const Observation& seen) {
     return step;
   }
   if (workload && workload->ours) {
-    return wait("RollbackCleanupPeerRemovalFailed", "The StatefulSet of Green is ending.");
+    return wait(row_of(*status.phase).reason, "The StatefulSet of Green is ending.");
   }
   if (workload) {
     return end(status);  // of somebody else: with its pods and volumes it is left alone
   }
   if (!seen.green.pods.empty()) {
-    return wait("RollbackCleanupPeerRemovalFailed", "The pods of Green are ending.");
+    return wait_for_pods(
+        seen, Side::Green, row_of(*status.phase).reason, "The pods of Green are ending.");
   }
   return remove_volumes(status, seen);
 }
@@ -80,7 +86,8 @@ Step decide_rolling_back(const Record& record, const Observation& seen) {
     return wait("TrafficNotMoved", "Not every Service selects Blue yet.");
   }
   if (is_job_done(status, seen)) {
-    return advance(BlueGreenPhase::RollbackCleanup);
+    return advance(status.phase == BlueGreenPhase::DemotingGreen ? BlueGreenPhase::RemovingGreen
+                                                                 : BlueGreenPhase::RollbackCleanup);
   }
   for (const Side side : {Side::Blue, Side::Green}) {
     if (const auto node = mesh.lacking_commit(side); node && mesh.leader()) {
@@ -102,7 +109,8 @@ Step decide_rollback_cleanup(const Record& record, const Observation& seen) {
     return wait(trouble.reason, trouble.message);
   }
   if (leader->side == Side::Green || mesh.any_voter(Side::Green)) {
-    return advance(BlueGreenPhase::RollingBack);
+    return advance(status.phase == BlueGreenPhase::RemovingGreen ? BlueGreenPhase::DemotingGreen
+                                                                 : BlueGreenPhase::RollingBack);
   }
   if (mesh.any_listed(Side::Green)) {
     return begin_job(record, seen);

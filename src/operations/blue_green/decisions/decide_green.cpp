@@ -1,4 +1,5 @@
 // The phases in which Green is built beside a Blue that serves: nothing here changes a vote.
+#include "../volumes/decide.hpp"
 #include "decide_phases.hpp"
 #include "preflight.hpp"
 #include "snapshot_gate.hpp"
@@ -69,6 +70,9 @@ Step votes_early(const BlueGreenStatus& status) {
 
 /// What ends an attempt at once while Green is built. Nothing: it goes on.
 std::optional<Trouble> hopeless(const Mesh& mesh, const Observation& seen) {
+  if (auto trouble = filled_green(seen)) {
+    return trouble;
+  }
   if (seen.green.stateful_set && !seen.green.stateful_set->ours) {
     return Trouble{
         "GreenNameTaken",
@@ -86,6 +90,15 @@ std::optional<Trouble> hopeless(const Mesh& mesh, const Observation& seen) {
 
 }  // namespace
 
+std::optional<Step> missing_commit(const Mesh& mesh) {
+  for (const Side side : {Side::Green, Side::Blue}) {
+    if (const auto node = mesh.lacking_commit(side); node && mesh.leader()) {
+      return make_commit(*node);
+    }
+  }
+  return std::nullopt;
+}
+
 Step decide_preflight(const Record& record, const Observation& seen) {
   const auto result = preflight(record, seen);
   using Kind = phased::PreflightResult::Kind;
@@ -98,6 +111,8 @@ Step decide_preflight(const Record& record, const Observation& seen) {
     const auto lacking = mesh.lacking_commit(Side::Blue);
     const bool may_help = lacking && mesh.leader() && seen.login && seen.login->ok;
     step = may_help ? make_commit(*lacking) : wait(result.reason, result.message);
+  } else if (replaces_volumes(*record.blue_green)) {
+    step = advance(BlueGreenPhase::Measuring);
   } else {
     step = advance(needs_snapshot(record, seen) ? BlueGreenPhase::Snapshot
                                                 : BlueGreenPhase::DeployingGreen);
@@ -158,10 +173,8 @@ Step decide_syncing(const Record& record, const Observation& seen) {
   if (mesh.any_vote_due(Side::Green) && !status.promotion_approved_at) {
     return votes_early(status);
   }
-  for (const Side side : {Side::Green, Side::Blue}) {
-    if (const auto node = mesh.lacking_commit(side); node && mesh.leader()) {
-      return make_commit(*node);
-    }
+  if (const auto step = missing_commit(mesh)) {
+    return *step;
   }
   if (const auto trouble = mesh.any_not_caught_up(Side::Green)) {
     return status.synced_since ? note(Note::Unsynced, trouble->message)
@@ -186,7 +199,7 @@ Step decide_syncing(const Record& record, const Observation& seen) {
                                           : wait("VotersNotSettled", mesh.vote_trouble(Side::Blue));
   }
   // Promotion is followed by demotion at once: what that needs has to hold now.
-  if (const auto trouble = mesh.any_not_caught_up(Side::Blue)) {
+  if (const auto trouble = mesh.blue_trouble()) {
     return wait(trouble->reason, trouble->message);
   }
   if (!mesh.votes_exactly(Side::Blue)) {

@@ -1,5 +1,6 @@
 // No upgrade is under way: whether one begins, and what is left of the last one.
 #include "../mesh.hpp"
+#include "../volumes/decide.hpp"
 #include "decide.hpp"
 #include "decide_requests.hpp"
 #include "preflight.hpp"
@@ -73,14 +74,15 @@ std::optional<Step> decide_retired(const Record& record, const Observation& seen
   return std::nullopt;
 }
 
-Step begin(const Record& record, const Observation& seen) {
+Step begin(const Record& record,
+           const Observation& seen,
+           const std::optional<api::Blocker>& blocker) {
   const auto claim = claim_of(record, seen);
   const auto decision = lock::acquire(record.lock, claim, seen.lock_holder, seen.now);
   if (decision.kind == lock::Decision::Kind::Held) {
     return wait("OperationLockBlocked", decision.held->message);
   }
-  return seen.blocker ? wait(seen.blocker->reason, seen.blocker->message())
-                      : act(Act::AcquireLock, claim.message);
+  return blocker ? wait(blocker->reason, blocker->message()) : act(Act::AcquireLock, claim.message);
 }
 
 /// A rolling upgrade answers retries itself, and knows none of the other requests.
@@ -134,8 +136,20 @@ Step decide_idle(const Record& record, const Observation& seen) {
   if (const auto step = decide_retired(record, seen)) {
     return *step;
   }
-  if (!wanted || seen.wish.paused || !seen.spec_problem.empty() ||
+  if (seen.wish.paused || !seen.spec_problem.empty() ||
       (record.break_glass && record.break_glass->active)) {
+    return idle();
+  }
+  if (is_request_left_over(record, seen)) {
+    return note(Note::IgnoreRequest);
+  }
+  if (is_replacement_due(record, seen)) {
+    Step step = begin(record, seen, seen.replacement_blocker);
+    step.replaces = true;
+    return step;
+  }
+  // Green would get the volumes that a replacement has failed to bring.
+  if (!wanted || seen.volumes_edited) {
     return idle();
   }
   if (failed) {
@@ -146,7 +160,7 @@ Step decide_idle(const Record& record, const Observation& seen) {
             failed->version,
             as_sentence(failed->message)));
   }
-  return begin(record, seen);
+  return begin(record, seen, seen.blocker);
 }
 
 }  // namespace baokeeper::operations::blue_green

@@ -54,7 +54,7 @@ std::optional<Trouble> promote_trouble(const Mesh& mesh,
   if (is_closed(status, seen)) {
     return std::nullopt;  // forward is all that is left
   }
-  return mesh.any_not_caught_up(Side::Blue);
+  return mesh.blue_trouble();
 }
 
 std::optional<Trouble> demote_trouble(const Mesh& mesh) {
@@ -64,7 +64,7 @@ std::optional<Trouble> demote_trouble(const Mesh& mesh) {
   if (!mesh.all_vote(Side::Green)) {
     return Trouble{"PromotionFailed", "Not every Green server votes.", -1};
   }
-  return std::nullopt;
+  return mesh.single() ? mesh.blue_trouble() : std::nullopt;
 }
 
 /// Servers of `side` may be removed: the other side holds the quorum without them.
@@ -98,16 +98,7 @@ std::optional<Trouble> repair_trouble(const Mesh& mesh) {
 /// What has to come first where `trouble` keeps a Job from acting: a commit to measure servers
 /// with, which a new process of the operator knows none of. Else the wait for its end.
 Step before_job(const BlueGreenStatus& status, const Observation& seen, const Trouble& trouble) {
-  const Mesh mesh(status, seen);
-  for (const Side side : {Side::Green, Side::Blue}) {
-    if (const auto node = mesh.lacking_commit(side); node && mesh.leader()) {
-      Step step = act(Act::MakeCommit);
-      step.side = node->side;
-      step.ordinal = node->ordinal;
-      return step;
-    }
-  }
-  return wait(trouble.reason, trouble.message);
+  return missing_commit(Mesh(status, seen)).value_or(wait(trouble.reason, trouble.message));
 }
 
 }  // namespace
@@ -126,7 +117,10 @@ std::optional<Trouble> job_trouble(const Record& record, const Observation& seen
       return remove_trouble(mesh, Side::Blue);
     case BlueGreenPhase::RollingBack:
       return repair_trouble(mesh);
+    case BlueGreenPhase::DemotingGreen:
+      return mesh.any_not_caught_up(Side::Blue);
     case BlueGreenPhase::RollbackCleanup:
+    case BlueGreenPhase::RemovingGreen:
       return remove_trouble(mesh, Side::Green);
     default:
       return std::nullopt;
@@ -144,13 +138,23 @@ bool is_job_done(const BlueGreenStatus& status, const Observation& seen) {
       return mesh.all_listed(Side::Green) && !mesh.any_vote_due(Side::Green);
     case BlueGreenPhase::Promoting:
       return mesh.all_vote(Side::Green);
+    case BlueGreenPhase::Measuring:
+      return seen.job && seen.job->data_bytes > 0;
     case BlueGreenPhase::DemotingBlue:
+      if (const auto single = mesh.single()) {
+        const auto* peer = mesh.peer(*single);
+        return *leader != *single && (peer == nullptr || (!peer->voter && peer->wished != true));
+      }
       return leader->side == Side::Green && mesh.votes_exactly(Side::Green);
     case BlueGreenPhase::Cleanup:
       return !mesh.any_listed(Side::Blue);
     case BlueGreenPhase::RollingBack:
       return leader->side == Side::Blue && mesh.votes_exactly(Side::Blue);
+    case BlueGreenPhase::DemotingGreen:
+      return leader->side == Side::Blue && mesh.votes_exactly(Side::Blue) &&
+             mesh.all_vote(Side::Blue);
     case BlueGreenPhase::RollbackCleanup:
+    case BlueGreenPhase::RemovingGreen:
       return !mesh.any_listed(Side::Green);
     default:
       return false;
@@ -169,7 +173,7 @@ Step begin_job(const Record& record, const Observation& seen) {
     if (status.waiting_reason == kLoginRefused && row.on_failure == OnFailure::TakeBack) {
       return stand_without_login(status, seen);
     }
-    return unwind_if(seen.wish.back_on_job_failure || row.on_failure == OnFailure::BreakGlass,
+    return unwind_if(seen.wish.back_on_job_failure || row.on_failure != OnFailure::TakeBack,
                      record,
                      seen,
                      row.reason,

@@ -1,4 +1,5 @@
 // The phases in which the servers' votes, leadership and clients move from Blue to Green.
+#include "../volumes/decide.hpp"
 #include "decide_phases.hpp"
 
 #include <fmt/format.h>
@@ -29,7 +30,7 @@ Step remove_workload(const BlueGreenStatus& status, const Observation& seen) {
     return step;
   }
   if (workload || !seen.blue.pods.empty()) {
-    return wait("CleanupFailed", "The pods of Blue are ending.");
+    return wait_for_pods(seen, Side::Blue, "CleanupFailed", "The pods of Blue are ending.");
   }
   Step step;
   step.kind = Step::Kind::Done;
@@ -63,7 +64,7 @@ Step decide_demoting(const Record& record, const Observation& seen) {
   const BlueGreenStatus& status = *record.blue_green;
   const Mesh mesh(status, seen);
   if (is_job_done(status, seen)) {
-    return advance(BlueGreenPhase::Cleanup);
+    return advance(mesh.single() ? BlueGreenPhase::Rejoining : BlueGreenPhase::Cleanup);
   }
   if (mesh.leader() && !mesh.all_vote(Side::Green)) {
     return advance(BlueGreenPhase::Promoting);  // somebody took a vote away

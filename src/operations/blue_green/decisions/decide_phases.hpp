@@ -31,6 +31,9 @@ Step decide_cleanup(const Record& record, const Observation& seen);
 Step decide_rolling_back(const Record& record, const Observation& seen);
 Step decide_rollback_cleanup(const Record& record, const Observation& seen);
 
+/// A commit to measure a server of either colour with. Nothing: none is needed, or nobody leads.
+std::optional<Step> missing_commit(const Mesh& mesh);
+
 /// The wait for a person to promote.
 Step awaiting_promotion(const api::BlueGreenStatus& status);
 
@@ -50,6 +53,8 @@ bool is_job_done(const api::BlueGreenStatus& status, const Observation& seen);
 
 /// This cannot go on: takes the upgrade back as far as it can be, or stops and asks a person.
 Step unwind(const Record& record, const Observation& seen, Reason reason, std::string message);
+/// The same because a person wants it, which also ends the wait for a single server.
+Step cancel(const Record& record, const Observation& seen, Reason reason, std::string message);
 /// The same where spec.upgrade.blueGreen.autoRollback may say that a person decides. `allowed`: it
 /// does not.
 Step unwind_if(bool allowed,

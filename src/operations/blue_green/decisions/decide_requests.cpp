@@ -22,6 +22,10 @@ bool is_past_return(const BlueGreenStatus& status, const Observation& seen) {
 }
 
 std::string what_is_left(const BlueGreenStatus& status) {
+  if (replaces_volumes(status)) {
+    return "The replacement cannot be rolled back, because the old servers have begun to leave. "
+           "Let it end, and then edit spec.storage again.";
+  }
   const std::string begun =
       status.removing == Side::Blue || !is_one_way(status)
           ? std::string("the servers of Blue have begun to leave")
@@ -40,13 +44,17 @@ std::string what_is_left(const BlueGreenStatus& status) {
 }
 
 Step decide_rollback(const BlueGreenStatus& status, const Record& record, const Observation& seen) {
+  if (status.phase > BlueGreenPhase::Rejoining) {
+    return note(Note::RefuseRollback, "The server has its new volume already.");
+  }
   if (goes_back(status)) {
-    return note(Note::AcknowledgeRequests, "The upgrade is already being rolled back.");
+    return note(Note::AcknowledgeRequests,
+                fmt::format("The {} is already being rolled back.", run_name(status)));
   }
   if (is_past_return(status, seen)) {
     return note(Note::RefuseRollback, what_is_left(status));
   }
-  return unwind(record, seen, "RollbackRequested", "A person asked for the rollback.");
+  return cancel(record, seen, "RollbackRequested", "A person asked for the rollback.");
 }
 
 }  // namespace

@@ -1,6 +1,8 @@
 #include "preflight.hpp"
 
 #include "../../upgrade/between_versions.hpp"
+#include "../../upgrade/preflight_checks.hpp"
+#include "../volumes/checks.hpp"
 
 #include "baokeeper/servers/circumstances.hpp"
 
@@ -114,12 +116,8 @@ constexpr std::array<CheckRow, 5> kChecks{{
      check_names},
 }};
 
-}  // namespace
-
-std::span<const CheckRow> checks() { return kChecks; }
-
 /// Blue, as the checks of every upgrade read it.
-static upgrade::Checked blue_of(const Record& record, const Observation& seen) {
+upgrade::Checked blue_of(const Record& record, const Observation& seen) {
   const auto& status = *record.blue_green;
   upgrade::Checked checked;
   static_cast<ServerSet&>(checked) = seen.blue;
@@ -136,9 +134,47 @@ static upgrade::Checked blue_of(const Record& record, const Observation& seen) {
   return checked;
 }
 
+Finding check_blue_login(const Record& record, const Observation& seen) {
+  Finding found = upgrade::check_login(blue_of(record, seen));
+  return found.verdict == Passed ? Finding{} : found;
+}
+
+constexpr std::array<CheckRow, 5> kReplacementChecks{{
+    {"RequestPossible",
+     "The cluster's name leaves room for a revision. A single server is one of this cluster's, "
+     "and its PVC may be deleted.",
+     "ReplacementImpossible",
+     kPermanent,
+     kFixed,
+     check_request},
+    {"ServersFollow",
+     "One server leads, and a majority is up, votes and follows it. For a single server, all "
+     "others do.",
+     "ClusterNotReady",
+     kTransient,
+     kFixed,
+     check_enough_follow},
+    {"ExecutorLogin",
+     "The operator can log in to ask the servers.",
+     "ExecutorLoginFailed",
+     kTransient,
+     kFixed,
+     check_blue_login},
+    kChecks[3],
+    kChecks[4],
+}};
+
+}  // namespace
+
+std::span<const CheckRow> checks() { return kChecks; }
+std::span<const CheckRow> replacement_checks() { return kReplacementChecks; }
+
 PreflightResult preflight(const Record& record, const Observation& seen) {
-  PreflightResult result = upgrade::preflight(blue_of(record, seen), "status.blueGreen.checks");
-  for (const CheckRow& row : kChecks) {
+  const bool replaces = replaces_volumes(*record.blue_green);
+  PreflightResult result =
+      replaces ? PreflightResult{}
+               : upgrade::preflight(blue_of(record, seen), "status.blueGreen.checks");
+  for (const CheckRow& row : replaces ? replacement_checks() : checks()) {
     phased::add_finding(result,
                         {row.name, row.reason, row.transient, row.overridable},
                         row.check(record, seen),

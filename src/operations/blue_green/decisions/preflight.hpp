@@ -25,6 +25,9 @@ struct CheckRow {
 /// Those beside upgrade::checks().
 std::span<const CheckRow> checks();
 
+/// All those of a replacement of volumes, which may be the cure for what an upgrade refuses.
+std::span<const CheckRow> replacement_checks();
+
 /// REQUIRES: record.blue_green is active
 phased::PreflightResult preflight(const Record& record, const Observation& seen);
 

@@ -36,7 +36,8 @@ std::optional<Step> clear_away(const BlueGreenStatus& status) {
     return std::nullopt;
   }
   return act(Act::DeleteJob,
-             fmt::format("The upgrade does not go on, so its Job {} is stopped first.",
+             fmt::format("The {} does not go on, so its Job {} is stopped first.",
+                         run_name(status),
                          api::to_string(*status.job)));
 }
 
@@ -49,6 +50,9 @@ bool is_early(const BlueGreenStatus& status, const Observation& seen) {
 Step unwind(const Record& record, const Observation& seen, Reason reason, std::string message) {
   const BlueGreenStatus& status = *record.blue_green;
   const auto phase = *status.phase;
+  if (const auto first = clear_away(status)) {
+    return *first;
+  }
   if (phase <= BlueGreenPhase::Snapshot) {
     if (const auto first = cancel_snapshot(record)) {
       return *first;
@@ -59,8 +63,8 @@ Step unwind(const Record& record, const Observation& seen, Reason reason, std::s
     step.message = std::move(message);
     return step;
   }
-  if (const auto first = clear_away(status)) {
-    return *first;
+  if (row_of(phase).on_failure == OnFailure::Report) {
+    return fail(std::move(reason), std::move(message));
   }
   if (phase == BlueGreenPhase::RollingBack || phase == BlueGreenPhase::RollbackCleanup) {
     return break_glass(record, seen, row_of(phase).reason, std::move(message));
@@ -77,12 +81,18 @@ Step unwind(const Record& record, const Observation& seen, Reason reason, std::s
   return take_back(BlueGreenPhase::RollingBack, std::move(reason), std::move(message));
 }
 
+Step cancel(const Record& record, const Observation& seen, Reason reason, std::string message) {
+  return record.blue_green->phase == BlueGreenPhase::Rejoining
+             ? take_back(BlueGreenPhase::RollingBack, std::move(reason), std::move(message))
+             : unwind(record, seen, std::move(reason), std::move(message));
+}
+
 Step unwind_if(bool allowed,
                const Record& record,
                const Observation& seen,
                Reason reason,
                std::string message) {
-  if (allowed) {
+  if (allowed || row_of(*record.blue_green->phase).on_failure == OnFailure::Report) {
     return unwind(record, seen, std::move(reason), std::move(message));
   }
   if (const auto first = clear_away(*record.blue_green)) {
