@@ -2,7 +2,9 @@
 
 #include "scenario/stage.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/conditions.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/policies.hpp"
@@ -92,6 +94,10 @@ std::optional<std::string> ColourCommands::perform(const std::string& name,
       {"bring-certificate", &ColourCommands::bring_certificate},
       {"define", &ColourCommands::define},
       {"publish", &ColourCommands::publish},
+      {"replace", &ColourCommands::replace},
+      {"until-replaced", &ColourCommands::until_replaced},
+      {"data-volumes", &ColourCommands::data_volumes},
+      {"never-ends", &ColourCommands::never_ends},
       {"sans", &ColourCommands::sans},
   };
   const auto found = commands.find(name);
@@ -104,6 +110,81 @@ std::string ColourCommands::ask(Arguments& arguments) {
   arguments >> name >> what >> token;
   return stage_.perform(fmt::format(
       R"(edit {} {{"spec": {{"upgrade": {{"requests": {{"{}": "{}"}}}}}}}})", name, what, token));
+}
+
+/// replace NAME TOKEN|no [SERVER]: a person asks for new volumes, or takes the request back.
+std::string ColourCommands::replace(Arguments& arguments) {
+  std::string name, token, server;
+  arguments >> name >> token >> server;
+  const std::string request = token == "no"
+                                  ? "null"
+                                  : fmt::format(R"({{"request": "{}", "server": {}}})",
+                                                token,
+                                                server.empty() ? "null" : '"' + server + '"');
+  return stage_.perform(
+      fmt::format(R"(edit {} {{"spec": {{"storage": {{"replace": {}}}}}}})", name, request));
+}
+
+/// until-replaced NAME [LIMIT]: until the replacement that spec asks for has ended or needs a
+/// person. The Events of its phases are left out.
+std::string ColourCommands::until_replaced(Arguments& arguments) {
+  std::string name, limit = "40m";
+  arguments >> name >> limit;
+  std::uint64_t looked_at = 0;
+  const auto condition = [&](std::string_view type) {
+    return api::read_condition(cluster_of(world(), name).status, type).value_or(api::Condition{});
+  };
+  const bool ended = stage_.wait(
+      [&] {
+        const std::uint64_t revision = world().server.store().revision();
+        if (std::exchange(looked_at, revision) == revision) {
+          return false;
+        }
+        const api::Cluster cluster = cluster_of(world(), name);
+        const api::Condition now = condition(api::condition::kReplacingVolumes);
+        const bool stops = api::is_in(api::State::ReplacementStopped, cluster) &&
+                           condition(api::condition::kStalled).status == api::ConditionStatus::True;
+        return now.observed_generation == cluster.generation &&
+               (stops ||
+                (now.status == api::ConditionStatus::False && now.reason != "ReplacementPending"));
+      },
+      parse_duration(limit).value());
+  std::istringstream notices(stage_.perform("run 15s"));
+  std::string trace;
+  for (std::string line; std::getline(notices, line);) {
+    const bool routine = line.starts_with("Normal BlueGreenPhase ") ||
+                         line.starts_with("Normal CertificateReissued ");
+    trace += routine ? "" : line + "\n";
+  }
+  const api::Condition ready = condition(api::condition::kReady);
+  return fmt::format("{}{}ReplacingVolumes: {}; Ready: {}\n",
+                     trace,
+                     ended ? "" : "not ended after " + limit + "\n",
+                     condition(api::condition::kReplacingVolumes).reason,
+                     ready.reason);
+}
+
+/// data-volumes: each PVC with its size and class.
+std::string ColourCommands::data_volumes(Arguments& /*arguments*/) {
+  std::string text;
+  for (const auto& claim :
+       world().server.store().list(kube::kPersistentVolumeClaims, World::kNamespace)) {
+    const auto storage_class = text_at(*claim, {"spec", "storageClassName"});
+    text += fmt::format("{} {}{}{}\n",
+                        kube::key_of(*claim).name,
+                        text_at(*claim, {"spec", "resources", "requests", "storage"}),
+                        storage_class.empty() ? "" : " ",
+                        storage_class);
+  }
+  return text;
+}
+
+/// never-ends POD: when it is deleted, its node does not confirm that.
+std::string ColourCommands::never_ends(Arguments& arguments) {
+  std::string pod;
+  arguments >> pod;
+  world().kubelet().never_end.insert(pod);
+  return {};
 }
 
 /// break-glass NAME [NONCE]: a person lets automation go on, with the nonce in status or another.

@@ -43,6 +43,10 @@ class ColourCommands {
   std::string bring_certificate(Arguments& arguments);
   std::string define(Arguments& arguments);
   std::string publish(Arguments& arguments);
+  std::string replace(Arguments& arguments);
+  std::string until_replaced(Arguments& arguments);
+  std::string data_volumes(Arguments& arguments);
+  std::string never_ends(Arguments& arguments);
   std::string sans(Arguments& arguments);
   World& world();
 

@@ -57,6 +57,8 @@ class Kubelet {
   /// Pods by name that no node takes; released again by taking the name out.
   bool earlier_release = false;  // pods from now on do not tell how full their volumes are
   std::set<std::string> unschedulable;
+  /// Pods by name whose kubelet never confirms that they have ended, as on a dead node.
+  std::set<std::string> never_end;
   /// Whether there is a volume for a claim. Empty: for each.
   std::function<bool(const kube::Object& claim)> provides;
   /// How much memory the nodes have left for these pods, by name ("1Gi").

@@ -546,6 +546,9 @@ async::Task<void> PodWorker::finish() {
   if (container_ == kServerContainer) {
     kubelet_.fleet_.forget(key());
   }
+  while (!gone_ && kubelet_.never_end.contains(kube::key_of(pod_).name)) {
+    co_await kubelet_.clock_.sleep_for(kubelet_.options_.retry);
+  }
   while (!gone_) {
     kube::DeleteOptions options;
     options.uid = std::string(kube::uid_of(pod_));
