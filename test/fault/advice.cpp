@@ -180,6 +180,10 @@ bool Advice::follow_reason(const std::string& reason) {
     for (const auto& restore : desk_.restores()) {
       desk_.perform("delete OpenBaoRestore " + kube::key_of(*restore).name);
     }
+  } else if (reason == "ReplacementFailed" || reason == "StorageClassChangeNotSupported" ||
+             reason == "StorageShrinkNotSupported") {
+    desk_.perform(fmt::format("replace {} {}", desk_.name(), desk_.new_token()));
+    desk_.perform("run 1m");
   } else if (reason == "UpgradeNeedsQuorum") {
     desk_.edit({{"replicas", 3}});
   } else if (const auto pod = message.find("delete pod ");

@@ -20,6 +20,11 @@ const std::vector<Operation>& operations() {
      .phases = {"Preflight", "DeployingGreen", "JoiningMesh", "Syncing", "AwaitingPromotion",
                 "Promoting", "DemotingBlue", "AwaitingRelease", "Cleanup", "RollingBack",
                 "RollbackCleanup"}},
+    {.name = "volumes",
+     .stories = {"people_volumes", "people_one_volume"},
+     .phases = {"Preflight", "Measuring", "DeployingGreen", "JoiningMesh", "Syncing", "Promoting",
+                "DemotingBlue", "Cleanup", "RollingBack", "RollbackCleanup", "Rejoining",
+                "DemotingGreen", "RemovingGreen"}},
     {.name = "blue-green",
      .stories = {"people_blue_green"},
      .phases = {"Preflight", "Snapshot", "DeployingGreen", "JoiningMesh", "Syncing",
@@ -171,6 +176,12 @@ void upgrade(Desk& desk) {
   desk.edit({{"version", is_newest ? "2.7.3" : "2.7.2"}});
 }
 
+void replace_volumes(Desk& desk) { desk.perform(fmt::format("replace {} crossed", desk.name())); }
+
+bool begins_replacement(const Desk& desk, const sim::Change& change) {
+  return appears(desk, change, {"blueGreen", "replacement", "request"}, "crossed");
+}
+
 void have_backups(Desk& desk) {
   desk.perform("credentials s3 accessKeyId secretAccessKey");
   if (!kube::at(desk.cluster(), {"spec", "backup"}).is_object()) {
@@ -278,8 +289,11 @@ Request request_for(api::Action action) {
               }};
     case api::Action::Upgrade:
       return {.ask = upgrade, .begins = [](const Desk& desk, const Change& change) {
+                const bool replaces =
+                    text_at(*change.object, {"status", "blueGreen", "replacement", "result"}) ==
+                    "Running";
                 return appears(desk, change, {"upgrade"}, "") ||
-                       appears(desk, change, {"blueGreen", "phase"}, "Preflight");
+                       (!replaces && appears(desk, change, {"blueGreen", "phase"}, "Preflight"));
               }};
     case api::Action::Backup:
       return {.ask = back_up,
@@ -311,6 +325,8 @@ Request request_for(api::Action action) {
       return {.ask = switch_over, .begins = [](const Desk& desk, const Change& change) {
                 return appears(desk, change, {"standby", "phase"}, "TakingOver");
               }};
+    case api::Action::ReplaceVolumes:
+      return {.ask = replace_volumes, .begins = begins_replacement};
     case api::Action::Configure:
       return {.ask = configure, .begins = is_configured};
   }

@@ -96,7 +96,8 @@ std::string phase_of(scenario::World& world, const std::string& cluster) {
   }
   if (const auto phase = phase_of_two_sets(kube::object_at(status, {"blueGreen"}));
       !phase.empty()) {
-    return named("blue-green", phase);
+    const bool replaces = text_at(status, {"blueGreen", "replacement", "result"}) == "Running";
+    return named(replaces ? "volumes" : "blue-green", phase);
   }
   if (const auto phase = text_at(status, {"upgrade", "phase"}); !phase.empty()) {
     return named("rolling-upgrade", phase);

@@ -12,6 +12,7 @@ from dev.stage.demo.hung_leader_scene import hung_leader
 from dev.stage.demo.move_scene import move_in
 from dev.stage.demo.scene_parts import POINT_SECONDS, nothing_lost, timed
 from dev.stage.demo.vault_scene import from_vault_scene
+from dev.stage.demo.volumes_scene import volumes
 from dev.stage.services.key_store import KeyStore, wait_sealed_with
 from dev.stage.waiting import until
 
@@ -307,6 +308,7 @@ SCENARIOS = {
         "beside three servers come three of the next version: taken back once, then they take over",
         two_colours,
     ),
+    "volumes": ("three servers move to volumes of another class while a client writes", volumes),
     "move-in": ("a plain OpenBao of three servers becomes a cluster while a client writes", move_in),
     "from-vault": ("one command moves a HashiCorp Vault in, with its tokens, keys and CA", from_vault_scene),
     "selfinit": ("three servers that initialise themselves, without a root token", self_init),
@@ -325,7 +327,7 @@ NEED_VAULT = {"from-vault"}
 NEED_A_STORE = {"backup"}
 NEED_TWO_SITES = {"standby"}
 # Where servers are simulated no Job runs, no Service leads to them, and no person has a password.
-NEED_REAL_SERVERS = {"blue-green", "backup", "move-in", "from-vault", "quorum", "standby", "access", "hung-leader"}
+NEED_REAL_SERVERS = {"blue-green", "volumes", "backup", "move-in", "from-vault", "quorum", "standby", "access", "hung-leader"}
 
 
 def play(scenario, screen, cluster: Cluster):

@@ -213,6 +213,8 @@ def _upgrade_words(upgrade):
 def _blue_green_words(found):
     """From where to where, the phase, whom clients reach, whether there is a way back."""
     words = f"{found.get('blueVersion')} (Blue) -> {found.get('greenVersion')} (Green): {found.get('phase')}"
+    if found.get("replacement", {}).get("result") == "Running":
+        words = f"old volumes (Blue) -> new volumes (Green): {found.get('phase')}"
     words += f", clients reach {found.get('traffic', 'Blue')}, way back {found.get('wayBack', 'Open')}"
     failure = found.get("failure")
     if failure:

@@ -21,6 +21,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -118,6 +119,9 @@ class PeerAction {
   async::TimePoint waiting_since_{};
   async::TimePoint logged_at_{};
   std::optional<Error> refusal_;  // the last one of an effect
+  // Who did not answer the last look, and when they next get the full time to.
+  std::set<std::string> silent_;
+  async::TimePoint next_full_look_{};
   std::string last_leader_;
   async::TimePoint leading_since_{};  // as far as it was seen
   bool finished_ = false;

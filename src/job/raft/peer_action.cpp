@@ -25,6 +25,7 @@ constexpr seconds kCall{5};  // one request to the leader
 constexpr milliseconds kShortestPause{100};
 constexpr milliseconds kLongestPause{2000};
 constexpr seconds kLogInterval{10};
+constexpr seconds kBetweenFullLooks{15};
 
 class MeasureFsm final : public PeerFsm {
  public:
@@ -155,9 +156,20 @@ async::Task<void> PeerAction::drive() {
 // The configuration is read after the servers were asked: a server that says that it has joined is
 // in it, or was removed.
 async::Task<std::optional<PeerSurvey>> PeerAction::survey() {
-  auto looking = look_at_peers(context_, clock_, client_, inputs_.servers);
+  // If every look waited for a dead server, each commit would be stale before the next look.
+  if (clock_.now() >= next_full_look_) {
+    silent_.clear();
+    next_full_look_ = clock_.now() + kBetweenFullLooks;
+  }
+  auto looking = look_at_peers(context_, clock_, client_, inputs_.servers, silent_);
   PeerLook look = co_await std::move(looking);
   auto& seen = look.survey;
+  silent_.clear();
+  for (const auto& [pod, view] : seen.servers) {
+    if (!view.answers && !seen.leader.empty()) {
+      silent_.insert(pod);
+    }
+  }
   if (seen.leader.empty()) {
     co_await wait(look.doubt, look.why);
     co_return std::nullopt;

@@ -13,6 +13,7 @@ namespace baokeeper::job {
 namespace {
 
 constexpr std::chrono::seconds kPeerLook{2};  // one question
+constexpr std::chrono::milliseconds kShortLook{250};
 
 struct Answer {
   PeerView view;
@@ -33,13 +34,17 @@ std::string join_address(const bao::LeaderStatus& leader, const bao::Endpoint& a
   return fmt::format("{}://{}:{}", at.tls ? "https" : "http", host, api::kApiPort);
 }
 
-async::Task<void> ask(async::Clock& clock, bao::Client& client, bao::Endpoint at, Answer& answer) {
+async::Task<void> ask(async::Clock& clock,
+                      bao::Client& client,
+                      bao::Endpoint at,
+                      async::Duration patience,
+                      Answer& answer) {
   auto asking = client.health(at);
   const auto health =
-      co_await async::with_deadline(clock, clock.now() + kPeerLook, std::move(asking));
+      co_await async::with_deadline(clock, clock.now() + patience, std::move(asking));
   auto& view = answer.view;
   const auto between =
-      co_await bao::ask_between_seals(clock, clock.now() + kPeerLook, client, at, health);
+      co_await bao::ask_between_seals(clock, clock.now() + patience, client, at, health);
   if (between) {
     view.answers = view.initialized = view.unsealed = view.changes_seal = true;
     view.applied_index = between->applied_index;
@@ -61,7 +66,7 @@ async::Task<void> ask(async::Clock& clock, bao::Client& client, bao::Endpoint at
   }
   auto asking_again = client.leader(at);
   const auto leader =
-      co_await async::with_deadline(clock, clock.now() + kPeerLook, std::move(asking_again));
+      co_await async::with_deadline(clock, clock.now() + patience, std::move(asking_again));
   if (!leader.ok() || leader->applied_index == 0) {
     co_return;  // its index stays unknown
   }
@@ -79,11 +84,17 @@ async::Task<void> ask(async::Clock& clock, bao::Client& client, bao::Endpoint at
 async::Task<PeerLook> look_at_peers(boost::asio::io_context& context,
                                     async::Clock& clock,
                                     bao::Client& client,
-                                    Servers servers) {
+                                    Servers servers,
+                                    std::set<std::string> silent) {
   std::map<std::string, Answer> answers;
   async::TaskGroup questions(context);
   for (const auto& [pod, at] : servers) {
-    questions.spawn("ask " + pod, ask(clock, client, at, answers[pod]));
+    questions.spawn("ask " + pod,
+                    ask(clock,
+                        client,
+                        at,
+                        silent.contains(pod) ? async::Duration(kShortLook) : kPeerLook,
+                        answers[pod]));
   }
   auto joining = questions.join();
   co_await questions.close_after(std::move(joining));

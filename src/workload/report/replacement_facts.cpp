@@ -9,12 +9,21 @@
 namespace baokeeper::workload {
 namespace {
 
-std::string ways_out(const api::Cluster& cluster, const api::Replacement& replacement) {
+/// `edited`: spec.storage asks for other volumes, so the request alone is not the cause.
+std::string ways_out(const api::Cluster& cluster,
+                     const api::Replacement& replacement,
+                     bool edited) {
+  const std::string more = manual_page("docs/operations/volumes.md#when-it-fails");
+  const char* const give_up =
+      edited ? "take the edit of spec.storage back" : "remove spec.storage.replace";
+  if (replacement.reason == "DataDoesNotFit" || replacement.reason == "ReplacementImpossible") {
+    return fmt::format("To give up, {}. More: {}.", give_up, more);
+  }
   return fmt::format(
       "To try again: {}. To give up, {}. More: {}.",
       api::replace_command(cluster.key.namespace_, cluster.key.name, replacement.server),
-      replacement.requested ? "remove spec.storage.replace" : "take the edit of spec.storage back",
-      manual_page("docs/operations/volumes.md#when-it-fails"));
+      give_up,
+      more);
 }
 
 ReplacementFacts running_replacement(const api::Cluster& cluster,
@@ -32,7 +41,7 @@ ReplacementFacts running_replacement(const api::Cluster& cluster,
                           what,
                           status.failure->reason,
                           as_sentence(status.failure->message),
-                          ways_out(cluster, replacement));
+                          ways_out(cluster, replacement, !replacement.requested));
   } else if (status.paused_at) {
     message = fmt::format("{} stands still. {}", what, status.waiting_for);
   } else if (status.phase == api::BlueGreenPhase::RollingBack ||
@@ -72,7 +81,7 @@ ReplacementFacts replacement_facts(const api::Cluster& cluster,
                           fmt::format("The volumes were not replaced ({}): {} {}",
                                       last->reason,
                                       last->message,
-                                      ways_out(cluster, *last))},
+                                      ways_out(cluster, *last, edited))},
             .needs_person = true};
   }
   if (!edited && !api::is_new_request(wanted, last)) {

@@ -31,7 +31,7 @@ phased::Finding check_request(const Record& record, const Observation& seen) {
             fmt::format("PVC data-{} would be deleted, because the new one needs its name, and "
                         "spec.deletionPolicy is Retain. Set spec.storage.replace.deletePVC to "
                         "true, or remove spec.storage.replace.server: then all servers get new "
-                        "volumes, and the old PVCs stay.",
+                        "volumes, and the old PVCs stay. Either needs a new value of request.",
                         server)};
   }
   return {};

@@ -69,7 +69,7 @@ Step shorten_log(const api::BlueGreenStatus& status, const Observation& seen, in
     if (seen.now >= until) {
       return go_on_uncompacted("The leader has not shortened its log in time");
     }
-    Step step = wait("MeasuringFailed",
+    Step step = wait("LogFilled",
                      "The leader has yet to drop the beginning of its Raft log, so that the new "
                      "servers get only today's data. OpenBao does that every few minutes.");
     step.until = until;

@@ -32,7 +32,7 @@ std::string success_message(const api::BlueGreenStatus& status,
       api::workload_name(seen.cluster, status.green.revision),
       claims,
       until ? "until " + format_rfc3339(*until)
-            : std::string("until you delete that, because of spec.deletionPolicy"));
+            : std::string("for you to delete, because spec.deletionPolicy is Retain"));
 }
 
 }  // namespace
