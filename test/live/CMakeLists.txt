@@ -114,6 +114,9 @@ foreach(story distroless sick_pods backup restore blue_green blue_green_rollback
   baokeeper_label(covered_by=e2e_${story} live_${story})
 endforeach()
 
+add_test(NAME live_replace COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/raft/replace_test.py)
+set_tests_properties(live_replace PROPERTIES LABELS live TIMEOUT 1500 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+
 add_test(NAME live_votes COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/raft/votes_test.py)
 set_tests_properties(live_votes PROPERTIES
   LABELS live TIMEOUT 1800 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})

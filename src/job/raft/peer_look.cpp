@@ -85,7 +85,7 @@ async::Task<PeerLook> look_at_peers(boost::asio::io_context& context,
                                     async::Clock& clock,
                                     bao::Client& client,
                                     Servers servers,
-                                    std::set<std::string> silent) {
+                                    std::set<std::string> doubted) {
   std::map<std::string, Answer> answers;
   async::TaskGroup questions(context);
   for (const auto& [pod, at] : servers) {
@@ -93,7 +93,7 @@ async::Task<PeerLook> look_at_peers(boost::asio::io_context& context,
                     ask(clock,
                         client,
                         at,
-                        silent.contains(pod) ? async::Duration(kShortLook) : kPeerLook,
+                        doubted.contains(pod) ? async::Duration(kShortLook) : kPeerLook,
                         answers[pod]));
   }
   auto joining = questions.join();

@@ -19,11 +19,11 @@ struct PeerLook {
   std::string why;
 };
 
-/// No server gets longer than a few seconds, and those in `silent` only a moment.
+/// No server gets longer than a few seconds, and those in `doubted` only a moment.
 async::Task<PeerLook> look_at_peers(boost::asio::io_context& context,
                                     async::Clock& clock,
                                     bao::Client& client,
                                     Servers servers,
-                                    std::set<std::string> silent);
+                                    std::set<std::string> doubted);
 
 }  // namespace baokeeper::job

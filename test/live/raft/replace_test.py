@@ -6,7 +6,8 @@ import sys
 import time
 
 from dev.sandbox import volumes
-from dev.stage.clients import api, hanging, plugin, replacing
+from dev.stage import node
+from dev.stage.clients import api, plugin, replacing
 from dev.stage.clients.cluster import NEWER_VERSION, VERSION
 from dev.stage.clients.writer import Writer
 from dev.stage.waiting import until
@@ -80,8 +81,7 @@ class AllVolumes(Replacing):
     def test_with_a_server_that_hangs(self):
         self.start()
         hung = next(name for name in self.vault.servers() if name != self.vault.leader())
-        for process in hanging.processes_of(self.vault, hung):
-            os.kill(process, signal.SIGSTOP)
+        os.kill(node.server_process(api.get("Pod", self.namespace, hung)), signal.SIGSTOP)
         with Writer(self.vault) as writer:
             began = time.monotonic()
             self.replace()
