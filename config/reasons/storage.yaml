@@ -81,4 +81,4 @@ reasons:
     under: [Degraded=True, Event]
     blocks_ready: true
     means: "`spec.auditFileStorage.mode` became `PerServer` after the StatefulSet was created. The servers keep their settings."
-    do: Take the edit back, or bring it with a blue-green upgrade.
+    do: Take the edit back, or [replace the volumes](../operations/volumes.md).

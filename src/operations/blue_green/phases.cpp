@@ -131,7 +131,7 @@ constexpr std::array<PhaseRow, 14> kRows{{
      minutes(30),
      seconds(0),
      OnFailure::Report,
-     Reversible::IsTheWayBack,
+     Reversible::Always,
      "ServerNotBack"},
     {api::BlueGreenPhase::DemotingGreen,
      "The temporary server loses its vote. If it leads, it steps down first.",

@@ -77,7 +77,8 @@ std::optional<async::Duration> RaftGroup::cleanup_threshold(const Member& entry)
 std::optional<async::TimePoint> RaftGroup::due(const Member& entry) const {
   const auto now = context_.timeline.now();
   const auto* server = live(entry);
-  if (entry.down_since) {
+  // Autopilot demotes a server whether or not it is alive.
+  if (entry.down_since && (entry.wished_voter || !entry.voter)) {
     const auto threshold = cleanup_threshold(entry);
     return threshold ? std::optional(std::max(now, *entry.down_since + *threshold)) : std::nullopt;
   }
@@ -129,7 +130,7 @@ void RaftGroup::tick() {
   }
   for (const auto& node_id : changed) {
     auto* entry = member(node_id);
-    if (entry->down_since) {
+    if (entry->down_since && (entry->wished_voter || !entry->voter)) {
       std::erase_if(members_, [&](const Member& m) { return m.node_id == node_id; });
       if (is_non_voter(node_id)) {
         store_non_voter(node_id, false);

@@ -22,6 +22,7 @@ namespace baokeeper::operations::blue_green {
 namespace blue_green_document_test {
 
 constexpr const char* kPage = "docs/operations/blue-green.md";
+constexpr const char* kVolumesPage = "docs/operations/volumes.md";
 
 std::string text_of(const std::filesystem::path& path) {
   std::ostringstream text;
@@ -32,6 +33,7 @@ std::string text_of(const std::filesystem::path& path) {
 std::string_view shown(OnFailure on_failure) {
   return on_failure == OnFailure::GiveUp     ? "ends, nothing was touched"
          : on_failure == OnFailure::TakeBack ? "is taken back"
+         : on_failure == OnFailure::Report   ? "is reported, and goes on"
                                              : "break glass";
 }
 
@@ -42,11 +44,14 @@ std::string_view shown(Reversible reversible) {
                                                      : "is the way back";
 }
 
-std::string phase_table() {
+std::string phase_table(bool of_replacement) {
   std::string table =
       "\n| Phase | What happens | Left when | Job | Deadline | Then | Can be taken back |\n"
       "|---|---|---|---|---|---|---|\n";
   for (const PhaseRow& row : phases()) {
+    if (is_of_replacement(row.phase) != of_replacement) {
+      continue;
+    }
     table += fmt::format("| {} | {} | {} | {} | {} min | {} | {} |\n",
                          api::to_string(row.phase),
                          row.sentence,
@@ -54,16 +59,16 @@ std::string phase_table() {
                          row.job ? api::to_string(*row.job) : std::string_view("none"),
                          row.deadline / std::chrono::minutes(1),
                          shown(row.on_failure),
-                         shown(row.reversible));
+                         row.phase > api::BlueGreenPhase::Rejoining ? "no" : shown(row.reversible));
   }
   return table;
 }
 
-std::string check_table() {
+std::string check_table(std::span<const CheckRow> rows) {
   std::string table =
       "\n| Check | Passes when | Reason of a refusal | Trouble | May be overridden |\n"
       "|---|---|---|---|---|\n";
-  for (const CheckRow& row : checks()) {
+  for (const CheckRow& row : rows) {
     table += fmt::format("| {} | {} | {} | {} | {} |\n",
                          row.name,
                          row.sentence,
@@ -75,29 +80,36 @@ std::string check_table() {
 }
 
 /// The text between the marker that begins with `<!-- name:` and its end.
-void compare(const std::string& name, const std::string& wanted) {
-  std::string text = text_of(kPage);
+void compare(const std::string& name, const std::string& wanted, const char* page = kPage) {
+  std::string text = text_of(page);
   const auto marker = text.find("<!-- " + name + ":");
   const auto begin = text.find("-->\n", marker) + 4;
   const auto end = text.find("<!-- /" + name, begin);
-  ASSERT_NE(marker, std::string::npos) << kPage;
-  ASSERT_NE(end, std::string::npos) << kPage;
+  ASSERT_NE(marker, std::string::npos) << page;
+  ASSERT_NE(end, std::string::npos) << page;
   if (std::getenv("BAOKEEPER_REWRITE") != nullptr) {
-    std::ofstream(kPage) << text.replace(begin, end - begin, wanted + "\n");
+    std::ofstream(page) << text.replace(begin, end - begin, wanted + "\n");
     return;
   }
   EXPECT_EQ(text.substr(begin, end - begin), wanted + "\n") << "run with BAOKEEPER_REWRITE=1";
 }
 
-TEST(BlueGreenPage, ShowsThePhases) { compare("phases", phase_table()); }
+TEST(BlueGreenPage, ShowsThePhases) { compare("phases", phase_table(false)); }
 
-TEST(BlueGreenPage, ShowsTheChecks) { compare("checks", check_table()); }
+TEST(BlueGreenPage, ShowsTheChecks) { compare("checks", check_table(checks())); }
+
+TEST(VolumesPage, ShowsItsOwnPhasesAndChecks) {
+  compare("phases", phase_table(true), kVolumesPage);
+  compare("checks", check_table(replacement_checks()), kVolumesPage);
+}
 
 /// The reasons with which a phase times out or a check fails.
 std::set<Reason> decided_reasons() {
   std::set<Reason> reasons;
   for (const PhaseRow& row : phases()) {
-    reasons.emplace(row.reason);
+    if (!is_of_replacement(row.phase)) {
+      reasons.emplace(row.reason);
+    }
   }
   for (const CheckRow& row : checks()) {
     reasons.emplace(row.reason);
