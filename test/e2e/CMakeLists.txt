@@ -17,7 +17,7 @@ set(side_by_side access upgrade upgrade_disturbed restore refusal drill isolatio
     backup_load services self_init growth pause deletion upgrade_snapshot
     blue_green blue_green_rollback blue_green_switch blue_green_trouble blue_green_by_hand own_certificates samples waiting_tools
     read_replicas network quota mirror move_in sick_pods own_login external_secrets
-    one_secret standby configuration hung_leader stateful_sets)
+    one_secret standby configuration hung_leader stateful_sets volumes)
 # These hurt the operator or the node of all, measure them, or install what another story installs too.
 set(alone create cured drain login_keys operator_loss operator_upgrade operator_rollback operator_killed
     one_namespace uninstall

@@ -74,6 +74,8 @@ inline std::string text_of(const PeerStep& step) {
       return "RemovePeer " + step.pod;
     case Kind::StepDown:
       return "StepDown " + step.pod;
+    case Kind::Measure:
+      return "Measure " + step.pod;
     case Kind::Finish:
       EXPECT_FALSE(step.message.empty());
       return "Finish " + std::string(to_string(step.outcome)) +

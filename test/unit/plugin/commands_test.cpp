@@ -287,6 +287,43 @@ TEST_F(PluginCommands, RestartOfTwoServersSaysThatNobodyIsServed) {
   EXPECT_NE(stage.out.str().find("nobody is served"), std::string::npos) << stage.out.str();
 }
 
+TEST_F(PluginCommands, ReplaceOfAllForgetsTheLastServer) {
+  there_is(with(ready_cluster(),
+                {"spec", "storage", "replace"},
+                R"({"request":"old","server":"vault-1","deletePVC":true})"));
+  patches_work();
+  EXPECT_EQ(stage.run({"replace", "vault"}), kDone);
+  EXPECT_NE(stage.kubectl.asked(R"("server":null,"deletePVC":null)"), "");
+}
+
+TEST_F(PluginCommands, ReplaceOfOneRetainsItsVolumeFirst) {
+  there_is(ready_cluster());
+  patches_work();
+  stage.kubectl.answer("get persistentvolumeclaims data-vault-1",
+                       Answer{0, R"({"spec":{"volumeName":"pv-7"}})", {}});
+  stage.kubectl.answer("patch persistentvolumes pv-7", Answer{});
+  EXPECT_EQ(stage.run({"replace", "vault", "1"}), kDone);
+  EXPECT_NE(stage.kubectl.asked(R"("persistentVolumeReclaimPolicy":"Retain")"), "");
+  EXPECT_NE(stage.kubectl.asked(R"("server":"vault-1","deletePVC":true)"), "");
+}
+
+TEST_F(PluginCommands, ReplaceOfOneStopsWhereItsVolumeCannotBeRetained) {
+  there_is(ready_cluster());
+  stage.kubectl.answer("get persistentvolumeclaims data-vault-1",
+                       Answer{0, R"({"spec":{"volumeName":"pv-7"}})", {}});
+  stage.kubectl.answer("patch persistentvolumes pv-7",
+                       Answer{1, {}, "Error from server (Forbidden)"});
+  EXPECT_EQ(stage.run({"replace", "vault", "vault-1"}), kNotDone);
+  EXPECT_NE(stage.err.str().find("--delete-pvc"), std::string::npos);
+  EXPECT_EQ(stage.kubectl.asked("patch openbaoclusters"), "");
+}
+
+TEST_F(PluginCommands, ReplaceNamesTheServersThatExist) {
+  there_is(ready_cluster());
+  EXPECT_EQ(stage.run({"replace", "vault", "vault-3"}), kMistyped);
+  EXPECT_NE(stage.err.str().find("vault-0 to vault-2"), std::string::npos);
+}
+
 TEST_F(PluginCommands, ResumeNamesWhatItSetsOff) {
   there_is(
       with(with(ready_cluster(), {"spec", "paused"}, "true"),

@@ -1,8 +1,13 @@
 // A real volume, and a server that stands for the API server.
 #include "../../../src/pod/data_volume.hpp"
 
+#include "../../../src/pod/raft_log/bolt_writer.hpp"
+#include "../../../src/pod/raft_log/raft_entry.hpp"
 #include "unit/pod/forked.hpp"
 #include "unit/pod/own_pod_test.hpp"
+
+#include <filesystem>
+#include <fstream>
 
 namespace baokeeper::pod {
 namespace data_volume_test {
@@ -20,6 +25,20 @@ class DataVolumeTest : public OwnPodTest {
       volume.ended(child, status);
     }
     return child > 0;
+  }
+
+  /// A Raft log with these entries, in a file of this many mebibytes.
+  void write_log(const std::vector<std::uint64_t>& indexes, std::size_t mebibytes) {
+    std::map<std::string, BoltBucket> buckets;
+    for (const std::uint64_t index : indexes) {
+      buckets["logs"][log_key(index)] = {{"entry", {}}};
+    }
+    std::filesystem::create_directories(path("raft"));
+    std::ofstream file(path("raft/raft.db"));
+    for (const Piece& piece : write_bolt(buckets).value_or(Pieces{})) {
+      file << piece.own << piece.borrowed;
+    }
+    file << std::string(mebibytes << 20, 'x');
   }
 };
 
@@ -39,6 +58,27 @@ TEST_F(DataVolumeTest, TriesAgainEverMoreRarely) {
     tries += look(volume) ? 'x' : '.';
   }
   EXPECT_EQ(tries, "xx.x...x.......x");
+}
+
+TEST_F(DataVolumeTest, CallsOnlyALargeLogWithItsFirstEntriesWhole) {
+  EXPECT_FALSE(has_whole_log(path("")));
+  write_log({1, 2, 3}, 1);
+  EXPECT_FALSE(has_whole_log(path("")));
+  write_log({1, 2, 3}, 25);
+  EXPECT_TRUE(has_whole_log(path("")));
+  write_log({2, 3}, 25);
+  EXPECT_FALSE(has_whole_log(path("")));
+  write_log({1, 900}, 25);
+  EXPECT_FALSE(has_whole_log(path(""))) << "it joined by a snapshot";
+}
+
+TEST_F(DataVolumeTest, TellsWhenTheLogBecomesWhole) {
+  const auto server = api("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}");
+  DataVolume volume(path(""), path(""));
+  EXPECT_TRUE(look(volume));
+  write_log({1, 2}, 25);
+  EXPECT_TRUE(look(volume));
+  EXPECT_FALSE(look(volume));
 }
 
 TEST_F(DataVolumeTest, IsSilentWithoutAVolumeOrOutsideAPod) {

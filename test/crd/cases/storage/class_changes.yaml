@@ -1,8 +1,6 @@
-# The class of existing volumes cannot change.
-# expect: refused
-# message: spec.storage.storageClassName
-# message: once the cluster is initialized
-# message: create a new cluster and restore a backup into it
+# Another class is accepted, because the servers move to new volumes.
+# expect: accepted
+# returns: spec.storage.storageClassName=b
 apiVersion: openbao.org/v1alpha1
 kind: OpenBaoCluster
 metadata:

@@ -1,7 +1,5 @@
-# Nor can it be taken away.
-# expect: refused
-# message: spec.storage.storageClassName
-# message: once the cluster is initialized
+# The class can be taken away.
+# expect: accepted
 apiVersion: openbao.org/v1alpha1
 kind: OpenBaoCluster
 metadata:

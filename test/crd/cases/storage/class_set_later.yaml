@@ -1,7 +1,5 @@
-# The class cannot be set on existing volumes either.
-# expect: refused
-# message: spec.storage.storageClassName
-# message: once the cluster is initialized
+# The class can be set later.
+# expect: accepted
 apiVersion: openbao.org/v1alpha1
 kind: OpenBaoCluster
 metadata:

@@ -73,6 +73,8 @@ Job job_of(const Record& record, const Step&) {
       return Job::Repair;
     case api::MeshAction::RemovePeers:
       return status.phase == BlueGreenPhase::Cleanup ? Job::RemoveBlue : Job::RemoveGreen;
+    case api::MeshAction::Measure:
+      break;  // the model has only upgrades
   }
   return Job::None;
 }
