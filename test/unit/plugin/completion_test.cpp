@@ -14,7 +14,7 @@ TEST(PluginCompletion, OffersCommandsWordsFlagsAndClusters) {
                         "openbaocluster.openbao.org/vault\nopenbaocluster.openbao.org/"
                         "vast\nopenbaocluster.openbao.org/other\n",
                         {}});
-  EXPECT_EQ(completions(kubectl, {"rep"}),
+  EXPECT_EQ(completions(kubectl, {"repo"}),
             "report\tone file about an incident, without secrets\n:4\n");
   EXPECT_EQ(completions(kubectl, {"status", "-n", "team", "va"}), "vault\nvast\n:4\n");
   EXPECT_EQ(completions(kubectl, {"pause", "--f"}),

@@ -35,7 +35,8 @@ class DataVolumeTest : public OwnPodTest {
     }
     std::filesystem::create_directories(path("raft"));
     std::ofstream file(path("raft/raft.db"));
-    for (const Piece& piece : write_bolt(buckets).value_or(Pieces{})) {
+    const auto pieces = write_bolt(buckets);
+    for (const Piece& piece : pieces.value()) {
       file << piece.own << piece.borrowed;
     }
     file << std::string(mebibytes << 20, 'x');

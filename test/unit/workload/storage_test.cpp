@@ -85,7 +85,7 @@ TEST(Storage, AVolumeThatCannotGrowIsNamedWithWhatItHas) {
 TEST(Storage, AnotherClassIsNamedUnlessOneOfThemIsTheDefault) {
   const auto decision = decide_storage(asks_for("slow"), claim("1Gi"));
   EXPECT_EQ(decision.reason, "StorageClassChangeNotSupported");
-  EXPECT_NE(decision.message.find("back to fast"), std::string::npos);
+  EXPECT_NE(decision.message.find("storageClassName to fast"), std::string::npos);
   EXPECT_EQ(decide_storage(asks_for("fast"), claim("1Gi")).kind, StorageDecisionKind::Settled);
   EXPECT_EQ(decide_storage(asks_for("slow"), claim("1Gi", "")).kind, StorageDecisionKind::Settled);
   EXPECT_EQ(decide_storage(make_cluster(true), claim("1Gi")).kind, StorageDecisionKind::Settled);
