@@ -117,8 +117,11 @@ Operation replacement(const Object& object,
   Operation made{.kind = "replacement", .what = "of volumes"};
   if (!api::replaces_volumes(status)) {
     if (condition.reason == "ReplacementFailed") {
-      set_failure(made, {last.reason, last.message, last.ended_at.value_or(api::WallTime{})});
-      made.next = next;
+      // The condition has the cause, and the way out that fits it.
+      made.stopped = true;
+      made.reason = "ReplacementFailed";
+      made.problem = text(condition.message);
+      made.next = "do what this says.";
     } else {
       made.waits_for = text(condition.message);
     }

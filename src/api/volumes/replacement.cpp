@@ -1,5 +1,6 @@
 #include "baokeeper/api/volumes/replacement.hpp"
 
+#include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/quantity.hpp"
 
 #include <fmt/format.h>
@@ -82,6 +83,12 @@ std::int64_t least_volume_bytes(std::int64_t data_bytes) {
   // than it. The Raft log begins to grow at once.
   constexpr std::int64_t kForTheLog = std::int64_t{48} << 20;
   return data_bytes + (data_bytes / 2) + kForTheLog;
+}
+
+std::string why_no_standby_replaces() {
+  return fmt::format(
+      "The servers of a standby have no votes to move, so they get new volumes by hand: {}.",
+      manual_page("docs/operations/volumes.md#standbys-and-read-replicas"));
 }
 
 std::string replace_command(std::string_view ns, std::string_view name, std::string_view server) {

@@ -150,8 +150,10 @@ int run_replace(World& world, const Request& request) {
   const std::string server = names_one ? server_named(*cluster, request.names[1]) : "";
   if (names_one && server.empty()) {
     return fail(world,
-                name + " has no server " + printable(request.names[1]) + ". Its servers are " +
-                    api::pod_name(*cluster, 0) + " to " +
+                name + " has no server " + printable(request.names[1]) +
+                    (cluster->replicas() == 1
+                         ? ". Its server is "
+                         : ". Its servers are " + api::pod_name(*cluster, 0) + " to ") +
                     api::pod_name(*cluster, cluster->replicas() - 1) + ".",
                 kMistyped);
   }
@@ -160,6 +162,9 @@ int run_replace(World& world, const Request& request) {
     return fail(world,
                 "A replacement is under way already. Follow it: " +
                     command_for("status", name, flags) + " -w");
+  }
+  if (api::is_in(api::State::Standby, *cluster)) {
+    return fail(world, api::why_no_standby_replaces() + " Nothing was changed.");
   }
   if (!retries && !may_ask_for(world, api::Action::ReplaceVolumes, *object)) {
     return kNotDone;

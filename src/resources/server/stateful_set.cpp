@@ -67,7 +67,7 @@ array claim_templates(const api::Cluster& cluster, const Object& pods) {
 }
 
 /// An apply would remove what spec no longer has: keys of storage.metadata, the class of the
-/// audit volumes, and the mark of a cluster that waited for a snapshot.
+/// volumes, and the mark of a cluster that waited for a snapshot.
 bool has_nothing_removed(const array& present, const array& wanted) {
   const auto keys_of = [](const array& templates) {
     return kube::annotation_of(templates.front().as_object(), api::kClaimMetadataAnnotation);
@@ -75,10 +75,14 @@ bool has_nothing_removed(const array& present, const array& wanted) {
   const auto audit_class = [](const array& templates) {
     return kube::text_at(templates.back().as_object(), {"spec", "storageClassName"});
   };
+  const auto data_class = [](const array& templates) {
+    return kube::text_at(templates.front().as_object(), {"spec", "storageClassName"});
+  };
   const auto mark_of = [](const array& templates) {
     return kube::annotation_of(templates.front().as_object(), api::kUnusedVolumeAnnotation);
   };
   return keys_of(present) == keys_of(wanted) && mark_of(present) == mark_of(wanted) &&
+         data_class(present) == data_class(wanted) &&
          (wanted.size() == 1 || audit_class(present) == audit_class(wanted));
 }
 

@@ -17,7 +17,8 @@ std::string ways_out(const api::Cluster& cluster,
   const char* const give_up =
       edited ? "take the edit of spec.storage back" : "remove spec.storage.replace";
   if (replacement.reason == "DataDoesNotFit" || replacement.reason == "ReplacementImpossible") {
-    return fmt::format("To give up, {}. More: {}.", give_up, more);
+    return fmt::format(
+        "It begins again when you have changed that. To give up, {}. More: {}.", give_up, more);
   }
   return fmt::format(
       "To try again: {}. To give up, {}. More: {}.",
@@ -59,7 +60,11 @@ status::Replacing ended_replacement(const api::Replacement& last) {
     return {false, "VolumesReplaced", last.message};
   }
   if (last.result == Failed || last.result == Cancelled) {
-    return {false, "ReplacementCancelled", "No replacement is asked for any more. " + last.message};
+    return {false,
+            "ReplacementCancelled",
+            fmt::format("The servers keep their volumes. The last replacement {}, and spec no "
+                        "longer asks for it.",
+                        last.result == Failed ? "failed" : "was cancelled")};
   }
   return {};
 }
@@ -86,6 +91,13 @@ ReplacementFacts replacement_facts(const api::Cluster& cluster,
   }
   if (!edited && !api::is_new_request(wanted, last)) {
     return {.condition = last ? ended_replacement(*last) : status::Replacing{}};
+  }
+  if (api::is_in(api::State::Standby, cluster)) {
+    return {.condition = {false,
+                          "ReplacementFailed",
+                          api::why_no_standby_replaces() +
+                              " Remove spec.storage.replace, or it begins after a switch-over."},
+            .needs_person = true};
   }
   const auto blocker = api::blocker(api::Action::ReplaceVolumes, cluster, known);
   return {.condition = {false,

@@ -49,6 +49,9 @@ std::string fitting_revision(std::string_view cluster, const std::string& revisi
 /// The smallest volume on which a server with this much data starts and has room to work.
 std::int64_t least_volume_bytes(std::int64_t data_bytes);
 
+/// Whole sentences, with the way out.
+std::string why_no_standby_replaces();
+
 /// The command that asks for a replacement, or for another attempt.
 std::string replace_command(std::string_view ns,
                             std::string_view name,

@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace baokeeper::operations::blue_green {
 namespace {
 
@@ -95,11 +97,10 @@ std::optional<Step> decide_changed_wish(const Record& record, const Observation&
       is_closed(status, seen)) {
     return std::nullopt;
   }
-  return cancel(
-      record,
-      seen,
-      "ReplacementCancelled",
-      withdrawn ? "spec.storage.replace was removed." : "spec.storage asks for other volumes now.");
+  return cancel(record,
+                seen,
+                "ReplacementCancelled",
+                withdrawn ? "spec.storage.replace was removed." : "spec.storage was edited again.");
 }
 
 Step decide_rejoining(const Record& record, const Observation& seen) {
@@ -133,13 +134,21 @@ Step decide_rejoining(const Record& record, const Observation& seen) {
 }
 
 std::optional<Trouble> filled_green(const Observation& seen) {
+  const bool replays =
+      std::ranges::any_of(seen.blue.pods,
+                          [](const auto& entry) { return entry.second.has_whole_log; }) &&
+      std::ranges::any_of(seen.green.pods,
+                          [](const auto& entry) { return entry.second.has_whole_log; });
   for (const auto& [ordinal, pod] : seen.green.pods) {
     if (pod.room >= VolumeRoom::NearlyFull) {
       return Trouble{
           "DataDoesNotFit",
-          fmt::format("{} has filled its new volume. Raise spec.storage.size, which is {}.",
-                      pod.name,
-                      seen.wish.volumes.size),
+          fmt::format(
+              "{} has filled its new volume{}. Raise spec.storage.size, which is {}{}.",
+              pod.name,
+              replays ? ", because it had to replay the whole Raft log" : "",
+              seen.wish.volumes.size,
+              replays ? ", and ask for a replacement. Afterwards you can lower it again" : ""),
           ordinal};
     }
   }

@@ -1,0 +1,168 @@
+"""One cluster with much data, in the sandbox: it is backed up, restored, emptied and given new volumes.
+
+Each operation is also done by hand on the same servers, while the operator is paused. Prints JSON.
+
+usage: data_run.py MEBIBYTES LEASES
+"""
+
+import concurrent.futures
+import http.client
+import json
+import pathlib
+import sys
+import time
+from collections.abc import Callable
+from typing import Any
+
+from dev.sandbox import DATA, world
+from dev.stage.clients import backing_up, openbao, replacing, restoring
+from dev.stage.clients.cluster import Cluster
+from dev.stage.clients.writer import Writer
+from dev.stage.waiting import until
+
+NAMESPACE = "demo"
+PATIENCE_SECONDS = 900
+LOGIN_THREADS = 8
+PIECE = 1 << 20
+
+
+def timed(what: str, work: Callable[[], Any]) -> float:
+    began = time.monotonic()
+    work()
+    seconds = time.monotonic() - began
+    print(f"  {what}: {seconds:.1f} s", file=sys.stderr, flush=True)
+    return seconds
+
+
+def make_leases(cluster: Cluster, count: int) -> None:
+    leader, token = cluster.leader_endpoint(), cluster.token()
+
+    def create(many: int) -> None:
+        connection = leader.connect(60)
+        for _ in range(many):
+            body = {"ttl": "24h", "policies": ["default"]}
+            status, answer = openbao.send(connection, "POST", "auth/token/create-orphan", body, token)
+            if status != 200:
+                raise RuntimeError(f"a token was refused with {status}: {answer}")
+        connection.close()
+
+    with concurrent.futures.ThreadPoolExecutor(LOGIN_THREADS) as pool:
+        list(pool.map(create, [count // LOGIN_THREADS] * LOGIN_THREADS))
+
+
+def wait_ready(cluster: Cluster) -> None:
+    def is_ready() -> bool:
+        ready = cluster.condition("Ready")
+        return bool(ready.get("status") == "True" and cluster.is_running() and restoring.is_let_go(cluster))
+
+    until(f"{cluster} to be Ready", is_ready, PATIENCE_SECONDS, 0.1, last=cluster.describe)
+
+
+def download(cluster: Cluster, file: pathlib.Path) -> None:
+    connection = cluster.leader_endpoint().connect(PATIENCE_SECONDS)
+    connection.request("GET", "/v1/sys/storage/raft/snapshot", headers={"X-Vault-Token": cluster.token()})
+    answer = connection.getresponse()
+    with file.open("wb") as out:
+        while piece := answer.read(PIECE):
+            out.write(piece)
+    connection.close()
+
+
+def mark(cluster: Cluster, value: str) -> None:
+    """Every server has it, so that a restore is seen to take it away again."""
+    until("the mark to be written", lambda: cluster.write(cluster.leader_endpoint(), "mark", value), PATIENCE_SECONDS)
+    wait_marked(cluster, value)
+
+
+def wait_marked(cluster: Cluster, value: str) -> None:
+    def all_have_it() -> bool:
+        servers = cluster.servers().values()
+        return len(servers) == 3 and all(cluster.read(server, "mark") == value for server in servers)
+
+    until(f"all servers to serve mark {value}", all_have_it, PATIENCE_SECONDS, 0.1, last=cluster.describe)
+
+
+def restore_by_hand(cluster: Cluster, file: pathlib.Path) -> None:
+    """From a file beside the leader, until all servers answer with its data and follow a new write."""
+    connection: http.client.HTTPConnection = cluster.leader_endpoint().connect(PATIENCE_SECONDS)
+    connection.blocksize = PIECE
+    headers = {"X-Vault-Token": cluster.token(), "Content-Length": str(file.stat().st_size)}
+    with file.open("rb") as content:
+        connection.request("POST", "/v1/sys/storage/raft/snapshot", content, headers)
+    if (status := connection.getresponse().status) != 204:
+        raise RuntimeError(f"the restore was refused with {status}")
+    wait_marked(cluster, "stored")
+    mark(cluster, "restored")
+
+
+def back_up(cluster: Cluster, count: int) -> str:
+    backing_up.ask(cluster, f"number-{count}")
+    return str(backing_up.wait_good(cluster, count, PATIENCE_SECONDS)["lastBackupName"])
+
+
+def restore(cluster: Cluster, store: backing_up.ObjectStore, key: str) -> None:
+    restoring.create(cluster, "undo", store, key)
+    restoring.wait_over(cluster, "undo", seconds=PATIENCE_SECONDS)
+    wait_ready(cluster)
+    wait_marked(cluster, "stored")
+
+
+def size_after_fresh_restore(cluster: Cluster, store: backing_up.ObjectStore, key: str) -> int:
+    copy = Cluster(NAMESPACE, "fresh")
+    restoring.copy_seal_key(cluster, copy)
+    restoring.create_fresh(copy, "fresh", store, key, "Retain")
+    until("the fresh restore", lambda: restoring.status(copy, "fresh").get("phase") in restoring.OVER, PATIENCE_SECONDS)
+    if (found := restoring.status(copy, "fresh"))["phase"] != "Completed":
+        raise RuntimeError(f"the fresh restore has not completed: {found}")
+    size = replacing.used_bytes(copy, "fresh-0")
+    copy.change(deletionPolicy="DeleteAll")
+    copy.delete()
+    return size
+
+
+def replace(cluster: Cluster) -> dict[str, float]:
+    with Writer(cluster) as writer:
+        until("the first writes", lambda: writer.writes_since(0) > 10)
+        began = time.monotonic()
+        cluster.change(storage={"storageClassName": "fast"})
+        seconds = timed("replacement", lambda: replacing.wait_replaced(cluster, PATIENCE_SECONDS))
+        gap = writer.gap_since(began)[0]
+    size = max(replacing.used_bytes(cluster, name) for name in cluster.servers())
+    return {"replace": seconds, "gap": gap, "lost": len(writer.lost()), "replaced_bytes": size}
+
+
+def main(mebibytes: int, leases: int) -> None:
+    cluster, file = Cluster(NAMESPACE, "vault"), DATA / "by-hand.snap"
+    found: dict[str, float] = {}
+    with world.running(lambda: None), backing_up.ObjectStore() as store:
+        store.credentials(NAMESPACE)
+        backup = {"schedule": backing_up.NIGHTLY, "target": store.target()}
+        cluster.create(3, storage={"size": "20Gi"}, backup=backup).wait_running().wait_voters(3)
+        values = replacing.write_bulk(cluster, mebibytes << 20)
+        timed("leases", lambda: make_leases(cluster, leases))
+        mark(cluster, "stored")
+
+        found["download"] = timed("download by hand", lambda: download(cluster, file))
+        found["backup"] = timed("backup", lambda: back_up(cluster, 1))
+        key = backing_up.status(cluster)["lastBackupName"]
+        found["snapshot_bytes"] = store.path(key).stat().st_size
+
+        mark(cluster, "later")
+        found["restore"] = timed("restore", lambda: restore(cluster, store, key))
+        mark(cluster, "later")
+        cluster.change(paused=True)
+        cluster.wait_condition("Paused", "Paused")
+        found["bare_restore"] = timed("restore by hand", lambda: restore_by_hand(cluster, file))
+        file.unlink()
+        cluster.change(paused=False)
+        wait_ready(cluster)
+
+        replacing.delete_nine_tenths(cluster, values)
+        found["old_bytes"] = replacing.used_bytes(cluster, cluster.leader())
+        found["fresh_bytes"] = size_after_fresh_restore(cluster, store, back_up(cluster, 2))
+        found |= replace(cluster)
+    print(json.dumps(found), flush=True)
+
+
+if __name__ == "__main__":
+    main(int(sys.argv[1]), int(sys.argv[2]))
