@@ -93,7 +93,7 @@ constexpr auto kRunners = std::to_array<RunnerRow>({
     {"standby", make_runner<OfClusters<standby::Memory, standby::begin>>},
     {"recovery", make_runner<OfClusters<ClusterMemory, recovery::begin>>},
     {"move-in", make_runner<OfClusters<move_in::Memory, move_in::begin>>},
-    {"rehearsal", make_runner<OfClusters<ClusterMemory, rehearsal::begin>>},
+    {"rehearsal", make_runner<OfClusters<upgrade::Memory, rehearsal::begin>>},
     {"rolling-upgrade", make_runner<OfClusters<upgrade::Memory, upgrade::begin>>},
     {"blue-green", make_runner<OfClusters<blue_green::Memory, blue_green::begin>>},
     {"backup", make_runner<OfClusters<backup::Memory, backup::begin>>},

@@ -19,6 +19,7 @@ ClusterStatus read_status(const kube::Object& cluster) {
   table.add_group(key.backup, status.backup, api::describe);
   table.add_group(key.recovery, status.recovery, api::describe);
   table.add(key.standby, status.standby);
+  table.add(key.rehearsal, status.rehearsal);
   if (const auto* upgrade = at(from, key.upgrade).if_object()) {
     status.upgrade = MemberTable::read<api::UpgradeStatus>(*upgrade);
   }

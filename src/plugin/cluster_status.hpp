@@ -9,6 +9,7 @@
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/api/raft/standby.hpp"
+#include "baokeeper/api/rehearsal/rehearsal.hpp"
 
 #include <optional>
 #include <string>
@@ -27,6 +28,7 @@ struct ClusterStatus {
   api::BackupStatus backup;
   api::RecoveryStatus recovery;
   std::optional<api::StandbyStatus> standby;
+  std::optional<api::RehearsalStatus> rehearsal;
 
   // For display, because the enums of the structs hold only the phases of this release.
   std::string upgrade_phase;

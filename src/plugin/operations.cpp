@@ -170,6 +170,37 @@ Operation taken_back(const ClusterStatus& cluster,
                   command_for("upgrade", name, " " + text(cluster.release.version) + flags)};
 }
 
+/// The rehearsal that runs, that an upgrade waits for, or that has stopped one.
+std::optional<Operation> rehearsal(const Object& cluster,
+                                   const ClusterStatus& status,
+                                   const std::string& flags) {
+  const auto parsed = api::parse_cluster(cluster);
+  const auto& known = status.rehearsal;
+  if (!parsed) {
+    return std::nullopt;
+  }
+  const bool stopped = api::is_in(api::State::RehearsalStopped, *parsed);
+  const bool runs = known && !known->has_ended();
+  if (!runs && !stopped && !api::is_in(api::State::Rehearsing, *parsed)) {
+    return std::nullopt;
+  }
+  const std::string from = text(status.release.version);
+  Operation made{.kind = "rehearsal",
+                 .what = from + " to " + text(runs ? known->target_version : parsed->version())};
+  if (runs) {
+    made.step = enum_name(known->phase);
+    made.waits_for = text(known->waiting_for);
+    made.since = time_text(known->phase_started_at);
+  } else if (stopped && known && !api::overrides_rehearsal(*parsed)) {
+    const std::string& name = parsed->key.name;
+    set_failure(made, {known->reason, known->message, known->completion_time.value_or(Time{})});
+    made.next = "no server has changed. Stay with " + from + ": " +
+                command_for("upgrade rollback", name, flags) + "\nor " + retry_words(name, flags) +
+                "\nor accept it: " + manual_page("docs/operations/rehearsal.md#it-stopped");
+  }
+  return made;
+}
+
 Operation broken_glass(const ClusterStatus& cluster,
                        std::string_view name,
                        const std::string& flags) {
@@ -241,6 +272,8 @@ std::vector<Operation> operations_of(const Object& cluster, const std::string& f
     found.push_back(blue_green(status, name, flags));
   } else if (status.upgrade && status.upgrade->phase != api::UpgradePhase::Done) {
     found.push_back(rolling(status, name, flags));
+  } else if (auto rehearsed = rehearsal(cluster, status, flags)) {
+    found.push_back(std::move(*rehearsed));
   } else if (status.blue_green.failed_target) {
     found.push_back(taken_back(status, name, flags));
   } else if (auto other = status.upgrade ? std::nullopt : registered(cluster)) {

@@ -11,6 +11,7 @@
 
 #include <algorithm>
 #include <array>
+#include <span>
 #include <utility>
 
 namespace baokeeper::snapshot {
@@ -29,6 +30,20 @@ constexpr std::array<std::string_view, 10> kNotForCopy{kRecoveryKeyEntry,
                                                        "sys/quotas/",
                                                        "core/audit",
                                                        "core/local-audit"};
+
+constexpr std::array<std::string_view, 4> kNotForRehearsal{
+    kRecoveryKeyEntry, kRecoveryConfigEntry, "core/audit", "core/local-audit"};
+constexpr std::array<std::string_view, 1> kLeaseEntries{"sys/expire/"};
+
+bool begins_in_any_namespace(std::string_view key, std::span<const std::string_view> starts) {
+  constexpr std::string_view kNamespaces = "namespaces/";
+  if (const auto end = key.find('/', kNamespaces.size());
+      key.starts_with(kNamespaces) && end != std::string_view::npos) {
+    key.remove_prefix(end + 1);
+  }
+  return std::ranges::any_of(starts,
+                             [key](std::string_view start) { return key.starts_with(start); });
+}
 
 Error not_graftable(const Finding& finding) {
   return make_error(ErrorKind::Malformed, finding.message);
@@ -73,14 +88,11 @@ std::string stored_entry(std::string_view key, std::string_view value) {
   return as_varint(message.size()) + message;
 }
 
-bool is_for_copy(std::string_view key) {
-  constexpr std::string_view kNamespaces = "namespaces/";
-  if (const auto end = key.find('/', kNamespaces.size());
-      key.starts_with(kNamespaces) && end != std::string_view::npos) {
-    key.remove_prefix(end + 1);
-  }
-  return std::ranges::none_of(kNotForCopy,
-                              [key](std::string_view start) { return key.starts_with(start); });
+bool is_for_copy(std::string_view key) { return !begins_in_any_namespace(key, kNotForCopy); }
+
+bool is_for_rehearsal(std::string_view key, bool with_leases) {
+  return !begins_in_any_namespace(key, kNotForRehearsal) &&
+         (with_leases || !begins_in_any_namespace(key, kLeaseEntries));
 }
 
 struct Surveyor::State {

@@ -11,6 +11,10 @@
 
 namespace baokeeper::inventory {
 
+/// A server gives a list of 100,000 leases or entities only whole, so its client must take answers
+/// of so many bytes.
+inline constexpr std::size_t kLargestAnswer = std::size_t{48} << 20;
+
 /// For each kind in each place. A part that reaches one says so.
 struct Bounds {
   std::size_t names = 5000;

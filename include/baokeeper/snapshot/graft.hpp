@@ -20,6 +20,11 @@ namespace baokeeper::snapshot {
 /// quota, which could refuse its reads.
 bool is_for_copy(std::string_view key);
 
+/// The same for the copy of a rehearsal, which is to start as the servers would. It gets no
+/// recovery key, and no audit device, which it could not reach. `with_leases`: it is known to be
+/// isolated.
+bool is_for_rehearsal(std::string_view key, bool with_leases);
+
 /// Whether the new snapshot gets the entry with this storage key.
 using Keep = std::function<bool(std::string_view key)>;
 

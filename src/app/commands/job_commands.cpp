@@ -78,6 +78,7 @@ void add_job_commands(CLI::App& root, Chosen& chosen) {
   add_restore(*job, chosen);
   add_list(*job, chosen);
   add_secrets(*job, chosen);
+  add_rehearse(*job, chosen);
   add_take_over(*job, chosen);
 }
 

@@ -5,6 +5,7 @@
 #include "commands.hpp"
 
 #include "baokeeper/job/login_inputs.hpp"
+#include "baokeeper/job/one_secret.hpp"
 #include "baokeeper/job/result.hpp"
 #include "baokeeper/job/server_inputs.hpp"
 #include "baokeeper/job/store_inputs.hpp"
@@ -13,6 +14,7 @@ namespace baokeeper::app {
 
 void add_server_flags(CLI::App& command, job::ServerFlags& flags);
 void add_login_flags(CLI::App& command, job::LoginFlags& flags);
+void add_reader_flags(CLI::App& command, job::ReaderFlags& flags);
 void add_store_flags(CLI::App& command, job::StoreFlags& flags);
 
 /// Leaves the result in `message_file` and in the log, and gives the exit code: 0: done, or nothing
@@ -29,6 +31,8 @@ void add_restore(CLI::App& job, Chosen& chosen);
 void add_list(CLI::App& job, Chosen& chosen);
 /// `baokeeper job secrets|idle`
 void add_secrets(CLI::App& job, Chosen& chosen);
+/// `baokeeper job rehearse STAGE`
+void add_rehearse(CLI::App& job, Chosen& chosen);
 /// `baokeeper job take-over|give-back`
 void add_take_over(CLI::App& job, Chosen& chosen);
 

@@ -17,6 +17,9 @@ namespace baokeeper::app {
 
 class JobProcess {
  public:
+  explicit JobProcess(const net::HttpClientLimits& limits = bao::http_limits())
+      : http_(context_, clock_, limits) {}
+
   boost::asio::io_context& context() { return context_; }
   async::Clock& clock() { return clock_; }
   bao::HttpClient& bao() { return bao_; }
@@ -44,7 +47,7 @@ class JobProcess {
 
   boost::asio::io_context context_{1};
   async::RealClock clock_{context_};
-  net::HttpClient http_{context_, clock_, bao::http_limits()};
+  net::HttpClient http_;
   bao::HttpClient bao_{http_, clock_};
   async::TaskGroup group_{context_};
 };

@@ -57,6 +57,14 @@ int wait_for_sigterm() {
 
 }  // namespace
 
+void add_reader_flags(CLI::App& command, job::ReaderFlags& flags) {
+  add_server_flags(command, flags.live);
+  command.get_option("--server-name")->envname("TLS_SERVER_NAME");
+  command.add_option("--copy", flags.copy, "Name of the copy")->envname("COPY_NAME");
+  command.add_option("--copy-server-name", flags.copy_server_name, "Name in its certificate")
+      ->envname("COPY_SERVER_NAME");
+}
+
 void add_secrets(CLI::App& job, Chosen& chosen) {
   job.add_subcommand("idle", "Keeps the pod for `job secrets` running")->callback([&chosen] {
     chosen = wait_for_sigterm;
@@ -64,11 +72,7 @@ void add_secrets(CLI::App& job, Chosen& chosen) {
   auto* command = job.add_subcommand(
       "secrets", "Answers one request of `kubectl baokeeper restore --path` from standard input");
   auto flags = std::make_shared<job::ReaderFlags>();
-  add_server_flags(*command, flags->live);
-  command->get_option("--server-name")->envname("TLS_SERVER_NAME");
-  command->add_option("--copy", flags->copy, "Name of the copy")->envname("COPY_NAME");
-  command->add_option("--copy-server-name", flags->copy_server_name, "Name in its certificate")
-      ->envname("COPY_SERVER_NAME");
+  add_reader_flags(*command, *flags);
   command->callback([&chosen, flags] {
     // The reader of a cluster without TLS has no name to verify.
     flags->live.tls = flags->live.tls && !flags->live.server_name.empty();

@@ -1,7 +1,6 @@
 #include "copy_login.hpp"
 
 #include "../common/input_text.hpp"
-#include "../common/leader_search.hpp"
 #include "kv_client.hpp"
 
 #include "baokeeper/api/one_secret/copy.hpp"
@@ -65,10 +64,7 @@ Result<Servers> servers_of(const ServerFlags& flags) {
 
 }  // namespace
 
-async::Task<Result<ReaderInputs>> find_reader_inputs(boost::asio::io_context& context,
-                                                     async::Clock& clock,
-                                                     bao::Client& client,
-                                                     ReaderFlags flags) {
+Result<ReaderInputs> read_copy_inputs(const ReaderFlags& flags) {
   ServerFlags of_copy;
   of_copy.ns = flags.live.ns;
   of_copy.cluster = flags.copy;
@@ -76,13 +72,34 @@ async::Task<Result<ReaderInputs>> find_reader_inputs(boost::asio::io_context& co
   of_copy.ca_file = flags.copy_ca_file;
   of_copy.server_name = flags.copy_server_name;
   const auto copy = servers_of(of_copy);
-  CO_RETURN_IF_ERROR(copy);
-  const auto live = servers_of(flags.live);
-  CO_RETURN_IF_ERROR(live);
+  RETURN_IF_ERROR(copy);
   auto key = text_of(flags.recovery_key_file, "--recovery-key-file");
-  CO_RETURN_IF_ERROR(key);
-  LeaderSearch search(context, clock, client, *live);
-  const auto leader = co_await search.find(clock.now() + kReaderPatience);
+  RETURN_IF_ERROR(key);
+  ReaderInputs inputs{{}, copy->begin()->second, Sensitive<std::string>(std::move(key).value())};
+  inputs.copy.port = api::kReaderPort;
+  return inputs;
+}
+
+async::Task<Result<Leader>> find_live_leader(boost::asio::io_context& context,
+                                             async::Clock& clock,
+                                             bao::Client& client,
+                                             ServerFlags live) {
+  const auto servers = servers_of(live);
+  CO_RETURN_IF_ERROR(servers);
+  LeaderSearch search(context, clock, client, *servers);
+  co_return co_await search.find(clock.now() + kReaderPatience);
+}
+
+async::Task<Result<ReaderInputs>> find_reader_inputs(boost::asio::io_context& context,
+                                                     async::Clock& clock,
+                                                     bao::Client& client,
+                                                     ReaderFlags flags) {
+  auto inputs = read_copy_inputs(flags);
+  CO_RETURN_IF_ERROR(inputs);
+  const auto leader = co_await find_live_leader(context, clock, client, flags.live);
+  if (leader.is(ErrorKind::Misconfigured)) {
+    co_return leader.error();
+  }
   if (!leader.ok()) {
     co_return make_error(ErrorKind::NoLeader,
                          fmt::format("Cluster {} must have a leader, which says what you may "
@@ -90,9 +107,7 @@ async::Task<Result<ReaderInputs>> find_reader_inputs(boost::asio::io_context& co
                                      flags.live.cluster,
                                      leader.error().message));
   }
-  ReaderInputs inputs{
-      leader->at, copy->begin()->second, Sensitive<std::string>(std::move(key).value())};
-  inputs.copy.port = api::kReaderPort;
+  inputs.value().live = leader->at;
   co_return inputs;
 }
 

@@ -2,9 +2,18 @@
 // Reactor thread only.
 #pragma once
 
+#include "../common/leader_search.hpp"
+
 #include "baokeeper/job/one_secret.hpp"
 
 namespace baokeeper::job {
+
+/// Reads the copy's files, and leaves `live` empty.
+Result<ReaderInputs> read_copy_inputs(const ReaderFlags& flags);
+async::Task<Result<Leader>> find_live_leader(boost::asio::io_context& context,
+                                             async::Clock& clock,
+                                             bao::Client& client,
+                                             ServerFlags live);
 
 /// Tries for half a minute: a server says "sealed" for a moment after a restore, and a network
 /// plugin applies the policies of a new pod with some delay.

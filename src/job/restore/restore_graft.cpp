@@ -1,7 +1,5 @@
 #include "restore_graft.hpp"
 
-#include "baokeeper/snapshot/graft.hpp"
-
 #include <utility>
 
 namespace baokeeper::job {
@@ -20,8 +18,9 @@ class GraftedBytes final : public bao::Stream {
  public:
   GraftedBytes(std::unique_ptr<bao::Stream> source,
                const snapshot::Survey& survey,
-               std::string recovery)
-      : source_(std::move(source)), graft_(survey, std::move(recovery)) {}
+               std::string recovery,
+               snapshot::Keep keep)
+      : source_(std::move(source)), graft_(survey, std::move(recovery), std::move(keep)) {}
 
   std::uint64_t size() const { return graft_.size(); }
 
@@ -46,8 +45,9 @@ class GraftedBytes final : public bao::Stream {
   snapshot::Graft graft_;
 };
 
-async::Task<Result<snapshot::Survey>> survey_of(std::unique_ptr<bao::Stream> source) {
-  snapshot::Surveyor surveyor;
+async::Task<Result<snapshot::Survey>> survey_of(std::unique_ptr<bao::Stream> source,
+                                                snapshot::Keep keep) {
+  snapshot::Surveyor surveyor(std::move(keep));
   for (;;) {
     const auto piece = co_await source->next();
     CO_RETURN_IF_ERROR(piece);
@@ -91,19 +91,20 @@ async::Task<Result<Done>> check_seal(bao::Client& client,
 async::Task<Result<Grafted>> graft_for(bao::Client& client,
                                        bao::Endpoint at,
                                        bao::Token token,
-                                       const StagedFile& file) {
-  const auto staged = co_await survey_of(file.read());
+                                       const StagedFile& file,
+                                       snapshot::Keep keep) {
+  const auto staged = co_await survey_of(file.read(), keep);
   CO_RETURN_IF_ERROR(staged);
   const auto fits = co_await check_seal(client, at, token, snapshot::seal_probe(*staged));
   CO_RETURN_IF_ERROR(fits);
   auto own = co_await client.snapshot(std::move(at), std::move(token));
   CO_RETURN_IF_ERROR(own);
-  const auto empty = co_await survey_of(std::move(own).value());
+  const auto empty = co_await survey_of(std::move(own).value(), keep);
   CO_RETURN_IF_ERROR(empty);
   if (empty->recovery.empty()) {
     co_return make_error(ErrorKind::Misconfigured, "the empty copy has no recovery key");
   }
-  auto content = std::make_unique<GraftedBytes>(file.read(), *staged, empty->recovery);
+  auto content = std::make_unique<GraftedBytes>(file.read(), *staged, empty->recovery, keep);
   const std::uint64_t size = content->size();
   co_return Grafted{std::move(content), size};
 }

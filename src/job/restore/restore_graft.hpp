@@ -5,6 +5,7 @@
 #include "staged_file.hpp"
 
 #include "baokeeper/bao/client.hpp"
+#include "baokeeper/snapshot/graft.hpp"
 
 #include <cstdint>
 #include <memory>
@@ -20,6 +21,7 @@ struct Grafted {
 async::Task<Result<Grafted>> graft_for(bao::Client& client,
                                        bao::Endpoint at,
                                        bao::Token token,
-                                       const StagedFile& file);
+                                       const StagedFile& file,
+                                       snapshot::Keep keep = snapshot::is_for_copy);
 
 }  // namespace baokeeper::job

@@ -3,6 +3,7 @@
 // with its tools end before it.
 #pragma once
 
+#include "baokeeper/inventory/take.hpp"
 #include "baokeeper/mover/steps.hpp"
 
 namespace baokeeper::mover {
@@ -19,7 +20,7 @@ class WideClient {
  private:
   static net::HttpClientLimits limits() {
     net::HttpClientLimits limits = bao::http_limits();
-    limits.body = std::size_t{48} << 20;
+    limits.body = inventory::kLargestAnswer;
     return limits;
   }
 

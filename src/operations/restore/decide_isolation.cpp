@@ -4,6 +4,7 @@
 // policy lets its pod out, and that pod has seen a forbidden connection fail.
 #include "decide_parts.hpp"
 
+#include "baokeeper/api/rehearsal/copy.hpp"
 #include "baokeeper/api/restore_test.hpp"
 
 #include <fmt/format.h>
@@ -13,6 +14,9 @@ namespace {
 
 /// A restore test's fields stand in its cluster's spec.
 std::string isolation_field(const api::Restore& restore, std::string_view member) {
+  if (restore.annotations.contains(std::string(api::kRehearsalOfAnnotation))) {
+    return fmt::format("spec.upgrade.rehearsal.isolation.{}", member);
+  }
   const bool of_test = restore.annotations.contains(std::string(api::kRestoreTestOfAnnotation));
   return fmt::format("spec.{}isolation.{}", of_test ? "backup.restoreTest." : "", member);
 }

@@ -127,6 +127,9 @@ Step decide(const Record& record, const Observation& seen) {
   if (const auto step = decide_snapshot_end(record, seen)) {
     return *step;
   }
+  if (const auto step = decide_rehearsal_first(record, seen)) {
+    return *step;
+  }
   if (upgrade.failure) {
     return decide_failed(record, seen);
   }

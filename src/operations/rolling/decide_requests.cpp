@@ -141,6 +141,18 @@ Step decide_idle(const Record& record, const Observation& seen) {
   return act(Act::AcquireLock, claim.message);
 }
 
+std::optional<Step> decide_rehearsal_first(const Record& record, const Observation& seen) {
+  if (!seen.wish.rehearsal_first || seen.wish.paused || !record.upgrade->step_down_pod.empty() ||
+      !is_untouched(record, seen)) {
+    return std::nullopt;
+  }
+  return clear_away(record, seen)
+      .value_or(note(
+          Note::Abandon,
+          -1,
+          fmt::format("The upgrade to {} begins anew after its rehearsal.", seen.wish.version)));
+}
+
 std::optional<Step> decide_overtaken(const Record& record, const Observation& seen) {
   const api::UpgradeStatus& upgrade = *record.upgrade;
   if ((!is_midway(record) && !is_revert(upgrade)) ||

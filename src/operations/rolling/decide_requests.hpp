@@ -32,4 +32,8 @@ std::optional<Step> decide_overtaken(const Record& record, const Observation& se
 /// The retry that spec asks for and nobody has answered; as it is kept in status. "" for none.
 std::string pending_retry(const Record& record, const Observation& seen);
 
+/// Ends an upgrade that has changed no server, where spec now asks for what has to be rehearsed
+/// first: another target, or another attempt. REQUIRES: record.upgrade
+std::optional<Step> decide_rehearsal_first(const Record& record, const Observation& seen);
+
 }  // namespace baokeeper::operations::upgrade

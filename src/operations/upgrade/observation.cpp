@@ -1,6 +1,7 @@
 #include "observation.hpp"
 
 #include "baokeeper/api/key_rotation.hpp"
+#include "baokeeper/api/rehearsal/rehearsal.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/resources/audit_history.hpp"
 #include "baokeeper/servers/circumstances.hpp"
@@ -56,6 +57,7 @@ Wish wish_of(const api::Cluster& cluster, std::string_view repository) {
   wish.paused = cluster.paused();
   wish.rolling = text_at(upgrade, schema::kUpgrade.strategy) != "BlueGreen";
   wish.snapshot_first = flag_at(upgrade, schema::kUpgrade.preUpgradeSnapshot);
+  wish.rehearsal_first = api::rehearsal_need(cluster) != api::RehearsalNeed::None;
   wish.pod_update = text_at(upgrade, schema::kUpgrade.podUpdate) == "Replace"
                         ? PodUpdate::Replace
                         : PodUpdate::InPlaceIfPossible;

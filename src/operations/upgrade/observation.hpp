@@ -45,6 +45,7 @@ struct Wish {
   bool paused = false;
   bool rolling = true;  // spec.upgrade.strategy
   bool snapshot_first = false;
+  bool rehearsal_first = false;  // what it asks for has no good result of a rehearsal yet
   PodUpdate pod_update = PodUpdate::InPlaceIfPossible;
   std::vector<std::string> skip_checks;
   std::string retry_token;

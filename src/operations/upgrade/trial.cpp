@@ -1,8 +1,8 @@
 #include "trial.hpp"
 
+#include "../rehearsal/needs.hpp"
 #include "commit.hpp"
 #include "observe.hpp"
-#include "preflight.hpp"
 #include "turns.hpp"
 
 #include "baokeeper/api/names.hpp"
@@ -26,6 +26,7 @@ constexpr std::chrono::milliseconds kBetweenLooks{500};
 api::Cluster with_version(const api::Cluster& cluster, const std::string& version) {
   api::Cluster asked = cluster;
   put_at(asked.spec, schema::kSpec.version) = version;
+  erase_at(asked.spec, schema::kSpec.upgrade.rehearsal);  // it has a check, and is not in the way
   return asked;
 }
 
@@ -84,6 +85,42 @@ api::UpgradeCheck check_blue_green(const api::Cluster& cluster) {
           api::CheckVerdict::Passed,
           "Whether a second set of servers has room and can join is checked only when the upgrade "
           "begins, before anything changes."};
+}
+
+api::UpgradeCheck check_rehearsal(const api::Cluster& cluster, const api::Release& wanted) {
+  const std::string name(api::kRehearsalCheck);
+  if (const auto need = rehearsal::unmet_need(cluster, wanted)) {
+    return {name,
+            api::overrides_rehearsal(cluster) ? api::CheckVerdict::Overridden
+                                              : api::CheckVerdict::Refused,
+            need->message};
+  }
+  return {name,
+          api::CheckVerdict::Passed,
+          "The upgrade is first rehearsed on a copy of the data, which needs room for one more "
+          "server. These checks make no copy."};
+}
+
+/// Fills `endpoints`, which outlives the call.
+async::Task<Observation> observe_as_if(const Services& services,
+                                       std::shared_ptr<const api::Cluster> cluster,
+                                       std::shared_ptr<const api::Cluster> asked,
+                                       Record as_if,
+                                       Endpoints& endpoints,
+                                       Memory& memory) {
+  co_await servers::read_authority(services, cluster, memory);
+  endpoints = endpoints_of(services.store, *cluster, memory);
+  const Answers answers = co_await ask(
+      services, asked, as_if, endpoints, revisions_of(services.store, *cluster), memory);
+  Observation seen = observe(services.store,
+                             *asked,
+                             as_if,
+                             answers,
+                             memory,
+                             services.openbao_repository,
+                             services.clock.wall_now());
+  seen.wish.step_down_jobs = seen.wish.step_down_jobs || !seen.wish.rolling;  // it needs none
+  co_return seen;
 }
 
 /// Something did not pass that may pass in a moment.
@@ -175,20 +212,17 @@ async::Task<Result<Done>> TrialTurn::look() {
   if (!record_.release) {
     co_return Done{};  // the workload pass is about to record it
   }
-  const std::string& repository = services_.openbao_repository;
-  as_if_ = as_if_begun(record_, *asked, api::wanted_release(*asked, repository));
-  co_await servers::read_authority(services_, cluster_, memory_);
-  servers_ = endpoints_of(services_.store, *cluster_, memory_);
-  const Answers answers = co_await ask(
-      services_, asked, as_if_, servers_, revisions_of(services_.store, *cluster_), memory_);
-  seen_ = observe(
-      services_.store, *asked, as_if_, answers, memory_, repository, services_.clock.wall_now());
-  seen_.wish.step_down_jobs = seen_.wish.step_down_jobs || !seen_.wish.rolling;  // it needs none
+  const api::Release wanted = api::wanted_release(*asked, services_.openbao_repository);
+  as_if_ = as_if_begun(record_, *asked, wanted);
+  seen_ = co_await observe_as_if(services_, cluster_, asked, as_if_, servers_, memory_);
   PreflightResult result = preflight(as_if_, seen_);
   step_ = next_step(result);
   if (step_ == TrialStep::Idle) {
     if (!seen_.wish.rolling) {
       result.checks.push_back(check_blue_green(*asked));
+    }
+    if (api::rehearses_upgrades(*cluster_)) {
+      result.checks.push_back(check_rehearsal(*cluster_, wanted));
     }
     answer(std::move(result.checks));
   }
@@ -211,6 +245,19 @@ Rest TrialTurn::rest() {
 }
 
 }  // namespace
+
+async::Task<PreflightResult> check_as_if(const Services& services,
+                                         std::shared_ptr<const api::Cluster> cluster,
+                                         std::shared_ptr<const api::Cluster> asked,
+                                         Record record,
+                                         Memory& memory) {
+  const Record as_if = as_if_begun(
+      std::move(record), *asked, api::wanted_release(*asked, services.openbao_repository));
+  Endpoints endpoints;
+  const Observation seen = co_await observe_as_if(
+      services, std::move(cluster), std::move(asked), as_if, endpoints, memory);
+  co_return preflight(as_if, seen);
+}
 
 std::unique_ptr<Turn> begin_trial(const Services& services,
                                   const ClusterKey& key,

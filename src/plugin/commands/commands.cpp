@@ -49,6 +49,7 @@ const std::vector<Command>& commands() {
        "upgrade vault 2.7.2 --dry-run",
        {{"dry-run", "", "let the operator make its checks, and change nothing"},
         {"image", "IMAGE", "the image of that version, where spec.image is set"},
+        {"rehearse", "", "upgrade a copy of the data first; with --dry-run, only the copy"},
         {"nonce", "NONCE", "for ack: the word that status.breakGlass gives"},
         kWait,
         kTimeout,

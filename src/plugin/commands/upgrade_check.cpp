@@ -27,6 +27,26 @@ Row row_of(api::CheckVerdict verdict) {
 
 }  // namespace
 
+std::string check_rows(const std::vector<api::UpgradeCheck>& checks, const Style& style) {
+  std::size_t widest = 0;
+  for (const auto& check : checks) {
+    widest = std::max(widest, check.name.size());
+  }
+  std::string text;
+  for (const auto& check : checks) {
+    const Row row = row_of(check.verdict);
+    const std::string name(check.name);
+    const std::string& message = check.message;
+    const std::string label = (style.*row.paint)(row.word) + std::string(9 - row.word.size(), ' ') +
+                              name + std::string(widest - name.size() + 2, ' ');
+    // Wrapped first and labelled then, because colours take no room.
+    auto words = paragraph("", message.empty() ? "" : as_sentence(message), 11 + widest);
+    words.erase(0, std::min(words.find_first_not_of(' '), words.size()));
+    text += label + words;
+  }
+  return text;
+}
+
 std::optional<CheckReport> check_report(const kube::Object& cluster,
                                         std::string_view request,
                                         const Style& style) {
@@ -35,26 +55,11 @@ std::optional<CheckReport> check_report(const kube::Object& cluster,
     return std::nullopt;
   }
   const auto& checks = answer.checks;
-  std::size_t widest = 0;
-  for (const auto& check : checks) {
-    widest = std::max(widest, check.name.size());
-  }
-  CheckReport report;
-  std::size_t against = 0;
-  for (const auto& check : checks) {
-    const auto verdict = check.verdict;
-    const Row row = row_of(verdict);
-    against +=
-        verdict == api::CheckVerdict::Passed || verdict == api::CheckVerdict::Overridden ? 0 : 1;
-    const std::string name(check.name);
-    const std::string& message = check.message;
-    const std::string label = (style.*row.paint)(row.word) + std::string(9 - row.word.size(), ' ') +
-                              name + std::string(widest - name.size() + 2, ' ');
-    // Wrapped first and labelled then, because colours take no room.
-    auto words = paragraph("", message.empty() ? "" : as_sentence(message), 11 + widest);
-    words.erase(0, std::min(words.find_first_not_of(' '), words.size()));
-    report.text += label + words;
-  }
+  CheckReport report{check_rows(checks, style)};
+  const auto against = std::ranges::count_if(checks, [](const api::UpgradeCheck& check) {
+    return check.verdict != api::CheckVerdict::Passed &&
+           check.verdict != api::CheckVerdict::Overridden;
+  });
   const std::string target(answer.target_version);
   report.passed = against == 0 && !checks.empty();
   report.text += "\n";

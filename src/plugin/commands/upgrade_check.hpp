@@ -4,11 +4,13 @@
 
 #include "../output/text.hpp"
 
+#include "baokeeper/api/operation.hpp"
 #include "baokeeper/kube/object.hpp"
 
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace baokeeper::plugin {
 
@@ -19,6 +21,9 @@ struct CheckReport {
   std::string text;
   bool passed = false;  // every check
 };
+
+/// A line for each: verdict, name and message.
+std::string check_rows(const std::vector<api::UpgradeCheck>& checks, const Style& style);
 
 /// Nothing while the answer to this very request is not there.
 std::optional<CheckReport> check_report(const kube::Object& cluster,

@@ -5,7 +5,9 @@
 #include "cluster_status.hpp"
 #include "follow.hpp"
 #include "upgrade_check.hpp"
+#include "upgrade_rehearsal.hpp"
 
+#include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/image_reference.hpp"
 #include "baokeeper/base/manual.hpp"
@@ -26,7 +28,13 @@ int follow_where_asked(World& world, const Request& request, const std::string& 
     return code;
   }
   const auto flags = repeated_flags(request);
+  bool saw_rehearsal = false;
   return follow(world, request, name, [&](const Object& cluster, Time now) {
+    const auto rehearsal = read_status(cluster).rehearsal;
+    if (saw_rehearsal && rehearsal && rehearsal->phase == api::RehearsalPhase::Passed) {
+      world.out << paragraph("", harmless(rehearsal->message), 0);
+    }
+    saw_rehearsal = rehearsal && !rehearsal->has_ended();
     return judge_settled(cluster, now, flags);
   });
 }
@@ -37,6 +45,9 @@ Result<Object> version_change(const Request& request,
                               const std::string& version) {
   Object spec;
   put_at(spec, schema::kSpec.version) = version;
+  if (request.has("rehearse")) {
+    put_at(spec, schema::kSpec.upgrade.rehearsal.enabled) = true;
+  }
   const std::string image(text_at(cluster, schema::kOpenBaoCluster.spec.image));
   if (request.has("image")) {
     put_at(spec, schema::kSpec.image) = request.flag("image");
@@ -88,9 +99,15 @@ int dry_run(World& world,
       kTimedOut);
 }
 
+/// The rehearsal of one version is not in the way of another.
+Object without_rehearsal(Object cluster) {
+  erase_at(cluster, schema::kOpenBaoCluster.spec.upgrade.rehearsal);
+  return cluster;
+}
+
 /// After an upgrade that stopped before it changed a server, another version is a new upgrade.
 std::string refusal_of_new_attempt(const Object& cluster) {
-  const auto parsed = api::parse_cluster(cluster);
+  const auto parsed = api::parse_cluster(without_rehearsal(cluster));
   const auto blocker = parsed && api::is_in(api::State::RollingStopped, *parsed)
                            ? api::blocker(api::Action::Upgrade, *parsed)
                            : std::nullopt;
@@ -108,12 +125,21 @@ int to_version(World& world,
         "\"" + version + "\" is no full version. Write all three numbers, for example 2.7.2",
         kMistyped);
   }
-  if (request.has("dry-run")) {
+  if (request.has("dry-run") && !request.has("rehearse")) {
     return dry_run(world, request, name, version);
   }
   const auto cluster = read_cluster(world, request, name);
   if (!cluster) {
     return kNotDone;
+  }
+  if (request.has("dry-run")) {
+    const auto change = version_change(request, *cluster, version);
+    return change ? rehearse_only(world,
+                                  request,
+                                  *cluster,
+                                  version,
+                                  std::string(text_at(*change, schema::kSpec.image)))
+                  : fail(world, change.error().message, kMistyped);
   }
   const bool same =
       same_version(text_at(*cluster, schema::kOpenBaoCluster.spec.version), version) &&
@@ -143,7 +169,7 @@ int to_version(World& world,
   const bool begins = !status.upgrade && !status.in_blue_green() &&
                       flag_at(*cluster, schema::kOpenBaoCluster.status.initialized) &&
                       (!same_version(running, version) || request.has("image"));
-  if (begins && !may_ask_for(world, api::Action::Upgrade, *cluster)) {
+  if (begins && !may_ask_for(world, api::Action::Upgrade, without_rehearsal(*cluster))) {
     return kNotDone;
   }
   if (const auto why = returns ? std::string() : refusal_of_new_attempt(*cluster); !why.empty()) {
@@ -154,6 +180,9 @@ int to_version(World& world,
   const std::string done =
       name + (back ? " goes back to " : " goes to ") + version +
       ". The operator checks first, and changes nothing where a check fails." +
+      (request.has("rehearse")
+           ? " It rehearses this upgrade on a copy, and later ones too: spec.upgrade.rehearsal."
+           : "") +
       (request.has("wait") ? "" : "\nFollow it: " + command_for("status", name, flags) + " -w");
   return follow_where_asked(
       world, request, name, change_spec(world, request, *cluster, *change, done));
@@ -225,12 +254,21 @@ int say(World& world, const Request& request, const std::string& word, const std
                 "The upgrade of " + name + " has not begun. To take the request back: " +
                     command_for("upgrade", name, " " + harmless(status.release.version) + flags));
   }
-  if (const auto words = refusal(word, name, status, flags); !words.empty()) {
+  const auto parsed = api::parse_cluster(*cluster);
+  const auto need = parsed ? api::rehearsal_need(*parsed) : api::RehearsalNeed::None;
+  const bool moves = is_active(status.move_in);
+  const bool of_rehearsal = !moves && ((word == "rollback" && need != api::RehearsalNeed::None) ||
+                                       (word == "retry" && need == api::RehearsalNeed::Stopped));
+  if (const auto words = refusal(word, name, status, flags); !of_rehearsal && !words.empty()) {
     return fail(world, words);
   }
   Object spec;
-  const bool moves = is_active(status.move_in);
-  if (word == "rollback" && !moves && !status.in_blue_green()) {
+  if (word == "rollback" && of_rehearsal) {
+    put_at(spec, schema::kSpec.version) = status.release.version;
+    if (!parsed->image().empty()) {
+      put_at(spec, schema::kSpec.image) = api::as_written(*parsed, status.release.image);
+    }
+  } else if (word == "rollback" && !moves && !status.in_blue_green()) {
     // A rolling upgrade goes back when spec asks for what was there before.
     const api::UpgradeStatus& upgrade = status.upgrade.value();  // refusal() checked it
     put_at(spec, schema::kSpec.version) = upgrade.from_version;

@@ -3,6 +3,7 @@
 #include "blue_green_facts.hpp"
 
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/rehearsal/rehearsal.hpp"
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/servers/circumstances.hpp"
@@ -62,6 +63,33 @@ status::Upgrade under_way(const api::Cluster& cluster, const api::UpgradeStatus&
   return upgrade;
 }
 
+/// Of an upgrade that waits for its rehearsal, or that one has stopped.
+std::optional<status::Upgrade> rehearsal_facts(const api::Cluster& cluster) {
+  const bool stopped = api::is_in(api::State::RehearsalStopped, cluster);
+  if (!stopped && !api::is_in(api::State::Rehearsing, cluster)) {
+    return std::nullopt;
+  }
+  const auto rehearsal = api::rehearsal_status(cluster);
+  status::Upgrade upgrade;
+  if (stopped && rehearsal && !api::overrides_rehearsal(cluster)) {
+    upgrade.state = State::Failed;
+    upgrade.reason = upgrade.degraded_reason = rehearsal->reason;
+    upgrade.message = fmt::format(
+        "The rehearsal of the upgrade from {} to {} failed, and no server has changed: {} {}",
+        rehearsal->from_version,
+        rehearsal->target_version,
+        rehearsal->message,
+        api::ways_out_of(*rehearsal));
+  } else {
+    upgrade.state = State::Running;
+    upgrade.reason = "Rehearsing";
+    upgrade.message = fmt::format(
+        "The upgrade to {} is rehearsed on a copy first; status.rehearsal shows where that is.",
+        cluster.version());
+  }
+  return upgrade;
+}
+
 }  // namespace
 
 status::Upgrade upgrade_facts(const api::Cluster& cluster,
@@ -70,6 +98,9 @@ status::Upgrade upgrade_facts(const api::Cluster& cluster,
                               const api::Circumstances& known) {
   if (const auto progress = api::upgrade_status(cluster)) {
     return under_way(cluster, *progress);
+  }
+  if (auto facts = refused ? std::nullopt : rehearsal_facts(cluster)) {
+    return std::move(*facts);
   }
   if (auto facts = blue_green_facts(cluster, repository)) {
     const auto progress = api::blue_green_status(cluster);

@@ -58,6 +58,9 @@ struct RehearsalStatus {
 void describe(MemberTable& table, RehearsalStatus& status);
 std::optional<RehearsalStatus> rehearsal_status(const Cluster& cluster);
 
+/// What a person can do about a rehearsal that has stopped an upgrade, in sentences.
+std::string ways_out_of(const RehearsalStatus& failed);
+
 bool rehearses_upgrades(const Cluster& cluster);
 bool overrides_rehearsal(const Cluster& cluster);
 /// spec.upgrade.requests.retry, in the form in which status keeps requests.
@@ -69,8 +72,10 @@ enum class RehearsalNeed {
   Stopped,  // the result keeps it from beginning
 };
 
-/// What the upgrade that spec asks for needs. One that has changed a server needs nothing: a
-/// rehearsal would only delay its way out.
+/// Whether another version in spec would be rehearsed now. An upgrade that has changed a server is
+/// not: a rehearsal would only delay its way out. Nor is a standby, whose servers just restart.
+bool may_rehearse(const Cluster& cluster);
+/// What the upgrade that spec asks for needs.
 RehearsalNeed rehearsal_need(const Cluster& cluster);
 
 }  // namespace baokeeper::api
