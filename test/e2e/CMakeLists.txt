@@ -17,7 +17,7 @@ set(side_by_side access upgrade upgrade_disturbed restore refusal drill isolatio
     backup_load services self_init growth pause deletion upgrade_snapshot
     blue_green blue_green_rollback blue_green_switch blue_green_trouble blue_green_by_hand own_certificates samples waiting_tools
     read_replicas network quota mirror move_in sick_pods own_login external_secrets
-    one_secret standby configuration hung_leader stateful_sets)
+    one_secret rehearsal standby configuration hung_leader stateful_sets)
 # These hurt the operator or the node of all, measure them, or install what another story installs too.
 set(alone create cured drain login_keys operator_loss operator_upgrade operator_rollback operator_killed
     one_namespace uninstall
@@ -57,7 +57,7 @@ set_tests_properties(e2e_recovery_kit PROPERTIES FIXTURES_REQUIRED stage RUN_SER
 
 # They run the kubectl plugin.
 baokeeper_label(needs=programs e2e_applications e2e_configuration e2e_from_bucket e2e_imported e2e_one_secret e2e_own_login
-  e2e_quorum_lost e2e_recovery_kit e2e_switch_chart)
+  e2e_quorum_lost e2e_recovery_kit e2e_rehearsal e2e_switch_chart)
 
 # The newest Kubernetes, on a node of its own that is gone before the stage comes up.
 e2e_program(newest_kubernetes 3600 ${CMAKE_SOURCE_DIR}/dev/e2e --own-node stateful_sets every_operation)
@@ -80,7 +80,7 @@ baokeeper_label(sampled ${sampled})
 # COST is in seconds. Long stories start first, and each day's sample gets its share of them.
 set_tests_properties(e2e_one_secret e2e_quota e2e_installations e2e_operator_killed e2e_openshift e2e_registry PROPERTIES COST 800)
 set_tests_properties(e2e_sick_pods e2e_upgrade e2e_samples e2e_restore e2e_blue_green e2e_deletion e2e_seals e2e_mirror e2e_move_in
-  e2e_upgrade_disturbed e2e_upgrade_stops e2e_hung_leader e2e_flux e2e_argocd e2e_take_over e2e_imported PROPERTIES COST 400)
+  e2e_upgrade_disturbed e2e_upgrade_stops e2e_hung_leader e2e_rehearsal e2e_flux e2e_argocd e2e_take_over e2e_imported PROPERTIES COST 400)
 
 # The same with simulated servers.
 add_test(NAME demo_in_memory COMMAND Python3::Interpreter ${CMAKE_SOURCE_DIR}/dev/stage/demo --simulated)

@@ -29,6 +29,9 @@ const std::vector<Operation>& operations() {
      .stories = {"people_upgrade"},
      .phases = {"Preflight", "Snapshot", "PullImage", "PlaceLeader", "AcceptTemplate", "Pods",
                 "Converge"}},
+    {.name = "rehearsal",
+     .stories = {"people_rehearsal"},
+     .phases = {"Checking", "Preparing", "Restoring", "Reading", "Upgrading"}},
     {.name = "key-rotation",
      .stories = {"people_key_rotation"},
      .phases = {"NewKeyKnown", "NewKeyUsed", "NewKeyAlone", "OldSecretLeaves"}},
@@ -171,6 +174,19 @@ void upgrade(Desk& desk) {
   desk.edit({{"version", is_newest ? "2.7.3" : "2.7.2"}});
 }
 
+/// Only the rehearsal: its upgrade is an action of its own.
+void rehearse(Desk& desk) {
+  desk.perform(fmt::format(
+      R"(edit {} {{"metadata": {{"annotations": {{"openbao.org/rehearse-upgrade": "2.7.3 {}"}}}}}})",
+      desk.name(),
+      desk.new_token()));
+}
+
+bool is_rehearsed(const Desk& desk, const sim::Change& change) {
+  return appears(desk, change, {"rehearsal", "phase"}, "Checking") &&
+         !text_at(*change.object, {"status", "rehearsal", "request"}).empty();
+}
+
 void have_backups(Desk& desk) {
   desk.perform("credentials s3 accessKeyId secretAccessKey");
   if (!kube::at(desk.cluster(), {"spec", "backup"}).is_object()) {
@@ -281,6 +297,8 @@ Request request_for(api::Action action) {
                 return appears(desk, change, {"upgrade"}, "") ||
                        appears(desk, change, {"blueGreen", "phase"}, "Preflight");
               }};
+    case api::Action::Rehearse:
+      return {.ask = rehearse, .begins = is_rehearsed};
     case api::Action::Backup:
       return {.ask = back_up,
               .begins =

@@ -25,6 +25,12 @@ add_test(NAME live_one_secret COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_S
 set_tests_properties(live_one_secret PROPERTIES
   LABELS live TIMEOUT 1500 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 
+add_test(NAME live_rehearsal
+         COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/story_test.py rehearsal 2.6.2 2.7.1 2.7.2)
+set_tests_properties(live_rehearsal PROPERTIES
+  LABELS "live;needs=kubernetes;sampled;covered_by=e2e_rehearsal" COST 600 TIMEOUT 1500 SKIP_RETURN_CODE 77
+  WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+
 # An image without a shell, and the check that a restored copy is isolated.
 foreach(story distroless isolation)
   add_test(NAME live_${story} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)

@@ -3,7 +3,7 @@ add_library(scenario STATIC script.cpp world.cpp reading.cpp stage.cpp stage_dam
 target_sources(scenario PRIVATE commands/people_commands.cpp commands/velero.cpp)
 target_sources(scenario PRIVATE commands/setup_commands.cpp commands/management_commands.cpp)
 target_sources(scenario PRIVATE commands/change_commands.cpp commands/access_commands.cpp commands/worst_day_commands.cpp)
-target_sources(scenario PRIVATE witness.cpp)
+target_sources(scenario PRIVATE witness.cpp commands/rehearsal_commands.cpp)
 target_include_directories(scenario PUBLIC ${CMAKE_SOURCE_DIR}/test)
 target_link_libraries(scenario PUBLIC baokeeper_app sim_bao sim_kube sim_objectstore)
 
@@ -55,6 +55,7 @@ baokeeper_stories(stories_of_manifests two_manifests access_stays_in_prefix acce
                   mount_deleted_after_snapshot compared_after_restore)
 baokeeper_stories(stories_of_answers secret_id_into_secret secret_id_after_restore generated_password intermediate_ca rate_limited)
 baokeeper_stories(stories_of_votes votes_demoted_by_hand votes_after_switch_over votes_before_standby votes_from_bucket)
+baokeeper_stories(stories_of_rehearsals rehearsal_passes rehearsal_differs rehearsal_withdrawn rehearsal_refused rehearsal_lost)
 baokeeper_stories(stories_of_one_secret one_secret one_secret_unknown)
 # The same stories, where every pod gets a sidecar that never ends.
 baokeeper_stories(stories_with_sidecars restore_well upgrade_distroless)

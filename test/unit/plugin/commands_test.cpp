@@ -116,6 +116,42 @@ kube::Object with_stopped_upgrade() {
                   "failure":{"reason":"ImagePullFailed","message":"No."}})");
 }
 
+kube::Object with_failed_rehearsal() {
+  Object cluster = with(ready_cluster(), {"spec", "version"}, R"("2.7.1")");
+  cluster = with(cluster, {"spec", "upgrade"}, R"({"rehearsal":{}})");
+  cluster = with(cluster, {"status", "initialized"}, "true");
+  cluster = with(cluster, {"status", "release"}, R"({"version":"2.6.2","image":"openbao:2.6.2"})");
+  return with(cluster,
+              {"status", "rehearsal"},
+              R"({"phase":"Failed","fromVersion":"2.6.2","fromImage":"openbao:2.6.2",
+                  "targetVersion":"2.7.1","targetImage":"openbao:2.7.1",
+                  "reason":"RehearsalDiffers","message":"The namespace team/ is missing."})");
+}
+
+TEST_F(PluginCommands, AFailedRehearsalIsShownAsAStop) {
+  const auto operations = view_of(with_failed_rehearsal(), "").operations;
+  ASSERT_EQ(operations.size(), 1U);
+  EXPECT_TRUE(operations.front().stopped);
+  EXPECT_EQ(operations.front().problem, "The namespace team/ is missing.");
+}
+
+TEST_F(PluginCommands, AFailedRehearsalHasThreeWaysOut) {
+  there_is(with_failed_rehearsal());
+  patches_work();
+  EXPECT_EQ(stage.run({"upgrade", "rollback", "vault"}), kDone) << stage.err.str();
+  EXPECT_NE(stage.kubectl.asked(R"(--patch={"spec":{"version":"2.6.2"}})"), "");
+  EXPECT_EQ(stage.run({"upgrade", "retry", "vault"}), kDone) << stage.err.str();
+  EXPECT_NE(stage.kubectl.asked(R"({"requests":{"retry":)"), "");
+  EXPECT_EQ(stage.run({"upgrade", "vault", "2.7.2", "--rehearse"}), kDone) << stage.err.str();
+  EXPECT_NE(stage.kubectl.asked(R"("2.7.2","upgrade":{"rehearsal":{"enabled":true}})"), "");
+}
+
+TEST_F(PluginCommands, ARehearsalAloneIsRefusedWhileAnUpgradeIsAskedFor) {
+  there_is(with_failed_rehearsal());
+  EXPECT_EQ(stage.run({"upgrade", "vault", "2.7.2", "--rehearse", "--dry-run"}), kNotDone);
+  EXPECT_EQ(stage.kubectl.asked("annotate"), "");
+}
+
 TEST_F(PluginCommands, ACorrectedVersionIsNoWayBack) {
   there_is(with_stopped_upgrade());
   patches_work();

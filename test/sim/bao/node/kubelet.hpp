@@ -66,6 +66,8 @@ class Kubelet {
   std::map<std::string, std::string> needed;
   /// The same for one that leads, and is killed for it at once.
   std::map<std::string, std::string> needed_to_lead;
+  /// By version: the difference that the examiner of a rehearsal finds in a copy of it.
+  std::map<std::string, std::string> breaks;
   /// Every pod from now on goes to the same node.
   void keep_one_node() { options_.nodes = 1; }
   /// The data directory of a claim, or null.

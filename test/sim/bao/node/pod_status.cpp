@@ -93,6 +93,10 @@ kube::Object pod_status(const PodState& state, std::string_view container) {
     prepared.terminated =
         ContainerState::Termination{0, {}, state.report.text(), state.start_time, state.start_time};
     status["initContainerStatuses"] = json::array{container_status(prepared, "bao-config-init")};
+    for (const auto& [name, message] : state.stages) {
+      prepared.terminated->message = message;
+      status["initContainerStatuses"].as_array().emplace_back(container_status(prepared, name));
+    }
   }
   status["containerStatuses"] = json::array{container_status(state.container, container)};
   return status;

@@ -8,6 +8,8 @@
 
 #include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 namespace baokeeper::sim {
 
@@ -42,6 +44,8 @@ struct PodState {
   bool waits_for_name = false;  // `baokeeper pod render` ended once and runs again
   RenderReport report;          // what `baokeeper pod render` leaves behind
   std::string isolation;        // what `baokeeper pod check-isolation` does; "" = it has not run
+  /// Names and termination messages of further init containers that have ended well.
+  std::vector<std::pair<std::string, std::string>> stages;
   ContainerState container;
 };
 

@@ -1,6 +1,7 @@
 #include "sim/bao/node/pod_worker.hpp"
 
 #include "sim/bao/audit.hpp"
+#include "sim/bao/node/examiner.hpp"
 #include "sim/bao/node/isolation.hpp"
 #include "sim/bao/node/probe_schedule.hpp"
 #include "sim/bao/node/volume_program.hpp"
@@ -526,6 +527,18 @@ async::Task<void> PodWorker::run_program_into(std::optional<ProgramEnd>& end) {
   const bool played = !kube::at(pod_, {"metadata", "annotations", kPlayedAnnotation}).is_null();
   if (played) {
     co_await kubelet_.clock_.sleep_until(async::TimePoint::max());
+  }
+  if (is_examiner(pod_)) {
+    PlayedExaminer examiner(kubelet_.clock_, kubelet_.fleet_, pod_, kubelet_.breaks);
+    const kube::json::array stages = kube::array_at(pod_, {"spec", "initContainers"});
+    for (const auto& stage : stages) {
+      const ProgramEnd ended = co_await examiner.next_stage();
+      state_.stages.emplace_back(kube::text_at(stage.as_object(), {"name"}), ended.message);
+      co_await publish();
+    }
+    end = co_await examiner.next_stage();
+    wake();
+    co_return;
   }
   auto running =
       is_volume_pod(pod_)      ? run_volume_program(kubelet_, kubelet_.api_, kubelet_.fleet_, pod_)
