@@ -1,5 +1,5 @@
 // What the examiner of a rehearsal makes of two inventories, and what of that fits into its report.
-#include "rehearsal/judge.hpp"
+#include "../../../src/job/rehearsal/judge.hpp"
 
 #include "baokeeper/job/rehearsal_report.hpp"
 #include "baokeeper/job/result.hpp"

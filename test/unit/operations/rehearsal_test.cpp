@@ -1,5 +1,5 @@
 // What a rehearsal decides in the cases that no story reaches.
-#include "rehearsal/decide.hpp"
+#include "../../../src/operations/rehearsal/decide.hpp"
 
 #include "baokeeper/base/duration.hpp"
 
