@@ -43,6 +43,13 @@ constexpr OpenBaoAccess::OpenBaoAccess(const Field* up, const char* own_name) : 
 {}
 constinit const OpenBaoAccess kOpenBaoAccess(nullptr, "");
 
+constexpr StorageReplace::StorageReplace(const Field* up, const char* own_name) : Block(up, own_name)
+  , request(this, "request")
+  , server(this, "server")
+  , deletePVC(this, "deletePVC")
+{}
+constinit const StorageReplace kStorageReplace(nullptr, "");
+
 constexpr PodMetadata::PodMetadata(const Field* up, const char* own_name) : Block(up, own_name)
   , labels(this, "labels")
   , annotations(this, "annotations")
@@ -52,6 +59,7 @@ constinit const PodMetadata kPodMetadata(nullptr, "");
 constexpr Storage::Storage(const Field* up, const char* own_name) : Block(up, own_name)
   , size(this, "size")
   , storageClassName(this, "storageClassName")
+  , replace(this, "replace")
   , metadata(this, "metadata")
 {}
 constinit const Storage kStorage(nullptr, "");
@@ -1320,6 +1328,22 @@ constexpr Observability::Observability(const Field* up, const char* own_name) : 
 {}
 constinit const Observability kObservability(nullptr, "");
 
+constexpr IgnoredCheck::IgnoredCheck(const Field* up, const char* own_name) : Block(up, own_name)
+  , check(this, "check")
+  , mount(this, "mount")
+{}
+constinit const IgnoredCheck kIgnoredCheck(nullptr, "");
+
+constexpr Warnings::Warnings(const Field* up, const char* own_name) : Block(up, own_name)
+  , enabled(this, "enabled")
+  , leases(this, "leases")
+  , issuerDays(this, "issuerDays")
+  , reclaimableMiB(this, "reclaimableMiB")
+  , startPercent(this, "startPercent")
+  , ignore(this, "ignore")
+{}
+constinit const Warnings kWarnings(nullptr, "");
+
 constexpr Telemetry::Telemetry(const Field* up, const char* own_name) : Block(up, own_name)
   , usageGaugePeriod(this, "usageGaugePeriod")
   , maximumGaugeCardinality(this, "maximumGaugeCardinality")
@@ -1451,6 +1475,7 @@ constexpr Spec::Spec(const Field* up, const char* own_name) : Block(up, own_name
   , clientConfig(this, "clientConfig")
   , management(this, "management")
   , observability(this, "observability")
+  , warnings(this, "warnings")
   , telemetry(this, "telemetry")
   , audit(this, "audit")
   , formerAuditFiles(this, "formerAuditFiles")
@@ -1605,6 +1630,22 @@ constexpr BlueGreenStatusFailedTarget::BlueGreenStatusFailedTarget(const Field* 
 {}
 constinit const BlueGreenStatusFailedTarget kBlueGreenStatusFailedTarget(nullptr, "");
 
+constexpr BlueGreenStatusReplacement::BlueGreenStatusReplacement(const Field* up, const char* own_name) : Block(up, own_name)
+  , result(this, "result")
+  , request(this, "request")
+  , requested(this, "requested")
+  , server(this, "server")
+  , oldVolumeUID(this, "oldVolumeUID")
+  , size(this, "size")
+  , storageClassName(this, "storageClassName")
+  , dataBytes(this, "dataBytes")
+  , logFilledAt(this, "logFilledAt")
+  , reason(this, "reason")
+  , message(this, "message")
+  , endedAt(this, "endedAt")
+{}
+constinit const BlueGreenStatusReplacement kBlueGreenStatusReplacement(nullptr, "");
+
 constexpr BlueGreenStatusRetiredItem::BlueGreenStatusRetiredItem(const Field* up, const char* own_name) : Block(up, own_name)
   , revision(this, "revision")
   , version(this, "version")
@@ -1656,6 +1697,7 @@ constexpr BlueGreenStatus::BlueGreenStatus(const Field* up, const char* own_name
   , snapshot(this, "snapshot")
   , failure(this, "failure")
   , failedTarget(this, "failedTarget")
+  , replacement(this, "replacement")
   , retired(this, "retired")
   , rollbackReason(this, "rollbackReason")
   , rollbackMessage(this, "rollbackMessage")
@@ -1850,6 +1892,21 @@ constexpr BackupStatus::BackupStatus(const Field* up, const char* own_name) : Bl
   , restoreTest(this, "restoreTest")
 {}
 constinit const BackupStatus kBackupStatus(nullptr, "");
+
+constexpr WarningItem::WarningItem(const Field* up, const char* own_name) : Block(up, own_name)
+  , reason(this, "reason")
+  , subject(this, "subject")
+  , message(this, "message")
+  , since(this, "since")
+  , value(this, "value")
+{}
+constinit const WarningItem kWarningItem(nullptr, "");
+
+constexpr WarningsStatus::WarningsStatus(const Field* up, const char* own_name) : Block(up, own_name)
+  , active(this, "active")
+  , unchecked(this, "unchecked")
+{}
+constinit const WarningsStatus kWarningsStatus(nullptr, "");
 
 constexpr StatusRestore::StatusRestore(const Field* up, const char* own_name) : Block(up, own_name)
   , name(this, "name")
@@ -2065,6 +2122,7 @@ constexpr Status::Status(const Field* up, const char* own_name) : Block(up, own_
   , recovery(this, "recovery")
   , standby(this, "standby")
   , backup(this, "backup")
+  , warnings(this, "warnings")
   , lastBackupTime(this, "lastBackupTime")
   , restore(this, "restore")
   , operationLock(this, "operationLock")

@@ -50,6 +50,14 @@ struct OpenBaoAccess : Block {
 };
 extern const OpenBaoAccess kOpenBaoAccess;
 
+struct StorageReplace : Block {
+  constexpr StorageReplace(const Field*, const char*);
+  Text request;
+  Text server;
+  Flag deletePVC;
+};
+extern const StorageReplace kStorageReplace;
+
 struct PodMetadata : Block {
   constexpr PodMetadata(const Field*, const char*);
   Block labels;
@@ -61,6 +69,7 @@ struct Storage : Block {
   constexpr Storage(const Field*, const char*);
   Text size;
   Text storageClassName;
+  StorageReplace replace;
   PodMetadata metadata;
 };
 extern const Storage kStorage;
@@ -1482,6 +1491,24 @@ struct Observability : Block {
 };
 extern const Observability kObservability;
 
+struct IgnoredCheck : Block {
+  constexpr IgnoredCheck(const Field*, const char*);
+  Text check;
+  Text mount;
+};
+extern const IgnoredCheck kIgnoredCheck;
+
+struct Warnings : Block {
+  constexpr Warnings(const Field*, const char*);
+  Flag enabled;
+  Integer leases;
+  Integer issuerDays;
+  Integer reclaimableMiB;
+  Integer startPercent;
+  ListOf<IgnoredCheck> ignore;
+};
+extern const Warnings kWarnings;
+
 struct Telemetry : Block {
   constexpr Telemetry(const Field*, const char*);
   Text usageGaugePeriod;
@@ -1621,6 +1648,7 @@ struct Spec : Block {
   ClientConfig clientConfig;
   Management management;
   Observability observability;
+  Warnings warnings;
   Telemetry telemetry;
   ListOf<AuditDevice> audit;
   List formerAuditFiles;
@@ -1786,6 +1814,23 @@ struct BlueGreenStatusFailedTarget : Block {
 };
 extern const BlueGreenStatusFailedTarget kBlueGreenStatusFailedTarget;
 
+struct BlueGreenStatusReplacement : Block {
+  constexpr BlueGreenStatusReplacement(const Field*, const char*);
+  Text result;
+  Text request;
+  Flag requested;
+  Text server;
+  Text oldVolumeUID;
+  Text size;
+  Text storageClassName;
+  Integer dataBytes;
+  Text logFilledAt;
+  Text reason;
+  Text message;
+  Text endedAt;
+};
+extern const BlueGreenStatusReplacement kBlueGreenStatusReplacement;
+
 struct BlueGreenStatusRetiredItem : Block {
   constexpr BlueGreenStatusRetiredItem(const Field*, const char*);
   Text revision;
@@ -1839,6 +1884,7 @@ struct BlueGreenStatus : Block {
   UpgradeSnapshot snapshot;
   Failure failure;
   BlueGreenStatusFailedTarget failedTarget;
+  BlueGreenStatusReplacement replacement;
   ListOf<BlueGreenStatusRetiredItem> retired;
   Text rollbackReason;
   Text rollbackMessage;
@@ -2047,6 +2093,23 @@ struct BackupStatus : Block {
   RestoreTestStatus restoreTest;
 };
 extern const BackupStatus kBackupStatus;
+
+struct WarningItem : Block {
+  constexpr WarningItem(const Field*, const char*);
+  Text reason;
+  Text subject;
+  Text message;
+  Text since;
+  Integer value;
+};
+extern const WarningItem kWarningItem;
+
+struct WarningsStatus : Block {
+  constexpr WarningsStatus(const Field*, const char*);
+  ListOf<WarningItem> active;
+  ListOf<WarningItem> unchecked;
+};
+extern const WarningsStatus kWarningsStatus;
 
 struct StatusRestore : Block {
   constexpr StatusRestore(const Field*, const char*);
@@ -2283,6 +2346,7 @@ struct Status : Block {
   RecoveryStatus recovery;
   StandbyStatus standby;
   BackupStatus backup;
+  WarningsStatus warnings;
   Text lastBackupTime;
   StatusRestore restore;
   StatusOperationLock operationLock;
