@@ -6,6 +6,7 @@
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/read_replicas.hpp"
+#include "baokeeper/api/rehearsal/copy.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/base/version.hpp"
@@ -70,6 +71,10 @@ bool is_server_of(std::string_view pod, std::string_view set) {
 bool goes_with_namespace(World& world, const sim::Change& change) {
   return kube::is_deleting(
       world.server.object({kube::kNamespaces, {"", change.ref.key.namespace_}}));
+}
+
+bool is_rehearsal_copy(const kube::Object& cluster) {
+  return !kube::annotation_of(cluster, api::kRehearsalAttemptAnnotation).empty();
 }
 
 }  // namespace
@@ -139,7 +144,7 @@ void Invariants::look() {
 }
 
 void Invariants::see_cluster_go(const sim::Change& change) {
-  if (goes_with_namespace(world_, change)) {
+  if (goes_with_namespace(world_, change) || is_rehearsal_copy(*change.object)) {
     return;
   }
   const auto made_for = kube::annotation_of(*change.object, api::kRestoreTargetAnnotation);
@@ -169,8 +174,8 @@ void Invariants::see_cluster(const sim::Change& change) {
   const bool initialized = kube::flag_at(*change.before, {"status", "initialized"});
   const bool same = text_at(before, {"version"}) == text_at(after, {"version"}) &&
                     text_at(before, {"image"}) == text_at(after, {"image"});
-  const bool may =
-      locked_by_upgrade(*change.object) || is_handed_over(change) || has_no_leader_to_keep(change);
+  const bool may = locked_by_upgrade(*change.object) || is_rehearsal_copy(*change.object) ||
+                   is_handed_over(change) || has_no_leader_to_keep(change);
   if (initialized && !before.empty() && !same && !may) {
     report(fmt::format("{}: release {} was accepted without the lock",
                        change.ref.key.text(),

@@ -113,6 +113,15 @@ consteval bool agrees_with_the_lock() {
 }
 static_assert(agrees_with_the_lock(), "an action that takes the lock waits for whoever has it");
 
+/// The states of a rehearsal end while it is held up, so something else must hold its upgrade.
+consteval bool holds_upgrades_with_rehearsals() {
+  return std::ranges::all_of(kAllStates, [](State state) {
+    return state == Standby || cell(Action::Rehearse, state) == o ||
+           cell(Action::Upgrade, state) != o;
+  });
+}
+static_assert(holds_upgrades_with_rehearsals(), "an upgrade would begin without its rehearsal");
+
 struct Obstacle {
   State state;
   Answer answer;

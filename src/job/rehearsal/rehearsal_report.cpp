@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 
 namespace baokeeper::job {
 
@@ -35,19 +36,17 @@ void shorten_finding(std::string& words) {
   words += "...";
 }
 
-int rank_of(const api::UpgradeCheck& finding) {
-  if (finding.verdict == api::CheckVerdict::Refused) {
-    return 0;
-  }
-  return finding.verdict == api::CheckVerdict::Unknown ? 1 : 2;
-}
-
 }  // namespace
 
 std::string to_termination_message(RehearsalReport report) {
   shorten_finding(report.failure);
-  std::vector<api::UpgradeCheck> all = std::move(report.findings);
-  std::ranges::stable_sort(all, {}, rank_of);
+  using enum api::CheckVerdict;
+  std::vector<api::UpgradeCheck> all;
+  for (const api::CheckVerdict verdict : {Refused, Unknown, Passed}) {
+    std::ranges::copy_if(report.findings, std::back_inserter(all), [verdict](const auto& finding) {
+      return finding.verdict == verdict;
+    });
+  }
   for (api::UpgradeCheck& finding : all) {
     shorten_finding(finding.message);
   }

@@ -62,12 +62,12 @@ Status kept(RehearsalStatus status, const Observation& seen) {
   return status;
 }
 
-std::string start_in_words(const api::RehearsedStart& start) {
-  const std::string time = start.start.count() > 0 ? fmt::format("{} s", start.start.count()) : "";
-  const std::string memory = start.memory > 0 ? fmt::format("{} MiB", start.memory >> 20) : "";
-  return fmt::format("{} and {}",
-                     time.empty() ? "an unknown time" : time,
-                     memory.empty() ? "unknown memory" : memory);
+std::string start_time_in_words(const api::RehearsedStart& start) {
+  return start.start.count() > 0 ? fmt::format("{} s", start.start.count()) : "unknown";
+}
+
+std::string memory_in_words(const api::RehearsedStart& start) {
+  return start.memory > 0 ? fmt::format("{} MiB", start.memory >> 20) : "unknown";
 }
 
 std::vector<std::string> messages_with(const RehearsalStatus& status, CheckVerdict verdict) {
@@ -106,12 +106,14 @@ RehearsalStatus concluded(RehearsalStatus status,
   status.completion_time = std::chrono::floor<std::chrono::seconds>(now);
   status.reason = complete ? Reason("RehearsalPassed") : Reason("RehearsalIncomplete");
   status.message = fmt::format(
-      "A copy of the data leads with {}, and nothing differs{}. Its start took {}, and {} with {}.",
+      "A copy of the data leads with {}, and nothing differs{}. Its start time is {} (before: {}), "
+      "and its memory {} (before: {}).",
       status.target_version,
       complete ? "" : " in what could be read; status.rehearsal.findings names what is unknown",
-      start_in_words(status.after),
-      start_in_words(status.before),
-      status.from_version);
+      start_time_in_words(status.after),
+      start_time_in_words(status.before),
+      memory_in_words(status.after),
+      memory_in_words(status.before));
   return status;
 }
 

@@ -107,7 +107,7 @@ std::string Phases::why_it_cannot_run(const std::string& version) const {
   }
   if (pod->restarts >= kCrashes && !pod->ended_by_node) {
     return fmt::format(
-        "With {}, the copy's server ended {} times, by a crash or at the limit of spec.probes: {}",
+        "With {}, the copy's server ended {} times, by a crash or at the limit of spec.probes{}",
         version,
         pod->restarts,
         servers::words_of(*pod));

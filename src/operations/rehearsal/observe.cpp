@@ -76,8 +76,9 @@ CopyView view_copy(const kube::Store& store,
     const auto& workload = set.stateful_set;
     view.runs_target =
         view.asked_for_target && release && workload && release->version == status.target_version &&
-        release->image != status.from_image && workload->image == release->image &&
-        workload->status_is_current && pod->second.revision == workload->update_revision;
+        (release->image != status.from_image || status.target_image == status.from_image) &&
+        workload->image == release->image && workload->status_is_current &&
+        pod->second.revision == workload->update_revision;
     // A server with a borrowed account may not label its pod.
     view.leads = pod->second.ready && (pod->second.labelled_active || api::borrows_account(copy));
   }

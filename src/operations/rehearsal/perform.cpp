@@ -61,7 +61,10 @@ async::Task<Outcome> lend_secret(const Services& services,
       resources::copied_secret(api::rehearsal_restore(*live), *live, to, *secret), *live);
   auto made = co_await services.api.create(lent.ref, lent.body, as_operations(false));
   if (made.is(ErrorKind::AlreadyExists)) {
-    co_await remove_if_there(services, lent.ref, kube::DeleteOptions());
+    const auto gone = co_await remove_if_there(services, lent.ref, kube::DeleteOptions());
+    if (!gone) {
+      co_return outcome_of(gone.error());
+    }
     made = co_await services.api.create(lent.ref, lent.body, as_operations(false));
   }
   co_return made ? Outcome{} : outcome_of(made.error());
@@ -133,6 +136,8 @@ async::Task<Outcome> upgrade_copy(const Services& services, Live live, api::Rele
       put_at(spec, *field) = value;
     }
   }
+  // The examiner waits for a new start, even where the target has the same image.
+  put_at(spec, kSpec.runtime.restartAt) = "for " + target.version;
   kube::Object patch;
   patch["spec"] = std::move(spec);
   const kube::Ref ref{kube::kOpenBaoClusters, copy.key};

@@ -101,7 +101,7 @@ Desired rehearsal_copy(const api::Cluster& live,
                        std::string_view attempt,
                        std::string_view canary) {
   const api::Cluster copy = api::rehearsal_copy(live, live.release().value_or(api::Release{}));
-  Desired made = restore_target(api::rehearsal_restore(live));
+  Desired made = resources::restore_target(api::rehearsal_restore(live));
   made.body["spec"] = copy.spec;
   Object& annotations = kube::make_at(made.body, {"metadata", "annotations"});
   annotations[api::kRehearsalOfAnnotation] = live.key.name;

@@ -30,10 +30,10 @@ class Rehearsal(Story):
     def create(self, replicas, **spec):
         self.vault = self.cluster().create(replicas, service={"type": "ClusterIP"}, **spec)
         self.vault.wait_running().wait_voters(replicas)
-        self.vault.wait_condition("Ready", "Ready", "True", 180)
+        until("Ready", lambda: self.vault.condition("Ready").get("status") == "True", 180, last=self.vault.describe)
         self.servers = self.vault.identities()
 
-    def put(self, path, **body):
+    def put(self, path, /, **body):
         status, answer = self.vault.leader_endpoint().call("POST", path, body, self.vault.token(), 60)
         self.assertIn(status, (200, 204), f"{path}: {answer}")
 
@@ -103,7 +103,7 @@ class Rehearsal(Story):
             self.assertGreater(result[start]["startSeconds"], 0)
             self.assertGreater(result[start]["memoryBytes"], 0)
         same = next(one["message"] for one in result["findings"] if one["message"].startswith("These are the same"))
-        for words in ("the cluster ID", "1 namespace", "2 issuers", "quota", "connection"):
+        for words in ("the cluster ID", "1 namespace", "2 PKI issuers", "quota", "connection"):
             self.assertIn(words, same)
         self.wait_nothing_left()
 

@@ -60,8 +60,8 @@ TEST_F(Rehearsal, NineTimesTheMemoryIsOnlyReported) {
   report();
   EXPECT_EQ(next().reason, "RehearsalPassed");
   EXPECT_EQ(next().message,
-            "A copy of the data leads with 2.7.2, and nothing differs. Its start took 20 s and 900 "
-            "MiB, and 60 s and 100 MiB with 2.6.2.");
+            "A copy of the data leads with 2.7.2, and nothing differs. Its start time is 20 s "
+            "(before: 60 s), and its memory 900 MiB (before: 100 MiB).");
 }
 
 TEST_F(Rehearsal, WhatCouldNotBeReadIsNotGreen) {
