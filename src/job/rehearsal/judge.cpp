@@ -14,6 +14,14 @@ bool comes_with_time(const inventory::Difference& difference) {
          (difference.kind == Tokens || difference.kind == Leases || difference.kind == StaticRoles);
 }
 
+/// Of a namespace that is locked or sealed, nothing can be read. One finding says that.
+bool repeats_closed_namespace(const inventory::Difference& difference,
+                              const inventory::Inventory& before) {
+  const inventory::Part* engines = before.find(inventory::Kind::Engines, difference.place);
+  return difference.grade == Grade::Unknown && difference.kind != inventory::Kind::Engines &&
+         engines != nullptr && !engines->unknown.empty();
+}
+
 inventory::Circumstances what_an_upgrade_changes(const inventory::Inventory& before) {
   using enum inventory::Kind;
   const std::string of_trials = std::string(kTrialPrefix) + "*";
@@ -38,7 +46,8 @@ std::vector<api::UpgradeCheck> judge(const inventory::Inventory& before,
   using api::CheckVerdict;
   std::vector<api::UpgradeCheck> findings;
   for (auto& difference : inventory::compare(before, after, what_an_upgrade_changes(before))) {
-    if (difference.grade == Grade::Expected || comes_with_time(difference)) {
+    if (difference.grade == Grade::Expected || comes_with_time(difference) ||
+        repeats_closed_namespace(difference, before)) {
       continue;
     }
     const CheckVerdict of_rest =

@@ -149,6 +149,7 @@ class Rehearsal(Story):
         said = self.run_plugin(f"upgrade vault {NEWER_VERSION} --rehearse --dry-run")
         self.assertEqual(self.rehearsal()["reason"], "RehearsalIncomplete")
         self.assertRegex(said, "unknown Inventory .* in closed/ could not be read before")
+        self.assertEqual(said.count("unknown Inventory"), 1)
         self.assertEqual(self.vault.object()["spec"]["version"], VERSION)
         self.assert_untouched()
 
