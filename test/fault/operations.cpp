@@ -20,6 +20,11 @@ const std::vector<Operation>& operations() {
      .phases = {"Preflight", "DeployingGreen", "JoiningMesh", "Syncing", "AwaitingPromotion",
                 "Promoting", "DemotingBlue", "AwaitingRelease", "Cleanup", "RollingBack",
                 "RollbackCleanup"}},
+    {.name = "volumes",
+     .stories = {"people_volumes", "people_one_volume"},
+     .phases = {"Preflight", "Measuring", "DeployingGreen", "JoiningMesh", "Syncing", "Promoting",
+                "DemotingBlue", "Cleanup", "RollingBack", "RollbackCleanup", "Rejoining",
+                "DemotingGreen", "RemovingGreen"}},
     {.name = "blue-green",
      .stories = {"people_blue_green"},
      .phases = {"Preflight", "Snapshot", "DeployingGreen", "JoiningMesh", "Syncing",
@@ -187,6 +192,12 @@ bool is_rehearsed(const Desk& desk, const sim::Change& change) {
          !text_at(*change.object, {"status", "rehearsal", "request"}).empty();
 }
 
+void replace_volumes(Desk& desk) { desk.perform(fmt::format("replace {} crossed", desk.name())); }
+
+bool begins_replacement(const Desk& desk, const sim::Change& change) {
+  return appears(desk, change, {"blueGreen", "replacement", "request"}, "crossed");
+}
+
 void have_backups(Desk& desk) {
   desk.perform("credentials s3 accessKeyId secretAccessKey");
   if (!kube::at(desk.cluster(), {"spec", "backup"}).is_object()) {
@@ -294,8 +305,11 @@ Request request_for(api::Action action) {
               }};
     case api::Action::Upgrade:
       return {.ask = upgrade, .begins = [](const Desk& desk, const Change& change) {
+                const bool replaces =
+                    text_at(*change.object, {"status", "blueGreen", "replacement", "result"}) ==
+                    "Running";
                 return appears(desk, change, {"upgrade"}, "") ||
-                       appears(desk, change, {"blueGreen", "phase"}, "Preflight");
+                       (!replaces && appears(desk, change, {"blueGreen", "phase"}, "Preflight"));
               }};
     case api::Action::Rehearse:
       return {.ask = rehearse, .begins = is_rehearsed};
@@ -329,6 +343,8 @@ Request request_for(api::Action action) {
       return {.ask = switch_over, .begins = [](const Desk& desk, const Change& change) {
                 return appears(desk, change, {"standby", "phase"}, "TakingOver");
               }};
+    case api::Action::ReplaceVolumes:
+      return {.ask = replace_volumes, .begins = begins_replacement};
     case api::Action::Configure:
       return {.ask = configure, .begins = is_configured};
   }
