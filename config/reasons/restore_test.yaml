@@ -42,21 +42,21 @@ reasons:
     under: [status.backup.restoreTest]
     means: A quota or a policy refused an object of the test.
   KMSNetworksMissing:
-    under: [status.backup.restoreTest, OpenBaoRestore]
+    under: [status.backup.restoreTest, OpenBaoRestore, status.rehearsal, Upgrading=False, Degraded=True]
     means: >-
       The copy would need a port open to every address: for a cloud KMS, or a plugin registry, Transit or KMIP server with a name
       outside Kubernetes.
     do: List the networks in `isolation.kmsCIDRs`.
   OtherPolicyAllowsEgress:
-    under: [status.backup.restoreTest, OpenBaoRestore]
+    under: [status.backup.restoreTest, OpenBaoRestore, status.rehearsal, Upgrading=False, Degraded=True]
     means: Another NetworkPolicy allows the copy more than DNS.
     do: Exclude pods with `openbao.org/component=openbaocluster` from it, or use another namespace.
   NetworkPolicyNotEnforced:
-    under: [status.backup.restoreTest, OpenBaoRestore]
+    under: [status.backup.restoreTest, OpenBaoRestore, status.rehearsal, Upgrading=False, Degraded=True]
     means: The copy reached a forbidden port.
     do: Use a network plugin that enforces egress rules.
   IsolationNotProven:
-    under: [status.backup.restoreTest, OpenBaoRestore]
+    under: [status.backup.restoreTest, OpenBaoRestore, status.rehearsal, Upgrading=False, Degraded=True]
     means: The canary did not start, or was not reached within 30 s.
   RestoreTestStarted:
     under: [Event]

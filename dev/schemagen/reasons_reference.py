@@ -23,6 +23,7 @@ PLACES = {
     "status.backup.restoreTest": "Condition Passed, or `last.reason`",
     "status.upgrade": "What a rolling upgrade checks or waits for",
     "status.blueGreen": "What a blue-green upgrade waits for",
+    "status.rehearsal": "The result of a rehearsal",
     "status.moveIn": "What a move waits for",
     "Job": "The result of a Job, which its backup, restore or upgrade reports",
     "Request": "A failed request, in Degraded, in the result of a Job or in the log",
