@@ -94,7 +94,7 @@ constexpr auto kRunners = std::to_array<RunnerRow>({
     {"standby", make_runner<OfClusters<standby::Memory, standby::begin>>},
     {"recovery", make_runner<OfClusters<ClusterMemory, recovery::begin>>},
     {"move-in", make_runner<OfClusters<move_in::Memory, move_in::begin>>},
-    {"rehearsal", make_runner<OfClusters<ClusterMemory, rehearsal::begin>>},
+    {"rehearsal", make_runner<OfClusters<upgrade::Memory, rehearsal::begin>>},
     {"rolling-upgrade", make_runner<OfClusters<upgrade::Memory, upgrade::begin>>},
     {"volumes", nullptr},  // the next one carries it out
     {"blue-green", make_runner<OfClusters<blue_green::Memory, blue_green::begin>>},
