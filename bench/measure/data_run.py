@@ -8,14 +8,17 @@ usage: data_run.py MEBIBYTES LEASES
 import concurrent.futures
 import http.client
 import json
+import os
 import pathlib
+import signal
 import sys
 import time
 from collections.abc import Callable
 from typing import Any
 
 from dev.sandbox import DATA, world
-from dev.stage.clients import backing_up, openbao, replacing, restoring
+from dev.stage import node
+from dev.stage.clients import api, backing_up, openbao, replacing, restoring
 from dev.stage.clients.cluster import Cluster
 from dev.stage.clients.writer import Writer
 from dev.stage.waiting import until
@@ -24,6 +27,7 @@ NAMESPACE = "demo"
 PATIENCE_SECONDS = 900
 LOGIN_THREADS = 8
 PIECE = 1 << 20
+MARK = "sys/policies/acl/mark"
 
 
 def timed(what: str, work: Callable[[], Any]) -> float:
@@ -68,31 +72,50 @@ def download(cluster: Cluster, file: pathlib.Path) -> None:
     connection.close()
 
 
+def has_mark(cluster: Cluster, server: openbao.Endpoint, value: str) -> bool:
+    """A policy, because a standby keeps those in a cache that a restore does not empty."""
+    answer = server.call("GET", MARK, None, cluster.token())[1]
+    return bool(api.at(answer, "data", "policy") == f"# {value}")
+
+
 def mark(cluster: Cluster, value: str) -> None:
-    """Every server has it, so that a restore is seen to take it away again."""
-    until("the mark to be written", lambda: cluster.write(cluster.leader_endpoint(), "mark", value), PATIENCE_SECONDS)
+    def is_written() -> bool:
+        return bool(cluster.leader_endpoint().call("PUT", MARK, {"policy": f"# {value}"}, cluster.token())[0] == 204)
+
+    until("the mark to be written", is_written, PATIENCE_SECONDS)
     wait_marked(cluster, value)
 
 
 def wait_marked(cluster: Cluster, value: str) -> None:
     def all_have_it() -> bool:
         servers = cluster.servers().values()
-        return len(servers) == 3 and all(cluster.read(server, "mark") == value for server in servers)
+        return len(servers) == 3 and all(has_mark(cluster, server, value) for server in servers)
 
     until(f"all servers to serve mark {value}", all_have_it, PATIENCE_SECONDS, 0.1, last=cluster.describe)
 
 
+def restart_if_stale(cluster: Cluster, name: str, server: openbao.Endpoint) -> None:
+    """Only its process, so that the pod keeps its address and the leader finds it at once."""
+    if not has_mark(cluster, server, "stored"):
+        os.kill(node.server_process(api.get("Pod", cluster.namespace, name)), signal.SIGTERM)
+        until(f"{name} to serve", lambda: has_mark(cluster, server, "stored"), PATIENCE_SECONDS, 0.1)
+        cluster.wait_following(PATIENCE_SECONDS)
+
+
 def restore_by_hand(cluster: Cluster, file: pathlib.Path) -> None:
-    """From a file beside the leader, until all servers answer with its data and follow a new write."""
-    connection: http.client.HTTPConnection = cluster.leader_endpoint().connect(PATIENCE_SECONDS)
+    """From a file beside the leader, until all servers answer with its data."""
+    leader = cluster.leader_endpoint()
+    connection: http.client.HTTPConnection = leader.connect(PATIENCE_SECONDS)
     connection.blocksize = PIECE
     headers = {"X-Vault-Token": cluster.token(), "Content-Length": str(file.stat().st_size)}
     with file.open("rb") as content:
         connection.request("POST", "/v1/sys/storage/raft/snapshot", content, headers)
     if (status := connection.getresponse().status) != 204:
         raise RuntimeError(f"the restore was refused with {status}")
-    wait_marked(cluster, "stored")
-    mark(cluster, "restored")
+    until("the leader to serve", lambda: has_mark(cluster, leader, "stored"), PATIENCE_SECONDS, 0.1)
+    cluster.wait_following(PATIENCE_SECONDS)
+    for name, server in cluster.servers().items():
+        restart_if_stale(cluster, name, server)
 
 
 def back_up(cluster: Cluster, count: int) -> str:
