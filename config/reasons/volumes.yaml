@@ -14,7 +14,7 @@ reasons:
     means: The servers have their new volumes. The message says what becomes of the old ones.
   ReplacementCancelled:
     under: [ReplacingVolumes=False, Event]
-    means: You took the edit or the request back, and the servers keep their volumes.
+    means: You took the edit or the request back. The servers keep their volumes, unless a single server had lost its own already.
   ReplacementFailed:
     under: [ReplacingVolumes=False, Degraded=True, Event]
     blocks_ready: true
@@ -31,7 +31,7 @@ reasons:
     under: [ReplacingVolumes=False]
     means: The request names no server of the cluster, would delete a PVC that must be retained, or the cluster's name is too long.
     do: The message says what to change.
-  ServerNotBack:
+  ServerNotRejoined:
     under: [ReplacingVolumes=False]
     means: A single server has lost its old volume, and has not joined with a new one. The temporary server votes meanwhile.
     do: "`kubectl describe pod` says why it does not start."

@@ -548,6 +548,7 @@
 "ServerNotAnswering",
 "ServerNotBack",
 "ServerNotInCluster",
+"ServerNotRejoined",
 "ServerNotServing",
 "ServerPromoted",
 "ServerRanOutOfMemory",

@@ -132,7 +132,7 @@ constexpr std::array<PhaseRow, 14> kRows{{
      seconds(0),
      OnFailure::Report,
      Reversible::Always,
-     "ServerNotBack"},
+     "ServerNotRejoined"},
     {api::BlueGreenPhase::DemotingGreen,
      "The temporary server loses its vote. If it leads, it steps down first.",
      "A Blue server leads, and exactly the Blue servers vote.",

@@ -5,6 +5,7 @@
 #include "follow.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/api/volumes/replacement.hpp"
 
@@ -81,6 +82,10 @@ Progress judge_replacement(const kube::Object& object,
                          holds(object, "Stalled") && degraded.reason != "ReplacementFailed";
     return refused ? progress : Progress{Progress::End::NotYet, "waits for the operator"};
   }
+  if (const api::Condition ready = condition_of(object, "Ready");
+      progress.end == Progress::End::Well && holds(object, "Reconciling")) {
+    return {Progress::End::NotYet, harmless(ready.message)};
+  }
   if (answered && progress.end == Progress::End::Well) {
     progress.words = harmless(last->message) + " " + progress.words;
   }
@@ -123,11 +128,17 @@ int cancel_replacement(World& world,
   }
   kube::Object spec;
   put_at(spec, schema::kSpec.storage.replace) = nullptr;
-  return change_and_follow(world,
-                           request,
-                           object,
-                           spec,
-                           runs ? "The replacement is rolled back." : "The request is withdrawn.");
+  return change_and_follow(
+      world,
+      request,
+      object,
+      spec,
+      !runs ? "The request is withdrawn."
+      : status->phase == api::BlueGreenPhase::Rejoining
+          ? "The temporary server leaves. The old PVC of " +
+                printable(status->replacement->server) +
+                " does not come back: the server joins with a new one as soon as its pod can start."
+          : std::string("The replacement is rolled back."));
 }
 
 }  // namespace
@@ -148,6 +159,12 @@ int run_replace(World& world, const Request& request) {
   }
   const bool names_one = request.names.size() > 1;
   const std::string server = names_one ? server_named(*cluster, request.names[1]) : "";
+  if (names_one && api::is_read_replica(*cluster, request.names[1])) {
+    return fail(world,
+                "No quorum needs a read replica. To give it an empty volume, delete PVC data-" +
+                    printable(request.names[1]) + "; the operator does the rest.",
+                kMistyped);
+  }
   if (names_one && server.empty()) {
     return fail(world,
                 name + " has no server " + printable(request.names[1]) +
@@ -160,8 +177,9 @@ int run_replace(World& world, const Request& request) {
   const bool retries = api::is_replacing(*cluster);
   if (retries && !api::blue_green_status(*cluster)->failure) {
     return fail(world,
-                "A replacement is under way already. Follow it: " +
-                    command_for("status", name, flags) + " -w");
+                "A replacement is under way already. To end it: " +
+                    command_for("replace", name, " --cancel" + flags) +
+                    "\nFollow it: " + command_for("status", name, flags) + " -w");
   }
   if (api::is_in(api::State::Standby, *cluster)) {
     return fail(world, api::why_no_standby_replaces() + " Nothing was changed.");

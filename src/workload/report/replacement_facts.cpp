@@ -62,7 +62,7 @@ status::Replacing ended_replacement(const api::Replacement& last) {
   if (last.result == Failed || last.result == Cancelled) {
     return {false,
             "ReplacementCancelled",
-            fmt::format("The servers keep their volumes. The last replacement {}, and spec no "
+            fmt::format("The last replacement {}, and spec no "
                         "longer asks for it.",
                         last.result == Failed ? "failed" : "was cancelled")};
   }

@@ -2,6 +2,8 @@
 
 #include "../mesh.hpp"
 
+#include "baokeeper/base/sentences.hpp"
+
 #include <fmt/format.h>
 
 namespace baokeeper::operations::blue_green {
@@ -51,7 +53,10 @@ phased::Finding check_enough_follow(const Record& record, const Observation& see
     return {kRefused, mesh.leader_trouble().message};
   }
   if (const auto trouble = mesh.blue_trouble()) {
-    return {kRefused, trouble->message};
+    const bool is_other = mesh.single() && trouble->ordinal >= 0;
+    return {kRefused,
+            as_sentence(trouble->message) +
+                (is_other ? " Bring that server back or replace it first, or replace all." : "")};
   }
   std::string votes = mesh.vote_trouble(Side::Blue);
   return votes.empty() ? phased::Finding{} : phased::Finding{kRefused, std::move(votes)};

@@ -48,7 +48,7 @@ Step release_old_claim(const ClaimView& claim, const Observation& seen, Node ser
   }
   const auto stuck =
       pod == seen.blue.pods.end() ? std::nullopt : abandon(Side::Blue, pod->second, seen.now);
-  return stuck.value_or(wait("ServerNotBack", fmt::format("PVC {} is ending.", claim.name)));
+  return stuck.value_or(wait("ServerNotRejoined", fmt::format("PVC {} is ending.", claim.name)));
 }
 
 /// The server loses its volume only while it has no vote and everybody else has all data.
@@ -118,7 +118,8 @@ Step decide_rejoining(const Record& record, const Observation& seen) {
                                seen.now >= pod->second.created_at + kTimeForClaim;
     return waits_in_vain
                ? delete_pod(Side::Blue, pod->second, "Delete the pod, so that it gets a PVC.")
-               : wait("ServerNotBack", fmt::format("{} has no new PVC yet.", mesh.name(*server)));
+               : wait("ServerNotRejoined",
+                      fmt::format("{} has no new PVC yet.", mesh.name(*server)));
   }
   if (claim->second.uid == status.replacement->old_volume_uid) {
     return claim->second.deleting ? release_old_claim(claim->second, seen, *server)
@@ -128,7 +129,7 @@ Step decide_rejoining(const Record& record, const Observation& seen) {
     return *step;
   }
   if (const auto trouble = mesh.not_caught_up(*server)) {
-    return wait("ServerNotBack", trouble->message);
+    return wait("ServerNotRejoined", trouble->message);
   }
   return advance(api::BlueGreenPhase::DemotingGreen);
 }
