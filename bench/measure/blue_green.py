@@ -35,11 +35,12 @@ def _remove(cluster):
 
 
 def floor():
-    """Seconds that the servers and the node need by themselves, with calls made by hand."""
+    """Seconds that the servers and the node need by themselves, with calls made by hand, and their longest gap."""
     command = [ROOT / "dev" / "cluster" / "floor", "blue-green"]
     done = subprocess.run(command, capture_output=True, text=True, check=True)
     print("  " + done.stdout.strip().splitlines()[-1], flush=True)
-    return float(re.search(r"blue-green: total ([0-9.]+) s", done.stdout)[1])
+    found = re.search(r"blue-green: total ([0-9.]+) s, longest gap ([0-9.]+) s", done.stdout)
+    return float(found[1]), float(found[2])
 
 
 class Run:
@@ -79,16 +80,18 @@ def rollback_seconds():
 
 def measure(table):
     installation.wait_ready()
-    bare, runs = floor(), [Run() for _ in range(RUNS)]
+    floors, runs = [floor() for _ in range(RUNS)], [Run() for _ in range(RUNS)]
+    bare, bare_gap = (statistics.median(column) for column in zip(*floors))
     median = lambda name: statistics.median(getattr(run, name) for run in runs)
     table.add("2.6.2 → 2.7.2 blue-green, bare servers (dev/cluster/floor)", bare, "s")
     table.add(f"2.6.2 → 2.7.2 blue-green, edit → Running with Blue gone, median of {RUNS}", median("seconds"), "s")
     table.add("... times the bare servers of the same run", median("seconds") / bare, "", 1.5)
     table.add("... API requests of the operator, the most of any run", max(r.requests for r in runs), "", 120)
-    table.add("... longest gap of a 20 ms writer at -public, median", median("gap"), "s", 1.2)
+    table.add("... longest gap of a 20 ms writer at -public, median", median("gap"), "s")
+    table.add("... times that of the bare servers", median("gap") / bare_gap, "", 1.2, f"bare: {bare_gap:.2f} s")
     table.add("... acknowledged writes lost, all runs", sum(run.lost for run in runs), "", 0)
     table.add("... elections, the most of any run", max(run.elections for run in runs), "", 1)
     table.add("... rollback from Promoting to Idle", rollback_seconds(), "s", 30)
     phases = {name for run in runs for name in run.split}
     split = {name: statistics.median(run.split.get(name, 0) for run in runs) for name in phases}
-    table.detail(split=split, seconds=[run.seconds for run in runs], gaps=[run.gap for run in runs])
+    table.detail(split=split, seconds=[run.seconds for run in runs], gaps=[run.gap for run in runs], floors=floors)

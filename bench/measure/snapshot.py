@@ -12,7 +12,7 @@ from dev.stage.services import bao_group, versitygw
 
 # What a server sends was up to 158 MB/s where that was measured; the check must not be what waits.
 TIMES_SHA256 = 4
-TIMES_CURL = 1.35
+TIMES_CURL = 1.2
 MEMORY_MIB = 16  # beside the parts that are on their way
 MIB = 1 << 20
 

@@ -26,6 +26,7 @@ ORDER = [
     "blue-green",
     "upgrades",
     "restore",
+    "data",
     "from-bucket",
     "memory",
     "handover",

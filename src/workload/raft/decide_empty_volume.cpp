@@ -28,10 +28,12 @@ EmptyVolumeDecision decide_empty_volume(const Observation& seen, int ordinal) {
                         "its old entry from Raft.",
                         name)};
   }
-  if (servers::find_peer(seen.peers, name) == nullptr) {
+  const servers::Peer* old_entry = servers::find_peer(seen.peers, name);
+  if (old_entry == nullptr) {
     return {Kind::Admit, {}, {}};
   }
-  if (!servers::others_hold_quorum(seen, seen.peers, name)) {
+  // No quorum counts an entry without a vote, such as that of a server whose volume is replaced.
+  if (old_entry->voter && !servers::others_hold_quorum(seen, seen.peers, name)) {
     return {Kind::Report,
             "VoterWithoutData",
             fmt::format("The volume of {} is empty, and the other servers have no quorum without "

@@ -96,6 +96,14 @@ void note_replacement(Pass& pass, const Observation& seen, bool idle) {
   if (facts.needs_person && !idle) {
     pass.problem("ReplacementFailed", facts.condition.message, true);
   }
+  const bool green_waits = edited && pass.facts.upgrade.begins &&
+                           text_at(cluster.spec, schema::kSpec.upgrade.strategy) == "BlueGreen";
+  if (green_waits && facts.needs_person) {
+    pass.facts.upgrade = {.state = status::Upgrade::State::Waiting,
+                          .message =
+                              "The upgrade waits for the volumes of spec.storage, because its "
+                              "new servers would get those. Condition ReplacingVolumes says more."};
+  }
   if (facts.condition.active || facts.is_pending) {
     pass.facts.operation = {facts.condition.reason, facts.condition.message};
   }

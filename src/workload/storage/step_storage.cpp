@@ -11,6 +11,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/read_replicas.hpp"
+#include "baokeeper/base/sentences.hpp"
 #include "baokeeper/servers/edited_volumes.hpp"
 #include "baokeeper/servers/read.hpp"
 #include "baokeeper/telemetry/log.hpp"
@@ -46,7 +47,7 @@ void tell_refusal(Pass& pass,
         fmt::format("PersistentVolumeClaim {} could not grow to {}: {} Set {}.size back to {}. {}",
                     claim.name,
                     wanted.size,
-                    error.message,
+                    as_sentence(error.message),
                     field,
                     claim.request,
                     way_to_new_volumes(pass.cluster, claim)),

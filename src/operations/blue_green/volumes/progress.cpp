@@ -4,6 +4,7 @@
 #include "../progress.hpp"
 
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/quantity.hpp"
 #include "baokeeper/base/sentences.hpp"
 
 #include <fmt/format.h>
@@ -33,6 +34,13 @@ std::string success_message(const api::BlueGreenStatus& status,
       claims,
       until ? "until " + format_rfc3339(*until)
             : std::string("for you to delete, because spec.deletionPolicy is Retain"));
+}
+
+bool asks_for_more(const api::Replacement& replacement, const Observation& seen) {
+  const auto before = parse_quantity(replacement.size);
+  const auto now = parse_quantity(seen.wish.volumes.size);
+  return before && now && *now > *before &&
+         replacement.storage_class == seen.wish.volumes.storage_class;
 }
 
 }  // namespace
@@ -87,6 +95,10 @@ void end_replacement(Record& record, const Step& step, const Observation& seen) 
   replacement.result = done        ? ReplacementResult::Succeeded
                        : asked_for ? ReplacementResult::Cancelled
                                    : ReplacementResult::Failed;
+  if (step.reason == "ReplacementCancelled" && replacement.requested &&
+      asks_for_more(replacement, seen)) {
+    replacement.request.clear();  // it still stands, and begins again with the larger size
+  }
   replacement.reason = step.reason;
   replacement.message =
       done ? success_message(status, *record.blue_green, seen) : as_sentence(step.message);
