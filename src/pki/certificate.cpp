@@ -5,6 +5,7 @@
 #include "baokeeper/base/bounded_seconds.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/text.hpp"
+#include "baokeeper/pki/revocation_list.hpp"
 #include "baokeeper/pki/key.hpp"
 
 #include <fmt/format.h>
@@ -167,6 +168,18 @@ Result<Certificate> parse_certificate(std::string_view pem) {
     return make_error(ErrorKind::Malformed, std::string(kNoCertificate));
   }
   return describe(x509.get());
+}
+
+Result<RevocationList> parse_revocation_list(std::string_view pem) {
+  const ErrorQueue errors;
+  const OwnedBio bio = reader(pem);
+  const Owned<X509_CRL, X509_CRL_free> crl(
+      PEM_read_bio_X509_CRL(bio.get(), nullptr, nullptr, nullptr));
+  const auto made = crl ? time_of(X509_CRL_get0_lastUpdate(crl.get())) : std::nullopt;
+  if (!made) {
+    return make_error(ErrorKind::Malformed, "not a PEM CRL");
+  }
+  return RevocationList{*made, time_of(X509_CRL_get0_nextUpdate(crl.get()))};
 }
 
 bool key_belongs_to(std::string_view certificate_pem, const Sensitive<std::string>& key_pem) {

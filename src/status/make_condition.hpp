@@ -55,6 +55,12 @@ void set_app_armor(const api::Cluster& cluster,
                    std::vector<api::Condition>& list,
                    std::string_view now);
 
+/// What status.warnings has, from the cluster's first warning on.
+void set_warnings(const api::Cluster& cluster,
+                  const Facts& facts,
+                  std::vector<api::Condition>& list,
+                  std::string_view now);
+
 /// Ready, Reconciling and Stalled. REQUIRES: the list has Available, Degraded and Upgrading of
 /// these facts.
 void set_readiness(const api::Cluster& cluster,

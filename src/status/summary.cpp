@@ -401,6 +401,7 @@ kube::Object summarize(const api::Cluster& cluster, const Facts& facts, std::str
   set_ingress(cluster, facts, conditions, now);
   set_read_replicas(cluster, facts, conditions, now);
   set_app_armor(cluster, facts, conditions, now);
+  set_warnings(cluster, facts, conditions, now);
   set(held(facts));
   set(restarting(facts));
   if (facts.waiting.empty()) {

@@ -35,7 +35,7 @@ constexpr std::string_view kBinding =
 
 constexpr Rule kOperator[] = {
     {"sys/health", R"("read")"},
-    // The number of leases, after a server was killed for memory.
+    // Leases and unused space, for the warnings and after a server was killed for memory.
     {"sys/metrics", R"("read")"},
     {"sys/step-down", R"("sudo", "update")"},
     {"sys/storage/raft/autopilot/configuration", R"("read", "update")"},
@@ -70,6 +70,11 @@ constexpr Rule kOperator[] = {
     // Whom auth mounts connect to, for the check of the network policy. Not the connections of a
     // database mount: OpenBao shows their client keys, and passwords that are no part of a URL.
     {"auth/+/config", R"("read")"},
+    // Whether a PKI mount rebuilds its CRL, for the warning. Its issuers and CRLs are public.
+    {"+/config/crl", R"("read")"},
+    {"+/+/config/crl", R"("read")"},
+    {"+/+/+/config/crl", R"("read")"},
+    {"+/+/+/+/config/crl", R"("read")"},
 };
 
 constexpr Rule kBackup[] = {

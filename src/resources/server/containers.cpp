@@ -15,9 +15,13 @@
 #include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/warnings/warnings.hpp"
+#include "baokeeper/base/quantity.hpp"
 #include "baokeeper/resources/isolation.hpp"
 
 #include <fmt/format.h>
+
+#include <algorithm>
 
 namespace baokeeper::resources {
 namespace {
@@ -91,13 +95,9 @@ Object probe(const api::Cluster& cluster, const ProbeTiming& timing) {
 /// of five seconds. A startup probe would say the same, and cost each restart a second: the kubelet
 /// asks for readiness only at its next look at the pod.
 Object liveness_probe(const api::Cluster& cluster) {
-  constexpr std::int64_t kUsualSteps = 60;
-  constexpr std::int64_t kStepSeconds = 5;
-  const auto steps =
-      number_at(cluster.spec, schema::kSpec.probes.startup.failureThreshold, kUsualSteps);
   Object made = probe(cluster, kLiveness);
   made["initialDelaySeconds"] =
-      steps * kStepSeconds - std::int64_t{kLiveness.period_seconds} * (kLiveness.failures - 1);
+      api::start_limit(cluster).count() - std::int64_t{kLiveness.period_seconds} * (kLiveness.failures - 1);
   return made;
 }
 
@@ -166,6 +166,24 @@ void add_resources(Object& container, const Inputs& inputs) {
     // Without any a pod is the first to be evicted. No limits: a server that is throttled or killed
     // at one loses its lead.
     container["resources"] = {{"requests", {{"cpu", "100m"}, {"memory", "256Mi"}}}};
+  }
+}
+
+/// Go lets garbage grow as large as what is in use, and does not know the container's limit. The
+/// rest is for what Go does not count: probes, plugins, and the mapped pages of the database.
+void add_go_memory_limit(Object& container, const api::Cluster& cluster) {
+  constexpr std::string_view kName = "GOMEMLIMIT";
+  constexpr double kShare = 0.8;
+  constexpr double kMebibyte = 1024 * 1024;
+  auto& variables = container["env"].as_array();
+  const bool is_set = std::ranges::any_of(variables, [&](const kube::json::value& variable) {
+    return kube::text_at(variable.as_object(), {"name"}) == kName;
+  });
+  const Object resources = canonical_resources(object_at(cluster.spec, schema::kSpec.resources));
+  const auto limit = parse_quantity(kube::text_at(resources, {"limits", "memory"}));
+  if (!is_set && limit && *limit * kShare >= kMebibyte) {
+    variables.push_back(
+        Object{{"name", kName}, {"value", fmt::format("{:.0f}MiB", *limit * kShare / kMebibyte)}});
   }
 }
 
@@ -279,6 +297,7 @@ Object server_container(const Inputs& inputs) {
     container["env"].as_array().push_back(std::move(variable));
   }
   add_extras_to_server(container, cluster);
+  add_go_memory_limit(container, cluster);
   add_resources(container, inputs);
   return container;
 }

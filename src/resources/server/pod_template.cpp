@@ -61,6 +61,9 @@ Object server_security_context(const Inputs& inputs) {
     context["runAsGroup"] = 1000;
     context["fsGroup"] = 1000;
   }
+  // Otherwise the kubelet changes the group of every file at each start. On OpenShift the policy
+  // holds for the fsGroup that the platform chooses.
+  context["fsGroupChangePolicy"] = "OnRootMismatch";
   if (api::acme(inputs.cluster)) {
     // The server answers the directory on port 443 too while it proves a name, as an ordinary user.
     context["sysctls"] =
