@@ -91,9 +91,17 @@ std::string next_step(const Object& cluster, const View& view, const std::string
     return "if this lasts, the operator does not run, and what is shown here is old: " +
            command_for("doctor", view.name, flags);
   }
+  const Reason inside = holds(cluster, "Warnings") ? condition_of(cluster, "Warnings").reason : Reason();
+  if (inside == "LeasesGrowing" || inside == "TooManyLeases") {
+    return "stop what creates the leases, before the leader runs out of memory: " +
+           command_for("leases", view.name, flags);
+  }
   if (!view.operations.empty() || view.state != State::Ready) {
     return "nothing to do: it goes on by itself. To wait for the end: " +
            command_for("status", view.name, flags) + " --wait";
+  }
+  if (!inside.empty() && inside != "SpaceReclaimable") {
+    return "do what the warning " + std::string(inside) + " says above.";
   }
   auto backups = about_backups(cluster, view, flags);
   for (const auto& warning : view.warnings) {

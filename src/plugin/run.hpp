@@ -26,6 +26,7 @@ int run_rejoin(World& world, const Request& request);
 int run_create_login(World& world, const Request& request);
 int run_generate_root(World& world, const Request& request);
 int run_access(World& world, const Request& request);
+int run_leases(World& world, const Request& request);
 int run_export(World& world, const Request& request);
 int run_takeover(World& world, const Request& request);
 int run_import(World& world, const Request& request);

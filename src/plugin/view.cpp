@@ -3,6 +3,7 @@
 #include "output/text.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
+#include "baokeeper/api/warnings/warnings.hpp"
 #include "baokeeper/base/duration.hpp"
 
 #include <algorithm>
@@ -46,6 +47,15 @@ std::vector<Warning> warnings_of(const Object& cluster) {
   const api::Condition tls = condition_of(cluster, "TLSReady");
   if (tls.status == api::ConditionStatus::False && tls.reason != "ProfileNotSet") {
     add(warning_of(tls));
+  }
+  const auto inside = api::warnings_status(object_at(cluster, schema::kOpenBaoCluster.status));
+  for (const auto* list : {&inside.active, &inside.unchecked}) {
+    for (const api::Warning& warning : *list) {
+      add({std::string(api::condition::kWarnings),
+           warning.reason,
+           harmless(warning.message),
+           format_rfc3339(warning.since)});
+    }
   }
   return found;
 }

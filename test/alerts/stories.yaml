@@ -35,6 +35,58 @@
   alert: OpenBaoRanOutOfMemory
   says: A server of OpenBao team/vault was killed for memory.
 
+- story: A client logs in without end.
+  series: {'baokeeper_cluster_warning{namespace="team", cluster="vault", reason="LeasesGrowing", subject="auth/approle/"}': _x6 1x90}
+  silent: 5m
+  fires: 6m
+  alert: OpenBaoLeasesGrowing
+  says: Leases of OpenBao team/vault keep growing.
+
+- story: Nobody stops that client.
+  series: {'baokeeper_cluster_warning{namespace="team", cluster="vault", reason="TooManyLeases", subject="auth/approle/"}': _x6 1x90}
+  silent: 5m
+  fires: 6m
+  alert: OpenBaoTooManyLeases
+  says: OpenBao team/vault has too many leases.
+
+- story: Nobody rotates an intermediate CA.
+  series: {'baokeeper_cluster_warning{namespace="team", cluster="vault", reason="IssuerExpiring", subject="pki/"}': _x6 1x90}
+  silent: 10m
+  fires: 11m
+  alert: OpenBaoIssuerExpires
+  labels: {subject: pki/}
+  says: A CA of PKI mount pki/ in OpenBao team/vault expires soon, or has expired.
+
+- story: A mount without auto_rebuild revokes nothing for days.
+  series: {'baokeeper_cluster_warning{namespace="team", cluster="vault", reason="CRLExpiring", subject="pki/"}': _x6 1x90}
+  silent: 10m
+  fires: 11m
+  alert: OpenBaoCRLExpires
+  labels: {subject: pki/}
+  says: The CRL of PKI mount pki/ in OpenBao team/vault expires soon, or has expired.
+
+- story: A server with much data takes three minutes to start.
+  series: {'baokeeper_cluster_warning{namespace="team", cluster="vault", reason="SlowStart", subject="vault-1"}': _x6 1x90}
+  silent: 10m
+  fires: 11m
+  alert: OpenBaoStartIsSlow
+  labels: {subject: vault-1}
+  says: Server vault-1 of OpenBao team/vault starts slowly.
+
+- story: Somebody deletes most of the data.
+  series: {'baokeeper_cluster_warning{namespace="team", cluster="vault", reason="SpaceReclaimable", subject="vault-0"}': _x6 1x90}
+  silent: 65m
+  fires: 66m
+  alert: OpenBaoSpaceReclaimable
+  says: The database files of OpenBao team/vault hold much unused space.
+
+- story: The operator's login may not read the metrics.
+  series: {'baokeeper_cluster_warning{namespace="team", cluster="vault", reason="InspectionNotPermitted", subject="Leases"}': _x6 1x90}
+  silent: 65m
+  fires: 66m
+  alert: OpenBaoNotInspected
+  says: The operator cannot make every check inside OpenBao team/vault.
+
 - story: The link to the primary is cut after five minutes.
   series: {baokeeper_cluster_standby_lag_seconds: 0.1x5 60+60x20}
   silent: 10m

@@ -19,7 +19,7 @@ set(side_by_side access upgrade upgrade_disturbed restore refusal drill isolatio
     read_replicas network quota mirror move_in sick_pods own_login external_secrets
     one_secret standby configuration hung_leader stateful_sets)
 # These hurt the operator or the node of all, measure them, or install what another story installs too.
-set(alone create cured drain login_keys operator_loss operator_upgrade operator_rollback operator_killed
+set(alone lease_flood create cured drain login_keys operator_loss operator_upgrade operator_rollback operator_killed
     one_namespace uninstall
     flux argocd release_files take_over tenants openshift registry chaos installations imported switch_chart switch_vault from_bucket applications)
 foreach(story ${side_by_side} ${alone})
@@ -56,7 +56,7 @@ e2e_program(recovery_kit 900 ${CMAKE_CURRENT_SOURCE_DIR}/restore/from_bucket_tes
 set_tests_properties(e2e_recovery_kit PROPERTIES FIXTURES_REQUIRED stage RUN_SERIAL ON)
 
 # They run the kubectl plugin.
-baokeeper_label(needs=programs e2e_applications e2e_configuration e2e_from_bucket e2e_imported e2e_one_secret e2e_own_login
+baokeeper_label(needs=programs e2e_lease_flood e2e_applications e2e_configuration e2e_from_bucket e2e_imported e2e_one_secret e2e_own_login
   e2e_quorum_lost e2e_recovery_kit e2e_switch_chart)
 
 # The newest Kubernetes, on a node of its own that is gone before the stage comes up.

@@ -251,6 +251,11 @@ bool is_configured(const Desk& /*desk*/, const sim::Change& change) {
          ready->status == api::ConditionStatus::True;
 }
 
+void leave_unused_space(Desk& desk) {
+  desk.perform(fmt::format(R"(bao-write {} sim/metrics {{"unused": 2000000000}})", desk.name()));
+  edit(desk, R"({"warnings": {"reclaimableMiB": 100}})");
+}
+
 }  // namespace requests
 
 Request request_for(api::Action action) {
@@ -313,6 +318,8 @@ Request request_for(api::Action action) {
               }};
     case api::Action::Configure:
       return {.ask = configure, .begins = is_configured};
+    case api::Action::Inspect:
+      return {.ask = leave_unused_space, .event = "in the database files of"};
   }
   return {};
 }

@@ -92,6 +92,14 @@ foreach(path health/hung_leader health/next_start login/logins raft/forwarded_li
     LABELS live TIMEOUT 1500 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 endforeach()
 
+# Warnings from inside OpenBao, and kubectl baokeeper leases.
+foreach(version 2.6.2 2.7.2)
+  add_test(NAME live_warnings_${version}
+           COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/health/warnings_test.py ${version})
+  set_tests_properties(live_warnings_${version} PROPERTIES
+    LABELS "live;needs=kubernetes;sampled" COST 400 TIMEOUT 1800 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+endforeach()
+
 # kubectl baokeeper move, from releases of OpenBao's chart.
 foreach(story chart files)
   add_test(NAME live_switch_${story} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/switch/${story}_test.py)

@@ -4,6 +4,7 @@ target_sources(scenario PRIVATE commands/people_commands.cpp commands/velero.cpp
 target_sources(scenario PRIVATE commands/setup_commands.cpp commands/management_commands.cpp)
 target_sources(scenario PRIVATE commands/change_commands.cpp commands/access_commands.cpp commands/worst_day_commands.cpp)
 target_sources(scenario PRIVATE witness.cpp)
+target_sources(scenario PRIVATE commands/warning_commands.cpp)
 target_include_directories(scenario PUBLIC ${CMAKE_SOURCE_DIR}/test)
 target_link_libraries(scenario PUBLIC baokeeper_app sim_bao sim_kube sim_objectstore)
 
@@ -28,6 +29,7 @@ baokeeper_stories(stories_of_other_operators taken_over taken_over_transit taken
 baokeeper_stories(stories_of_plugins plugin_upgrade plugin_edit_conflict upgrade_namespace_locked move_in_plugins)
 baokeeper_stories(stories_of_leading setup_fails_restart upgrade_setup_fails upgrade_audit_first stale_cache)
 baokeeper_stories(stories_of_health hung_leader hung_leader_earlier_pods seal_not_answering killed_for_memory)
+baokeeper_stories(stories_of_warnings warnings_flood warnings_busy warnings_survive warnings_rights warnings_space warnings_slow_start)
 baokeeper_stories(stories_of_audit_devices audit_edits audit_earlier_release audit_restore_fresh move_in_audit)
 baokeeper_stories(stories_of_installations own_login own_login_on_request token_review mounts_cut_off audit_per_server references
                   connection_copies move_in_mounts)

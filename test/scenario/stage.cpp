@@ -4,6 +4,7 @@
 #include "scenario/commands/change_commands.hpp"
 #include "scenario/commands/management_commands.hpp"
 #include "scenario/commands/setup_commands.hpp"
+#include "scenario/commands/warning_commands.hpp"
 #include "scenario/commands/worst_day_commands.hpp"
 #include "scenario/hashed_names.hpp"
 #include "scenario/reading.hpp"
@@ -238,6 +239,7 @@ std::string Stage::perform(const std::string& line) {
     trace = trace ? trace : perform_management(world_, name, arguments);
     trace = trace ? trace : watches_.perform(name, arguments);
     trace = trace ? trace : perform_setup_command(*this, name, arguments);
+    trace = trace ? trace : perform_warning_command(*this, name, arguments);
     trace = trace ? trace : perform_worst_day(*this, name, arguments);
     trace = trace ? trace : people_.perform(name, arguments);
     trace = trace ? trace : moves_.perform(name, arguments);

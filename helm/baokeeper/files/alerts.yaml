@@ -55,6 +55,74 @@ groups:
         The next leader may be killed, too. The condition Degraded has the limit and the number of leases:
         kubectl -n {{ $labels.namespace }} describe openbaocluster {{ $labels.cluster }}
       runbook: docs/operations/health.md#a-server-that-was-killed-for-memory
+  - alert: OpenBaoLeasesGrowing
+    expr: max by (namespace, cluster) (baokeeper_cluster_warning{reason="LeasesGrowing"})
+    labels: {severity: warning}
+    annotations:
+      summary: Leases of OpenBao {{ $labels.namespace }}/{{ $labels.cluster }} keep growing.
+      description: >-
+        At this rate they fill the leader's memory within a week, and a flood does within minutes. See who holds them:
+        kubectl baokeeper leases {{ $labels.cluster }} -n {{ $labels.namespace }}
+      runbook: docs/operations/warnings.md#leases
+  - alert: OpenBaoTooManyLeases
+    expr: max by (namespace, cluster) (baokeeper_cluster_warning{reason="TooManyLeases"})
+    labels: {severity: critical}
+    annotations:
+      summary: OpenBao {{ $labels.namespace }}/{{ $labels.cluster }} has too many leases.
+      description: >-
+        A leader that is killed for memory leaves the same leases to the next one. See who holds them: kubectl baokeeper
+        leases {{ $labels.cluster }} -n {{ $labels.namespace }}
+      runbook: docs/operations/warnings.md#leases
+  - alert: OpenBaoIssuerExpires
+    expr: max by (namespace, cluster, subject) (baokeeper_cluster_warning{reason=~"IssuerExpiring|IssuerExpired"})
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: A CA of PKI mount {{ $labels.subject }} in OpenBao {{ $labels.namespace }}/{{ $labels.cluster }} expires soon, or has expired.
+      description: >-
+        No certificate outlives its CA. Give the mount a new issuer. See which one ends, and when: kubectl baokeeper
+        status {{ $labels.cluster }} -n {{ $labels.namespace }}
+      runbook: docs/operations/warnings.md#pki-mounts
+  - alert: OpenBaoCRLExpires
+    expr: max by (namespace, cluster, subject) (baokeeper_cluster_warning{reason=~"CRLExpiring|CRLExpired"})
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: The CRL of PKI mount {{ $labels.subject }} in OpenBao {{ $labels.namespace }}/{{ $labels.cluster }} expires soon, or has expired.
+      description: >-
+        Clients that check it then refuse every certificate of its CA. The commands that rebuild it: kubectl baokeeper
+        status {{ $labels.cluster }} -n {{ $labels.namespace }}
+      runbook: docs/operations/warnings.md#pki-mounts
+  - alert: OpenBaoStartIsSlow
+    expr: max by (namespace, cluster, subject) (baokeeper_cluster_warning{reason="SlowStart"})
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: Server {{ $labels.subject }} of OpenBao {{ $labels.namespace }}/{{ $labels.cluster }} starts slowly.
+      description: >-
+        A server that needs longer than its probe allows is killed at every start. Raise
+        spec.probes.startup.failureThreshold.
+      runbook: docs/operations/warnings.md#slow-starts
+  - alert: OpenBaoSpaceReclaimable
+    expr: max by (namespace, cluster) (baokeeper_cluster_warning{reason="SpaceReclaimable"})
+    for: 1h
+    labels: {severity: info}
+    annotations:
+      summary: The database files of OpenBao {{ $labels.namespace }}/{{ $labels.cluster }} hold much unused space.
+      description: >-
+        OpenBao never gives it back, and large files make starts slow. New volumes win it back: kubectl baokeeper
+        replace {{ $labels.cluster }} -n {{ $labels.namespace }}
+      runbook: docs/operations/warnings.md#unused-space
+  - alert: OpenBaoNotInspected
+    expr: max by (namespace, cluster) (baokeeper_cluster_warning{reason=~"InspectionNotPermitted|InspectionFailed"})
+    for: 1h
+    labels: {severity: info}
+    annotations:
+      summary: The operator cannot make every check inside OpenBao {{ $labels.namespace }}/{{ $labels.cluster }}.
+      description: >-
+        Leases or certificates may cause an outage without a warning. See what it lacks: kubectl baokeeper status
+        {{ $labels.cluster }} -n {{ $labels.namespace }}
+      runbook: docs/operations/warnings.md#rights
   - alert: OpenBaoVolumeNearlyFull
     expr: baokeeper_cluster_volumes_nearly_full > 0
     for: 10m

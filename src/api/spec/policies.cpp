@@ -130,6 +130,7 @@ std::vector<Policy> policies_to_renew() {
 bool is_policy_of_earlier_release(std::string_view text) {
   const std::string hash = sha256_hex(text);
   return hash == "0e37f9371328244f70ac999d88685257495b754af620ed837661f91bb17b3885" ||  // operator
+         hash == "2aaca8f89199ffd92e5b621b682887f92835679ef744371eaab75ef33ca13328" ||  // the next
          hash == "bf00f28128327440706c81402b5abdf44a9ae69964b18cbf28f6a6116b873af6";    // backup
 }
 

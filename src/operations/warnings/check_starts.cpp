@@ -24,7 +24,7 @@ async::Task<bool> is_silent(Visit& visit, servers::PodView pod) {
       clock.now() + servers::kPatience,
       visit.services.bao.health(servers::endpoint_of(*visit.cluster, pod, visit.memory.ca_pem)));
   co_return answer.is(ErrorKind::Timeout) ||
-      (answer.is(ErrorKind::Unreachable) && answer.error().reason.empty());
+      (answer.is(ErrorKind::Unreachable) && answer.error().message.find("TLS handshake") == std::string::npos);
 }
 
 }  // namespace

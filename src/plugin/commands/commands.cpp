@@ -195,6 +195,17 @@ const std::vector<Command>& commands() {
        "exec vault -- bao operator raft list-peers",
        {},
        1},
+      {"leases",
+       run_leases,
+       kOnlyJson,
+       "NAME",
+       "show who holds the leases, and how to slow or revoke them",
+       "It counts the leases of each path in all namespaces, names the holders of a sample of the "
+       "tokens, and prints commands. It changes nothing. It reads with BAO_TOKEN of your "
+       "environment, or else with the root token in Secret NAME-root-token.",
+       "leases vault",
+       {{"output", "json", "for scripts", 'o'}},
+       1},
       {"create-login",
        run_create_login,
        kUsual,

@@ -34,6 +34,13 @@ Finding about_state(const Object& cluster, const std::string& flags, bool everyw
       view.state == State::Down || view.state == State::NeedsYou || view.state == State::Warning;
   std::string words(to_string(view.state));
   words += ", " + ready_servers(view);
+  if (!broken && holds(cluster, api::condition::kWarnings)) {
+    const std::string first = condition_of(cluster, api::condition::kWarnings).message;
+    return {Grade::Look,
+            subject,
+            words + ". " + sentences({first_sentence(harmless(first))}),
+            "All of it, and what to do: " + command_for("status", view.name, here)};
+  }
   if (!broken) {
     const bool look = view.state == State::Paused || view.state == State::Unknown;
     return {look ? Grade::Look : Grade::Good,

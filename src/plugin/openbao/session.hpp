@@ -44,7 +44,7 @@ std::vector<std::string> environment_words(bool our_tools,
                                            bool with_token);
 
 struct BaoQuery {
-  enum Kind { Read, List, Help };
+  enum Kind { Read, List, Scan, Help };
   std::string path;  // without /v1/
   Kind kind = Read;
 };

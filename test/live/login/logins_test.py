@@ -211,7 +211,7 @@ class Logins(RestoreStory):
         connection = {"plugin_name": "mysql-database-plugin", "verify_connection": False}
         self.must(vault, "POST", "database/config/shop", {**connection, "connection_url": "bao:in-the-dsn@tcp(db.invalid)/"})
         self.must(vault, "POST", "sys/mounts/secret", {"type": "kv"})
-        for name in ("team/password", "team/sys/auth"):
+        for name in ("team/password", "team/sys/auth", "team/config/crl"):
             self.must(vault, "PUT", f"secret/{name}", {"value": "some"})
         token = self.must(vault, "POST", "auth/token/create-orphan", {"policies": ["openbao-operator"]})["auth"]["client_token"]
         expected = {
@@ -219,6 +219,7 @@ class Logins(RestoreStory):
             "secret/team/password": 403,
             "secret/team/sys/auth": 200,  # the manual names this exception
             "sys/storage/raft/snapshot": 403,
+            "secret/team/config/crl": 200,  # and this one
             "sys/metrics": 200,
             CONFIG: 200,
         }

@@ -2,6 +2,7 @@
 
 #include "sim/bao/engines.hpp"
 #include "sim/bao/logical.hpp"
+#include "sim/bao/metrics.hpp"
 #include "sim/bao/plugin_catalog.hpp"
 #include "sim/bao/plugins.hpp"
 #include "sim/bao/restore.hpp"
@@ -186,6 +187,9 @@ async::Task<bao::Answer> ServerApi::answer(Call call) {
                                         call.path.substr(0, call.path.size() - kHelp.size()));
     co_return schema ? reply(200, json::object{{"openapi", *schema}})
                      : error(404, "unsupported path");
+  }
+  if (call.verb == "LIST" && call.path.ends_with("/issuers") && call.token.empty()) {
+    co_return reply(404, json::object{{"errors", json::array()}});  // no PKI mount here has a CA
   }
   if (const auto refused = refuse(*server, call)) {
     co_return *refused;
@@ -603,8 +607,7 @@ bao::Answer ServerApi::read(const Server& server, const Call& call) const {
     return raft_configuration(server);
   }
   if (call.path == "sys/metrics") {
-    const json::object leases{{"Name", "vault.expire.num_leases"}, {"Value", server.leases}};
-    return reply(200, json::object{{"Gauges", json::array(1, leases)}});
+    return reply(200, metrics_of(server));
   }
   if (call.path == "sys/storage/raft/snapshot") {
     return server.nothing_new

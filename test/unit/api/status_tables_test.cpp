@@ -12,6 +12,7 @@
 #include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/restore.hpp"
+#include "baokeeper/api/warnings/warnings.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/status/workload_status.hpp"
 
@@ -183,6 +184,7 @@ TEST(StatusTables, OfOperationsMatchTheCrd) {
   expect_match<RecoveryStatus>(cluster_block("recovery"));
   expect_match<StandbyStatus>(cluster_block("standby"));
   expect_match<BackupStatus>(cluster_block("backup"));
+  expect_match<WarningsStatus>(cluster_block("warnings"));
   // These are another operator's spellings.
   expect_match<UpgradeStatus>(cluster_block("upgrade"),
                               {"/lastErrorAt", "/lastErrorMessage", "/lastErrorReason"});
