@@ -5,8 +5,8 @@
 #include "baokeeper/base/bounded_seconds.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/text.hpp"
-#include "baokeeper/pki/revocation_list.hpp"
 #include "baokeeper/pki/key.hpp"
+#include "baokeeper/pki/revocation_list.hpp"
 
 #include <fmt/format.h>
 #include <openssl/pem.h>

@@ -91,7 +91,8 @@ std::string next_step(const Object& cluster, const View& view, const std::string
     return "if this lasts, the operator does not run, and what is shown here is old: " +
            command_for("doctor", view.name, flags);
   }
-  const Reason inside = holds(cluster, "Warnings") ? condition_of(cluster, "Warnings").reason : Reason();
+  const Reason inside =
+      holds(cluster, "Warnings") ? condition_of(cluster, "Warnings").reason : Reason();
   if (inside == "LeasesGrowing" || inside == "TooManyLeases") {
     return "stop what creates the leases, before the leader runs out of memory: " +
            command_for("leases", view.name, flags);

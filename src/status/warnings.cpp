@@ -1,9 +1,10 @@
 // The condition Warnings, from status.warnings. A cluster gets it with its first warning, so that
 // a healthy one costs no write, and nothing claims that it was checked before it was.
+#include "baokeeper/api/warnings/warnings.hpp"
+
 #include "make_condition.hpp"
 
 #include "baokeeper/api/activity/activity.hpp"
-#include "baokeeper/api/warnings/warnings.hpp"
 #include "baokeeper/base/sentences.hpp"
 
 namespace baokeeper::status {

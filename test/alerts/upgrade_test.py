@@ -7,7 +7,7 @@ import os
 import time
 
 from dev.stage.cases.drill_story import DrillStory
-from dev.stage.clients import backing_up, drilling, upgrading
+from dev.stage.clients import backing_up, drilling, leases, upgrading
 from dev.stage.clients.cluster import NEWER_VERSION, VERSION
 from test.alerts import dashboard, prometheus, recording
 from test.live.live_story import main
@@ -17,12 +17,16 @@ METRICS = "127.0.0.1:8443"
 
 class Watched(DrillStory):
     def begin(self):
-        """Three servers with a backup that was proven."""
+        """Three servers with a PKI mount, and a backup that was proven."""
         test = drilling.spec(self.elsewhere)
         self.store.credentials(self.elsewhere)
-        self.vault.create(3, **backing_up.spec(self.namespace, self.store, restoreTest=test)).wait_running()
+        limit = {"limits": {"memory": "512Mi"}}
+        self.vault.create(3, resources=limit, **backing_up.spec(self.namespace, self.store, restoreTest=test)).wait_running()
         self.vault.wait_voters(3)
         self.vault.wait_following()
+        leader, token = self.vault.leader_endpoint(), self.vault.token()
+        leases.must(leader, token, "POST", "sys/mounts/pki", {"type": "pki"})
+        leases.must(leader, token, "POST", "pki/root/generate/internal", {"common_name": "company", "key_type": "ec", "ttl": "720h"})
         backing_up.ask(self.vault, "now")
         drilling.wait_over(self.vault)
 

@@ -20,8 +20,9 @@ std::vector<WarningSettings::Ignored> ignored_checks(const Cluster& cluster) {
   std::vector<WarningSettings::Ignored> all;
   for (const auto& entry : array_at(cluster.spec, schema::kSpec.warnings.ignore)) {
     const auto* ignored = entry.if_object();
-    for (const Check check : enumerators<Check>()) {
-      if (ignored == nullptr || text_at(*ignored, schema::kIgnoredCheck.check) != enum_name(check)) {
+    for (const WarningCheck check : enumerators<WarningCheck>()) {
+      if (ignored == nullptr ||
+          text_at(*ignored, schema::kIgnoredCheck.check) != enum_name(check)) {
         continue;
       }
       std::string mount(text_at(*ignored, schema::kIgnoredCheck.mount));
@@ -55,7 +56,7 @@ WarningsStatus warnings_status(const Object& status) {
 
 Object to_json(const WarningsStatus& status) { return MemberTable::write(status); }
 
-bool WarningSettings::wants(Check check, std::string_view path) const {
+bool WarningSettings::wants(WarningCheck check, std::string_view path) const {
   return enabled && std::ranges::none_of(ignored, [&](const Ignored& one) {
            return one.check == check && path.starts_with(one.mount);
          });

@@ -17,7 +17,7 @@
 namespace baokeeper::operations::warnings {
 namespace {
 
-using api::Check;
+using Check = api::WarningCheck;
 
 constexpr std::array kChecksOfMetrics{Check::Leases, Check::Space};
 constexpr std::string_view kMetricsUnchecked = "Leases and unused space are not checked";
@@ -25,7 +25,8 @@ constexpr std::string_view kMetricsUnchecked = "Leases and unused space are not 
 /// A lease takes two writes or more, so fewer than these cannot matter yet.
 bool has_many_writes(const Visit& visit) {
   constexpr std::int64_t kMany = 100;
-  const auto many = static_cast<std::uint64_t>(std::min(kMany, visit.settings.leases.value_or(kMany)));
+  const auto many =
+      static_cast<std::uint64_t>(std::min(kMany, visit.settings.leases.value_or(kMany)));
   return visit.index - visit.memory.metrics.last.index >= many;
 }
 
@@ -96,7 +97,8 @@ async::Task<void> read_metrics(Visit& visit, bool is_news) {
     take_reading(visit, reading_of(*answer, own_mount), is_news);
     co_return;
   }
-  const bool lacks_right = answer.is(ErrorKind::Forbidden) && !co_await drop_ended_token(visit, *token);
+  const bool lacks_right =
+      answer.is(ErrorKind::Forbidden) && !co_await drop_ended_token(visit, *token);
   if (!lacks_right) {
     note_metrics_failure(
         visit, "the leader does not give sys/metrics: " + without_secrets(answer.error().message));
@@ -127,7 +129,8 @@ async::Task<Result<api::TokenHolder>> sample_holder(Visit& visit, bao::Token tok
     question["accessor"] = accessors[at];
     const auto found =
         co_await bao.ask_at(visit.at, token, tokens + "lookup-accessor", std::move(question));
-    const auto holder = found ? api::token_holder(kube::object_at(*found, {"data"})) : api::TokenHolder();
+    const auto holder =
+        found ? api::token_holder(kube::object_at(*found, {"data"})) : api::TokenHolder();
     if (found && holder.path.starts_with(source.mount)) {
       ++counts[holder];
       ++all;

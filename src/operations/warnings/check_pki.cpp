@@ -16,7 +16,7 @@
 namespace baokeeper::operations::warnings {
 namespace {
 
-using api::Check;
+using Check = api::WarningCheck;
 
 constexpr std::array kChecksOfPki{Check::Issuers, Check::CRLs};
 constexpr int kMostRequests = 5000;
@@ -45,9 +45,8 @@ bool is_scan_due(const Visit& visit) {
     return true;
   }
   // About two lines of the audit log a minute, with any number of mounts.
-  const auto pause = std::clamp<async::Duration>(watch.requests * std::chrono::seconds{30},
-                                                 std::chrono::minutes{2},
-                                                 std::chrono::hours{6});
+  const auto pause = std::clamp<async::Duration>(
+      watch.requests * std::chrono::seconds{30}, std::chrono::minutes{2}, std::chrono::hours{6});
   const bool is_warned = !found_by(Check::Issuers, visit.status).empty() ||
                          !found_by(Check::CRLs, visit.status).empty();
   return passed >= (visit.hurries() ? watch.requests * std::chrono::seconds{1} : pause) &&
@@ -154,8 +153,8 @@ async::Task<Result<Done>> read_issuers(Visit& visit,
   scan.is_cut = scan.is_cut || mount.issuers.size() > kMostIssuers;
   mount.issuers.resize(std::min(mount.issuers.size(), kMostIssuers));
   for (Issuer& issuer : mount.issuers) {
-    const auto answer =
-        co_await read_in_mount(visit, scan, place, "issuer/" + percent_encoded(issuer.id) + "/json");
+    const auto answer = co_await read_in_mount(
+        visit, scan, place, "issuer/" + percent_encoded(issuer.id) + "/json");
     CO_RETURN_IF_ERROR(answer);
     const auto taken = take_certificates(issuer, *answer);
     CO_RETURN_IF_ERROR(taken);
@@ -198,7 +197,8 @@ async::Task<PkiScan> begin_scan(Visit& visit, bao::Token token) {
   PkiScan scan;
   scan.index = visit.index;
   scan.requests = 1;
-  const auto all = co_await visit.in_time(visit.services.bao.namespaces(visit.at, std::move(token)));
+  const auto all =
+      co_await visit.in_time(visit.services.bao.namespaces(visit.at, std::move(token)));
   if (!all) {
     note_unread(scan, {}, "sys/namespaces", all.error());
   }
@@ -230,13 +230,14 @@ void report_gaps(const Visit& visit, const PkiScan& scan, bool token_ended) {
     visit.set_unchecked(
         kChecksOfPki, "InspectionNotPermitted", visit.lacks_right(kUnchecked, scan.refused));
   } else if (scan.is_cut) {
-    visit.set_unchecked(kChecksOfPki,
-                        "InspectionFailed",
-                        fmt::format("{}, because the operator stops after {} requests, and after {} "
-                                    "issuers of one mount. Leave some out with spec.warnings.ignore.",
-                                    kUnchecked,
-                                    kMostRequests,
-                                    kMostIssuers));
+    visit.set_unchecked(
+        kChecksOfPki,
+        "InspectionFailed",
+        fmt::format("{}, because the operator stops after {} requests, and after {} "
+                    "issuers of one mount. Leave some out with spec.warnings.ignore.",
+                    kUnchecked,
+                    kMostRequests,
+                    kMostIssuers));
   } else {
     visit.set_unchecked(std::array{Check::Issuers}, {}, {});
     visit.set_unchecked(

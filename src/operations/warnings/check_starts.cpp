@@ -24,13 +24,14 @@ async::Task<bool> is_silent(Visit& visit, servers::PodView pod) {
       clock.now() + servers::kPatience,
       visit.services.bao.health(servers::endpoint_of(*visit.cluster, pod, visit.memory.ca_pem)));
   co_return answer.is(ErrorKind::Timeout) ||
-      (answer.is(ErrorKind::Unreachable) && answer.error().message.find("TLS handshake") == std::string::npos);
+      (answer.is(ErrorKind::Unreachable) &&
+       answer.error().message.find("TLS handshake") == std::string::npos);
 }
 
 }  // namespace
 
 async::Task<std::optional<Time>> check_starts(Visit& visit) {
-  if (!visit.settings.wants(api::Check::Start)) {
+  if (!visit.settings.wants(api::WarningCheck::Start)) {
     co_return std::nullopt;
   }
   const std::string set = api::stateful_set_name(*visit.cluster);
@@ -68,12 +69,12 @@ async::Task<std::optional<Time>> check_starts(Visit& visit) {
   }
   visit.memory.listened = std::move(listened);
   put_findings(visit.status,
-               api::Check::Start,
+               api::WarningCheck::Start,
                decide_starts(starts,
                              visit.settings,
                              visit.cluster->key,
                              now,
-                             found_by(api::Check::Start, visit.status)));
+                             found_by(api::WarningCheck::Start, visit.status)));
   co_return next;
 }
 

@@ -121,10 +121,11 @@ bool are_few_again(const History& history, const LeaseFacts& facts, const api::W
 
 std::string room_sentence(const LeaseFacts& facts) {
   const auto capacity = api::lease_capacity(facts.memory_limit);
-  return capacity ? fmt::format(
-                        "about {} fit into the memory limit of {}", *capacity, facts.memory_limit)
-                  : fmt::format("each takes about {} KiB of the leader's memory, which has no limit",
-                                api::kBytesPerLease / 1024);
+  return capacity
+             ? fmt::format(
+                   "about {} fit into the memory limit of {}", *capacity, facts.memory_limit)
+             : fmt::format("each takes about {} KiB of the leader's memory, which has no limit",
+                           api::kBytesPerLease / 1024);
 }
 
 /// Completes a warning that has its first sentence with who is behind it.

@@ -2,7 +2,8 @@
 //
 // Growth counts once it has used a twentieth of the remaining room, at whatever speed. So a flood
 // is named within half a minute and a leak within days, and neither a rollout nor a busy client
-// with short TTLs is named at all. A warning ends well below where it began, so that it cannot flap.
+// with short TTLs is named at all. A warning ends well below where it began, so that it cannot
+// flap.
 #pragma once
 
 #include "history.hpp"

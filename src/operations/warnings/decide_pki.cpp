@@ -132,11 +132,12 @@ std::string crl_advice(const PkiMount& mount) {
   if (mount.crl_settings && mount.crl_settings->auto_rebuild) {
     return "OpenBao has not rebuilt it despite auto_rebuild. This shows why: " + rotate;
   }
-  return fmt::format("{} Rebuild it, now and from now on: bao write {}config/crl auto_rebuild=true && {}",
-                     mount.crl_settings ? "OpenBao rebuilds it only when a certificate is revoked."
-                                        : "That does not matter if the mount's CRL is disabled.",
-                     path,
-                     rotate);
+  return fmt::format(
+      "{} Rebuild it, now and from now on: bao write {}config/crl auto_rebuild=true && {}",
+      mount.crl_settings ? "OpenBao rebuilds it only when a certificate is revoked."
+                         : "That does not matter if the mount's CRL is disabled.",
+      path,
+      rotate);
 }
 
 void judge_crl(const PkiMount& mount, Time now, PkiVerdict& verdict) {
@@ -182,10 +183,10 @@ void judge_mount(const PkiMount& mount,
                  const api::WarningSettings& settings,
                  Time now,
                  PkiVerdict& verdict) {
-  if (settings.wants(api::Check::Issuers, mount.path)) {
+  if (settings.wants(api::WarningCheck::Issuers, mount.path)) {
     judge_issuers(mount, settings, now, verdict);
   }
-  if (settings.wants(api::Check::CRLs, mount.path)) {
+  if (settings.wants(api::WarningCheck::CRLs, mount.path)) {
     judge_crl(mount, now, verdict);
   }
 }

@@ -1,5 +1,7 @@
 #include "decide_servers.hpp"
 
+#include "baokeeper/api/volumes/replacement.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -35,7 +37,7 @@ api::Warning slow_start_warning(const Start& start,
                       start.pod,
                       took.count(),
                       settings.start_limit.count(),
-                      plugin_command("replace", cluster)),
+                      api::replace_command(cluster.namespace_, cluster.name)),
           now,
           took.count()};
 }
@@ -65,7 +67,7 @@ std::vector<api::Warning> decide_space(const History& history,
                        "New volumes win it back while the cluster serves: {}",
                        rough_size(unused),
                        leader,
-                       plugin_command("replace", cluster)),
+                       api::replace_command(cluster.namespace_, cluster.name)),
            history.samples().back().at,
            unused}};
 }

@@ -20,8 +20,8 @@ std::int64_t whole_number(double value) {
 /// Label creation_ttl is the upper end of a range: "10m", "2h", "7d", or "+Inf" above 30 days.
 std::chrono::seconds ttl_of_label(std::string_view label) {
   const bool in_days = label.ends_with('d');
-  const auto parsed = parse_duration(
-      in_days ? std::string(label.substr(0, label.size() - 1)) + "h" : std::string(label));
+  const auto parsed = parse_duration(in_days ? std::string(label.substr(0, label.size() - 1)) + "h"
+                                             : std::string(label));
   constexpr std::chrono::days kUsualTtl{32};
   return parsed ? std::chrono::floor<std::chrono::seconds>(*parsed) * (in_days ? 24 : 1)
                 : kUsualTtl;
@@ -87,7 +87,7 @@ void History::add(Reading reading, Time now) {
       known->per_second += seen.per_second;
     }
   }
-  std::ranges::stable_sort(sources_, std::greater<>(), &Source::plateau);
+  std::ranges::sort(sources_, std::greater<>(), &Source::plateau);
   sources_.resize(std::min(sources_.size(), kMostSources));
   last_ = std::move(reading);
   append({now, last_.leases.value_or(0), last_.unused_log});

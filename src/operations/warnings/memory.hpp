@@ -74,7 +74,7 @@ struct Memory : servers::Access {
   async::TimePoint hurry_until{};              // a person has just asked, and waits
   std::optional<api::WarningsStatus> unsaved;  // found, and not in status yet
   std::size_t term = 0;                        // hash of who leads, and since when
-  bool logs_in = true;                         // false: it uses the root token, which writes nothing
+  bool logs_in = true;  // false: it uses the root token, which writes nothing
   Failing leader;
   Failing login;
   MetricsWatch metrics;

@@ -7,7 +7,7 @@
 namespace baokeeper::operations::warnings {
 namespace {
 
-using api::Check;
+using Check = api::WarningCheck;
 
 constexpr std::size_t kMostOfOneCheck = 9;  // the CRD takes 32 of all
 

@@ -72,14 +72,16 @@ void measure_figures(const Services& services,
   const Teller teller(services, cluster, kInspect);
   const bool is_known = memory_limit.has_value();
   const Reading none;
-  const Reading& last =
-      is_known && memory.metrics.failing.next_try == async::TimePoint() ? memory.metrics.history.last() : none;
+  const Reading& last = is_known && memory.metrics.failing.next_try == async::TimePoint()
+                            ? memory.metrics.history.last()
+                            : none;
   teller.set("baokeeper_cluster_leases", as_gauge(last.leases));
   teller.set("baokeeper_cluster_lease_capacity",
              as_gauge(api::lease_capacity(memory_limit.value_or(""))));
   teller.set("baokeeper_cluster_reclaimable_bytes",
-             last.unused_data ? std::optional(static_cast<double>(*last.unused_data + last.unused_log))
-                              : std::nullopt);
+             last.unused_data
+                 ? std::optional(static_cast<double>(*last.unused_data + last.unused_log))
+                 : std::nullopt);
   teller.set("baokeeper_cluster_pki_issuer_expiry_timestamp_seconds",
              is_known ? as_gauge(memory.pki.first_issuer_end) : std::nullopt);
   teller.set("baokeeper_cluster_pki_crl_expiry_timestamp_seconds",

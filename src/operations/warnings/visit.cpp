@@ -13,9 +13,12 @@
 namespace baokeeper::operations::warnings {
 namespace {
 
-constexpr std::array kChecksAtLeader{
-    api::Check::Leases, api::Check::Space, api::Check::Issuers, api::Check::CRLs};
-constexpr std::string_view kNothingIsChecked = "Leases, unused space and PKI mounts are not checked";
+constexpr std::array kChecksAtLeader{api::WarningCheck::Leases,
+                                     api::WarningCheck::Space,
+                                     api::WarningCheck::Issuers,
+                                     api::WarningCheck::CRLs};
+constexpr std::string_view kNothingIsChecked =
+    "Leases, unused space and PKI mounts are not checked";
 
 /// The leader may belong to any StatefulSet of the cluster, as in a blue-green upgrade.
 std::optional<servers::PodView> leader_pod(const Visit& visit) {
@@ -76,10 +79,10 @@ bool Visit::has_news(const LastRead& last, bool is_warned) const {
                         now() - *last.at >= std::chrono::days{1});
 }
 
-void Visit::set_unchecked(std::span<const api::Check> checks,
+void Visit::set_unchecked(std::span<const api::WarningCheck> checks,
                           const Reason& reason,
                           const std::string& message) const {
-  for (const api::Check check : checks) {
+  for (const api::WarningCheck check : checks) {
     std::optional<api::Warning> why;
     if (!reason.empty() && settings.wants(check)) {
       why = api::Warning{reason, {}, message, services.clock.wall_now()};
@@ -124,11 +127,11 @@ async::Task<bool> meet_leader(Visit& visit) {
   if (visit.now() >= memory.leader.next_try && memory.leader.note(visit.now()) >= kFailureLasts) {
     memory.metrics = {};  // only a new reading takes that back
     memory.pki = {};
-    visit.set_unchecked(kChecksAtLeader,
-                        "InspectionFailed",
-                        fmt::format("{}, because {} does not answer as the leader.",
-                                    kNothingIsChecked,
-                                    visit.leader.name));
+    visit.set_unchecked(
+        kChecksAtLeader,
+        "InspectionFailed",
+        fmt::format(
+            "{}, because {} does not answer as the leader.", kNothingIsChecked, visit.leader.name));
   }
   co_return false;
 }

@@ -35,7 +35,7 @@ struct Visit {
   bool has_news(const LastRead& last, bool is_warned) const;
 
   /// Says of those of `checks` that spec wants why they are not made; "" where they are.
-  void set_unchecked(std::span<const api::Check> checks,
+  void set_unchecked(std::span<const api::WarningCheck> checks,
                      const Reason& reason,
                      const std::string& message) const;
   /// The sentences for a login that may not read `path`.

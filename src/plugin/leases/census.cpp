@@ -25,7 +25,10 @@ std::int64_t count_in(const kube::Object& entry, std::string_view member) {
              : 0;
 }
 
-void note_gap(Census& census, std::string_view what, const std::string& path, const BaoReply& reply) {
+void note_gap(Census& census,
+              std::string_view what,
+              const std::string& path,
+              const BaoReply& reply) {
   constexpr std::size_t kMostGaps = 5;
   if (census.gaps.size() < kMostGaps) {
     census.gaps.push_back(std::string(what) + ": " +
@@ -58,7 +61,7 @@ void read_inflows(const kube::Object& metrics, Census& census) {
   for (const auto& [mount, rate] : rates) {
     census.inflows.push_back({mount, rate});
   }
-  std::ranges::stable_sort(census.inflows, std::greater<>(), &Inflow::per_second);
+  std::ranges::sort(census.inflows, std::greater<>(), &Inflow::per_second);
 }
 
 /// The paths of all namespaces, the root first.
@@ -118,7 +121,7 @@ void count_groups(BaoSession& session, Census& census) {
                           counted(static_cast<std::int64_t>(left.size()), "path") +
                           " with leases were not counted.");
   }
-  std::ranges::stable_sort(census.groups, std::greater<>(), &Group::count);
+  std::ranges::sort(census.groups, std::greater<>(), &Group::count);
 }
 
 /// OpenBao lists accessors in the order of their hashes, so the first ones are a fair sample.
@@ -136,7 +139,8 @@ void sample_tokens(BaoSession& session, const std::string& ns, Census& census) {
   for (std::size_t at = 0; at < std::min(accessors.size(), kTokensSampled); ++at) {
     BaoReply found = session.post(tokens + "lookup-accessor", {{"accessor", accessors[at]}});
     // A token may have expired since it was listed, which OpenBao also answers with 403.
-    if (found.status == 0 || (found.status == 403 && found.error.find("invalid accessor") == std::string::npos)) {
+    if (found.status == 0 ||
+        (found.status == 403 && found.error.find("invalid accessor") == std::string::npos)) {
       found.error = "status " + std::to_string(found.status);
       note_gap(census, kUnnamed, tokens + "lookup-accessor", found);
       break;
@@ -174,7 +178,7 @@ Census take_census(BaoSession& session) {
       sample_tokens(session, group.ns, census);
     }
   }
-  std::ranges::stable_sort(census.holdings, std::greater<>(), &Holding::count);
+  std::ranges::sort(census.holdings, std::greater<>(), &Holding::count);
   return census;
 }
 

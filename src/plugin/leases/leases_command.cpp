@@ -39,8 +39,10 @@ LeasePods find_lease_pods(World& world, const std::string& cluster, const std::s
     }
     found.leader_address = kube::text_at(*pod, {"status", "podIP"});
     for (const auto& container : kube::array_at(*pod, {"spec", "containers"})) {
-      if (container.is_object() && kube::text_at(container.get_object(), {"name"}) == kBaoContainer) {
-        found.memory_limit = kube::text_at(container.get_object(), {"resources", "limits", "memory"});
+      if (container.is_object() &&
+          kube::text_at(container.get_object(), {"name"}) == kBaoContainer) {
+        found.memory_limit =
+            kube::text_at(container.get_object(), {"resources", "limits", "memory"});
       }
     }
   }
@@ -53,9 +55,10 @@ std::string token_for_census(World& world, const api::Cluster& cluster) {
     return own;
   }
   const std::string name = api::root_token_name(cluster);
-  const auto secret = kube::parse_or_null(world.kubectl.run({"get", "secret", name, "--output=json"}).out);
-  const auto token =
-      base64_decode(secret.is_object() ? kube::text_at(secret.get_object(), {"data", "token"}) : "");
+  const auto secret =
+      kube::parse_or_null(world.kubectl.run({"get", "secret", name, "--output=json"}).out);
+  const auto token = base64_decode(
+      secret.is_object() ? kube::text_at(secret.get_object(), {"data", "token"}) : "");
   if (!token || token->empty()) {
     return {};
   }
@@ -78,7 +81,9 @@ leases::Census census_from(World& world,
   return leases::take_census(session);
 }
 
-std::string why_no_census(const BaoReply& reply, const api::Cluster& cluster, const std::string& flags) {
+std::string why_no_census(const BaoReply& reply,
+                          const api::Cluster& cluster,
+                          const std::string& flags) {
   const std::string nothing = "The leases were not counted: ";
   if (!reply.right.empty()) {
     return nothing + "you may not " + reply.right + " in namespace " + cluster.key.namespace_ + ".";

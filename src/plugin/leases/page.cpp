@@ -27,7 +27,8 @@ std::string main_role(const Census& census, const Group& group) {
       all += holding.count;
     }
   }
-  const auto most = std::ranges::find_if(by_role, [all](const auto& one) { return one.second * 2 > all; });
+  const auto most =
+      std::ranges::find_if(by_role, [all](const auto& one) { return one.second * 2 > all; });
   return most != by_role.end() && group.path.ends_with("/login") ? most->first : "";
 }
 
@@ -88,7 +89,8 @@ std::string tables(const Census& census) {
   }
   Rows inflows{{"NEW A MINUTE", "MOUNT"}};
   for (const Inflow& inflow : census.inflows) {
-    inflows.push_back({std::to_string(std::llround(inflow.per_second * 60)), printable(inflow.mount)});
+    inflows.push_back(
+        {std::to_string(std::llround(inflow.per_second * 60)), printable(inflow.mount)});
   }
   std::string text;
   for (Rows* rows : {&groups, &holdings, &inflows}) {
@@ -109,11 +111,11 @@ std::string remedy_text(const Remedy& remedy) {
                        " to one request in 10 s from each address, and to undo that:",
                    0) +
          "  " + printable(remedy.slow) + "\n  " + printable(remedy.undo) + "\n" +
-         paragraph("",
-                   "To revoke all leases of " + path + ", also those that are in use" +
-                       (of_tokens ? ", of every role, and with all that these tokens have made:"
-                                  : ":"),
-                   0) +
+         paragraph(
+             "",
+             "To revoke all leases of " + path + ", also those that are in use" +
+                 (of_tokens ? ", of every role, and with all that these tokens have made:" : ":"),
+             0) +
          "  " + printable(remedy.revoke) + "\n";
 }
 

@@ -113,7 +113,9 @@ std::vector<BaoReply> BaoSession::read(const std::vector<BaoQuery>& queries) {
       // Only the raw format has the whole answer, and the status of a 404.
       std::vector<std::string> words{"read", "-format=raw", "--", queries[i].path};
       if (queries[i].kind != BaoQuery::Read) {
-        words.emplace_back(queries[i].kind == BaoQuery::List ? "list=true" : queries[i].kind == BaoQuery::Scan ? "scan=true" : "help=1");
+        words.emplace_back(queries[i].kind == BaoQuery::List   ? "list=true"
+                           : queries[i].kind == BaoQuery::Scan ? "scan=true"
+                                                               : "help=1");
       }
       calls.push_back(call(words, {}));
     }

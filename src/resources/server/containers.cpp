@@ -96,8 +96,8 @@ Object probe(const api::Cluster& cluster, const ProbeTiming& timing) {
 /// asks for readiness only at its next look at the pod.
 Object liveness_probe(const api::Cluster& cluster) {
   Object made = probe(cluster, kLiveness);
-  made["initialDelaySeconds"] =
-      api::start_limit(cluster).count() - std::int64_t{kLiveness.period_seconds} * (kLiveness.failures - 1);
+  made["initialDelaySeconds"] = api::start_limit(cluster).count() -
+                                std::int64_t{kLiveness.period_seconds} * (kLiveness.failures - 1);
   return made;
 }
 

@@ -41,7 +41,8 @@ std::string logins(Stage& stage, std::istringstream& arguments) {
     record["mount"] = mount;
     record["ttl"] = ttl;
     // More would only make the story slow.
-    for (std::int64_t write = 0; write < std::min<std::int64_t>(made * kWritesOfLogin, 60); ++write) {
+    for (std::int64_t write = 0; write < std::min<std::int64_t>(made * kWritesOfLogin, 60);
+         ++write) {
       group.append([](sim::Storage& /*storage*/, sim::Index /*index*/) {});
     }
     group.append([record](sim::Storage& storage, sim::Index index) {
@@ -52,11 +53,22 @@ std::string logins(Stage& stage, std::istringstream& arguments) {
   return trace;
 }
 
+/// starts-take DURATION: servers that start from now on need so much longer until they listen.
+std::string starts_take(Stage& stage, std::istringstream& arguments) {
+  std::string duration;
+  arguments >> duration;
+  stage.world().fleet.opening_data = duration_of(duration);
+  return {};
+}
+
 }  // namespace
 
 std::optional<std::string> perform_warning_command(Stage& stage,
                                                    const std::string& name,
                                                    std::istringstream& arguments) {
+  if (name == "starts-take") {
+    return starts_take(stage, arguments);
+  }
   return name == "logins" ? std::optional(logins(stage, arguments)) : std::nullopt;
 }
 

@@ -112,7 +112,7 @@ Server& Fleet::start(ServerSpec spec) {
       return server;
     }
   }
-  later(server, milliseconds{is_2_7(server) ? 250 : 350}, &Fleet::listen);
+  later(server, milliseconds{is_2_7(server) ? 250 : 350} + opening_data, &Fleet::listen);
   return server;
 }
 

@@ -100,6 +100,8 @@ class Fleet {
   Timeline& timeline() { return timeline_; }
   async::Task<void> stop();
 
+  /// What every start takes beyond the usual, as with a large database.
+  async::Duration opening_data{};
   /// Addresses of transit seals at which nobody answers: no server starts that names one.
   std::set<std::string> unreachable_seals;
   /// Whether the seal that it encrypts with is among them.

@@ -1,6 +1,6 @@
 // What GET sys/metrics shows of a server. Leases and unused space are no more than figures here,
-// which a story writes to the path sim/metrics, so that they are replicated and restored as data is.
-// test/live/warnings reads the same names at real servers.
+// which a story writes to the path sim/metrics, so that they are replicated and restored as data
+// is. test/live/warnings reads the same names at real servers.
 #pragma once
 
 #include "sim/bao/server.hpp"

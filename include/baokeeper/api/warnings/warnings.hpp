@@ -16,7 +16,7 @@
 namespace baokeeper::api {
 
 /// As spec.warnings.ignore names them.
-BOOST_DEFINE_ENUM_CLASS(Check, Leases, Issuers, CRLs, Space, Start)
+BOOST_DEFINE_ENUM_CLASS(WarningCheck, Leases, Issuers, CRLs, Space, Start)
 
 struct Warning {
   Reason reason;
@@ -42,7 +42,7 @@ Object to_json(const WarningsStatus& status);
 
 struct WarningSettings {
   struct Ignored {
-    Check check = Check::Leases;
+    WarningCheck check = WarningCheck::Leases;
     std::string mount;  // with a slash at its end; "" means all
   };
 
@@ -56,7 +56,7 @@ struct WarningSettings {
 
   /// `path`: of a mount or a namespace, with a slash at its end. What is ignored for a namespace is
   /// ignored for all in it.
-  bool wants(Check check, std::string_view path = {}) const;
+  bool wants(WarningCheck check, std::string_view path = {}) const;
 };
 
 WarningSettings warning_settings(const Cluster& cluster);
