@@ -93,7 +93,8 @@ std::optional<double> lasting_growth(const History& history, const LeaseFacts& f
     if (gained < enough || took < kShortest || !is_steady) {
       continue;
     }
-    const double per_second = gained / Seconds(took).count();
+    // The time may begin before the growth did.
+    const double per_second = std::max(gained, 2 * (gained - first_half)) / Seconds(took).count();
     const bool counts = Seconds(room / per_second) < kHorizon &&
                         !is_harmless(history, from, per_second, lease_mark(facts)) &&
                         !has_stopped(history, per_second);
