@@ -131,7 +131,7 @@ constexpr std::array<PhaseRow, 14> kRows{{
      minutes(30),
      seconds(0),
      OnFailure::Report,
-     Reversible::IsTheWayBack,
+     Reversible::Always,
      "ServerNotBack"},
     {api::BlueGreenPhase::DemotingGreen,
      "The temporary server loses its vote. If it leads, it steps down first.",
@@ -156,6 +156,10 @@ constexpr std::array<PhaseRow, 14> kRows{{
 }  // namespace
 
 std::span<const PhaseRow> phases() { return kRows; }
+
+std::string_view run_name(const api::BlueGreenStatus& status) {
+  return replaces_volumes(status) ? "replacement" : "upgrade";
+}
 
 bool is_of_replacement(api::BlueGreenPhase phase) {
   return phase == api::BlueGreenPhase::Measuring || phase >= api::BlueGreenPhase::Rejoining;

@@ -106,7 +106,8 @@ void InspectionTurn::note_request() {
   if (!earlier) {
     memory_.next_look = now + first_pause(services_, cluster_->key);
   } else if (*earlier != asked) {
-    memory_.next_look = now;
+    // The annotation may ask for another operation, which goes first.
+    memory_.next_look = now + std::chrono::seconds{3};
     memory_.hurry_until = now + kHurry;
     memory_.login.next_try = memory_.metrics.failing.next_try = {};
     memory_.metrics.last = {};
@@ -127,6 +128,10 @@ async::Task<void> InspectionTurn::inspect() {
   const bool answers = co_await meet_leader(visit);
   if (answers) {
     co_await check_metrics(visit);
+  }
+  // A scan could hold up the turns of an upgrade, and nothing that it finds is that urgent.
+  const bool scans = answers && api::busy_operation(*cluster_) == nullptr;
+  if (scans) {
     co_await check_pki(visit);
   }
   measure_figures(services_,
@@ -135,7 +140,7 @@ async::Task<void> InspectionTurn::inspect() {
                   answers ? std::optional(visit.leader.memory_limit) : std::nullopt);
   async::Duration pause =
       std::max(visit.leader.memory_limit.empty() ? kAtRest : kWithLimit, crowd_pause(services_));
-  if (answers && memory_.pki.scan) {
+  if (scans && memory_.pki.scan) {
     pause = kDuringScan;
   } else if (memory_.metrics.history.is_rising() || memory_.metrics.follow_up || visit.hurries()) {
     pause = kWhileBusy;

@@ -113,7 +113,8 @@ async::Task<bool> meet_leader(Visit& visit) {
   }
   visit.leader = std::move(*pod);
   visit.at = servers::endpoint_of(*visit.cluster, visit.leader, memory.ca_pem);
-  const auto answer = co_await visit.in_time(visit.services.bao.leader(visit.at));
+  const auto answer = co_await async::with_deadline<bao::LeaderStatus>(
+      visit.services.clock, visit.now() + servers::kPatience, visit.services.bao.leader(visit.at));
   if (answer && answer->is_self) {
     const auto since = answer->active_since.value_or(Time()).time_since_epoch().count();
     const auto term = std::hash<std::string>()(fmt::format("{} {}", visit.leader.start(), since));
