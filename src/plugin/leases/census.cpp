@@ -32,7 +32,7 @@ void note_gap(Census& census,
   constexpr std::size_t kMostGaps = 5;
   if (census.gaps.size() < kMostGaps) {
     census.gaps.push_back(std::string(what) + ": " +
-                          (reply.status == 403 ? "BAO_TOKEN may not use " + printable(path) + "."
+                          (reply.status == 403 ? "the token may not use " + printable(path) + "."
                                                : printable(path) + " failed: " + reply.error));
   }
 }
@@ -64,17 +64,46 @@ void read_inflows(const kube::Object& metrics, Census& census) {
   std::ranges::sort(census.inflows, std::greater<>(), &Inflow::per_second);
 }
 
-/// The paths of all namespaces, the root first.
+/// The paths of all namespaces, the root first. Many administrators' policies have list, and not
+/// scan, which gives all levels at once.
 std::vector<std::string> list_namespaces(BaoSession& session, Census& census) {
+  constexpr std::size_t kMostParents = 50;
   std::vector<std::string> all{""};
-  const BaoReply reply = session.read("sys/namespaces", BaoQuery::Scan);
-  if (!reply.ok() && reply.status != 404) {
-    note_gap(census, "Other namespaces are not counted", "sys/namespaces", reply);
+  BaoReply reply = session.read("sys/namespaces", BaoQuery::Scan);
+  const bool has_all = reply.status != 403;
+  for (std::size_t at = 0; at < (has_all ? 1 : std::min(all.size(), kMostParents)); ++at) {
+    const std::string parent = all[at];
+    reply = has_all ? reply : session.read(parent + "sys/namespaces", BaoQuery::List);
+    if (!reply.ok() && reply.status != 404) {
+      note_gap(census, "Other namespaces are not counted", parent + "sys/namespaces", reply);
+    }
+    for (const std::string& path : strings_in(kube::array_at(reply.data(), {"keys"}))) {
+      all.push_back(parent + path + (path.ends_with('/') ? "" : "/"));
+    }
   }
-  for (const std::string& path : strings_in(kube::array_at(reply.data(), {"keys"}))) {
-    all.push_back(path.ends_with('/') ? path : path + "/");
+  if (!has_all && all.size() > kMostParents) {
+    census.gaps.emplace_back(
+        "Nested namespaces may be missing: the token may not scan sys/namespaces.");
   }
   return all;
+}
+
+/// Policy `default` names sys/leases/lookup exactly, and so takes the top folder away even from an
+/// administrator with "*". Its entries are then guessed from the mounts.
+void add_top_folders(BaoSession& session,
+                     const std::string& ns,
+                     Census& census,
+                     std::deque<Group>& left) {
+  left.push_back({ns, "auth/"});
+  const BaoReply mounts = session.read(ns + "sys/mounts");
+  if (!mounts.ok()) {
+    note_gap(census, "Leases of secrets engines are not counted", ns + "sys/mounts", mounts);
+  }
+  for (const auto& mount : mounts.data()) {
+    if (mount.key() != "cubbyhole/" && mount.key() != "identity/") {
+      left.push_back({ns, std::string(mount.key())});
+    }
+  }
 }
 
 /// Walks the folders of sys/leases/lookup, level by level, so that one wide tree cannot use up all
@@ -97,7 +126,11 @@ void count_groups(BaoSession& session, Census& census) {
     left.erase(next);
     const std::string path = folder.ns + "sys/leases/lookup/" + folder.path;
     const BaoReply reply = session.read(path, BaoQuery::List);
-    if (reply.status == 0 || (reply.status == 403 && folder.ns.empty() && folder.path.empty())) {
+    if (reply.status == 403 && folder.path.empty()) {
+      add_top_folders(session, folder.ns, census, left);
+      continue;
+    }
+    if (reply.status == 0 || (reply.status == 403 && folder.ns.empty() && folder.path == "auth/")) {
       census.failure = reply;
       return;
     }
@@ -119,7 +152,7 @@ void count_groups(BaoSession& session, Census& census) {
   if (!left.empty()) {
     census.gaps.push_back("The count stopped after " + std::to_string(kMostLists) + " lists; " +
                           counted(static_cast<std::int64_t>(left.size()), "path") +
-                          " with leases were not counted.");
+                          " were not counted.");
   }
   std::ranges::sort(census.groups, std::greater<>(), &Group::count);
 }

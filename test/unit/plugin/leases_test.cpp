@@ -80,6 +80,15 @@ TEST_F(PluginLeases, SaysWhatTheTokenMayNotRead) {
   EXPECT_THAT(stage.out.str(), HasSubstr("path=auth/k8s/login rate=1"));
 }
 
+TEST_F(PluginLeases, FindsItsWayWherePolicyDefaultHidesTheTopFolder) {
+  stage.kubectl.answer("sys/leases/lookup/ list", bao_refusal(403));
+  stage.kubectl.answer("sys/mounts", data(R"({"db/": {}})"));
+  lists("sys/leases/lookup/db/", R"("creds/")");
+  lists("sys/leases/lookup/db/creds/", R"("secret-6")");
+  ASSERT_EQ(run(), kDone) << stage.err.str();
+  EXPECT_THAT(stage.out.str(), HasSubstr("vault has 6 leases."));
+}
+
 TEST_F(PluginLeases, NeedsAToken) {
   stage.environment.clear();
   stage.kubectl.answer("get secret", forbidden("get", "secrets"));
