@@ -140,22 +140,24 @@ async::Task<Result<async::Duration>> Operations::reconcile(ClusterKey key) {
   // Warnings look twice a minute for ever. If that alone is the reason for this run, the others
   // rest: each of their turns may cost requests, and counts for their backoff.
   const async::TimePoint began = services_.clock.now();
-  const auto last = kinds_->waits.extract(key);
-  const bool only_warnings = last && last.mapped().revision == services_.store.revision() &&
-                             began >= last.mapped().warnings && began < last.mapped().others;
-  Kinds::Waits waits{services_.store.revision(),
-                     only_warnings ? last.mapped().others : began + kNever,
-                     began + kNever};
+  const Kinds::Waits last = kinds_->waits[key];
+  kinds_->waits.erase(key);
+  const bool only_warnings = last.revision == services_.store.revision() &&
+                             began >= last.warnings && began < last.others;
+  Kinds::Waits waits{
+      services_.store.revision(), only_warnings ? last.others : began + kNever, began + kNever};
   std::optional<Error> first_error;
-  for (std::size_t row = 0; row < kRunners.size(); ++row) {
-    const bool is_warnings = kRunners.at(row).name == "warnings";
+  static_assert(kRunners.back().name == "warnings");
+  for (const auto& runner : kinds_->runners) {
+    const bool is_warnings = runner == kinds_->runners.back();
     if (only_warnings && !is_warnings) {
       continue;
     }
-    const auto rest = co_await kinds_->runners[row]->reconcile(key);
-    async::TimePoint& due = is_warnings ? waits.warnings : waits.others;
-    if (rest) {
-      due = std::min(due, services_.clock.now() + std::min(*rest, kNever));
+    const auto rest = co_await runner->reconcile(key);
+    if (rest && is_warnings) {
+      waits.warnings = services_.clock.now() + *rest;
+    } else if (rest) {
+      waits.others = std::min(waits.others, services_.clock.now() + *rest);
     } else if (!first_error) {
       first_error = rest.error();
     }
