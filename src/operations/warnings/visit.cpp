@@ -154,6 +154,15 @@ async::Task<std::optional<bao::Token>> token_of(Visit& visit) {
     // Whoever deletes the root token's Secret expects that nobody goes on using it.
     memory.token_until = std::min(memory.token_until, visit.now() + std::chrono::hours{1});
   }
+  // Where the root token is the only login, nobody has tried yet whether it was revoked.
+  if (is_new && !memory.logs_in && !visit.cluster->has_login_beside_root()) {
+    const auto alive = co_await visit.in_time(visit.services.bao.lookup_self(visit.at, *token));
+    if (alive.is(ErrorKind::Forbidden)) {
+      memory.token.reset();
+      note_login_failure(visit, make_error(ErrorKind::NotFound, "the root token is refused"));
+      co_return std::nullopt;
+    }
+  }
   memory.login = {};
   co_return std::move(token).value();
 }

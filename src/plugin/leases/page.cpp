@@ -53,6 +53,13 @@ Remedy remedy_for(const Census& census, const Group& group, const Subject& subje
   remedy.revoke = bao + "lease revoke -prefix " +
                   (group.ns.empty() ? "" : shell_word("-namespace=" + group.ns) + " ") +
                   shell_word(group.path + "/");
+  // A request ends after a minute, in which a busy leader gets through a few thousand. What it has
+  // revoked by then stays so.
+  constexpr std::int64_t kPerRequest = 1000;
+  if (group.count > kPerRequest) {
+    remedy.revoke = "for try in $(seq " + std::to_string((group.count / kPerRequest) + 5) +
+                    "); do " + remedy.revoke + " && break; done";
+  }
   return remedy;
 }
 

@@ -64,7 +64,7 @@ class Warnings(LiveStory):
             page = self.shell("kubectl baokeeper leases vault")
             print(page, flush=True)
             self.assertRegex(page, r"shop/auth/apps/login +role web")
-            slow, undo, revoke = re.findall(r"^  (kubectl .*)$", page, re.MULTILINE)[:3]
+            slow, undo, revoke = re.findall(r"^  (.*kubectl .*)$", page, re.MULTILINE)[:3]
             self.shell(slow)
             until("the client to be slowed", lambda: flood.refused > 10, 60)
         self.assertNotIn(flood.last["auth"]["accessor"], page + self.person.calls)
