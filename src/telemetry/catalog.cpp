@@ -3,6 +3,8 @@
 // chart read. Names and buckets of the openbao_ rows are those of the Go operator of this API, of
 // the others those of controller-runtime and client-go and of the Prometheus client
 // libraries, so that existing dashboards and alerts go on working.
+#include "warning_rows.hpp"
+
 #include "baokeeper/telemetry/metrics.hpp"
 
 namespace baokeeper::telemetry {
@@ -22,7 +24,7 @@ const std::vector<double> kQueueBuckets = {
 }  // namespace
 
 const std::vector<MetricRow>& metric_catalog() {
-  static const std::vector<MetricRow> rows = {
+  static const std::vector<MetricRow> rows = with_warning_rows({
       {"baokeeper_cluster_servers_wanted",
        Gauge,
        {"namespace", "cluster"},
@@ -90,37 +92,6 @@ const std::vector<MetricRow>& metric_catalog() {
        Gauge,
        {"namespace", "cluster"},
        "Data volumes of the cluster with less than 5 % free.",
-       {}},
-      {"baokeeper_cluster_warning",
-       Gauge,
-       {"namespace", "cluster", "reason", "subject"},
-       "1 for each entry of status.warnings. The subject is a mount, a server, or a check that "
-       "cannot be made.",
-       {}},
-      {"baokeeper_cluster_leases",
-       Gauge,
-       {"namespace", "cluster"},
-       "Leases in OpenBao, tokens among them. No series while the operator cannot read them.",
-       {}},
-      {"baokeeper_cluster_lease_capacity",
-       Gauge,
-       {"namespace", "cluster"},
-       "About how many leases fit into the leader's memory limit. No series without a limit.",
-       {}},
-      {"baokeeper_cluster_reclaimable_bytes",
-       Gauge,
-       {"namespace", "cluster"},
-       "Unused space in the leader's database files, which new volumes would win back.",
-       {}},
-      {"baokeeper_cluster_pki_issuer_expiry_timestamp_seconds",
-       Gauge,
-       {"namespace", "cluster"},
-       "When the first CA that a PKI mount uses expires, in Unix seconds.",
-       {}},
-      {"baokeeper_cluster_pki_crl_expiry_timestamp_seconds",
-       Gauge,
-       {"namespace", "cluster"},
-       "When the first CRL of a PKI mount expires, in Unix seconds.",
        {}},
       {"baokeeper_cluster_certificate_expiry_timestamp_seconds",
        Gauge,
@@ -240,6 +211,11 @@ const std::vector<MetricRow>& metric_catalog() {
        Counter,
        {"namespace", "name", "strategy"},
        "Upgrades that completed.",
+       {}},
+      {"openbao_upgrade_rehearsals_total",
+       Counter,
+       {"namespace", "name", "result"},
+       "Rehearsals of an upgrade that have ended, by result: passed or failed.",
        {}},
       {"openbao_upgrade_failure_total",
        Counter,
@@ -514,7 +490,7 @@ const std::vector<MetricRow>& metric_catalog() {
        "When the process started, in seconds since 1970.",
        {}},
       {"process_open_fds", Gauge, {}, "Open file descriptors of the process.", {}},
-  };
+  });
   return rows;
 }
 

@@ -4,6 +4,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace baokeeper::operations::blue_green {
 namespace {
 
@@ -46,7 +48,7 @@ Step release_old_claim(const ClaimView& claim, const Observation& seen, Node ser
   }
   const auto stuck =
       pod == seen.blue.pods.end() ? std::nullopt : abandon(Side::Blue, pod->second, seen.now);
-  return stuck.value_or(wait("ServerNotBack", fmt::format("PVC {} is ending.", claim.name)));
+  return stuck.value_or(wait("ServerNotRejoined", fmt::format("PVC {} is ending.", claim.name)));
 }
 
 /// The server loses its volume only while it has no vote and everybody else has all data.
@@ -95,11 +97,10 @@ std::optional<Step> decide_changed_wish(const Record& record, const Observation&
       is_closed(status, seen)) {
     return std::nullopt;
   }
-  return cancel(
-      record,
-      seen,
-      "ReplacementCancelled",
-      withdrawn ? "spec.storage.replace was removed." : "spec.storage asks for other volumes now.");
+  return cancel(record,
+                seen,
+                "ReplacementCancelled",
+                withdrawn ? "spec.storage.replace was removed." : "spec.storage was edited again.");
 }
 
 Step decide_rejoining(const Record& record, const Observation& seen) {
@@ -117,7 +118,8 @@ Step decide_rejoining(const Record& record, const Observation& seen) {
                                seen.now >= pod->second.created_at + kTimeForClaim;
     return waits_in_vain
                ? delete_pod(Side::Blue, pod->second, "Delete the pod, so that it gets a PVC.")
-               : wait("ServerNotBack", fmt::format("{} has no new PVC yet.", mesh.name(*server)));
+               : wait("ServerNotRejoined",
+                      fmt::format("{} has no new PVC yet.", mesh.name(*server)));
   }
   if (claim->second.uid == status.replacement->old_volume_uid) {
     return claim->second.deleting ? release_old_claim(claim->second, seen, *server)
@@ -127,19 +129,27 @@ Step decide_rejoining(const Record& record, const Observation& seen) {
     return *step;
   }
   if (const auto trouble = mesh.not_caught_up(*server)) {
-    return wait("ServerNotBack", trouble->message);
+    return wait("ServerNotRejoined", trouble->message);
   }
   return advance(api::BlueGreenPhase::DemotingGreen);
 }
 
 std::optional<Trouble> filled_green(const Observation& seen) {
+  const bool replays =
+      std::ranges::any_of(seen.blue.pods,
+                          [](const auto& entry) { return entry.second.has_whole_log; }) &&
+      std::ranges::any_of(seen.green.pods,
+                          [](const auto& entry) { return entry.second.has_whole_log; });
   for (const auto& [ordinal, pod] : seen.green.pods) {
     if (pod.room >= VolumeRoom::NearlyFull) {
       return Trouble{
           "DataDoesNotFit",
-          fmt::format("{} has filled its new volume. Raise spec.storage.size, which is {}.",
-                      pod.name,
-                      seen.wish.volumes.size),
+          fmt::format(
+              "{} has filled its new volume{}. Raise spec.storage.size, which is {}{}.",
+              pod.name,
+              replays ? ", because it had to replay the whole Raft log" : "",
+              seen.wish.volumes.size,
+              replays ? ", and ask for a replacement. Afterwards you can lower it again" : ""),
           ordinal};
     }
   }
