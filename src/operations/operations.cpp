@@ -16,6 +16,7 @@
 #include "baokeeper/api/activity/activity.hpp"
 
 #include <algorithm>
+#include <map>
 
 namespace baokeeper::operations {
 namespace {
@@ -112,7 +113,15 @@ static_assert(std::ranges::equal(
 }  // namespace
 
 struct Operations::Kinds {
+  /// What a cluster waits for after its last run.
+  struct Waits {
+    std::uint64_t revision = 0;  // of the store, before that run
+    async::TimePoint others{};
+    async::TimePoint warnings{};
+  };
+
   std::vector<std::unique_ptr<Runner>> runners;
+  std::map<ClusterKey, Waits> waits;
 };
 
 Operations::Operations(Services services)
@@ -128,12 +137,27 @@ Operations::~Operations() = default;
 /// One after the other: the operations of a cluster share one record of its status, which none of
 /// them may store after another has changed it. One that fails does not hold the others up.
 async::Task<Result<async::Duration>> Operations::reconcile(ClusterKey key) {
-  async::Duration after = kNever;
+  // Warnings look twice a minute for ever. If that alone is the reason for this run, the others
+  // rest: each of their turns may cost requests, and counts for their backoff.
+  const async::TimePoint began = services_.clock.now();
+  const Kinds::Waits last = kinds_->waits[key];
+  kinds_->waits.erase(key);
+  const bool only_warnings = last.revision == services_.store.revision() &&
+                             began >= last.warnings && began < last.others;
+  Kinds::Waits waits{
+      services_.store.revision(), only_warnings ? last.others : began + kNever, began + kNever};
   std::optional<Error> first_error;
+  static_assert(kRunners.back().name == "warnings");
   for (const auto& runner : kinds_->runners) {
+    const bool is_warnings = runner == kinds_->runners.back();
+    if (only_warnings && !is_warnings) {
+      continue;
+    }
     const auto rest = co_await runner->reconcile(key);
-    if (rest) {
-      after = std::min(after, *rest);
+    if (rest && is_warnings) {
+      waits.warnings = services_.clock.now() + *rest;
+    } else if (rest) {
+      waits.others = std::min(waits.others, services_.clock.now() + *rest);
     } else if (!first_error) {
       first_error = rest.error();
     }
@@ -141,7 +165,11 @@ async::Task<Result<async::Duration>> Operations::reconcile(ClusterKey key) {
   if (first_error) {
     co_return *first_error;
   }
-  co_return after;
+  if (waits.warnings < began + kNever) {
+    kinds_->waits[key] = waits;
+  }
+  co_return std::max(std::min(waits.others, waits.warnings) - services_.clock.now(),
+                     async::Duration::zero());
 }
 
 std::optional<ClusterKey> Operations::source_of(const ClusterKey& key) const {

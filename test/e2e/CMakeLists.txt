@@ -19,7 +19,7 @@ set(side_by_side access upgrade upgrade_disturbed restore refusal drill isolatio
     read_replicas network quota mirror move_in sick_pods own_login external_secrets
     one_secret rehearsal standby configuration hung_leader stateful_sets volumes)
 # These hurt the operator or the node of all, measure them, or install what another story installs too.
-set(alone create cured drain login_keys operator_loss operator_upgrade operator_rollback operator_killed
+set(alone lease_flood create cured drain login_keys operator_loss operator_upgrade operator_rollback operator_killed
     one_namespace uninstall
     flux argocd release_files take_over tenants openshift registry chaos installations imported switch_chart switch_vault from_bucket applications)
 foreach(story ${side_by_side} ${alone})
@@ -57,7 +57,7 @@ set_tests_properties(e2e_recovery_kit PROPERTIES FIXTURES_REQUIRED stage RUN_SER
 
 # They run the kubectl plugin.
 baokeeper_label(needs=programs e2e_applications e2e_configuration e2e_from_bucket e2e_imported e2e_one_secret e2e_own_login
-  e2e_quorum_lost e2e_recovery_kit e2e_rehearsal e2e_switch_chart)
+  e2e_lease_flood e2e_quorum_lost e2e_recovery_kit e2e_rehearsal e2e_switch_chart)
 
 # The newest Kubernetes, on a node of its own that is gone before the stage comes up.
 e2e_program(newest_kubernetes 3600 ${CMAKE_SOURCE_DIR}/dev/e2e --own-node stateful_sets every_operation)

@@ -35,7 +35,7 @@ constexpr std::string_view kBinding =
 
 constexpr Rule kOperator[] = {
     {"sys/health", R"("read")"},
-    // The number of leases, after a server was killed for memory.
+    // Leases and unused space, for the warnings and after a server was killed for memory.
     {"sys/metrics", R"("read")"},
     {"sys/step-down", R"("sudo", "update")"},
     {"sys/storage/raft/autopilot/configuration", R"("read", "update")"},
@@ -70,6 +70,11 @@ constexpr Rule kOperator[] = {
     // Whom auth mounts connect to, for the check of the network policy. Not the connections of a
     // database mount: OpenBao shows their client keys, and passwords that are no part of a URL.
     {"auth/+/config", R"("read")"},
+    // Whether a PKI mount rebuilds its CRL, for the warning. Its issuers and CRLs are public.
+    {"+/config/crl", R"("read")"},
+    {"+/+/config/crl", R"("read")"},
+    {"+/+/+/config/crl", R"("read")"},
+    {"+/+/+/+/config/crl", R"("read")"},
 };
 
 constexpr Rule kBackup[] = {
@@ -125,6 +130,7 @@ std::vector<Policy> policies_to_renew() {
 bool is_policy_of_earlier_release(std::string_view text) {
   const std::string hash = sha256_hex(text);
   return hash == "0e37f9371328244f70ac999d88685257495b754af620ed837661f91bb17b3885" ||  // operator
+         hash == "2aaca8f89199ffd92e5b621b682887f92835679ef744371eaab75ef33ca13328" ||  // the next
          hash == "bf00f28128327440706c81402b5abdf44a9ae69964b18cbf28f6a6116b873af6";    // backup
 }
 
