@@ -219,6 +219,20 @@ bool majority_answers(const Observation& seen) {
 
 /// A leader that hangs closes its port when it is told to end, and keeps sending heartbeats.
 api::Problem no_leader_elected(const Observation& seen) {
+  const auto colours = api::blue_green_colours(seen.cluster);
+  for (const auto& [ordinal, pod] : seen.green.pods) {
+    if (colours && colours->phase >= api::BlueGreenPhase::Promoting && !pod.running) {
+      return {kNoLeaderElected,
+              fmt::format("No server leads, so nothing can be written. The new server {0} has a "
+                          "vote by now, and does not run: kubectl -n {1} describe pod {0}. If it "
+                          "cannot come back, go on from an old server's volume: {2}",
+                          pod.name,
+                          pod.ns,
+                          recover_command(seen)),
+              true,
+              "no leader"};
+    }
+  }
   std::string advice = "Look at the servers' logs and at the network between the pods (port 8201).";
   for (const auto& [ordinal, pod] : seen.pods) {
     const auto server = seen.servers.find(ordinal);
