@@ -103,6 +103,13 @@ Record with_next_generation(Record record, const Observation& seen) {
   colours.blue_revision = api::revision_of_generation(status.generation);
   if (record.blue_green) {
     colours.retired = record.blue_green->retired;
+    colours.replacement = record.blue_green->replacement;  // or its request would count as new
+  }
+  if (auto& last = colours.replacement; last && last->result == api::Replacement::Result::Running) {
+    last->result = api::Replacement::Result::Cancelled;
+    last->reason = "RecoveringQuorum";
+    last->message = "A recovery has given the servers new volumes instead.";
+    last->ended_at = std::chrono::floor<std::chrono::seconds>(seen.now);
   }
   record.blue_green = std::move(colours);
   if (auto& move = record.move_in; move && api::is_active(*move)) {
