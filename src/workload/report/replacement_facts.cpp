@@ -62,8 +62,7 @@ status::Replacing ended_replacement(const api::Replacement& last) {
   if (last.result == Failed || last.result == Cancelled) {
     return {false,
             "ReplacementCancelled",
-            fmt::format("The last replacement {}, and spec no "
-                        "longer asks for it.",
+            fmt::format("The last replacement {}, and its edit was taken back.",
                         last.result == Failed ? "failed" : "was cancelled")};
   }
   return {};
