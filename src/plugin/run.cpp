@@ -57,8 +57,9 @@ int run(World& world, const Result<Request>& request) {
   if (command == nullptr) {
     return kMistyped;  // parse_command_line() lets no other name through
   }
-  const bool always_waits =
-      request->has("path") || std::ranges::count(command->flags, "wait", &Flag::name) == 0;
+  const bool always_waits = request->has("path") ||
+                            (request->has("rehearse") && request->has("dry-run")) ||
+                            std::ranges::count(command->flags, "wait", &Flag::name) == 0;
   if (const auto limit = request->flag("timeout");
       !limit.empty() && !request->has("wait") && !always_waits) {
     return fail(world, "--timeout limits --wait: add that, or leave both out", kMistyped);

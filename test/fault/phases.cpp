@@ -68,7 +68,11 @@ std::string phase_of_registered(const kube::Object& object) {
   if (kind == nullptr || kind->status == nullptr || kind->name == "standby") {
     return {};
   }
-  return named(kind->name, text_at(object_at(cluster->status, *kind->status), {"phase"}));
+  const auto phase = text_at(object_at(cluster->status, *kind->status), {"phase"});
+  // A rehearsal holds its upgrade back from the edit on, before status says anything of it.
+  const bool is_due =
+      kind->name == "rehearsal" && (phase.empty() || phase == "Passed" || phase == "Failed");
+  return named(kind->name, is_due ? "Checking" : phase);
 }
 
 }  // namespace

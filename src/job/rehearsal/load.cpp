@@ -69,7 +69,7 @@ async::Task<void> await_data(const Examiner& examiner, bao::Endpoint copy, std::
 
 }  // namespace
 
-async::Task<Result<Done>> load(const Examiner& examiner, RehearsalFlags flags) {
+async::Task<Result<std::string>> load(const Examiner& examiner, RehearsalFlags flags) {
   const auto inputs = read_copy_inputs(flags.reader);
   CO_RETURN_IF_ERROR(inputs);
   const auto token = co_await enter_copy(examiner.clock, examiner.send, *inputs);
@@ -91,7 +91,7 @@ async::Task<Result<Done>> load(const Examiner& examiner, RehearsalFlags flags) {
         co_return while_doing("The copy did not take the snapshot", sent.error());
       }
       co_await await_data(examiner, inputs->copy, fetched->cluster_id);
-      co_return Done{};
+      co_return fetched->cluster_id;
     }
     if (tries == kTries) {
       co_return fetched.ok() ? while_doing("The snapshot does not fit the copy", grafted.error())

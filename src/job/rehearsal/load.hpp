@@ -7,7 +7,7 @@
 namespace baokeeper::job::rehearsal {
 
 /// Ends when the copy has set up the data, or has sealed itself over it: the restart that follows
-/// opens it in either case. The error's message is a sentence.
-async::Task<Result<Done>> load(const Examiner& examiner, RehearsalFlags flags);
+/// opens it in either case. Gives the live cluster's ID. An error's message is a sentence.
+async::Task<Result<std::string>> load(const Examiner& examiner, RehearsalFlags flags);
 
 }  // namespace baokeeper::job::rehearsal

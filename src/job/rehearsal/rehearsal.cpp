@@ -11,6 +11,7 @@
 #include "baokeeper/base/json.hpp"
 #include "baokeeper/inventory/take.hpp"
 
+#include <algorithm>
 #include <fstream>
 #include <iterator>
 #include <utility>
@@ -106,6 +107,11 @@ async::Task<std::int64_t> settled_memory(async::Clock& clock, Server server) {
 async::Task<Result<Done>> examine_before(const Examiner& examiner,
                                          Server server,
                                          json::object& note) {
+  // A copy that was restarted in the middle of its restore is empty, and would pass.
+  const Reply health = co_await server.get("sys/health");
+  if (text_at(health.body, {"cluster_id"}) != text_at(note, {"clusterID"})) {
+    co_return make_error(ErrorKind::ServerError, "The copy has not kept the snapshot's data.");
+  }
   inventory::Reader reader(examiner.context, examiner.clock, server);
   const auto taken = co_await inventory::take(reader, inventory::Bounds());
   const inventory::Part* engines = taken.find(inventory::Kind::Engines, "");
@@ -129,9 +135,16 @@ async::Task<Result<Done>> examine_after(const Examiner& examiner,
   CO_RETURN_IF_ERROR(before);
   const TrialPlace place{examiner.clock, server, *before};
   const auto tried = co_await repeat_trials(place, object_at(note, {"trials"}));
-  inventory::Reader reader(examiner.context, examiner.clock, server);
-  const auto after = co_await inventory::take(reader, inventory::Bounds());
-  report.findings = judge(*before, after);
+  // A request may time out on a busy node, so a difference counts only if it is found twice.
+  for (int round = 0; round < 2; ++round) {
+    inventory::Reader reader(examiner.context, examiner.clock, server);
+    const auto after = co_await inventory::take(reader, inventory::Bounds());
+    report.findings = judge(*before, after);
+    if (std::ranges::count(
+            report.findings, api::CheckVerdict::Refused, &api::UpgradeCheck::verdict) == 0) {
+      break;
+    }
+  }
   report.findings.insert(report.findings.end(), tried.begin(), tried.end());
   co_return Done{};
 }
@@ -147,6 +160,7 @@ async::Task<Result<Done>> play_stage(const Examiner& examiner,
   if (flags.stage == "load") {
     const auto loaded = co_await load(examiner, flags);
     CO_RETURN_IF_ERROR(loaded);
+    note["clusterID"] = *loaded;
     leadership = co_await leadership_of(stranger);
   } else {
     leadership = co_await next_leadership(

@@ -133,6 +133,7 @@ void observe_objects(const kube::Store& store,
     return;
   }
   seen.stand_in = api::rehearsal_restore(live);
+  seen.stand_in.status.target.emplace();  // unmet_need() has checked what comes before that
   seen.has_policy = store.find(kube::kNetworkPolicies, reader) != nullptr;
   seen.isolation = restore::observe_isolation(store, seen.stand_in);
   const auto copy = cluster_in(store, key);

@@ -148,7 +148,8 @@ TEST_F(PluginCommands, AFailedRehearsalHasThreeWaysOut) {
 
 TEST_F(PluginCommands, ARehearsalAloneIsRefusedWhileAnUpgradeIsAskedFor) {
   there_is(with_failed_rehearsal());
-  EXPECT_EQ(stage.run({"upgrade", "vault", "2.7.2", "--rehearse", "--dry-run"}), kNotDone);
+  EXPECT_EQ(stage.run({"upgrade", "vault", "2.7.2", "--rehearse", "--dry-run", "--timeout=5m"}),
+            kNotDone);
   EXPECT_EQ(stage.kubectl.asked("annotate"), "");
 }
 
