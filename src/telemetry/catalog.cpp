@@ -3,6 +3,8 @@
 // chart read. Names and buckets of the openbao_ rows are those of the Go operator of this API, of
 // the others those of controller-runtime and client-go and of the Prometheus client
 // libraries, so that existing dashboards and alerts go on working.
+#include "warning_rows.hpp"
+
 #include "baokeeper/telemetry/metrics.hpp"
 
 namespace baokeeper::telemetry {
@@ -22,7 +24,7 @@ const std::vector<double> kQueueBuckets = {
 }  // namespace
 
 const std::vector<MetricRow>& metric_catalog() {
-  static const std::vector<MetricRow> rows = {
+  static const std::vector<MetricRow> rows = with_warning_rows({
       {"baokeeper_cluster_servers_wanted",
        Gauge,
        {"namespace", "cluster"},
@@ -488,7 +490,7 @@ const std::vector<MetricRow>& metric_catalog() {
        "When the process started, in seconds since 1970.",
        {}},
       {"process_open_fds", Gauge, {}, "Open file descriptors of the process.", {}},
-  };
+  });
   return rows;
 }
 
