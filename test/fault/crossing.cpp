@@ -43,7 +43,9 @@ void Crossing::note_blocker() {
 
 void Crossing::see(const sim::Change& change) {
   const auto is_its_event = [this](const std::string& notice) {
-    return notice.find(request_.event) != std::string::npos;
+    // The copy of a rehearsal restarts, too.
+    return notice.find(request_.event) != std::string::npos &&
+           notice.find("-trial-") == std::string::npos;
   };
   const bool begins =
       !has_begun_ &&
