@@ -169,6 +169,7 @@ async::Task<void> scan_mount(Visit& visit, PkiScan& scan, PkiScan::Place place, 
     // A CRL that is too large to read must not hide the end of its CA.
     read = co_await visit.in_time(read_crl(visit, scan, place, std::move(token), mount));
     judge_mount(mount, visit.settings, visit.services.clock.wall_now(), scan.verdict);
+    scan.judged.push_back(mount.path);
   }
   if (!read) {
     note_unread(scan, mount.path, mount.path, read.error());
@@ -211,6 +212,33 @@ async::Task<PkiScan> begin_scan(Visit& visit, bao::Token token) {
   co_return scan;
 }
 
+/// The mounts whose warnings stand because the scan could not see whether they have ended.
+std::vector<std::string> in_doubt(const Visit& visit, const PkiScan& scan, Check check) {
+  std::vector<std::string> mounts;
+  for (const api::Warning& known : found_by(check, visit.status)) {
+    const bool is_judged = std::ranges::count(scan.judged, known.subject) > 0;
+    if (std::ranges::any_of(scan.unread, [&](const std::string& path) {
+          return is_judged ? check == Check::CRLs && path == known.subject
+                           : known.subject.starts_with(path);
+        })) {
+      mounts.push_back(known.subject);
+    }
+  }
+  return mounts;
+}
+
+/// The operator's policy has a rule for each depth, so no newer one helps below the last.
+std::string refusal_message(const Visit& visit, std::string_view what, const std::string& path) {
+  if (std::ranges::count(path, '/') <= (path.ends_with("sys/mounts") ? 4 : 5)) {
+    return visit.lacks_right(what, path);
+  }
+  return fmt::format(
+      "{}, because the operator's policy does not reach as deep as {}. Add read on that "
+      "path to policy openbao-operator, or leave it out with spec.warnings.ignore.",
+      what,
+      api::shown_name(path));
+}
+
 /// Says what the scan has left unread, or takes that back.
 void report_gaps(const Visit& visit, const PkiScan& scan, bool token_ended) {
   constexpr std::string_view kUnchecked = "Not every PKI mount is checked";
@@ -228,7 +256,7 @@ void report_gaps(const Visit& visit, const PkiScan& scan, bool token_ended) {
   failing = {};
   if (!scan.refused.empty()) {
     visit.set_unchecked(
-        kChecksOfPki, "InspectionNotPermitted", visit.lacks_right(kUnchecked, scan.refused));
+        kChecksOfPki, "InspectionNotPermitted", refusal_message(visit, kUnchecked, scan.refused));
   } else if (scan.is_cut) {
     visit.set_unchecked(
         kChecksOfPki,
@@ -240,11 +268,11 @@ void report_gaps(const Visit& visit, const PkiScan& scan, bool token_ended) {
                     kMostIssuers));
   } else {
     visit.set_unchecked(std::array{Check::Issuers}, {}, {});
-    visit.set_unchecked(
-        std::array{Check::CRLs},
-        scan.refused_settings.empty() ? Reason() : Reason("InspectionNotPermitted"),
-        visit.lacks_right("Warnings about CRLs come late, and also for disabled ones",
-                          scan.refused_settings));
+    visit.set_unchecked(std::array{Check::CRLs},
+                        scan.refused_settings.empty() ? Reason() : Reason("InspectionNotPermitted"),
+                        refusal_message(visit,
+                                        "Warnings about CRLs come late, and also for disabled ones",
+                                        scan.refused_settings));
   }
 }
 
@@ -257,8 +285,14 @@ void end_scan(const Visit& visit, PkiScan scan, bool token_ended) {
   watch.first_crl_end = scan.verdict.first_crl_end;
   report_gaps(visit, scan, token_ended);
   if (!token_ended) {
-    put_mount_findings(visit.status, Check::Issuers, std::move(scan.verdict.issuers), scan.unread);
-    put_mount_findings(visit.status, Check::CRLs, std::move(scan.verdict.crls), scan.unread);
+    put_mount_findings(visit.status,
+                       Check::Issuers,
+                       std::move(scan.verdict.issuers),
+                       in_doubt(visit, scan, Check::Issuers));
+    put_mount_findings(visit.status,
+                       Check::CRLs,
+                       std::move(scan.verdict.crls),
+                       in_doubt(visit, scan, Check::CRLs));
   }
 }
 

@@ -47,6 +47,7 @@ struct PkiScan {
   std::vector<Place> left;
   PkiVerdict verdict;
   std::vector<std::string> unread;  // paths below which nothing is known
+  std::vector<std::string> judged;  // mounts whose issuers were read
   std::string refused;              // the first path that the login may not read
   std::string refused_settings;     // the same of a mount's config/crl
   std::string failure;              // the first other one, and its error
