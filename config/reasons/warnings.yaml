@@ -19,7 +19,7 @@ reasons:
   CRLExpiring:
     under: [Warnings=True, Event]
     means: A CRL of a PKI mount expires soon, and OpenBao has not rebuilt it.
-    do: &rebuild Run the commands in the message, which rebuild it and turn on `auto_rebuild`.
+    do: &rebuild Run the command in the message, and [keep the CRL fresh](../operations/warnings.md#pki-mounts) from then on.
   CRLExpired:
     under: [Warnings=True, Event]
     means: That CRL has expired. Clients that check it refuse every certificate of its CA.

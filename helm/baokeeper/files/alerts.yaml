@@ -90,7 +90,7 @@ groups:
     annotations:
       summary: The CRL of PKI mount {{ $labels.subject }} in OpenBao {{ $labels.namespace }}/{{ $labels.cluster }} expires soon, or has expired.
       description: >-
-        Clients that check it then refuse every certificate of its CA. The commands that rebuild it: kubectl baokeeper
+        Clients that check it then refuse every certificate of its CA. The command that rebuilds it: kubectl baokeeper
         status {{ $labels.cluster }} -n {{ $labels.namespace }}
       runbook: docs/operations/warnings.md#pki-mounts
   - alert: OpenBaoStartIsSlow

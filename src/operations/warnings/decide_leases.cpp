@@ -44,8 +44,17 @@ double leases_at(const std::vector<Sample>& samples, Time time) {
                                    Seconds(after->at - before.at);
 }
 
+double room_left(const History& history, const LeaseFacts& facts) {
+  return real(std::max<std::int64_t>(lease_ceiling(facts) - history.samples().back().leases, 0));
+}
+
+/// The gain from which on growth counts.
+double enough_growth(const History& history, const LeaseFacts& facts) {
+  return std::clamp(room_left(history, facts) / 20, 200.0, 5000.0);
+}
+
 /// Whether growth that was found at this rate has ended. Slow growth takes longer to tell.
-bool has_stopped(const History& history, double per_second) {
+bool has_stopped(const History& history, const LeaseFacts& facts, double per_second) {
   const Sample& now = history.samples().back();
   const auto window = std::chrono::duration_cast<Time::duration>(std::clamp<Seconds>(
       Seconds(2500 / std::max(per_second, 1e-6)), std::chrono::minutes{5}, std::chrono::days{1}));
@@ -54,7 +63,10 @@ bool has_stopped(const History& history, double per_second) {
     return true;  // somebody has revoked them
   }
   const double gained = real(now.leases) - leases_at(history.samples(), now.at - window);
-  return history.span() >= window && gained < per_second * Seconds(window).count() / 4;
+  // A flood that began a moment ago has gained little for its rate, and has not stopped.
+  const double expected =
+      std::min(per_second * Seconds(window).count(), enough_growth(history, facts));
+  return history.span() >= window && gained < expected / 4;
 }
 
 /// Whether the mounts' own counts speak against a lasting growth at this rate.
@@ -78,18 +90,18 @@ std::optional<double> lasting_growth(const History& history, const LeaseFacts& f
   constexpr std::chrono::seconds kShortest{15};
   const auto& samples = history.samples();
   const Sample& now = samples.back();
-  const double room = real(std::max<std::int64_t>(lease_ceiling(facts) - now.leases, 0));
-  const double enough = std::clamp(room / 20, 200.0, 5000.0);
+  const double room = room_left(history, facts);
+  const double enough = enough_growth(history, facts);
+  std::int64_t highest_step = 0;
   for (std::size_t at = samples.size() - 1; at-- > 0;) {
     const Sample& from = samples[at];
     const double gained = real(now.leases - from.leases);
     const auto took = now.at - from.at;
     const double first_half = leases_at(samples, from.at + took / 2) - real(from.leases);
     // One step, however high, is no trend.
-    const bool is_steady = at + 2 < samples.size() && first_half >= gained / 5 &&
-                           first_half <= gained * 4 / 5 &&
-                           real(samples[at + 1].leases - from.leases) <= gained * 4 / 5 &&
-                           real(now.leases - samples.end()[-2].leases) <= gained * 4 / 5;
+    highest_step = std::max(highest_step, samples[at + 1].leases - from.leases);
+    const bool is_steady = first_half >= gained / 5 && first_half <= gained * 4 / 5 &&
+                           real(highest_step) <= gained * 4 / 5;
     if (gained < enough || took < kShortest || !is_steady) {
       continue;
     }
@@ -97,7 +109,7 @@ std::optional<double> lasting_growth(const History& history, const LeaseFacts& f
     const double per_second = std::max(gained, 2 * (gained - first_half)) / Seconds(took).count();
     const bool counts = Seconds(room / per_second) < kHorizon &&
                         !is_harmless(history, from, per_second, lease_mark(facts)) &&
-                        !has_stopped(history, per_second);
+                        !has_stopped(history, facts, per_second);
     return counts ? std::optional(per_second) : std::nullopt;
   }
   return std::nullopt;
@@ -224,7 +236,7 @@ std::vector<api::Warning> decide_leases(const History& history,
   const auto rate = lasting_growth(history, facts);
   if (rate && (!was_growing || names_wrong_source(*growing, history))) {
     now.push_back(growing_warning(history, facts, *rate));
-  } else if (was_growing && (rate || !has_stopped(history, real(growing->value) / 3600))) {
+  } else if (was_growing && (rate || !has_stopped(history, facts, real(growing->value) / 3600))) {
     now.push_back(*growing);
   }
   return now;

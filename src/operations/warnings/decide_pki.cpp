@@ -9,6 +9,9 @@
 namespace baokeeper::operations::warnings {
 namespace {
 
+/// A warning must not end just when a role that names its issuer begins to fail.
+constexpr std::chrono::days kAfterItsEnd{30};
+
 void keep_earliest(std::optional<Time>& earliest, Time time) {
   earliest = std::min(earliest.value_or(time), time);
 }
@@ -52,8 +55,10 @@ bool is_in_use(const Issuer& issuer, const PkiMount& mount, Time now) {
     return other.has_key && end_of(other) > end &&
            (took_over || other.certificate.subject == issuer.certificate.subject);
   };
-  return issuer.is_default ||
-         (issuer.has_key && end > now && std::ranges::none_of(mount.issuers, succeeds));
+  const bool is_all_there_is = std::ranges::none_of(
+      mount.issuers, [&](const Issuer& other) { return other.has_key && end_of(other) > end; });
+  return issuer.is_default || (issuer.has_key && (is_all_there_is || now < end + kAfterItsEnd) &&
+                               std::ranges::none_of(mount.issuers, succeeds));
 }
 
 /// From when on people are warned. A CA that lives for a week must not be named from its start.
@@ -101,6 +106,8 @@ void judge_issuers(const PkiMount& mount,
     keep_earliest(verdict.first_issuer_end, link.not_after);
     if (now < link.not_after) {
       keep_earliest(verdict.next_threshold, now < notice ? notice : link.not_after);
+    } else if (now < link.not_after + kAfterItsEnd) {
+      keep_earliest(verdict.next_threshold, link.not_after + kAfterItsEnd);
     }
     if (now >= std::min(notice, link.not_after) &&
         (first == nullptr || link.not_after < end_of(*first))) {
@@ -127,16 +134,16 @@ Time::duration crl_notice(const PkiMount& mount, Time::duration lifetime) {
 }
 
 std::string crl_advice(const PkiMount& mount) {
-  const std::string path = api::shown_name(mount.path);
-  const std::string rotate = fmt::format("bao read {}crl/rotate", path);
+  const std::string rotate = "bao read " + shell_quoted(api::shown_name(mount.path) + "crl/rotate");
   if (mount.crl_settings && mount.crl_settings->auto_rebuild) {
     return "OpenBao has not rebuilt it despite auto_rebuild. This shows why: " + rotate;
   }
+  // auto_rebuild is not simply better, so no command turns it on.
   return fmt::format(
-      "{} Rebuild it, now and from now on: bao write {}config/crl auto_rebuild=true && {}",
+      "{} Rebuild it regularly, or set auto_rebuild in its config/crl, with which a "
+      "revocation no longer reaches the CRL at once. To rebuild it now: {}",
       mount.crl_settings ? "OpenBao rebuilds it only when a certificate is revoked."
                          : "That does not matter if the mount's CRL is disabled.",
-      path,
       rotate);
 }
 

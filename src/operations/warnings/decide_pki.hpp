@@ -1,7 +1,7 @@
 // Which CAs and CRLs of PKI mounts expire. Pure.
 //
 // A mount keeps every issuer that it ever had. The default one always counts. Another one counts
-// only while it is valid, can sign, and has no successor, so that a rotation ends the warning.
+// only if it can sign and has no successor, so that a rotation ends the warning.
 #pragma once
 
 #include "wording.hpp"

@@ -14,6 +14,7 @@ namespace {
 // Each request is a run of kubectl, which takes a fifth of a second.
 constexpr int kMostLists = 300;
 constexpr std::size_t kTokensSampled = 24;
+constexpr std::int64_t kTokensOfOne = 6;
 constexpr std::size_t kNamespacesSampled = 2;
 constexpr double kMetricsSeconds = 10;
 
@@ -183,6 +184,9 @@ void sample_tokens(BaoSession& session, const std::string& ns, Census& census) {
       ++counts[api::token_holder(found.data())];
       ++sample;
     }
+    if (sample >= kTokensOfOne && counts.size() == 1) {
+      break;  // under a flood each request takes seconds, and the answer is plain
+    }
   }
   for (const auto& [holder, count] : counts) {
     census.holdings.push_back({ns, holder, count, sample});
@@ -206,7 +210,8 @@ Census take_census(BaoSession& session) {
   std::vector<std::string> sampled;
   for (const Group& group : census.groups) {
     if (!census.failure && group.path.starts_with("auth/") && sampled.size() < kNamespacesSampled &&
-        std::ranges::count(sampled, group.ns) == 0) {
+        std::ranges::count(sampled, group.ns) == 0 &&
+        (sampled.empty() || group.count * 10 >= census.groups.front().count)) {
       sampled.push_back(group.ns);
       sample_tokens(session, group.ns, census);
     }

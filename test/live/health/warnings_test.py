@@ -138,7 +138,7 @@ class Warnings(LiveStory):
         self.assertEqual([self.vault.condition(kind)["status"] for kind in ("Ready", "Degraded")], ["True", "False"])
 
         self.must("POST", "stale/config/crl", {"expiry": "72h"})
-        self.shell(said["CRLExpired", "stale/"].partition("from now on: ")[2].replace("bao ", "kubectl baokeeper exec vault -- bao "))
+        self.shell(said["CRLExpired", "stale/"].partition("rebuild it now: ")[2].replace("bao ", "kubectl baokeeper exec vault -- bao "))
         made = self.must("POST", "team/ending/root/rotate/internal", {"common_name": "next", "key_type": "ec", "ttl": "8760h"})
         self.must("POST", "team/ending/config/issuers", {"default": made["issuer_id"]})
         self.vault.change(warnings={"ignore": [{"check": "Issuers", "mount": "below"}]})

@@ -29,10 +29,10 @@ struct PluginLeases : testing::Test {
     kubectl.answer("--selector=openbao.org/cluster=vault",
                    Answer{0,
                           R"({"items": [
-      {"metadata": {"name": "vault-0", "labels": {"openbao.org/component": "server"}},
+      {"metadata": {"name": "vault-0", "labels": {"openbao.org/component": "openbaocluster"}},
        "spec": {"containers": [{"name": "openbao"}]},
        "status": {"conditions": [{"type": "Ready", "status": "True"}]}},
-      {"metadata": {"name": "vault-1", "labels": {"openbao.org/component": "server"}},
+      {"metadata": {"name": "vault-1", "labels": {"openbao.org/component": "openbaocluster"}},
        "spec": {"containers": [{"name": "openbao", "resources": {"limits": {"memory": "1Gi"}}}]},
        "status": {"podIP": "fd00::7"}}]})",
                           ""});

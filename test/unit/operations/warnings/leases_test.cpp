@@ -72,7 +72,7 @@ TEST_F(WarningsOfLeases, ASlowLeakIsNamedDaysAheadAlthoughNoReadingSeesALogin) {
   pass(hours{12}, 0.25, minutes{5});
   ASSERT_THAT(reasons(), ElementsAre("LeasesGrowing "));
   EXPECT_THAT(active[0].message, HasSubstr("15 a minute"));
-  EXPECT_THAT(active[0].message, HasSubstr("in 6 days"));
+  EXPECT_THAT(active[0].message, HasSubstr("in 5 days"));
   pass(days{1}, 0.25, minutes{5});
   EXPECT_EQ(changes, 1);
   EXPECT_LT(history.samples().size(), 60U);

@@ -66,10 +66,12 @@ TEST(WarningsOfPki, ARotationEndsTheWarningOnlyOnceTheNewIssuerIsTheDefault) {
   EXPECT_EQ(of_issuers({issuer(old, false), issuer(next, true)}), "");
 }
 
-TEST(WarningsOfPki, AnIssuerBesideTheDefaultCountsUntilItHasExpired) {
+TEST(WarningsOfPki, AnIssuerBesideTheDefaultCountsUntilAMonthAfterItsEnd) {
   const Issuer usual = issuer(authority("rsa", -400, 900), true);
   EXPECT_EQ(of_issuers({usual, issuer(authority("ec", -300, 5), false)}), "IssuerExpiring");
-  EXPECT_EQ(of_issuers({usual, issuer(authority("ec", -300, -5), false)}), "");
+  EXPECT_EQ(of_issuers({usual, issuer(authority("ec", -300, -5), false)}), "IssuerExpired");
+  EXPECT_EQ(of_issuers({usual, issuer(authority("ec", -300, -31), false)}), "");
+  EXPECT_EQ(of_issuers({issuer(authority("only", -300, -99), false)}), "IssuerExpired");
   EXPECT_EQ(of_issuers({usual,
                         issuer(authority("ec", -300, 5), false),
                         issuer(authority("ec", -1, 400), false)}),
@@ -103,6 +105,13 @@ TEST(WarningsOfPki, ACrlCountsByWhetherItIsRebuilt) {
   EXPECT_EQ(of_crl(-100, CrlSettings{true, false, hours{12}}), "");
   EXPECT_EQ(of_crl(11, std::nullopt), "");
   EXPECT_EQ(of_crl(5, std::nullopt), "CRLExpiring");
+}
+
+TEST(WarningsOfPki, TheCommandOnlyRebuildsTheCrlAndQuotesItsMount) {
+  const pki::RevocationList crl{kNow - hours{7}, kNow - hours{1}};
+  const auto found = verdict_on({"my pki/", {issuer(authority("a", -9, 999), true)}, crl}).crls;
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_THAT(found[0].message, testing::EndsWith(": bao read 'my pki/crl/rotate'"));
 }
 
 TEST(WarningsOfPki, IgnoringANamespaceCoversItsMountsAndNoNeighbour) {
