@@ -7827,6 +7827,12 @@ spec:
                     description: Checks to leave out, for the whole cluster or for one PKI mount.
                     type: array
                     maxItems: 64
+                    x-kubernetes-validations:
+                    - rule: >-
+                        self.all(one, !has(one.mount) || one.check == 'Issuers' || one.check == 'CRLs') || (oldSelf.hasValue()
+                        && self == oldSelf.value())
+                      optionalOldSelf: true
+                      message: only the checks Issuers and CRLs take a mount
                     items:
                       description: One check.
                       type: object
