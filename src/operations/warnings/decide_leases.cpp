@@ -72,11 +72,15 @@ bool has_stopped(const History& history, const LeaseFacts& facts, double per_sec
 /// Whether the mounts' own counts speak against a lasting growth at this rate.
 bool is_harmless(const History& history, const Sample& from, double per_second, std::int64_t mark) {
   constexpr std::chrono::minutes kLongestLoad{10};
+  // A TTL is known only as a range, and "up to 10 minutes" may be 90 s. While there is much room,
+  // it is cheaper to see whether short ones level off than to wake somebody.
+  constexpr std::chrono::minutes kShortTtl{20};
+  const bool can_wait = history.samples().back().leases < mark / 2;
   double created = 0;
   double plateau = real(from.leases);
   for (const Source& source : history.sources()) {
     created += source.per_second;
-    plateau += source.plateau();
+    plateau += can_wait && source.longest_ttl <= kShortTtl ? 0 : source.plateau();
   }
   if (created < per_second / 10) {
     // Nobody was seen to create them: a new leader counts up while it loads its leases.

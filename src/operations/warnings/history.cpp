@@ -61,7 +61,8 @@ Reading reading_of(const bao::Measurements& measured, std::string_view own_mount
     if (!is_lease) {
       continue;
     }
-    if (Source source = source_of_counter(counter); source.path() != own_mount) {
+    if (Source source = source_of_counter(counter);
+        source.path() != own_mount || source.per_second >= 1) {
       reading.sources.push_back(std::move(source));
     }
   }

@@ -40,7 +40,8 @@ struct Reading {
   std::vector<Source> sources;
 };
 
-/// `own_mount`: where the operator logs in, such as "auth/jwt-operator/"; that is no source.
+/// `own_mount`: where the operator logs in, such as "auth/jwt-operator/"; its own few logins are
+/// no source.
 Reading reading_of(const bao::Measurements& measured, std::string_view own_mount);
 
 class History {

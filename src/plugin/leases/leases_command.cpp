@@ -119,6 +119,9 @@ int run_leases(World& world, const Request& request) {
                 kMistyped);
   }
   const LeasePods pods = find_lease_pods(world, name, leader);
+  if (world.terminal) {
+    world.err << "Counting. That takes some dozen requests, and a busy leader answers slowly.\n";
+  }
   std::optional<leases::Census> census;
   if (!pods.other.empty() && !pods.leader_address.empty()) {
     census = census_from(world, *cluster, {pods.other}, pods.leader_address, token);

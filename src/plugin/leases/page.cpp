@@ -150,6 +150,16 @@ std::string census_page(const Census& census, const Subject& subject) {
   for (const std::string& gap : census.gaps) {
     text += "\n" + paragraph("", gap, 0);
   }
+  constexpr std::int64_t kMoreThanOurs = 100;
+  if (!census.groups.empty() && is_of_operator(census.groups.front()) &&
+      census.groups.front().count > kMoreThanOurs) {
+    text += "\n" +
+            paragraph("",
+                      "There is no command for " + printable(census.groups.front().path) +
+                          ", because the operator and its Jobs log in there. Stop the client, and "
+                          "give its role a mount of its own.",
+                      0);
+  }
   const auto remedies = remedies_for(census, subject);
   for (const Remedy& remedy : remedies) {
     text += remedy_text(remedy);

@@ -131,6 +131,15 @@ TEST_F(WarningsOfLeases, ShortTtlsLevelOffByThemselves) {
   EXPECT_EQ(changes, 0);
 }
 
+TEST_F(WarningsOfLeases, AShortTtlInAWideRangeGetsTimeToLevelOff) {
+  facts.memory_limit = "128Mi";
+  sources = {{"", "auth/approle/", minutes{10}, 25}};
+  pass(seconds{90}, 25);
+  EXPECT_EQ(changes, 0);
+  pass(seconds{30}, 25);
+  EXPECT_THAT(reasons(), ElementsAre("LeasesGrowing auth/approle/"));
+}
+
 TEST_F(WarningsOfLeases, TooManyBeginsAtHalfOfWhatFitsAndEndsWellBelow) {
   leases = 62'000;
   pass(minutes{2}, 0);
@@ -180,7 +189,7 @@ TEST(WarningsReading, LeavesOutBatchTokensAndTheOperatorsOwnLogins) {
   const auto counter = [](const char* name, const char* ns, const char* mount, const char* type) {
     return bao::Measurement{
         name,
-        20,
+        5,
         {{"namespace", ns}, {"mount_point", mount}, {"creation_ttl", "2d"}, {"token_type", type}}};
   };
   const Reading reading =
@@ -195,7 +204,7 @@ TEST(WarningsReading, LeavesOutBatchTokensAndTheOperatorsOwnLogins) {
   EXPECT_EQ(reading.unused_data, std::nullopt);
   ASSERT_EQ(reading.sources.size(), 1U);
   EXPECT_EQ(reading.sources[0].path(), "a/b/database/");
-  EXPECT_EQ(reading.sources[0].plateau(), 2.0 * 2 * 86400);
+  EXPECT_EQ(reading.sources[0].plateau(), 0.5 * 2 * 86400);
 }
 
 }  // namespace leases_test
