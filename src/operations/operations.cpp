@@ -142,8 +142,8 @@ async::Task<Result<async::Duration>> Operations::reconcile(ClusterKey key) {
   const async::TimePoint began = services_.clock.now();
   const Kinds::Waits last = kinds_->waits[key];
   kinds_->waits.erase(key);
-  const bool only_warnings = last.revision == services_.store.revision() &&
-                             began >= last.warnings && began < last.others;
+  const bool only_warnings =
+      last.revision == services_.store.revision() && began >= last.warnings && began < last.others;
   Kinds::Waits waits{
       services_.store.revision(), only_warnings ? last.others : began + kNever, began + kNever};
   std::optional<Error> first_error;

@@ -96,7 +96,7 @@ async::Task<Outcome> create_copy(const Services& services,
     outcome = co_await lend_secret(services, live, lent, api::lent_secret_name(named.key.name));
   }
   if (outcome.done()) {
-    outcome = co_await make_all(services, std::vector(1, std::move(copy)), memory);
+    outcome = co_await make_all(services, std::vector(1, copy), memory);
   }
   co_return outcome;
 }

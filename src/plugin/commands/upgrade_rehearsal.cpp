@@ -63,7 +63,7 @@ int rehearse_only(World& world,
                   const kube::Object& cluster,
                   const std::string& version,
                   const std::string& image) {
-  const std::string name(text_at(cluster, {"metadata", "name"}));
+  const std::string name(kube::text_at(cluster, {"metadata", "name"}));
   if (const auto why = refusal_to_rehearse(cluster, version, image); !why.empty()) {
     return fail(world, why + " Nothing was changed.");
   }

@@ -18,7 +18,8 @@ namespace {
 // Entries that a busy cluster commits while its servers are asked.
 
 constexpr std::string_view kMakeRoom =
-    "Raise spec.storage.size; where audit logs are on the volume, move old ones away. Where much was "
+    "Raise spec.storage.size; where audit logs are on the volume, move old ones away. Where much "
+    "was "
     "deleted, kubectl baokeeper replace wins that space back.";
 
 std::string claim_of(const PodView& pod) { return "data-" + pod.name; }

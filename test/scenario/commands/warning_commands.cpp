@@ -2,7 +2,7 @@
 
 #include "scenario/reading.hpp"
 #include "scenario/stage.hpp"
-#include "sim/bao/metrics.hpp"
+#include "sim/bao/telemetry/metrics.hpp"
 
 #include <fmt/format.h>
 

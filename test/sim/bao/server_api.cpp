@@ -2,11 +2,11 @@
 
 #include "sim/bao/engines.hpp"
 #include "sim/bao/logical.hpp"
-#include "sim/bao/metrics.hpp"
 #include "sim/bao/plugin_catalog.hpp"
 #include "sim/bao/plugins.hpp"
 #include "sim/bao/restore.hpp"
 #include "sim/bao/snapshot_archive.hpp"
+#include "sim/bao/telemetry/metrics.hpp"
 
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/json.hpp"

@@ -1,4 +1,4 @@
-#include "sim/bao/metrics.hpp"
+#include "sim/bao/telemetry/metrics.hpp"
 
 #include "sim/bao/raft_group.hpp"
 
