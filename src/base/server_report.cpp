@@ -106,6 +106,16 @@ std::optional<std::string> reported_since(std::string_view report, std::string_v
   return std::string(report.substr(blank + 1));
 }
 
+std::optional<std::chrono::system_clock::time_point> time_of_answer(std::string_view request,
+                                                                    std::string_view report) {
+  const auto blank = request.find(' ');
+  if (blank == std::string_view::npos || report.empty() || request.substr(blank + 1) != report) {
+    return std::nullopt;
+  }
+  const auto asked = parse_rfc3339(request.substr(0, blank));
+  return asked ? std::optional(*asked) : std::nullopt;
+}
+
 std::string without_secrets(std::string_view error) {
   std::string text = without_tokens(with_hosts_only(as_one_ascii_line(error)));
   if (const auto secret = start_of_secret(text); secret != std::string::npos) {

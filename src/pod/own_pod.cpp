@@ -3,6 +3,8 @@
 #include "atomic_file.hpp"
 #include "health_request.hpp"
 
+#include "baokeeper/base/server_report.hpp"
+
 #include <cstdlib>
 
 namespace baokeeper::pod {
@@ -32,6 +34,23 @@ Result<Request> request_for_pod(const std::string& account, std::string headers)
   return request;
 }
 
+/// Empty where nobody answers. The time of deletion and the annotations come before what is long.
+std::string start_of_metadata(const std::string& account, const Countdown& time) {
+  const auto request = request_for_pod(
+      account, "Accept: application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1\r\n");
+  const auto answer = request ? get_text(api_server(account), *request, time)
+                              : Result<std::string>(request.error());
+  return answer ? *answer : "";
+}
+
+/// For values in which JSON escapes nothing. The text is cut off, so no parser would take it.
+std::string_view annotation_in(std::string_view metadata, std::string_view name) {
+  const std::string key = "\"" + std::string(name) + "\":\"";
+  const auto at = metadata.find(key);
+  const auto rest = at == std::string_view::npos ? "" : metadata.substr(at + key.size());
+  return rest.substr(0, rest.find('"'));
+}
+
 }  // namespace
 
 bool knows_own_pod() {
@@ -48,12 +67,14 @@ Result<int> patch_own_pod(std::string patch, const std::string& account, const C
 }
 
 bool is_being_deleted(const std::string& account, const Countdown& time) {
-  // Of the metadata alone the beginning is enough: it stands there in this order.
-  const auto request = request_for_pod(
-      account, "Accept: application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1\r\n");
-  const auto answer = request ? get_text(api_server(account), *request, time)
-                              : Result<std::string>(request.error());
-  return answer && answer->find("\"deletionTimestamp\"") != std::string::npos;
+  return start_of_metadata(account, time).find("\"deletionTimestamp\"") != std::string::npos;
+}
+
+std::optional<std::chrono::system_clock::time_point> time_of_restart_request(
+    const std::string& account, const Countdown& time) {
+  const std::string metadata = start_of_metadata(account, time);
+  return time_of_answer(annotation_in(metadata, kRestartAnnotation),
+                        annotation_in(metadata, kStaleCacheAnnotation));
 }
 
 }  // namespace baokeeper::pod

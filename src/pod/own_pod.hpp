@@ -6,6 +6,8 @@
 
 #include "baokeeper/base/result.hpp"
 
+#include <chrono>
+#include <optional>
 #include <string>
 
 namespace baokeeper::pod {
@@ -19,5 +21,9 @@ Result<int> patch_own_pod(std::string patch, const std::string& account, const C
 /// Whether the pod is being deleted; false where nobody answers in time. What ends a container
 /// alone (another image, a failed probe) leaves the pod.
 bool is_being_deleted(const std::string& account, const Countdown& time);
+
+/// When the operator answered the report of a stale cache by asking for a restart.
+std::optional<std::chrono::system_clock::time_point> time_of_restart_request(
+    const std::string& account, const Countdown& time);
 
 }  // namespace baokeeper::pod

@@ -31,6 +31,8 @@ constexpr std::chrono::seconds kTimeToRetry{5};
 /// A server repeats a failed test of its seal every minute, and at most log levels says nothing
 /// when it passes.
 constexpr std::chrono::seconds kSealWarningLasts{130};
+/// A server that nobody can spare does not ask for ever. The operator then deletes its pod.
+constexpr std::chrono::minutes kAwaitsRestart{5};
 /// What the kubelet leaves a probe after its own timeout.
 constexpr std::chrono::milliseconds kReportingTime{900};
 
@@ -145,6 +147,15 @@ void ServerNotes::note_leader_killed(std::string_view cause) const {
 
 void ServerNotes::note_other_leader_killed() const { write(kAnyKilledNote, ""); }
 
+bool ServerNotes::is_asked_to_restart(const std::string& account, const Countdown& time) const {
+  const auto stale_for = age_of(kStaleNote);
+  if (!stale_for || *stale_for > kAwaitsRestart || !knows_own_pod()) {
+    return false;
+  }
+  const auto asked = time_of_restart_request(account, time);
+  return asked && std::chrono::abs(time_of_day() - *asked) <= kRestartLasts;
+}
+
 std::string ServerNotes::not_serving() const { return read(kNotServingNote).value_or(Note{}).text; }
 
 std::string ServerNotes::seal_error() const {
@@ -226,7 +237,7 @@ void ServerNotes::report(const std::string& account) const {
   };
   boost::json::object annotations;
   annotations[kSetupErrorAnnotation] = value(!error.empty(), error);
-  annotations[kStaleCacheAnnotation] = value(stale, "caught up by a snapshot");
+  annotations[kStaleCacheAnnotation] = value(stale, kStaleUntilAsked);
   annotations[kNotServingAnnotation] = value(!fault.empty(), fault);
   annotations[kSealErrorAnnotation] = value(!seal.empty(), seal);
   if (killed) {

@@ -33,6 +33,8 @@ class ServerNotes {
   /// These two outlast the container.
   void note_leader_killed(std::string_view cause) const;
   void note_other_leader_killed() const;
+  /// Whether the server has a stale cache, and the operator has just now allowed its restart.
+  bool is_asked_to_restart(const std::string& account, const Countdown& time) const;
 
   // For both. Each text is "" where nothing is wrong.
 

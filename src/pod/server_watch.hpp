@@ -28,6 +28,7 @@ class ServerWatch {
   pollfd log_events() const;
   pollfd database_events() const { return {database_.get(), POLLIN, 0}; }
   void work();
+  const ServerNotes& notes() const { return notes_; }
   /// The server has ended: notes what it did last, and passes on the rest of its log.
   void finish();
 

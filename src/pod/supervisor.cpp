@@ -109,6 +109,7 @@ class Supervisor {
   void hand_on(int signal) const;
   bool serves_on(int signal);
   void end_now();
+  void restart_if_asked();
   bool reap();
   bool is_its_turn();
   void settle();
@@ -123,6 +124,7 @@ class Supervisor {
   pid_t server_ = 0;
   pid_t watchdog_ = 0;
   int exit_code_ = kNotRunnable;
+  bool restarts_ = false;
   bool looked_ = false;  // at the version, since a change was seen
   std::optional<Countdown> turn_;
   std::optional<Countdown> leaving_;  // the pod is deleted, and clients may still come
@@ -208,6 +210,16 @@ void Supervisor::end_now() {
   hand_on(SIGTERM);
 }
 
+/// The pod stays, and with it the address. A leader would call that of a deleted pod for ten
+/// seconds.
+void Supervisor::restart_if_asked() {
+  if (!restarts_ && watch_.notes().is_asked_to_restart(options_.account, Countdown(kAskingTime))) {
+    restarts_ = true;
+    say("the server restarts, because it has old data in its cache");
+    hand_on(SIGTERM);
+  }
+}
+
 /// Collects every child that has ended. True when the server is one of them.
 bool Supervisor::reap() {
   bool ended = false;
@@ -287,6 +299,7 @@ int Supervisor::run() {
     watch_.work();
     if (glance.over()) {
       volume_.glance();
+      restart_if_asked();
       glance = Countdown(kBetweenGlances);
     }
     if (waiting[3].revents != 0) {

@@ -270,7 +270,13 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
   if (const auto error = reported(kSetupErrorAnnotation)) {
     view.setup_error = without_secrets(*error);
   }
-  view.stale_cache = reported(kStaleCacheAnnotation).has_value();
+  const auto stale = reported(kStaleCacheAnnotation);
+  view.stale_cache = stale.has_value();
+  if (stale == kStaleUntilAsked) {
+    view.stale_report = kube::annotation_of(object, kStaleCacheAnnotation);
+    view.asked_to_restart =
+        time_of_answer(kube::annotation_of(object, kRestartAnnotation), view.stale_report);
+  }
   view.not_serving = without_secrets(reported(kNotServingAnnotation).value_or(""));
   view.seal_error = without_secrets(reported(kSealErrorAnnotation).value_or(""));
   view.leader_killed = without_secrets(kube::annotation_of(object, kLeaderKilledAnnotation));

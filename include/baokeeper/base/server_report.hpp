@@ -14,6 +14,12 @@ namespace baokeeper {
 inline constexpr std::string_view kSetupErrorAnnotation = "openbao.org/setup-error";
 /// The server got a snapshot from the leader while it was unsealed, and still has its old caches.
 inline constexpr std::string_view kStaleCacheAnnotation = "openbao.org/stale-cache";
+/// The text of that report from a program that follows kRestartAnnotation.
+inline constexpr std::string_view kStaleUntilAsked = "caught up by a snapshot; restarts when asked";
+/// The one annotation that the operator writes: the quorum holds without this server now, so its
+/// container may end. The text is the report that it answers, and it counts for kRestartLasts.
+inline constexpr std::string_view kRestartAnnotation = "openbao.org/restart";
+inline constexpr std::chrono::seconds kRestartLasts{5};
 /// The server calls itself healthy and does not serve. The text names the disk or the device.
 inline constexpr std::string_view kNotServingAnnotation = "openbao.org/not-serving";
 /// It led and was killed for that. This report also counts after the end of its container.
@@ -34,6 +40,10 @@ std::string server_report(std::chrono::system_clock::time_point now, std::string
 /// The text of `report`. Nothing where it is none, or is older than the container that runs since
 /// `started_at` (RFC 3339, "" where none runs).
 std::optional<std::string> reported_since(std::string_view report, std::string_view started_at);
+
+/// When `request` was made, if it answers `report`. Both are values of annotations.
+std::optional<std::chrono::system_clock::time_point> time_of_answer(std::string_view request,
+                                                                    std::string_view report);
 
 /// An error of a server as one line of ASCII that anybody may read: without the values of audit
 /// options, tokens, and all of a URL but its host. At most 500 bytes.

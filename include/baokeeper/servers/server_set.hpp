@@ -93,8 +93,10 @@ struct PodView {
   /// leader has no time to hand over.
   bool of_another = false;
   // What its program reports of the server that runs now; pods of earlier releases report nothing.
-  std::string setup_error{};    // why the setup after unsealing failed, without secrets
-  bool stale_cache = false;     // it caught up by a snapshot: not Ready, and still a voter
+  std::string setup_error{};   // why the setup after unsealing failed, without secrets
+  bool stale_cache = false;    // it caught up by a snapshot: not Ready, and still a voter
+  std::string stale_report{};  // its annotation for that, if it can restart without a new pod
+  std::optional<std::chrono::system_clock::time_point> asked_to_restart{};  // in answer to that
   bool watches = false;         // it reports the next three
   std::string not_serving{};    // which disk or device hangs: not Ready, and maybe still a voter
   std::string seal_error{};     // why it cannot use its seal any more, without secrets

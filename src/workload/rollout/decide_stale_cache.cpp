@@ -1,6 +1,7 @@
 #include "decide_stale_cache.hpp"
 
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/server_report.hpp"
 #include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
@@ -12,6 +13,10 @@ namespace {
 
 /// Twice the time after which the leader replicates to a replaced pod again.
 constexpr std::chrono::seconds kTimeToBeBack{30};
+/// Until then the kubelet delays a container that ends again, and calls that CrashLoopBackOff.
+constexpr std::chrono::minutes kBackOffEnds{10};
+/// The request's time, and as much again both for the node's clock and for the server's shutdown.
+constexpr std::chrono::seconds kTimeToEnd = 3 * kRestartLasts;
 
 bool has_running_voter(const RaftServer& server) {
   return server.votes && !server.pod.deleting && (server.pod.ready || server.pod.stale_cache);
@@ -56,6 +61,16 @@ bool can_spare(const StaleCaches& seen, const RaftServer& stale) {
   return are_enough(seen, stale, [&](const RaftServer& server) {
     return keeps_up(seen, server, leader->answer.applied_index);
   });
+}
+
+bool restarts_in_place(const PodView& stale, WallTime now) {
+  const auto started = parse_rfc3339(stale.started_at);
+  const bool starts_at_once = stale.restarts == 0 || (started && now - *started > kBackOffEnds);
+  return starts_at_once && !stale.stale_report.empty() && !stale.asked_to_restart;
+}
+
+bool is_restarting_in_place(const PodView& pod, WallTime now) {
+  return pod.asked_to_restart && std::chrono::abs(now - *pod.asked_to_restart) < kTimeToEnd;
 }
 
 std::string stale_cache_message(const PodView& pod) {

@@ -37,6 +37,13 @@ bool may_spare(const StaleCaches& seen, const RaftServer& stale);
 /// Whether the quorum holds while `stale` restarts.
 bool can_spare(const StaleCaches& seen, const RaftServer& stale);
 
+/// Whether only its container has to end. The pod then keeps its address, and the leader reaches it
+/// ten seconds sooner. A pod that was asked for that in vain is deleted.
+bool restarts_in_place(const PodView& stale, WallTime now);
+
+/// It was asked for that, and may still do it.
+bool is_restarting_in_place(const PodView& pod, WallTime now);
+
 /// For people, when a restart has been waiting for long.
 std::string stale_cache_message(const PodView& pod);
 

@@ -53,7 +53,8 @@ StaleCaches list_servers(const Pass& pass) {
   const auto add = [&found](const ServerSet& set, bool votes) {
     for (const auto& [ordinal, pod] : set.pods) {
       found.servers.push_back({pod, {}, votes});
-      found.servers.back().pod.deleting = pod.deleting || is_about_to_restart(set, pod);
+      found.servers.back().pod.deleting =
+          pod.deleting || is_about_to_restart(set, pod) || is_restarting_in_place(pod, found.now);
     }
     found.voters += votes && set.stateful_set ? set.stateful_set->replicas : 0;
   };
@@ -117,7 +118,7 @@ bool is_stale(const RaftServer& server) { return server.pod.stale_cache && !serv
 /// The pod that may restart now.
 async::Task<std::optional<PodView>> choose_stale_pod(Pass& pass, StaleCaches seen) {
   const auto is_due = [&pass](const RaftServer& server) {
-    return is_stale(server) && !restarted_lately(pass, server.pod);
+    return is_stale(server) && (server.pod.asked_to_restart || !restarted_lately(pass, server.pod));
   };
   const auto leader = active_pod(pass.observe());
   // The leader of servers that move in, or of a standby, is not one of ours.
@@ -151,7 +152,14 @@ async::Task<Next> step_stale_cache(Pass& pass) {
   if (pass.debounce(kStaleCache, waits ? stale->pod.uid : "", kStaleCachePatience)) {
     pass.problem(kStaleCache, stale_cache_message(stale->pod));
   }
-  if (!pass.timed_out("StaleCacheSeen", waits ? stale->pod.uid : "", kTimeToBeNoticed)) {
+  if (std::ranges::any_of(seen.servers, [&seen](const RaftServer& server) {
+        return is_restarting_in_place(server.pod, seen.now);
+      })) {
+    pass.poll_after(std::chrono::seconds{2});
+  }
+  // This time also passes while a restore still holds repairs back.
+  const std::string noticed = stale != seen.servers.end() ? stale->pod.uid : "";
+  if (!pass.timed_out("StaleCacheSeen", noticed, kTimeToBeNoticed) || !waits) {
     co_return Next::Continue;
   }
   pass.poll_after(std::chrono::seconds{2});
@@ -159,12 +167,13 @@ async::Task<Next> step_stale_cache(Pass& pass) {
   if (!pod || !prerequisites_met(pass)) {
     co_return Next::Continue;
   }
-  co_await restart_pod(
-      pass,
-      api::Action::Repair,
-      *pod,
-      fmt::format("{} restarts, because it caught up by a snapshot and has old data in its cache.",
-                  pod->name));
+  std::string why = fmt::format(
+      "{} restarts, because it caught up by a snapshot and has old data in its cache.", pod->name);
+  if (restarts_in_place(*pod, pass.observe().now)) {
+    co_await restart_container(pass, *pod, std::move(why));
+  } else {
+    co_await restart_pod(pass, api::Action::Repair, *pod, std::move(why));
+  }
   if (!pass.error) {
     pass.memory.rollout.cache_restarts[pod->name] = pass.services.clock.now();
   }

@@ -6,6 +6,7 @@
 #include "unit/pod/forked.hpp"
 #include "unit/pod/own_pod_test.hpp"
 
+#include "baokeeper/base/server_report.hpp"
 #include "baokeeper/pod/probe.hpp"
 #include "baokeeper/pod/supervisor.hpp"
 
@@ -68,6 +69,29 @@ TEST_F(ServerNotesTest, AStandbyThatGotASnapshotIsNotReadyUntilItLeads) {
   EXPECT_TRUE(is_ready(kLeads));
   EXPECT_TRUE(is_ready(kStandby));
   EXPECT_EQ(patches(), 2U) << "the report is taken back";
+}
+
+/// The API server's answer for a pod whose report `answered` was answered `ago`.
+std::string pod_that_was_asked(std::chrono::seconds ago, const std::string& answered) {
+  return "HTTP/1.1 200 OK\r\n\r\n" + std::string(R"({"metadata":{"annotations":{)") +
+         R"("openbao.org/restart":")" +
+         server_report(std::chrono::system_clock::now() - ago, answered) +
+         R"(","openbao.org/stale-cache":"this report"}}})";
+}
+
+TEST_F(ServerNotesTest, RestartsOnlyForAFreshAnswerToItsOwnReport) {
+  using std::chrono::seconds;
+  const auto is_asked = [this](seconds ago, const std::string& answered) {
+    let_api_server_answer(pod_that_was_asked(ago, answered));
+    return ServerNotes(path("notes")).is_asked_to_restart(path(""), Countdown(seconds{30}));
+  };
+  serve(kGetsSnapshot);
+  EXPECT_FALSE(is_asked(seconds{0}, "this report"));
+  EXPECT_EQ(patches(), 0U) << "a server whose cache is not stale does not ask";
+  EXPECT_FALSE(is_ready(kStandby));
+  EXPECT_TRUE(is_asked(seconds{-3}, "this report"));
+  EXPECT_FALSE(is_asked(seconds{0}, "an earlier report"));
+  EXPECT_FALSE(is_asked(seconds{60}, "this report")) << "the quorum may rest on it by now";
 }
 
 TEST_F(ServerNotesTest, NotesTheSnapshotOfAServerThatEndsBeforeTheFirstPoll) {

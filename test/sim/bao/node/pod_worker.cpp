@@ -325,6 +325,13 @@ Server& PodWorker::start(const std::string& image) {
   return kubelet_.fleet_.start(std::move(spec));
 }
 
+bool PodWorker::is_asked_to_restart(const Server& server) const {
+  const auto asked = time_of_answer(kube::annotation_of(pod_, kRestartAnnotation),
+                                    kube::annotation_of(pod_, kStaleCacheAnnotation));
+  return server.stale_cache && !kubelet_.earlier_release && asked &&
+         kubelet_.clock_.wall_now() - *asked <= kRestartLasts;
+}
+
 // Until the server has exited: by itself, or because the pod stops or wants another image.
 async::Task<void> PodWorker::attend(Server& server) {
   const auto incarnation = server.incarnation;
@@ -332,7 +339,7 @@ async::Task<void> PodWorker::attend(Server& server) {
   std::optional<async::TimePoint> kill_at;
   while (server.process != Server::Process::Exited && server.incarnation == incarnation) {
     woken_ = false;
-    if (!kill_at && (stopping() || wanted_image() != image)) {
+    if (!kill_at && (stopping() || wanted_image() != image || is_asked_to_restart(server))) {
       const auto grace =
           seconds(kube::number_at(pod_, {"spec", "terminationGracePeriodSeconds"}, 30));
       kill_at = kubelet_.clock_.now() + (gone_ ? kForcedGrace : grace);
@@ -634,7 +641,7 @@ async::Task<void> PodWorker::publish_report(const Server& server) {
   kube::Object patch;
   auto& annotations = kube::make_at(patch, {"metadata", "annotations"});
   annotations[kSetupErrorAnnotation] = value(!error.empty(), error);
-  annotations[kStaleCacheAnnotation] = value(server.stale_cache, "caught up by a snapshot");
+  annotations[kStaleCacheAnnotation] = value(server.stale_cache, kStaleUntilAsked);
   annotations[kNotServingAnnotation] = value(!watchdog_.not_serving.empty(), watchdog_.not_serving);
   annotations[kSealErrorAnnotation] = value(!watchdog_.seal_error.empty(), watchdog_.seal_error);
   if (!watchdog_.leader_killed.empty()) {

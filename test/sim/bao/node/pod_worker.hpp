@@ -50,6 +50,7 @@ class PodWorker {
   Naming naming() const;
   async::Task<void> serve();
   async::Task<std::string> pull();
+  bool is_asked_to_restart(const Server& server) const;
   async::Task<void> attend(Server& server);
   async::Task<async::TimePoint> watch(Server& server, bool ending);
   async::Task<void> back_off();
