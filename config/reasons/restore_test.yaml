@@ -50,7 +50,7 @@ reasons:
   OtherPolicyAllowsEgress:
     under: [status.backup.restoreTest, OpenBaoRestore, status.rehearsal, Upgrading=False, Degraded=True]
     means: Another NetworkPolicy allows the copy more than DNS.
-    do: Exclude pods with `openbao.org/component=openbaocluster` from it, or use another namespace.
+    do: Exclude pods with `openbao.org/component=openbaocluster` from it, or use another namespace. For a rehearsal, exclude the label that the message names.
   NetworkPolicyNotEnforced:
     under: [status.backup.restoreTest, OpenBaoRestore, status.rehearsal, Upgrading=False, Degraded=True]
     means: The copy reached a forbidden port.

@@ -40,7 +40,11 @@ std::string digest_of_set(const json::object& data, std::string_view name) {
 }
 
 Facts policy_facts(const json::object& data) {
-  return {{"text digest", digest_of(text_at(data, {"policy"}))}};
+  Facts facts{{"text digest", digest_of(text_at(data, {"policy"}))}};
+  if (!text_at(data, {"expiration"}).empty()) {
+    facts[fact::kExpires] = "yes";
+  }
+  return facts;
 }
 
 Facts type_facts(const json::object& data) { return {{fact::kType, member_of(data, "type")}}; }

@@ -80,6 +80,7 @@ inline constexpr const char* kKeyVersion = "latest version";  // of a transit ke
 inline constexpr const char* kAlgorithm = "algorithm";        // of an OIDC key or key ID
 inline constexpr const char* kSigningKey = "key";             // of an OIDC role
 inline constexpr const char* kLastRotation = "last rotation";
+inline constexpr const char* kExpires = "expires";  // only of a policy that does
 }  // namespace fact
 
 /// All things of one kind in one place.

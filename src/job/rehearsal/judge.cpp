@@ -14,12 +14,12 @@ bool comes_with_time(const inventory::Difference& difference) {
          (difference.kind == Tokens || difference.kind == Leases || difference.kind == StaticRoles);
 }
 
-/// Of a namespace that is locked or sealed, nothing can be read. One finding says that.
-bool repeats_closed_namespace(const inventory::Difference& difference,
-                              const inventory::Inventory& before) {
+/// Why nothing of the difference's namespace could be read, as when it is locked or sealed; else
+/// "".
+std::string why_closed(const inventory::Difference& difference,
+                       const inventory::Inventory& before) {
   const inventory::Part* engines = before.find(inventory::Kind::Engines, difference.place);
-  return difference.grade == Grade::Unknown && difference.kind != inventory::Kind::Engines &&
-         engines != nullptr && !engines->unknown.empty();
+  return difference.grade == Grade::Unknown && engines != nullptr ? engines->unknown : "";
 }
 
 inventory::Circumstances what_an_upgrade_changes(const inventory::Inventory& before) {
@@ -29,10 +29,16 @@ inventory::Circumstances what_an_upgrade_changes(const inventory::Inventory& bef
   given.excuses = {
       {Engines, of_trials, ""}, {Namespaces, of_trials, ""}, {Policies, of_trials, ""}};
   for (const inventory::Part& part : before.parts) {
+    if (part.kind != Policies) {
+      continue;
+    }
     // A leader writes these two as its own version has them.
     for (const char* built_in : {"response-wrapping", "control-group"}) {
-      if (part.kind == Policies) {
-        given.excuses.push_back({Policies, built_in, "", Grade::Expected, part.place});
+      given.excuses.push_back({Policies, built_in, "", Grade::Expected, part.place});
+    }
+    for (const auto& [name, facts] : part.items) {
+      if (facts.contains(inventory::fact::kExpires)) {
+        given.excuses.push_back({Policies, name, "", Grade::Expected, part.place});
       }
     }
   }
@@ -46,9 +52,14 @@ std::vector<api::UpgradeCheck> judge(const inventory::Inventory& before,
   using api::CheckVerdict;
   std::vector<api::UpgradeCheck> findings;
   for (auto& difference : inventory::compare(before, after, what_an_upgrade_changes(before))) {
+    const std::string closed = why_closed(difference, before);
     if (difference.grade == Grade::Expected || comes_with_time(difference) ||
-        repeats_closed_namespace(difference, before)) {
+        (!closed.empty() && difference.kind != inventory::Kind::Engines)) {
       continue;
+    }
+    if (!closed.empty()) {
+      difference.words = "Nothing in the namespace " + difference.place +
+                         " could be read before, so a loss there would be unknown: " + closed + ".";
     }
     const CheckVerdict of_rest =
         difference.grade == Grade::Unknown ? CheckVerdict::Unknown : CheckVerdict::Passed;

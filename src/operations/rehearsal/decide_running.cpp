@@ -27,6 +27,7 @@ constexpr Reason kTargetFails = "RehearsalTargetFails";
 
 constexpr std::chrono::minutes kTimeToStart{10};
 constexpr std::chrono::hours kTimeForData{2};
+constexpr std::chrono::minutes kTimeForChecks{2};
 constexpr std::chrono::minutes kTimeToPull{2};
 /// The target may take so many times as long to start as the version before it.
 constexpr int kSlowerStart = 3;
@@ -88,6 +89,9 @@ class Phases {
 
 /// A copy has conditions that do not matter here, so they are shown only once the wait is long.
 std::string Phases::with_trouble(std::string what) const {
+  if (seen_.copy && seen_.copy->pod && seen_.copy->pod->lacks_image) {
+    return fmt::format("{} It cannot get image {} yet.", what, seen_.copy->pod->image);
+  }
   const bool says = seen_.copy && !seen_.copy->trouble.empty() && has_lasted(seconds{60});
   return says ? what + " Its own condition says: " + as_sentence(seen_.copy->trouble) : what;
 }
@@ -146,6 +150,9 @@ Step Phases::checking() {
     if (problem) {
       return stop(problem->reason, problem->message);
     }
+  }
+  if (seen_.has_leader && !seen_.doubt.empty()) {
+    return wait(as_sentence(seen_.doubt), kTimeForChecks, "PreflightFailed");
   }
   return seen_.has_leader ? enter(RehearsalPhase::Preparing)
                           : wait("The cluster needs a leader to give a snapshot.", kTimeToStart);

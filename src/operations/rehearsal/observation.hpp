@@ -59,6 +59,7 @@ struct Observation {
 
   // The checks of the upgrade, asked in phase Checking.
   std::optional<Problem> refusal;
+  std::string doubt;  // of one that could not run, and would not let the upgrade begin
   bool has_leader = false;
 
   // What it has made.

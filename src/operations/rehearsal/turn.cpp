@@ -54,16 +54,24 @@ class RehearsalTurn final : public ClusterTurn {
   Step step_;
 };
 
-/// What refuses the upgrade at once is said without a copy. What may pass is the upgrade's matter.
+/// What would refuse the upgrade is said without a copy. What may pass is the upgrade's matter.
 async::Task<void> RehearsalTurn::ask_checks() {
   auto asked = std::make_shared<const api::Cluster>(asking_for(*cluster_, *seen_.target));
   const auto result = co_await upgrade::check_as_if(services_, cluster_, asked, record_, memory_);
+  const std::string as_if =
+      seen_.target->request.empty()
+          ? ""
+          : fmt::format("If spec asked for what annotation {} names, a check would refuse it: ",
+                        api::kRehearseAnnotation);
   for (const api::UpgradeCheck& check : result.checks) {
     const auto rows = upgrade::checks();
     const auto row = std::ranges::find(rows, check.name, &upgrade::CheckRow::name);
     if (!seen_.refusal && row != rows.end() && !row->transient &&
         check.verdict == api::CheckVerdict::Refused) {
-      seen_.refusal = Problem{row->reason, check.message};
+      seen_.refusal = Problem{row->reason, as_if + check.message};
+    }
+    if (row != rows.end() && !row->transient && check.verdict == api::CheckVerdict::Unknown) {
+      seen_.doubt = fmt::format("Check {} cannot run: {}", check.name, check.message);
     }
     if (check.name == "OneLeader") {
       seen_.has_leader = check.verdict == api::CheckVerdict::Passed;
@@ -151,7 +159,8 @@ Rest RehearsalTurn::rest() {
   const bool moved =
       now.has_value() != status_.has_value() || (now && (now->phase != status_->phase || begins()));
   if (moved) {
-    return {};
+    // The upgrade begins before the copy is deleted, or a restart that has waited would come first.
+    return now && now->phase == RehearsalPhase::Passed ? Rest{kSoon} : Rest{};
   }
   if (!now || now->has_ended()) {
     return acts() ? Rest{kLater} : Rest{kNever, true};

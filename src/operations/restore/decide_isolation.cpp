@@ -21,6 +21,17 @@ std::string isolation_field(const api::Restore& restore, std::string_view member
   return fmt::format("spec.{}isolation.{}", of_test ? "backup.restoreTest." : "", member);
 }
 
+/// A rehearsal's copy runs beside the live servers, which must keep their egress.
+std::string way_out_of_policy(const api::Restore& restore) {
+  return restore.annotations.contains(std::string(api::kRehearsalOfAnnotation))
+             ? fmt::format(
+                   "Exclude pods with the label openbao.org/cluster={} there, which every "
+                   "copy of this cluster has.",
+                   restore.cluster().name)
+             : "Exclude pods with the label openbao.org/component=openbaocluster there, or use "
+               "another namespace.";
+}
+
 Step not_isolated(const api::Restore& restore, Reason reason, const std::string& why) {
   return change(Change::Fail,
                 std::move(reason),
@@ -82,10 +93,10 @@ std::optional<Step> decide_isolation(const api::Restore& restore, const Observat
         restore,
         "OtherPolicyAllowsEgress",
         fmt::format("NetworkPolicy {} in namespace {} allows egress for the copy's pod, and "
-                    "policies add up. Exclude pods with the label "
-                    "openbao.org/component=openbaocluster there, or use another namespace.",
+                    "policies add up. {}",
                     fmt::join(isolation.other_policies, ", "),
-                    restore.key.namespace_));
+                    restore.key.namespace_,
+                    way_out_of_policy(restore)));
   }
   if (isolation.finding == Finding::Open) {
     return not_isolated(restore,

@@ -49,11 +49,15 @@ Progress judge_rehearsal(const kube::Object& cluster, const std::string& asked) 
                 (status->waiting_for.empty() ? "" : ": " + harmless(status->waiting_for))};
   }
   const std::string result = harmless(status->message) + " No server was changed.";
+  const bool of_target =
+      status->reason == "RehearsalDiffers" || status->reason == "RehearsalTargetFails";
+  const std::string next = std::string("put that right and run this again") +
+                           (of_target ? ", or choose another version." : ".");
   return status->phase == api::RehearsalPhase::Passed
              ? Progress{Progress::End::Well, result}
              : Progress{Progress::End::Badly,
                         "The rehearsal failed: " + harmless(status->reason) + ": " + result,
-                        "put that right and run this again, or choose another version."};
+                        next};
 }
 
 }  // namespace

@@ -93,6 +93,7 @@ class Rehearsal(Story):
                  connection_url="postgresql://{{username}}:{{password}}@127.0.0.1:1/shop", username="bao", password=kept.setting)
         for seconds in range(5, 65, 2):  # some of them expire between the two inventories
             self.put("auth/token/create-orphan", policies=["shop"], ttl=f"{seconds}s")
+            self.put(f"sys/policies/acl/for-{seconds}s", policy=vault_data.TEAM_POLICY, ttl=f"{seconds}s")
         with Writer(self.vault) as writer:
             self.vault.change(version=NEWER_VERSION)
             result = self.wait_result(NEWER_VERSION)
@@ -143,12 +144,12 @@ class Rehearsal(Story):
         until("Green to serve", lambda: blue_green.is_at(self.vault, NEWER_VERSION), 420, last=self.vault.describe)
 
     def test_only_the_rehearsal_of_what_cannot_all_be_read(self):
-        self.create(1)
+        self.create(1, upgrade={"skipChecks": ["MountsSupported"]})
         self.put("sys/namespaces/closed")
         self.put("sys/namespaces/api-lock/lock/closed")
         said = self.run_plugin(f"upgrade vault {NEWER_VERSION} --rehearse --dry-run")
         self.assertEqual(self.rehearsal()["reason"], "RehearsalIncomplete")
-        self.assertRegex(said, "unknown Inventory .* in closed/ could not be read before")
+        self.assertRegex(said, "unknown Inventory Nothing in the namespace closed/ could be read")
         self.assertEqual(said.count("unknown Inventory"), 1)
         self.assertEqual(self.vault.object()["spec"]["version"], VERSION)
         self.assert_untouched()

@@ -46,11 +46,27 @@ TEST(RehearsalJudge, LeasesThatExpireAreNoDifference) {
   EXPECT_TRUE(verdicts(leases(10), leases(3)).empty());
 }
 
+TEST(RehearsalJudge, OnlyAPolicyThatExpiresMayBeMissing) {
+  Inventory before = with_one(Kind::Policies, "", "for-an-hour", "a");
+  const Inventory after{"", {{Kind::Policies}}};
+  EXPECT_EQ(verdicts(before, after), std::vector{CheckVerdict::Refused});
+  before.parts.front().items["for-an-hour"][inventory::fact::kExpires] = "yes";
+  EXPECT_TRUE(verdicts(before, after).empty());
+}
+
 TEST(RehearsalJudge, WhatCannotBeReadIsADifferenceOnlyIfItCouldBefore) {
   const Inventory read = with_one(Kind::Secrets, "kv/", "a", "1");
   const Inventory unread{"", {{Kind::Secrets, "kv/", "permission denied"}}};
   EXPECT_EQ(verdicts(unread, unread), std::vector{CheckVerdict::Unknown});
   EXPECT_EQ(verdicts(read, unread), std::vector{CheckVerdict::Refused});
+}
+
+TEST(RehearsalJudge, ASealedNamespaceIsNamedOnceAndAsAWhole) {
+  const Inventory sealed{
+      "", {{Kind::Engines, "s/", "it is sealed"}, {Kind::Policies, "s/", "it is sealed"}}};
+  const auto findings = job::rehearsal::judge(sealed, sealed);
+  ASSERT_EQ(findings.size(), 1U);
+  EXPECT_TRUE(findings.front().message.starts_with("Nothing in the namespace s/ could be read"));
 }
 
 TEST(RehearsalReport, ADifferenceSurvivesAnyNumberOfOtherFindings) {
