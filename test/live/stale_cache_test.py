@@ -104,6 +104,9 @@ class StaleCache(LiveStory):
         self.assertEqual(vault.leader(), leader)
         after = vault.identities()
         self.assertEqual({name for name in after if after[name] != before[name]}, set(behind))
+        # The voter's container has restarted a moment ago, so the kubelet would delay it.
+        kept = [api.get("Pod", vault.namespace, pod["metadata"]["name"])["metadata"]["uid"] for pod in pods]
+        self.assertEqual([uid == pod["metadata"]["uid"] for uid, pod in zip(kept, pods)], [False, True])
 
         vault.change(readReplicas={"replicas": 2})
         vault.wait_running_pods(5)
