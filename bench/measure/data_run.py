@@ -102,6 +102,16 @@ def restart_if_stale(cluster: Cluster, name: str, server: openbao.Endpoint) -> N
         cluster.wait_following(PATIENCE_SECONDS)
 
 
+def renew_standbys(cluster: Cluster) -> None:
+    """The kubelet delays the second restart of a container, which would slow the restore by hand."""
+    for pod in cluster.pods():
+        name = pod["metadata"]["name"]
+        if name in cluster.servers() and name != cluster.leader():
+            cluster.kill_pod(pod)
+            cluster.wait_restarted(pod, PATIENCE_SECONDS)
+            cluster.wait_following(PATIENCE_SECONDS)
+
+
 def restore_by_hand(cluster: Cluster, file: pathlib.Path) -> None:
     """From a file beside the leader, until all servers answer with its data."""
     leader = cluster.leader_endpoint()
@@ -172,6 +182,7 @@ def main(mebibytes: int, leases: int) -> None:
 
         mark(cluster, "later")
         found["restore"] = timed("restore", lambda: restore(cluster, store, key))
+        renew_standbys(cluster)
         mark(cluster, "later")
         cluster.change(paused=True)
         cluster.wait_condition("Paused", "Paused")
