@@ -16,7 +16,7 @@ class Volumes(Story):
         return vault
 
     def test_another_class_after_most_was_deleted(self):
-        vault = self.serving_cluster(deletionPolicy="DeletePVCs", upgrade={"blueGreen": {"retiredDataHold": "0s"}})
+        vault = self.serving_cluster(deletionPolicy="DeletePVCs", upgrade={"blueGreen": {"retiredDataHold": "1s"}})
         replacing.delete_nine_tenths(vault, replacing.write_bulk(vault, 60 << 20))
         before = replacing.used_bytes(vault, vault.leader())
         with Writer(vault) as writer:
