@@ -27,7 +27,7 @@ baokeeper_stories(stories_of_kubernetes members_edited watched_labels taken_over
                   upgrade_distroless)
 baokeeper_stories(stories_of_other_operators taken_over taken_over_transit taken_over_refused)
 baokeeper_stories(stories_of_plugins plugin_upgrade plugin_edit_conflict upgrade_namespace_locked move_in_plugins)
-baokeeper_stories(stories_of_leading setup_fails_restart upgrade_setup_fails upgrade_audit_first stale_cache)
+baokeeper_stories(stories_of_leading setup_fails_restart upgrade_setup_fails upgrade_audit_first stale_cache stale_cache_late_watch)
 baokeeper_stories(stories_of_health hung_leader hung_leader_earlier_pods seal_not_answering killed_for_memory)
 baokeeper_stories(stories_of_warnings warnings_flood warnings_busy warnings_survive warnings_rights warnings_space warnings_slow_start)
 baokeeper_stories(stories_of_audit_devices audit_edits audit_earlier_release audit_restore_fresh move_in_audit)

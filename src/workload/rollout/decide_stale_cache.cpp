@@ -1,7 +1,6 @@
 #include "decide_stale_cache.hpp"
 
 #include "baokeeper/base/duration.hpp"
-#include "baokeeper/base/server_report.hpp"
 #include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
@@ -15,8 +14,6 @@ namespace {
 constexpr std::chrono::seconds kTimeToBeBack{30};
 /// Until then the kubelet delays a container that ends again, and calls that CrashLoopBackOff.
 constexpr std::chrono::minutes kBackOffEnds{10};
-/// The request's time, and as much again both for the node's clock and for the server's shutdown.
-constexpr std::chrono::seconds kTimeToEnd = 3 * kRestartLasts;
 
 bool has_running_voter(const RaftServer& server) {
   return server.votes && !server.pod.deleting && (server.pod.ready || server.pod.stale_cache);

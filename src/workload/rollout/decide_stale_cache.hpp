@@ -4,6 +4,7 @@
 // votes, though: unlike other pods that are not Ready it may be what the quorum rests on. Pure.
 #pragma once
 
+#include "baokeeper/base/server_report.hpp"
 #include "baokeeper/workload/observation.hpp"
 
 #include <cstdint>
@@ -12,6 +13,10 @@
 #include <vector>
 
 namespace baokeeper::workload {
+
+/// By then a server that was told to restart has ended, or never will: the time that the request
+/// counts, and as much again both for the node's clock and for the server's shutdown.
+inline constexpr std::chrono::seconds kTimeToEnd = 3 * kRestartLasts;
 
 /// One server of the Raft cluster: of either colour, or a read replica.
 struct RaftServer {

@@ -107,10 +107,10 @@ async::Task<bool> ask_voters(Pass& pass, PodView leader, StaleCaches& seen) {
   co_return true;
 }
 
-bool restarted_lately(const Pass& pass, const PodView& pod) {
+bool restarted_within(const Pass& pass, const PodView& pod, async::Duration time) {
   const auto last = pass.memory.rollout.cache_restarts.find(pod.name);
   return last != pass.memory.rollout.cache_restarts.end() &&
-         pass.services.clock.now() - last->second < kBetweenCacheRestarts;
+         pass.services.clock.now() - last->second < time;
 }
 
 bool is_stale(const RaftServer& server) { return server.pod.stale_cache && !server.pod.deleting; }
@@ -118,8 +118,15 @@ bool is_stale(const RaftServer& server) { return server.pod.stale_cache && !serv
 /// The pod that may restart now.
 async::Task<std::optional<PodView>> choose_stale_pod(Pass& pass, StaleCaches seen) {
   const auto is_due = [&pass](const RaftServer& server) {
-    return is_stale(server) && (server.pod.asked_to_restart || !restarted_lately(pass, server.pod));
+    return is_stale(server) && (server.pod.asked_to_restart ||
+                                !restarted_within(pass, server.pod, kBetweenCacheRestarts));
   };
+  // A server that was just told to restart still answers for a moment, and the watch may not show
+  // yet that it was told.
+  for (RaftServer& server : seen.servers) {
+    server.pod.deleting = server.pod.deleting || (server.pod.stale_cache &&
+                                                  restarted_within(pass, server.pod, kTimeToEnd));
+  }
   const auto leader = active_pod(pass.observe());
   // The leader of servers that move in, or of a standby, is not one of ours.
   const bool led = leader || api::awaits_data(pass.cluster) || api::has_no_votes(pass.cluster);
