@@ -181,7 +181,7 @@ bool Advice::follow_reason(const std::string& reason) {
       desk_.perform("delete OpenBaoRestore " + kube::key_of(*restore).name);
     }
   } else if (reason == "ReplacementFailed" || reason == "StorageClassChangeNotSupported" ||
-             reason == "StorageShrinkNotSupported") {
+             reason == "StorageShrinkNotSupported" || reason == "StorageResizeNotSupported") {
     desk_.perform(fmt::format("replace {} {}", desk_.name(), desk_.new_token()));
     desk_.perform("run 1m");
   } else if (reason == "UpgradeNeedsQuorum") {
