@@ -77,7 +77,7 @@ int voters_in(const std::vector<Peer>& peers) {
       std::count_if(peers.begin(), peers.end(), [](const Peer& peer) { return peer.voter; }));
 }
 
-bool others_hold_quorum(const ServerSet& set,
+int other_living_voters(const ServerSet& set,
                         const std::vector<Peer>& peers,
                         const std::string& name) {
   int alive = 0;
@@ -87,7 +87,13 @@ bool others_hold_quorum(const ServerSet& set,
     const bool votes = peer != nullptr && peer->voter && pod.name != name;
     alive += votes && server != nullptr && server->initialized && !server->sealed ? 1 : 0;
   }
-  return is_majority(alive, voters_in(peers));
+  return alive;
+}
+
+bool others_hold_quorum(const ServerSet& set,
+                        const std::vector<Peer>& peers,
+                        const std::string& name) {
+  return is_majority(other_living_voters(set, peers, name), voters_in(peers));
 }
 
 std::optional<Trouble> not_up(const ServerSet& set, int ordinal) {

@@ -52,7 +52,11 @@ bool names_leader(const std::vector<Peer>& peers);
 int voters_in(const std::vector<Peer>& peers);
 /// More than half of them: with these nothing is lost that was ever committed.
 constexpr bool is_majority(int count, int voters) { return count > voters / 2; }
-/// The servers besides `name` that answer unsealed are a majority of all voters.
+/// The voters of `set` besides `name` that answer unsealed.
+int other_living_voters(const ServerSet& set,
+                        const std::vector<Peer>& peers,
+                        const std::string& name);
+/// They are a majority of all voters.
 bool others_hold_quorum(const ServerSet& set,
                         const std::vector<Peer>& peers,
                         const std::string& name);

@@ -32,8 +32,11 @@ EmptyVolumeDecision decide_empty_volume(const Observation& seen, int ordinal) {
   if (old_entry == nullptr) {
     return {Kind::Admit, {}, {}};
   }
+  // Green still votes in a rollback, and while one server's volume is replaced.
+  const int others = servers::other_living_voters(seen, seen.peers, name) +
+                     servers::other_living_voters(seen.green, seen.peers, name);
   // No quorum counts an entry without a vote, such as that of a server whose volume is replaced.
-  if (old_entry->voter && !servers::others_hold_quorum(seen, seen.peers, name)) {
+  if (old_entry->voter && !servers::is_majority(others, servers::voters_in(seen.peers))) {
     return {Kind::Report,
             "VoterWithoutData",
             fmt::format("The volume of {} is empty, and the other servers have no quorum without "
