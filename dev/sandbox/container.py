@@ -4,6 +4,7 @@ import json
 import os
 import signal
 import subprocess
+from pathlib import Path
 
 from . import API_ADDRESS, API_PORT, THRIFTY
 from .space import is_root
@@ -76,6 +77,13 @@ class Container:
         """None while it runs."""
         code = self._process.poll()
         return 128 - code if code is not None and code < 0 else code
+
+    def has_begun(self) -> bool:
+        """Whether bubblewrap has made way for its command. A runtime runs no probe before that."""
+        try:
+            return Path(f"/proc/{self.pid}/comm").read_text() != "bwrap\n"
+        except OSError:
+            return False
 
     def signal(self, number):
         if self.pid and self._process.poll() is None:

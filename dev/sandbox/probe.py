@@ -20,7 +20,7 @@ class Probe:
         """Asks when it is time to, and takes an answer that has come."""
         now = time.monotonic()
         if self._running is None:
-            if now >= self._next:
+            if now >= self._next and container.has_begun():
                 self._next = now + self._spec.get("periodSeconds", 10)
                 self._deadline = now + self._spec.get("timeoutSeconds", 1)
                 self._running = container.execute(self._spec["exec"]["command"])
