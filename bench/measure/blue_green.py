@@ -13,7 +13,7 @@ from dev.stage.clients.writer import Writer
 from dev.stage.waiting import until
 
 NAMESPACE = "bench-blue-green"
-RUNS = 5
+RUNS, RUNS_WITH_LABELS = 5, 3
 
 
 def _cluster(**upgrade):
@@ -34,9 +34,9 @@ def _remove(cluster):
     until("its pods to be gone", lambda: not cluster.pods() and not cluster.claims())
 
 
-def floor():
+def floor(*options):
     """Seconds that the servers and the node need by themselves, with calls made by hand, and their longest gap."""
-    command = [ROOT / "dev" / "cluster" / "floor", "blue-green"]
+    command = [ROOT / "dev" / "cluster" / "floor", "blue-green", *options]
     done = subprocess.run(command, capture_output=True, text=True, check=True)
     print("  " + done.stdout.strip().splitlines()[-1], flush=True)
     found = re.search(r"blue-green: total ([0-9.]+) s, longest gap ([0-9.]+) s", done.stdout)
@@ -86,9 +86,12 @@ def measure(table):
     table.add("2.6.2 → 2.7.2 blue-green, bare servers (dev/cluster/floor)", bare, "s")
     table.add(f"2.6.2 → 2.7.2 blue-green, edit → Running with Blue gone, median of {RUNS}", median("seconds"), "s")
     table.add("... times the bare servers of the same run", median("seconds") / bare, "", 1.5)
-    table.add("... API requests of the operator, the most of any run", max(r.requests for r in runs), "", 120)
+    table.guard("... API requests of the operator, the most of any run", max(r.requests for r in runs))
     table.add("... longest gap of a 20 ms writer at -public, median", median("gap"), "s")
     table.add("... times that of the bare servers", median("gap") / bare_gap, "", 1.2, f"bare: {bare_gap:.2f} s")
+    labelled = statistics.median(floor("--labels")[1] for _ in range(RUNS_WITH_LABELS))
+    words = "... the same for bare servers that label their pods, under a NetworkPolicy"
+    table.explain(words, labelled / bare_gap, "", f"{labelled:.2f} s")
     table.add("... acknowledged writes lost, all runs", sum(run.lost for run in runs), "", 0)
     table.add("... elections, the most of any run", max(run.elections for run in runs), "", 1)
     table.add("... rollback from Promoting to Idle", rollback_seconds(), "s", 30)

@@ -46,7 +46,7 @@ def measure(table):
     table.add("bare servers Ready 3/3 (dev/cluster/floor)", lower, "s")
     table.add("create -> Running 3/3", seconds, "s", None, f"median of {RUNS}")
     table.add("... times the bare servers of the same run", seconds / lower, "", 1.12)
-    table.add("... API requests", max(len(run[1]) for run in runs), "", 30, "the most of any run")
+    table.guard("... API requests", max(len(run[1]) for run in runs), "", "the most of any run")
     table.add("... writes that changed nothing", max(run[2] for run in runs), "", 0)
     table.detail(
         seconds=[run[0] for run in runs],

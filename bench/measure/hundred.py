@@ -67,13 +67,13 @@ def measure_hundred(table):
     table.add(
         "... times a bare client that sends the operator's requests", seconds / bare_created, "", 1.12
     )
-    table.add("... requests each", len(sent) / CLUSTERS, "", 16)
+    table.guard("... requests each", len(sent) / CLUSTERS)
     table.add("... CPU each", cpu / CLUSTERS * 1000, "ms")
     table.add(f"all {CLUSTERS} edited", edit_seconds, "s")
     table.add(
         "... times a bare client that sends the same writes", edit_seconds / bare_edited, "", 1.2
     )
-    table.add("... requests each", len(edit_sent) / CLUSTERS, "", 6)
+    table.guard("... requests each", len(edit_sent) / CLUSTERS)
     report_repair(table, times)
     table.detail(created=audit.table(sent), edited=audit.table(edit_sent), repair_ms=times)
 

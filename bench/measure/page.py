@@ -4,25 +4,27 @@ It takes a whole run or the parts that the top README.md needs, and either only 
 """
 
 import json
+import math
 import re
 import shutil
 from pathlib import Path
 from typing import Any
 
 from bench.measure import headline, table
-from bench.measure.table import Part
+from bench.measure.table import PUBLISHED, Part
 from dev import ROOT
 
-PUBLISHED = "bench/published.json"
+# Two runs on one commit differ by about this much.
+MARGIN = 1.1
 FIGURES = re.compile(r"(?s)(?<=<!-- bench/run --publish -->\n).*(?=\n\n<!-- end -->)")
 
 
 def shown_rows(part: Part) -> list[dict[str, Any]]:
-    """The rows that have a target or are in the top README.md, and those that such a row refers to."""
+    """The rows that have a target, explain one or are in the top README.md, and those that such a row refers to."""
     rows = part["rows"]
     shown = set()
     for index, row in enumerate(rows):
-        if row["at_most"] is None and (part["name"], row["what"]) not in headline.ROWS.values():
+        if row["at_most"] is None and not row.get("explains") and (part["name"], row["what"]) not in headline.ROWS.values():
             continue
         continued = max((at for at in range(index + 1) if not rows[at]["what"].startswith("...")), default=index)
         shown |= {index, continued}
@@ -78,6 +80,17 @@ def pages(parts: list[Part], root: Path = ROOT) -> dict[str, str]:
         before, after = FIGURES.split((root / name).read_text())
         made[name] = before + figures + after
     return made
+
+
+def with_renewed_limits(parts: list[Part]) -> list[Part]:
+    """The limits that only guard against growth become what was measured, and a margin."""
+
+    def renewed(row: dict[str, Any]) -> dict[str, Any]:
+        if not row.get("guards"):
+            return row
+        return {**row, "at_most": math.ceil(round(row["measured"] * MARGIN, 3)), "verdict": "ok"}
+
+    return [{**part, "rows": [renewed(row) for row in part["rows"]]} for part in parts]
 
 
 def publish(stored: list[Part], names: list[str], root: Path = ROOT) -> None:

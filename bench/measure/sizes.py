@@ -66,8 +66,8 @@ def measure_build(table):
         ):
             clean = build(tree, preset, *targets)
             again = build_changed(tree, preset, *again_targets)
-            table.add(f"clean build without a compiler cache: {what}", clean / 60, "min", 6)
-            table.add(f"one changed .cpp rebuilt: {again_what}", again, "s", 15, CHANGED)
+            table.guard(f"clean build without a compiler cache: {what}", clean, "s")
+            table.guard(f"one changed .cpp rebuilt: {again_what}", again, "s", CHANGED)
             if not targets:
                 table.add("... everything that contains it", build_changed(tree, preset), "s")
     finally:

@@ -52,7 +52,7 @@ def stream(table):
     table.detail(stream=taken)
     seconds = {
         name: statistics.median(row["seconds"] for row in taken[name])
-        for name in ("curl", "elsewhere", "beside")
+        for name in ("curl", "hashed", "elsewhere", "beside")
     }
     size = taken["curl"][-1]["size"]
     speed = {name: f"{size / 1e6 / value:.0f} MB/s" for name, value in seconds.items()}
@@ -62,6 +62,8 @@ def stream(table):
         at_most=TIMES_CURL,
         note=f"{speed['elsewhere']}; curl {speed['curl']}",
     )
+    words = "... the same for a script that only downloads, hashes twice and uploads"
+    table.explain(words, seconds["hashed"] / seconds["curl"], note=speed["hashed"])
     table.add(
         "... into versitygw on the same cores", seconds["beside"] / seconds["curl"], note=speed["beside"]
     )

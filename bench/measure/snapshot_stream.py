@@ -8,9 +8,12 @@ usage: snapshot_stream.py BAOKEEPER [ROUNDS [MEBIBYTES]]
 import base64
 import concurrent.futures
 import contextlib
+import hashlib
+import http.client
 import json
 import os
 import pathlib
+import ssl
 import subprocess
 import sys
 import tempfile
@@ -107,14 +110,43 @@ class Bench:
         target.remove(key)
         return found
 
+    def download(self):
+        command = ["curl", "--silent", "--fail", "--cacert", self.group.ca_file]
+        command += ["--header", f"X-Vault-Token: {self.group.root_token}"]
+        return [*command, f"https://{next(iter(bao_group.names(1)))}:8200/v1/sys/storage/raft/snapshot"]
+
+    def hashed(self, target):
+        """The least that a checked backup does: a download, two passes of SHA-256 and an upload, side by side.
+
+        One pass makes the digest, the other checks the content. Nothing is unpacked here.
+        """
+        context = ssl.create_default_context(cafile=self.group.ca_file)
+        store = http.client.HTTPSConnection(target.endpoint.removeprefix("https://"), context=context)
+
+        def upload(piece):
+            store.request("PUT", "/backups/floor", piece)
+            store.getresponse().read()
+
+        works, pending = (hashlib.sha256().update, hashlib.sha256().update, upload), []
+        began = time.monotonic()
+        with (
+            subprocess.Popen(self.download(), stdout=subprocess.PIPE, pipesize=MIB) as curl,
+            concurrent.futures.ThreadPoolExecutor(len(works)) as pool,
+            contextlib.closing(store),
+        ):
+            while (piece := curl.stdout.read(2 * MIB)) or pending:
+                for work in pending:
+                    work.result()
+                pending = [pool.submit(work, piece) for work in works if piece]
+        if curl.returncode:
+            raise SystemExit(f"curl ended with {curl.returncode}")
+        return {"seconds": time.monotonic() - began}
+
     def curl(self):
         file = self.directory / "curl.snap"
-        command = ["curl", "--silent", "--fail", "--cacert", self.group.ca_file, "--output", file]
-        command += ["--header", f"X-Vault-Token: {self.group.root_token}"]
-        command += [f"https://{next(iter(bao_group.names(1)))}:8200/v1/sys/storage/raft/snapshot"]
         before = self.cpu()
         began = time.monotonic()
-        subprocess.run(command, check=True)
+        subprocess.run([*self.download(), "--output", file], check=True)
         seconds = time.monotonic() - began
         found = {"seconds": seconds, "cpu": self.used(before), "size": file.stat().st_size}
         file.unlink()
@@ -164,9 +196,10 @@ def main(program, rounds=5, mebibytes=1024):
         stack.callback(elsewhere.process.kill)
         bench = Bench(program, directory, group)
         bench.curl()  # what a first reading costs is not counted
-        taken = {"curl": [], "beside": [], "elsewhere": []}
+        taken = {"curl": [], "hashed": [], "beside": [], "elsewhere": []}
         for number in range(int(rounds)):
             taken["curl"].append(bench.curl())
+            taken["hashed"].append(bench.hashed(elsewhere))
             taken["elsewhere"].append(bench.executor(number, elsewhere))
             taken["beside"].append(bench.executor(number, beside))
             for name, rows in taken.items():

@@ -9,6 +9,7 @@ from dev.stage import results
 from dev.testing.journal import clean_commit
 
 DIRECTORY = ROOT / "bench" / "results"
+PUBLISHED = "bench/published.json"
 Part = dict[str, Any]  # what Table.save() stores
 # As in the table of what is promised; what is measured in one process comes last.
 ORDER = [
@@ -46,6 +47,8 @@ class Row:
     unit: str = ""
     at_most: float | None = None
     note: str = ""
+    guards: bool = False  # its limit is no target, but an earlier figure
+    explains: bool = False  # it has no limit, and is published to explain the row before
 
     def verdict(self):
         if self.at_most is None:
@@ -60,7 +63,21 @@ class Table:
         self.name, self.rows, self.details = name, [], {}
 
     def add(self, what, measured, unit="", at_most=None, note=""):
-        row = Row(what, measured, unit, at_most, note)
+        self._add(Row(what, measured, unit, at_most, note))
+
+    def guard(self, what: str, measured: float, unit: str = "", note: str = "") -> None:
+        """A figure that must not grow: requests, or time to compile. Its limit is the published one."""
+        parts = json.loads((ROOT / PUBLISHED).read_text())
+        rows = [row for part in parts if part["name"] == self.name for row in part["rows"] if row["what"] == what]
+        earlier = sum(row.what == what for row in self.rows)  # a part can have two rows with the same words
+        limit = rows[earlier]["at_most"] if earlier < len(rows) else None
+        self._add(Row(what, measured, unit, limit, note, guards=True))
+
+    def explain(self, what: str, measured: float, unit: str = "", note: str = "") -> None:
+        """A figure that says why the row before is as it is, such as the machine's floor."""
+        self._add(Row(what, measured, unit, None, note, explains=True))
+
+    def _add(self, row: Row) -> None:
         self.rows.append(row)
         print("  " + line(row), flush=True)
 

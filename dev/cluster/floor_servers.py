@@ -77,13 +77,14 @@ def until(what, condition, seconds=60):
     raise SystemExit(f"waited {seconds} s in vain for {what}")
 
 
-def config(non_voter=False):
+def config(non_voter=False, labels=False):
     domain = "floor.floor.svc.cluster.local"
     join = "".join(
         f'  retry_join {{\n    leader_api_addr = "http://floor-{i}.{domain}:8200"\n  }}\n'
         for i in range(3)
     )
-    return CONFIG.replace(
+    registration = 'service_registration "kubernetes" {\n  namespace = "floor"\n  pod_name = "NAME"\n}\n'
+    return (registration if labels else "") + CONFIG.replace(
         "JOIN", ("  retry_join_as_non_voter = true\n" if non_voter else "") + join
     )
 
@@ -134,7 +135,20 @@ def stateful_set(version, name="floor", replicas=1):
     }
 
 
-def make_namespace():
+def allow_labels() -> None:
+    """The servers may label their pods, and the node looks at a NetworkPolicy whenever they do."""
+    rbac, named = f"/apis/rbac.authorization.k8s.io/v1/namespaces/{NAMESPACE}", {"metadata": {"name": "floor"}}
+    rule = {"apiGroups": [""], "resources": ["pods"], "verbs": ["get", "update", "patch"]}
+    kube("POST", rbac + "/roles", {**named, "rules": [rule]})
+    role = {"apiGroup": "rbac.authorization.k8s.io", "kind": "Role", "name": "floor"}
+    account = {"kind": "ServiceAccount", "name": "default", "namespace": NAMESPACE}
+    kube("POST", rbac + "/rolebindings", {**named, "roleRef": role, "subjects": [account]})
+    ours = {"matchLabels": {"app": "floor"}}
+    policy = {**named, "spec": {"podSelector": ours, "ingress": [{"from": [{"podSelector": ours}]}]}}
+    kube("POST", f"/apis/networking.k8s.io/v1/namespaces/{NAMESPACE}/networkpolicies", policy)
+
+
+def make_namespace(labels=False):
     """Creates a fresh namespace with all but the StatefulSet in it."""
     delete_namespace(wait=True)
     kube(
@@ -148,7 +162,9 @@ def make_namespace():
         CORE + "/secrets",
         {"kind": "Secret", "metadata": {"name": "floor"}, "data": {"key": key}},
     )
-    make_config("floor", config())
+    make_config("floor", config(labels=labels))
+    if labels:
+        allow_labels()
     for name, more in (
         ("floor", {"clusterIP": "None", "publishNotReadyAddresses": True}),
         ("floor-public", {}),

@@ -74,6 +74,23 @@ class Figures(unittest.TestCase):
         rows = [("alone", None), ("work", None), ("... detail", None), ("... each", None), ("... times that", 2)]
         part = {"name": "load", "rows": [{"what": what, "at_most": target} for what, target in rows]}
         self.assertEqual([row["what"] for row in page.shown_rows(part)], ["work", "... each", "... times that"])
+        part["rows"].append({"what": "... the floor", "at_most": None, "explains": True})
+        self.assertEqual(page.shown_rows(part)[-1]["what"], "... the floor")
+
+    def test_a_limit_on_growth_is_the_published_one_until_it_is_renewed(self):
+        def publish(first, second, renew=False):
+            measured = table.Table("hundred")
+            measured.guard("... requests each", first)
+            measured.guard("... requests each", second)
+            measured.add("a target", 3, "", 2)
+            measured.save()
+            page.publish(page.with_renewed_limits(table.load()) if renew else table.load(), ["hundred"], self.root)
+            (part,) = (part for part in page.published(self.root) if part["name"] == "hundred")
+            return [(row["at_most"], row["verdict"]) for row in part["rows"]]
+
+        self.enterContext(mock.patch.object(table, "ROOT", self.root))
+        self.assertEqual(publish(50, 20, renew=True), [(55, "ok"), (22, "ok"), (2, "MISSES")])
+        self.assertEqual(publish(54, 23), [(55, "ok"), (22, "MISSES"), (2, "MISSES")])
 
     def test_other_results_are_refused(self):
         self.assert_refused("not measured: load")
