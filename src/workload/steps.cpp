@@ -68,7 +68,7 @@ constexpr Step kReconcileSteps[] = {
     {.run = step_login_keys},
     {.run = step_sign_in, .primary_only = true},
     {.run = step_rollout},
-    {.run = step_stale_cache},
+    {.run = step_stale_cache, .during_restore = true},
     {.run = step_read_replicas, .during_restore = true},
     {.run = step_storage},
     {.run = step_audit_claims},

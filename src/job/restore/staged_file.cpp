@@ -10,6 +10,7 @@ namespace baokeeper::job {
 namespace {
 
 constexpr std::size_t kPiece = 256u << 10;
+constexpr std::uint64_t kBetweenFlushes = 8u << 20;
 
 class Bytes final : public bao::Stream {
  public:
@@ -54,6 +55,11 @@ Result<std::unique_ptr<StagedFile>> StagedFile::make(const std::string& director
 StagedFile::~StagedFile() { ::close(file_); }
 
 Result<Done> StagedFile::write(std::string_view bytes) {
+  if (size_ / kBetweenFlushes != (size_ + bytes.size()) / kBetweenFlushes) {
+    // The disk works during the download, so that sync() has little to wait for. That reports
+    // errors.
+    ::sync_file_range(file_, 0, 0, SYNC_FILE_RANGE_WRITE);
+  }
   while (!bytes.empty()) {
     const ssize_t count = ::write(file_, bytes.data(), bytes.size());
     if (count < 0 && errno != EINTR) {

@@ -1,6 +1,8 @@
 // The state of the steps in this folder. Lifetime: members of Memory and Pass.
 #pragma once
 
+#include "../debounce.hpp"
+
 #include "baokeeper/async/clock.hpp"
 #include "baokeeper/base/duration.hpp"
 
@@ -23,6 +25,7 @@ struct RolloutMemory {
   std::string volumes_of_voters;  // UIDs of the claims when every server was last seen to vote
   bool blind_restarts = false;    // the operator cannot log in to see who follows
   std::map<std::string, async::TimePoint> cache_restarts;  // by pod: the last one for a stale cache
+  Debounce stale_timers;  // by pod: how long its cache has been stale
 };
 
 /// For later steps of the same pass.

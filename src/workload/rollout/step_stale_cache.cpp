@@ -115,6 +115,26 @@ bool restarted_within(const Pass& pass, const PodView& pod, async::Duration time
 
 bool is_stale(const RaftServer& server) { return server.pod.stale_cache && !server.pod.deleting; }
 
+/// Whether some server has been stale for so long that every operation has noticed it. One that
+/// was seen during a restore needs no time, because no operation takes a server down then.
+bool is_noticed(Pass& pass, const StaleCaches& seen) {
+  const bool restoring = api::is_in(api::State::Restoring, pass.cluster);
+  bool noticed = false;
+  for (const RaftServer& server : seen.servers) {
+    const auto timer =
+        pass.memory.rollout.stale_timers.update(server.pod.name,
+                                                is_stale(server) ? server.pod.uid : "",
+                                                kTimeToBeNoticed,
+                                                pass.services.clock.now(),
+                                                restoring);
+    noticed = noticed || timer.fired;
+    if (timer.remaining > async::Duration::zero()) {
+      pass.requeue_after(timer.remaining);
+    }
+  }
+  return noticed;
+}
+
 /// The pod that may restart now.
 async::Task<std::optional<PodView>> choose_stale_pod(Pass& pass, StaleCaches seen) {
   const auto is_due = [&pass](const RaftServer& server) {
@@ -154,8 +174,8 @@ async::Task<std::optional<PodView>> choose_stale_pod(Pass& pass, StaleCaches see
 async::Task<Next> step_stale_cache(Pass& pass) {
   StaleCaches seen = list_servers(pass);
   const auto stale = std::ranges::find_if(seen.servers, is_stale);
-  const bool waits =
-      stale != seen.servers.end() && !api::is_blocked(api::Action::Repair, pass.cluster);
+  const bool waits = stale != seen.servers.end() && !pass.held &&
+                     !api::is_blocked(api::Action::Repair, pass.cluster);
   if (pass.debounce(kStaleCache, waits ? stale->pod.uid : "", kStaleCachePatience)) {
     pass.problem(kStaleCache, stale_cache_message(stale->pod));
   }
@@ -164,9 +184,7 @@ async::Task<Next> step_stale_cache(Pass& pass) {
       })) {
     pass.poll_after(std::chrono::seconds{2});
   }
-  // This time also passes while a restore still holds repairs back.
-  const std::string noticed = stale != seen.servers.end() ? stale->pod.uid : "";
-  if (!pass.timed_out("StaleCacheSeen", noticed, kTimeToBeNoticed) || !waits) {
+  if (!is_noticed(pass, seen) || !waits) {
     co_return Next::Continue;
   }
   pass.poll_after(std::chrono::seconds{2});
