@@ -200,8 +200,8 @@ reasons:
   RestoreNotRestored:
     under: [OpenBaoRestore]
     means: &RestoreNotRestored >-
-      The server accepted the snapshot but restored nothing, typically after losing leadership. One that sealed itself is restarted.
-    do: &RestoreNotRestored-do Try again.
+      The server accepted the snapshot but restored nothing, typically because it lost leadership or its volume was full. One that sealed itself is restarted.
+    do: &RestoreNotRestored-do If the server's log says that no space was left, raise `spec.storage.size`. Then try again.
   TargetWasStandby:
     under: [OpenBaoRestore]
     means: *RestoreNotRestored

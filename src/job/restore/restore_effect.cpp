@@ -12,7 +12,7 @@ namespace {
 using std::chrono::seconds;
 
 constexpr seconds kPatience{120};
-constexpr seconds kEffectPause{1};
+constexpr std::chrono::milliseconds kEffectPause{250};
 constexpr seconds kAnswer{5};
 // A server is at work for some 6 s after its answer, and may look as before meanwhile. What tells
 // nothing by then will not later.
@@ -37,10 +37,13 @@ RestoreTrouble of_a_sealed_target(const Before& before, const Sight& sight) {
                                   "that key as their previous one and restart them",
                                   pod));
   }
-  return not_restored("TargetWasStandby",
-                      fmt::format("server {} had lost leadership when the snapshot arrived, so it "
-                                  "restored nothing and sealed itself. Create the restore again",
-                                  pod));
+  return not_restored(
+      "TargetWasStandby",
+      fmt::format("server {} restored nothing and sealed itself. Either it had lost leadership "
+                  "when the snapshot arrived, or its volume has no room for the restored data "
+                  "beside the old; its log says which. Raise spec.storage.size if room was "
+                  "missing, and create the restore again",
+                  pod));
 }
 
 }  // namespace
