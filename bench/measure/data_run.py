@@ -25,7 +25,7 @@ from dev.stage.waiting import until
 
 NAMESPACE = "demo"
 PATIENCE_SECONDS = 900
-LOGIN_THREADS = 8
+LOGIN_THREADS = 100  # Raft commits their writes together
 PIECE = 1 << 20
 MARK = "sys/policies/acl/mark"
 

@@ -58,7 +58,10 @@ def play(program):
 def open_data():
     """What every space begins with: a place for data, and a network."""
     subprocess.run(["mount", "-t", "tmpfs", "none", "/run"], check=True)
-    (DATA / "pods").mkdir(parents=True)
+    DATA.mkdir()
+    if disk := os.environ.get("SANDBOX_DISK"):  # a directory, for more data than half of the memory holds
+        subprocess.run(["mount", "--bind", disk, DATA], check=True)
+    (DATA / "pods").mkdir()
     HOSTS.touch()
     subprocess.run(["mount", "--bind", HOSTS, "/etc/hosts"], check=True)
     network.open_node()
