@@ -54,7 +54,9 @@ async::Task<std::optional<Time>> check_starts(Visit& visit) {
     const std::size_t id = std::hash<std::string>()(pod.start());
     const Time slow = *began + visit.settings.slow_start;
     // One that runs beyond its limit has passed the probe, whatever ails it now.
-    bool has_listened = pod.ready || std::ranges::count(visit.memory.listened, id) > 0 ||
+    // A stale cache is reported by a probe that got an answer.
+    bool has_listened = pod.ready || pod.stale_cache ||
+                        std::ranges::count(visit.memory.listened, id) > 0 ||
                         now > *began + visit.settings.start_limit + std::chrono::seconds{30};
     if (!has_listened && now < slow) {
       next = std::min(next.value_or(slow), slow);

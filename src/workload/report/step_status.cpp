@@ -64,7 +64,8 @@ void count_ready(Pass& pass, const Observation& seen) {
     const bool lost =
         pod != pods.end() && pod->second.waits_for_name && !seen.named.contains(pod->second.name);
     const bool is_new =
-        !lost && (pod == pods.end() || seen.now - pod->second.created_at < kTimeToJoin);
+        !lost && (pod == pods.end() ||
+                  (seen.now - pod->second.created_at < kTimeToJoin && !pod->second.stale_cache));
     pass.facts.joining += is_new && !pass.memory.report.served.contains(ordinal) ? 1 : 0;
   }
 }
