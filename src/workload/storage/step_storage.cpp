@@ -168,7 +168,9 @@ async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, s
   const WallTime now = pass.services.clock.wall_now();
   const bool of_voters = set.name != api::read_set_name(pass.cluster);
   // These volumes are about to go. Expanding them, or reporting that they differ, helps nobody.
-  const bool leaving = pass.workload.initialized && !api::has_no_votes(pass.cluster) &&
+  // A replacement is also under way while a cluster that was applied again waits for its servers.
+  const bool leaving = (pass.workload.initialized || api::is_replacing(pass.cluster)) &&
+                       !api::has_no_votes(pass.cluster) &&
                        (servers::has_edited_volumes(api::wanted_volumes(asking), set) ||
                         (of_voters && replaces_all_volumes(pass.cluster)));
   for (const auto& [ordinal, claim] : set.claims) {
