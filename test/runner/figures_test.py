@@ -74,8 +74,8 @@ class Figures(unittest.TestCase):
         rows = [("alone", None), ("work", None), ("... detail", None), ("... each", None), ("... times that", 2)]
         part = {"name": "load", "rows": [{"what": what, "at_most": target} for what, target in rows]}
         self.assertEqual([row["what"] for row in page.shown_rows(part)], ["work", "... each", "... times that"])
-        part["rows"].append({"what": "... the floor", "at_most": None, "explains": True})
-        self.assertEqual(page.shown_rows(part)[-1]["what"], "... the floor")
+        floor = {"what": "the floor", "at_most": None, "explains": True}
+        self.assertEqual(page.shown_rows({"name": "load", "rows": [floor]}), [floor])
 
     def test_a_limit_on_growth_is_the_published_one_until_it_is_renewed(self):
         def publish(first, second, renew=False):
