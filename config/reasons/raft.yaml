@@ -116,8 +116,8 @@ reasons:
     under: [Degraded=True, Event]
     means: >-
       A server [caught up by a snapshot](../operations/read-replicas.md#after-catching-up-by-a-snapshot) and has waited 90 s for its
-      restart.
-    do: Bring the other servers back. With two voters, delete the pod when writes may stop for 15 s.
+      restart, or 10 s as one of two voters.
+    do: Bring the other servers back. With two voters, run `bao operator step-down`, or delete the pod when writes may stop for 15 s.
   AutopilotRefused:
     under: [Degraded=True]
     blocks_ready: true

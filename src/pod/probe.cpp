@@ -29,6 +29,7 @@ constexpr milliseconds kUntilNextStartup{800};
 constexpr milliseconds kUntilNextReadiness{1700};
 constexpr milliseconds kBetweenQuestions{100};
 constexpr std::chrono::seconds kStart{60};
+constexpr Reason kStaleCache = "StaleCache";
 
 Error bad_status(int status) {
   Error error = make_error(ErrorKind::ServerError,
@@ -148,7 +149,8 @@ Result<Done> is_ready(const Target& target, const ProbeOptions& options, const C
       if (*status != 200 && notes.snapshot()) {
         return make_error(ErrorKind::Conflict,
                           "the server caught up by a snapshot and has old data in its cache; the "
-                          "operator restarts it");
+                          "operator restarts it",
+                          kStaleCache);
       }
       return back ? serves(target, options, time) : back;
     }
@@ -196,7 +198,8 @@ Result<Done> ask(const ProbeOptions& options) {
   const Countdown patience(options.mode == ProbeMode::Startup ? kUntilNextStartup
                                                               : kUntilNextReadiness);
   auto answer = ask_once(options, *target);
-  while (!answer && options.patient && !patience.over()) {
+  // Waiting cures no stale cache, and the server has clients until the kubelet hears of it.
+  while (!answer && answer.error().reason != kStaleCache && options.patient && !patience.over()) {
     const Countdown pause(kBetweenQuestions);
     pause.wait(-1, 0);
     answer = ask_once(options, *target);

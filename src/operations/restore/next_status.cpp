@@ -176,7 +176,7 @@ void complete(Draft& draft,
   draft.end(RestorePhase::Completed,
             left         ? "The snapshot was restored. " + step.message
             : first_data ? "The snapshot was restored, and the cluster starts with it."
-                         : "The snapshot was restored, and every server serves.");
+                         : "The snapshot was restored, and every server has its data.");
 }
 
 void resumed(Draft& draft, const api::Restore& restore, const Step& step) {

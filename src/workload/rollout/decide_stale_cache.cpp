@@ -74,8 +74,9 @@ std::string stale_cache_message(const PodView& pod) {
   return fmt::format(
       "{0} caught up by a snapshot from the leader and would answer with old data from its cache, "
       "so it is not Ready. It still replicates. The operator restarts it when the quorum holds "
-      "without it, and at most once in five minutes. With two voters the quorum never does: delete "
-      "pod {0} when writes may stop for 15 seconds.",
+      "without it, and at most once in five minutes. With two voters the quorum never does: run "
+      "bao operator step-down so that it leads, or delete pod {0} when writes may stop for 15 "
+      "seconds.",
       pod.name);
 }
 

@@ -28,6 +28,8 @@ constexpr Reason kStaleCache = "StaleCache";
 constexpr std::chrono::minutes kBetweenCacheRestarts{5};
 /// Two standbys restart one after the other in less.
 constexpr std::chrono::seconds kStaleCachePatience{90};
+/// Of two servers only one without a vote restarts, and that has happened by then.
+constexpr std::chrono::seconds kPatienceWithTwo{10};
 /// An operation that has just decided to take another server down has done so by then.
 constexpr std::chrono::seconds kTimeToBeNoticed{5};
 /// A follower applies a commit with the leader's next message.
@@ -176,7 +178,10 @@ async::Task<Next> step_stale_cache(Pass& pass) {
   const auto stale = std::ranges::find_if(seen.servers, is_stale);
   const bool waits = stale != seen.servers.end() && !pass.held &&
                      !api::is_blocked(api::Action::Repair, pass.cluster);
-  if (pass.debounce(kStaleCache, waits ? stale->pod.uid : "", kStaleCachePatience)) {
+  const bool one_of_two = waits && stale->votes && seen.voters == 2;
+  if (pass.debounce(kStaleCache,
+                    waits ? stale->pod.uid : "",
+                    one_of_two ? kPatienceWithTwo : kStaleCachePatience)) {
     pass.problem(kStaleCache, stale_cache_message(stale->pod));
   }
   if (std::ranges::any_of(seen.servers, [&seen](const RaftServer& server) {

@@ -71,6 +71,17 @@ TEST_F(ServerNotesTest, AStandbyThatGotASnapshotIsNotReadyUntilItLeads) {
   EXPECT_EQ(patches(), 2U) << "the report is taken back";
 }
 
+TEST_F(ServerNotesTest, AProbeThatWaitsForAStartDoesNotWaitWithAStaleCache) {
+  serve(kGetsSnapshot);
+  ScriptedServer server({"HTTP/1.1 429 X\r\nContent-Length: 2\r\n\r\n{}"});
+  ProbeOptions options{
+      .address = server.url(), .notes_directory = path("notes"), .account = path("")};
+  options.patient = true;
+  EXPECT_FALSE(ask(options).ok());
+  EXPECT_EQ(server.requests().size(), 1U);
+  EXPECT_EQ(patches(), 1U);
+}
+
 /// The API server's answer for a pod whose report `answered` was answered `ago`.
 std::string pod_that_was_asked(std::chrono::seconds ago, const std::string& answered) {
   return "HTTP/1.1 200 OK\r\n\r\n" + std::string(R"({"metadata":{"annotations":{)") +
