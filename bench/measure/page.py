@@ -14,7 +14,7 @@ from bench.measure import headline, table
 from bench.measure.table import PUBLISHED, Part
 from dev import ROOT
 
-# Two runs on one commit differ by about this much.
+# Room for the difference between two runs of the same code.
 MARGIN = 1.1
 FIGURES = re.compile(r"(?s)(?<=<!-- bench/run --publish -->\n).*(?=\n\n<!-- end -->)")
 

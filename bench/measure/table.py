@@ -70,7 +70,7 @@ class Table:
         parts = json.loads((ROOT / PUBLISHED).read_text())
         rows = [row for part in parts if part["name"] == self.name for row in part["rows"] if row["what"] == what]
         earlier = sum(row.what == what for row in self.rows)  # a part can have two rows with the same words
-        limit = rows[earlier]["at_most"] if earlier < len(rows) else None
+        limit = rows[earlier]["at_most"] if earlier < len(rows) and rows[earlier]["unit"] == unit else None
         self._add(Row(what, measured, unit, limit, note, guards=True))
 
     def explain(self, what: str, measured: float, unit: str = "", note: str = "") -> None:
