@@ -10,6 +10,8 @@ namespace baokeeper::kube {
 namespace {
 
 constexpr std::chrono::seconds kIdleMargin{5};
+/// A kube-apiserver that starts answers 403 to everybody until it has read the roles.
+constexpr std::chrono::seconds kServerStart{30};
 constexpr int kThrottleTries = 4;
 constexpr std::size_t kStatusLimit = 256u << 10;
 
@@ -111,6 +113,12 @@ bool HttpApi::has_other_token(const ApiCall& call, const Sensitive<std::string>&
   return fresh.ok() && credentials(*fresh).reveal() != shown.reveal();
 }
 
+void HttpApi::note_silence(const Error& error) {
+  if (is_transient(error.kind)) {
+    may_start_until_ = clock_.now() + kServerStart;
+  }
+}
+
 async::Task<Result<net::HttpResponse>> HttpApi::send(ApiCall call) {
   bool renewed = false;
   for (int tries = 1;; ++tries) {
@@ -122,7 +130,13 @@ async::Task<Result<net::HttpResponse>> HttpApi::send(ApiCall call) {
     Result<net::HttpResponse> response =
         co_await http_.send(std::move(to), std::move(*made), options);
     if (!response.ok()) {
+      note_silence(response.error());
       co_return response;
+    }
+    if (response->status == 403 && clock_.now() < may_start_until_) {
+      co_return make_error(
+          ErrorKind::ServerError,
+          "the API server may still be starting: " + error_from(*response).message);
     }
     if (response->status == 401 && !renewed) {
       renewed = has_other_token(call, shown);
@@ -246,7 +260,10 @@ async::Task<Result<std::unique_ptr<WatchStream>>> HttpApi::watch(Resource resour
     const net::SendOptions send_options{call.deadline, true};
     Result<std::unique_ptr<net::HttpStream>> stream =
         co_await http_.open_stream(std::move(to), std::move(*made), send_options);
-    CO_RETURN_IF_ERROR(stream);
+    if (!stream.ok()) {
+      note_silence(stream.error());
+      co_return stream.error();
+    }
     if ((*stream)->status() == 200) {
       co_return make_watch_stream(
           clock_, std::move(*stream), silent_after, options.borrows_objects);

@@ -1,8 +1,8 @@
 // The Kubernetes API over HTTP. Finds address, certificates and token through a Config, and follows
 // the files behind it as they are renewed. Answers 429 (and 5xx with Retry-After to reads) are
-// tried again inside the deadline; create and post never. list and watch give objects without
-// metadata.managedFields; get, and the answers to writes, whole. Lifetime: outlives every task and
-// stream. Reactor thread only.
+// tried again inside the deadline; create and post never. A 403 shortly after a request without an
+// answer is a ServerError. list and watch give objects without metadata.managedFields; get, and the
+// answers to writes, whole. Lifetime: outlives every task and stream. Reactor thread only.
 #pragma once
 
 #include "baokeeper/kube/api.hpp"
@@ -69,6 +69,7 @@ class HttpApi final : public Api {
   net::Origin origin() const;
   Result<net::HttpRequest> request(const ApiCall& call);
   bool has_other_token(const ApiCall& call, const Sensitive<std::string>& shown);
+  void note_silence(const Error& error);
   async::Task<Result<net::HttpResponse>> send(ApiCall call);
   async::Task<Result<Object>> send_for_object(ApiCall call);
   std::chrono::seconds spread(std::chrono::seconds timeout);
@@ -80,6 +81,7 @@ class HttpApi final : public Api {
   std::unique_ptr<net::TlsContextStore> certificates_;  // null: plain http
   net::TokenFile token_;
   std::mt19937_64 random_;
+  async::TimePoint may_start_until_ = async::TimePoint::min();
 };
 
 /// Limits for the HttpClient of one API server, whose connections are all of one group.

@@ -256,6 +256,27 @@ TEST_F(HttpApiTest, ThrottlingIsNotWaitedOutForEver) {
   EXPECT_EQ(requests_.size(), 4u);
 }
 
+TEST_F(HttpApiTest, ARefusalRightAfterAnOutageIsNotFinal) {
+  const std::string refusal = R"({"kind":"Status","reason":"Forbidden","message":"cannot get"})";
+  reply(403, refusal);
+  EXPECT_TRUE(await(api_->get(pod_)).is(ErrorKind::Forbidden));
+
+  reply_stream({"{"}, true);
+  const auto unanswered = start(api_->get(pod_));
+  poll();
+  clock_.advance(10s);
+  ASSERT_TRUE(await(unanswered).is(ErrorKind::Timeout));
+  clock_.advance(29s);
+  reply(403, refusal);
+  const auto early = await(api_->create(pod_, Object{}, {}));
+  ASSERT_TRUE(early.is(ErrorKind::ServerError));
+  EXPECT_EQ(early.error().message, "the API server may still be starting: cannot get");
+
+  clock_.advance(1s);
+  reply(403, refusal);
+  EXPECT_TRUE(await(api_->create(pod_, Object{}, {})).is(ErrorKind::Forbidden));
+}
+
 TEST_F(HttpApiTest, CreateAndPostAreNeverRepeated) {
   reply(429, "{}", {{"Retry-After", "1"}});
   reply(429, "{}", {{"Retry-After", "1"}});
