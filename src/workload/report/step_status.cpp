@@ -284,8 +284,10 @@ bool rolls_out(const Pass& pass, const Observation& seen) {
   const bool is_news =
       kube::number_at(pass.cluster.status, {"observedGeneration"}) != pass.cluster.generation ||
       (reconciling && reconciling->status == api::ConditionStatus::True);
-  const bool pending = seen.stateful_set && (!seen.stateful_set->status_is_current ||
-                                             rollout_pending(seen) || pass.error.has_value());
+  // Pods without a StatefulSet: it is made anew with another claim template.
+  const bool pending = seen.stateful_set ? !seen.stateful_set->status_is_current ||
+                                               rollout_pending(seen) || pass.error.has_value()
+                                         : !seen.pods.empty();
   return is_news && pass.workload.initialized && pending;
 }
 
