@@ -180,6 +180,9 @@ bool Advice::follow_reason(const std::string& reason) {
     for (const auto& restore : desk_.restores()) {
       desk_.perform("delete OpenBaoRestore " + kube::key_of(*restore).name);
     }
+  } else if (reason == "ReplacementFailed" &&
+             message.find("Remove spec.storage.replace") != std::string::npos) {
+    desk_.edit({{"storage", kube::Object{{"replace", nullptr}}}});
   } else if (reason == "ReplacementFailed" || reason == "StorageClassChangeNotSupported" ||
              reason == "StorageShrinkNotSupported" || reason == "StorageResizeNotSupported") {
     desk_.perform(fmt::format("replace {} {}", desk_.name(), desk_.new_token()));

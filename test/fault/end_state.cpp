@@ -140,6 +140,7 @@ void forget_noise(kube::json::value& value) {
       "openbao.org/pod-awaited",
       "openbao.org/started-with",       // a UID and a time
       "openbao.org/setup-error",        // begins with a time; the conditions show its effect
+      "openbao.org/trigger-backup",     // after a seal change it ends with a time
       "openbao.org/restore-target-of",  // a UID
       "openbao.org/restore-seen-as",    // a UID
       "openbao.org/restore-history",    // UIDs
