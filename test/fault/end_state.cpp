@@ -140,7 +140,6 @@ void forget_noise(kube::json::value& value) {
       "openbao.org/pod-awaited",
       "openbao.org/started-with",       // a UID and a time
       "openbao.org/setup-error",        // begins with a time; the conditions show its effect
-      "openbao.org/trigger-backup",     // after a seal change it ends with a time
       "openbao.org/restore-target-of",  // a UID
       "openbao.org/restore-seen-as",    // a UID
       "openbao.org/restore-history",    // UIDs
@@ -155,6 +154,9 @@ void forget_noise(kube::json::value& value) {
       "sealKeyFingerprint"};
   if (value.is_string() && parse_rfc3339(value.get_string())) {
     value = "a time";  // whatever went wrong has shifted it
+  }
+  if (value.is_string() && value.get_string().starts_with("new-seal-")) {
+    value = "new-seal- and a time";  // the request for the backup after a seal change
   }
   if (auto* object = value.if_object()) {
     for (auto member = object->begin(); member != object->end();) {
