@@ -136,6 +136,7 @@ void forget_noise(kube::json::value& value) {
       "node",
       "peerLeader",
       "lagMilliseconds",
+      "pausedSeconds",
       "openbao.org/admitted",
       "openbao.org/pod-awaited",
       "openbao.org/started-with",       // a UID and a time
