@@ -137,6 +137,7 @@ void forget_noise(kube::json::value& value) {
       "peerLeader",
       "lagMilliseconds",
       "pausedSeconds",
+      "dataBytes",  // elections and logins add to the data
       "openbao.org/admitted",
       "openbao.org/pod-awaited",
       "openbao.org/started-with",       // a UID and a time
