@@ -17,6 +17,8 @@ inline constexpr std::chrono::minutes kStartPatience{10};
 /// How long a server may stay sealed before it is restarted: a standby that a snapshot was sent to
 /// stays sealed for good, and a restart heals it.
 inline constexpr std::chrono::seconds kSealedPatience{20};
+/// How long the servers may take to elect a leader after one of them was restarted.
+inline constexpr std::chrono::seconds kElectionPatience{30};
 /// How long a refused login is asked again: a restored server serves a moment before its logins do.
 inline constexpr std::chrono::seconds kLoginPatience{60};
 

@@ -55,9 +55,17 @@ std::optional<Step> not_ready_to_restart(const api::Restore& restore, const Obse
 /// One that is down goes first, because the quorum may not bear another. The leader goes last.
 int turn_of(const Server& server) { return !server.serves() ? 0 : server.active ? 2 : 1; }
 
-/// The next of the servers that status.restart lists. While there is a leader, each has to serve
-/// again before the next goes, unless they can only come back together; without a leader there is
-/// no service left to keep. Nothing: all were restarted.
+/// Without a leader it cannot follow. Its own restart may have cost the quorum, so the servers get
+/// time for an election; after that there is no service left to keep.
+bool is_back(const Server& server, bool led) {
+  if (!server.is_there()) {
+    return false;
+  }
+  return led ? server.following : server.sealed || server.serving_for >= kElectionPatience;
+}
+
+/// The next of the servers that status.restart lists. Each has to be back before the next goes,
+/// unless they can only come back together. Nothing: all were restarted.
 std::optional<Step> restart_next(const api::Restore& restore, const Observation& seen) {
   const auto& pods = restore.status.restart->pods;
   const bool together = has_data_of_another_cluster(restore, seen);
@@ -79,7 +87,7 @@ std::optional<Step> restart_next(const api::Restore& restore, const Observation&
     if (before != pods.end()) {
       return report("WaitingForPod", fmt::format("{} is being restarted.", server.name));
     }
-    if (!server.is_there() || (led && !server.following)) {
+    if (!is_back(server, led)) {
       return report("WaitingForPod",
                     fmt::format("{} was restarted and is not back yet.", server.name));
     }

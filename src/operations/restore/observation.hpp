@@ -27,9 +27,10 @@ enum class Executors { Ended, MayRun };
 /// leader had then.
 struct Server : servers::PodView, servers::ServerView {
   std::string stateful_set_uid;
-  std::chrono::seconds sealed_for{0};  // as far as this process has seen
-  std::optional<bool> voter;           // in the leader's Raft configuration, where it was read
-  bool in_raft = true;                 // false: that configuration does not have it
+  std::chrono::seconds sealed_for{0};   // as far as this process has seen
+  std::chrono::seconds serving_for{0};  // likewise
+  std::optional<bool> voter;            // in the leader's Raft configuration, where it was read
+  bool in_raft = true;                  // false: that configuration does not have it
 
   bool is_there() const { return running && !deleting && answered; }
   bool serves() const { return is_there() && !sealed; }

@@ -311,6 +311,10 @@ void observe_servers(const kube::Store& store,
       server.in_raft = peer != nullptr;
     }
     server.following = pod != pods.end() && follows(server, answers, memory, now);
+    if (const auto serving = memory.serving_since.find(server.start());
+        serving != memory.serving_since.end()) {
+      server.serving_for = since(serving->second, now);
+    }
     note_sealed(server, memory, now);
     const auto sealed = memory.sealed_since.find(server.uid);
     server.sealed_for =

@@ -252,6 +252,20 @@ TEST_F(RestoreRecovery, ResumeGoesOnWhereNobodyLeads) {
   EXPECT_EQ(decided().reason, "VoterHealthUnavailable");
 }
 
+TEST_F(RestoreRecovery, ResumeWaitsForAnElectionButNotForEver) {
+  be_unknown();
+  acknowledge("Resume");
+  go();
+  ASSERT_EQ(go().pod, "c-1");
+  for (auto& each : seen.servers) {
+    each.active = each.following = false;
+  }
+  seen.servers[1].serving_for = kElectionPatience - std::chrono::seconds{1};
+  EXPECT_EQ(decided().reason, "WaitingForPod");
+  seen.servers[1].serving_for = kElectionPatience;
+  EXPECT_EQ(decided().act, Act::RestartServer);
+}
+
 TEST_F(RestoreRecovery, AbandonPausesAndLetsGoAlsoInTheMiddleOfAResume) {
   be_unknown();
   acknowledge("Resume");
