@@ -5,12 +5,9 @@ As a program it plays that once, and prints the numbers as JSON in its last line
 
 import concurrent.futures
 import json
-import os
-import shutil
 import statistics
 import subprocess
 import sys
-import tempfile
 import time
 from pathlib import Path
 from typing import Any
@@ -120,12 +117,8 @@ def _play(cluster: Cluster) -> dict[str, Any]:
 
 
 def _run() -> dict[str, Any]:
-    """With the operator that ships, unless BAOKEEPER_PROGRAMS names another: its memory has a limit."""
-    with tempfile.TemporaryDirectory(prefix="baokeeper-access-") as directory:
-        if not sandbox.PREBUILT:
-            for built, name in zip(scale.programs(), ("baokeeper", "baokeeper-sandbox")):
-                shutil.copy(built / name, directory)
-        environment = {**os.environ, "BAOKEEPER_PROGRAMS": str(sandbox.PROGRAMS) if sandbox.PREBUILT else directory}
+    """With the operator that ships, because its memory has a limit."""
+    with scale.shipped_operator() as environment:
         command = [sys.executable, "-B", __file__]
         done = subprocess.run(command, env=environment, stdout=subprocess.PIPE, text=True, check=False)
     if done.returncode:

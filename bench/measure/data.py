@@ -1,12 +1,12 @@
 """data: a cluster with 1 GiB and 100,000 leases, and one with a tenth of both, in the sandbox."""
 
 import json
-import os
 import pathlib
 import subprocess
 import sys
 import tempfile
 
+from bench.measure import scale
 from bench.measure.table import Table
 from dev import ROOT
 from dev.sandbox import space, world
@@ -21,8 +21,8 @@ REHEARSAL_SECONDS = 60
 def once(program: str, *words: int) -> dict[str, float]:
     """What a program of this directory prints, run in a space of its own."""
     command = [sys.executable, "-B", str(HERE / "data.py"), program, *map(str, words)]
-    with tempfile.TemporaryDirectory(prefix="bench-data-", dir=ROOT / "build") as disk:
-        variables = os.environ | {"SANDBOX_DISK": disk}
+    with scale.shipped_operator() as environment, tempfile.TemporaryDirectory(prefix="bench-data-", dir=ROOT / "build") as disk:
+        variables = environment | {"SANDBOX_DISK": disk}
         done = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True, env=variables)
     found: dict[str, float] = json.loads(done.stdout.splitlines()[-1])
     return found

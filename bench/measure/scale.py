@@ -1,8 +1,12 @@
 """scale: 1,000 clusters without pods, on the API server in memory."""
 
 import collections
+import contextlib
+import os
+import shutil
 import tempfile
 import time
+from collections.abc import Iterator
 from pathlib import Path
 
 from dev import ROOT
@@ -42,6 +46,18 @@ def programs():
         if not phase.run(f"build {target}", ["dev/build", "--preset", preset, target], log):
             raise AssertionError("the programs could not be built")
     return ROOT / "build" / "release", ROOT / "build" / "deep"
+
+
+@contextlib.contextmanager
+def shipped_operator() -> Iterator[dict[str, str]]:
+    """The environment of a sandbox that runs programs(), unless BAOKEEPER_PROGRAMS names others."""
+    if sandbox.PREBUILT:
+        yield {**os.environ, "BAOKEEPER_PROGRAMS": str(sandbox.PROGRAMS)}
+        return
+    with tempfile.TemporaryDirectory(prefix="baokeeper-programs-") as directory:
+        for built, name in zip(programs(), ("baokeeper", "baokeeper-sandbox")):
+            shutil.copy(built / name, directory)
+        yield {**os.environ, "BAOKEEPER_PROGRAMS": directory}
 
 
 def measure(table):
