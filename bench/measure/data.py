@@ -48,7 +48,8 @@ def measure(table: Table) -> None:
     table.add("... times a bare restore until all servers serve", large["restore"] / large["bare_restore"], "", 1.3, note)
     table.add("three volumes replaced, after nine tenths were deleted", large["replace"], "s")
     add_growth("replace")
-    table.add("... longest gap of a 20 ms writer at -active", large["gap"], "s", 1)
+    table.add("... longest gap of a 20 ms writer at -active", large["gap"], "s", 1, f"{small['gap']:.2f} s with a tenth")
+    table.explain("... that gap in a step-down by hand", large["bare_gap"], "s")
     table.add("... acknowledged writes lost", large["lost"] + small["lost"], "", 0)
     note = f"{large['replaced_bytes'] / 2**20:.0f} MiB; before: {large['old_bytes'] / 2**20:.0f} MiB"
     table.add("... size, times a fresh restore", large["replaced_bytes"] / large["fresh_bytes"], "", 1.3, note)

@@ -164,6 +164,21 @@ def replace(cluster: Cluster) -> dict[str, float]:
     return {"replace": seconds, "gap": gap, "lost": len(writer.lost()), "replaced_bytes": size}
 
 
+def step_down_by_hand(cluster: Cluster) -> float:
+    """The writer's gap. No replacement can do without one change of the leader."""
+    cluster.wait_following(PATIENCE_SECONDS)
+    before = cluster.leader()
+    with Writer(cluster, mounted=True) as writer:
+        until("the first writes", lambda: writer.writes_since(0) > 10)
+        began = time.monotonic()
+        if (status := cluster.leader_endpoint().call("PUT", "sys/step-down", None, cluster.token())[0]) != 204:
+            raise RuntimeError(f"the step-down was refused with {status}")
+        until("another leader", lambda: cluster.leader() not in (before, None), PATIENCE_SECONDS)
+        led = time.monotonic()
+        until("writes to go on", lambda: writer.resumed_after(led), PATIENCE_SECONDS)
+        return float(writer.gap_since(began)[0])
+
+
 def main(mebibytes: int, leases: int) -> None:
     cluster, file = Cluster(NAMESPACE, "vault"), DATA / "by-hand.snap"
     found: dict[str, float] = {}
@@ -195,6 +210,7 @@ def main(mebibytes: int, leases: int) -> None:
         found["old_bytes"] = replacing.used_bytes(cluster, cluster.leader())
         found["fresh_bytes"] = size_after_fresh_restore(cluster, store, back_up(cluster, 2))
         found |= replace(cluster)
+        found["bare_gap"] = step_down_by_hand(cluster)
     print(json.dumps(found), flush=True)
 
 
