@@ -37,7 +37,7 @@ def _remove(cluster):
 def floor(*options):
     """Seconds that the servers and the node need by themselves, with calls made by hand, and their longest gap."""
     command = [ROOT / "dev" / "cluster" / "floor", "blue-green", *options]
-    done = subprocess.run(command, capture_output=True, text=True, check=True)
+    done = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=True)
     print("  " + done.stdout.strip().splitlines()[-1], flush=True)
     found = re.search(r"blue-green: total ([0-9.]+) s, longest gap ([0-9.]+) s", done.stdout)
     return float(found[1]), float(found[2])

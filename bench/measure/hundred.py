@@ -2,6 +2,7 @@
 
 import re
 import subprocess
+import time
 
 from dev import ROOT
 from dev.stage import installation, node
@@ -37,6 +38,17 @@ def bare_client(creation, edit, source):
     return created, edited
 
 
+def wait_at_rest() -> None:
+    """Kubernetes makes pods for minutes, and each changes a status. Until then a repair would measure a busy API server."""
+
+    def nothing_is_written() -> bool:
+        since = audit.mark()
+        time.sleep(fleet.QUIET_SECONDS)
+        return not audit.writes(audit.requests(since))
+
+    until("the operator to come to rest", nothing_is_written, 600)
+
+
 def percentile(ordered, share):
     return ordered[min(len(ordered) - 1, int(len(ordered) * share))]
 
@@ -58,6 +70,7 @@ def measure_hundred(table):
             creation = same_requests.recorded(*source)
             edit_seconds, edit_sent = many.edit()
             edit = same_requests.edited(*source, fleet.EDIT, creation)
+            wait_at_rest()
             times = many.repair_times()
     fleet.wait_removed()
     bare_created, bare_edited = bare_client(creation, edit, source)
@@ -83,6 +96,7 @@ def measure_repair(table):
     with node.kubelet_held():
         with fleet.Fleet() as many:
             many.grow(CLUSTERS)
+            wait_at_rest()
             times = many.repair_times()
     fleet.wait_removed()
     report_repair(table, times)

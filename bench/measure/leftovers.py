@@ -7,6 +7,7 @@ from dev.stage.clients import api
 from dev.stage.waiting import until
 
 PREFIX = "bench-"
+BARE_SERVERS = "floor"  # the namespace of dev/cluster/floor
 
 
 def remove():
@@ -25,4 +26,4 @@ def remove():
 
 def _namespaces():
     names = [namespace["metadata"]["name"] for namespace in api.items("Namespace")]
-    return [name for name in names if name.startswith(PREFIX)]
+    return [name for name in names if name.startswith(PREFIX) or name == BARE_SERVERS]

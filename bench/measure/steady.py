@@ -25,8 +25,10 @@ def watch(minutes):
 
 
 def report(table, name, clusters, found, no_ops):
-    per_minute = len(found) / clusters / WATCHED_MINUTES
-    words = f"{len(found)} requests, {clusters} clusters, {WATCHED_MINUTES} min"
+    # Watches are renewed about once an hour, however many clusters there are, so five minutes see all of that or none.
+    renewals = sum(request.verb in ("list", "watch") and request.namespace != NAMESPACE for request in found)
+    per_minute = (len(found) - renewals) / clusters / WATCHED_MINUTES
+    words = f"{len(found) - renewals} requests, {clusters} clusters, {WATCHED_MINUTES} min; {renewals} more renewed watches"
     table.add(f"requests per cluster and minute, {name}", per_minute, "", 1, words)
     table.add(f"writes that changed nothing, {name}", no_ops, "", 0)
     table.detail(**{name: audit.table(found)})

@@ -10,6 +10,7 @@ from dev.testing.journal import clean_commit
 
 DIRECTORY = ROOT / "bench" / "results"
 PUBLISHED = "bench/published.json"
+MOST_STOLEN = 0.03  # of the CPU time; beyond that, times say more about the host than about the operator
 Part = dict[str, Any]  # what Table.save() stores
 # As in the table of what is promised; what is measured in one process comes last.
 ORDER = [
@@ -56,11 +57,19 @@ class Row:
         return "ok" if self.measured <= self.at_most else "MISSES"
 
 
+def cpu_ticks() -> tuple[int, int]:
+    """The time of all cores so far, and how much of it a virtual machine's host gave to others."""
+    with open("/proc/stat", encoding="utf-8") as file:
+        ticks = [int(word) for word in file.readline().split()[1:9]]
+    return sum(ticks), ticks[7]
+
+
 class Table:
     """Prints every row as it comes, and all of them at the end."""
 
     def __init__(self, name):
         self.name, self.rows, self.details = name, [], {}
+        self._ticks = cpu_ticks()
 
     def add(self, what, measured, unit="", at_most=None, note=""):
         self._add(Row(what, measured, unit, at_most, note))
@@ -87,6 +96,11 @@ class Table:
 
     def save(self):
         DIRECTORY.mkdir(parents=True, exist_ok=True)
+        passed, stolen = (now - then for now, then in zip(cpu_ticks(), self._ticks))
+        share = stolen / max(passed, 1)
+        self.detail(stolen_cpu=share)
+        if share > MOST_STOLEN:
+            print(f"  The host took {share:.0%} of the CPU time meanwhile. Measure again: bench/run {self.name}", flush=True)
         content = {
             "name": self.name,
             "at": results.now(),
