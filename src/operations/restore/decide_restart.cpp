@@ -55,13 +55,17 @@ std::optional<Step> not_ready_to_restart(const api::Restore& restore, const Obse
 /// One that is down goes first, because the quorum may not bear another. The leader goes last.
 int turn_of(const Server& server) { return !server.serves() ? 0 : server.active ? 2 : 1; }
 
-/// Without a leader it cannot follow. Its own restart may have cost the quorum, so the servers get
-/// time for an election; after that there is no service left to keep.
+/// Without a leader it cannot follow. Its own restart may have cost the quorum, so it gets time to
+/// unseal, and the servers get time for an election; after that there is no service left to keep.
 bool is_back(const Server& server, bool led) {
   if (!server.is_there()) {
     return false;
   }
-  return led ? server.following : server.sealed || server.serving_for >= kElectionPatience;
+  if (led) {
+    return server.following;
+  }
+  return server.sealed ? server.sealed_for >= kSealedPatience
+                       : server.serving_for >= kElectionPatience;
 }
 
 /// The next of the servers that status.restart lists. Each has to be back before the next goes,

@@ -243,6 +243,7 @@ TEST_F(RestoreRecovery, ResumeGoesOnWhereNobodyLeads) {
   acknowledge("Resume");
   for (auto& each : seen.servers) {
     each.sealed = true;
+    each.sealed_for = kSealedPatience;
     each.active = each.following = false;
   }
   go();
@@ -250,6 +251,21 @@ TEST_F(RestoreRecovery, ResumeGoesOnWhereNobodyLeads) {
     EXPECT_EQ(go().act, Act::RestartServer);
   }
   EXPECT_EQ(decided().reason, "VoterHealthUnavailable");
+}
+
+TEST_F(RestoreRecovery, ResumeGivesARestartedServerTimeToUnseal) {
+  be_unknown();
+  acknowledge("Resume");
+  go();
+  ASSERT_EQ(go().pod, "c-1");
+  for (auto& each : seen.servers) {
+    each.active = each.following = false;
+  }
+  seen.servers[1].sealed = true;
+  seen.servers[1].sealed_for = kSealedPatience - std::chrono::seconds{1};
+  EXPECT_EQ(decided().reason, "WaitingForPod");
+  seen.servers[1].sealed_for = kSealedPatience;
+  EXPECT_EQ(decided().act, Act::RestartServer);
 }
 
 TEST_F(RestoreRecovery, ResumeWaitsForAnElectionButNotForEver) {
