@@ -1,12 +1,14 @@
 """Publishes stored results: bench/published.json keeps them, and both READMEs show them.
 
-It takes a whole run or the parts that the top README.md needs, and either only from one commit and one machine.
+It takes a whole run or the parts that the top README.md needs, and either only from one machine and one state of the
+product. A part whose script had to be mended can be measured again without the others; the table then names both commits.
 """
 
 import json
 import math
 import re
 import shutil
+import subprocess
 from pathlib import Path
 from typing import Any
 
@@ -16,6 +18,8 @@ from dev import ROOT
 
 # Room for the difference between two runs of the same code.
 MARGIN = 1.1
+# These files measure the product and are no part of it.
+SCRIPTS = ("bench/measure", "dev/cluster/floor*")
 FIGURES = re.compile(r"(?s)(?<=<!-- bench/run --publish -->\n).*(?=\n\n<!-- end -->)")
 
 
@@ -57,15 +61,22 @@ def as_markdown(parts: list[Part]) -> str:
     return "\n".join(lines)
 
 
-def why_not_one_run(parts: list[Part], names: list[str]) -> str:
-    """Empty if `parts` has every name, and all were measured on one commit and one machine."""
+def is_same_product(first: str, second: str, root: Path) -> bool:
+    """Whether two commits differ in nothing but the scripts that measure. A commit that git does not know differs."""
+    command = ["git", "-C", str(root), "diff", "--quiet", first, second, "--", *(f":!{path}" for path in SCRIPTS)]
+    return first == second or subprocess.run(command, capture_output=True, check=False).returncode == 0
+
+
+def why_not_one_run(parts: list[Part], names: list[str], root: Path = ROOT) -> str:
+    """Empty if `parts` has every name, and all measured the same product on one machine."""
     if missing := [name for name in names if name not in {part["name"] for part in parts}]:
         return f"these parts were not measured: {', '.join(missing)}"
     if changed := [part["name"] for part in parts if not part.get("commit")]:
         return f"these parts were measured with uncommitted changes: {', '.join(changed)}"
-    for key in ("commit", "machine"):
-        if others := [part["name"] for part in parts if part[key] != parts[0][key]]:
-            return f"these parts are of another {key} than {parts[0]['name']}: {', '.join(others)}"
+    if others := [part["name"] for part in parts if not is_same_product(parts[0]["commit"], part["commit"], root)]:
+        return f"these parts are of another commit than {parts[0]['name']}: {', '.join(others)}"
+    if others := [part["name"] for part in parts if part["machine"] != parts[0]["machine"]]:
+        return f"these parts are of another machine than {parts[0]['name']}: {', '.join(others)}"
     return ""
 
 
@@ -96,7 +107,7 @@ def with_renewed_limits(parts: list[Part]) -> list[Part]:
 def publish(stored: list[Part], names: list[str], root: Path = ROOT) -> None:
     """Replaces the published parts that are in `names`. The others stay, with their own commit."""
     fresh = [part for part in stored if part["name"] in names]
-    if why := why_not_one_run(fresh, names):
+    if why := why_not_one_run(fresh, names, root):
         raise SystemExit(f"Nothing was published, because {why}. Run the same command without --publish first.")
     by_name = {part["name"]: part for part in published(root) + fresh}
     kept = ("name", "commit", "machine", "rows")

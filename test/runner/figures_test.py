@@ -1,6 +1,7 @@
-"""bench/run --publish writes the pages from one run on one commit, and from nothing else."""
+"""bench/run --publish writes the pages from one run of one product, and from nothing else."""
 
 import shutil
+import subprocess
 import tempfile
 import unittest
 from pathlib import Path
@@ -98,6 +99,27 @@ class Figures(unittest.TestCase):
         self.assert_refused("uncommitted changes: load")
         self.measure("load", "bbbb")
         self.assert_refused("another commit than create: load")
+
+    def test_a_part_can_be_measured_again_after_its_script_was_mended(self):
+        def git(*words):
+            command = ["git", "-C", self.root, "-c", "user.name=test", "-c", "user.email=test@example.org", *words]
+            return subprocess.run(command, capture_output=True, text=True, check=True).stdout.strip()
+
+        def commit(name):
+            (self.root / name).parent.mkdir(parents=True, exist_ok=True)
+            (self.root / name).write_text("changed")
+            git("add", name)
+            git("commit", "--no-gpg-sign", "-m", name)
+            return git("rev-parse", "HEAD")
+
+        git("init")
+        first, mended, changed = map(commit, ("src/first.cpp", "dev/cluster/floor", "src/second.cpp"))
+        self.measure("create", first)
+        self.measure("load", changed)
+        self.assert_refused("another commit than create: load")
+        self.measure("load", mended)
+        page.publish(table.load(), NAMES, self.root)
+        self.assertRegex(self.texts()[1], f"commit {first[:8]}, .*: `create`.\n(.*\n)*.*commit {mended[:8]}, .*: `load`.")
 
     def test_a_run_resumes_only_on_its_commit(self):
         self.assertEqual([table.is_of_this_commit(name) for name in NAMES], [True, False])
