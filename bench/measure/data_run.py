@@ -130,6 +130,14 @@ def restore_by_hand(cluster: Cluster, file: pathlib.Path) -> None:
 
 def back_up(cluster: Cluster, count: int) -> str:
     backing_up.ask(cluster, f"number-{count}")
+
+    def has_ended() -> bool:
+        found = backing_up.status(cluster)
+        return bool(found.get("consecutiveFailures") or found.get("successfulBackups", 0) >= count)
+
+    until("the backup to end", has_ended, PATIENCE_SECONDS, 0.02)
+    if (found := backing_up.status(cluster)).get("consecutiveFailures"):  # the operator does not try again
+        raise RuntimeError(f"the backup has failed: {found}")
     return str(backing_up.wait_good(cluster, count, PATIENCE_SECONDS)["lastBackupName"])
 
 
