@@ -2,6 +2,9 @@
 
 Each operation is also done by hand on the same servers, while the operator is paused. Prints JSON.
 
+Only the servers' volumes are on the disk, and the snapshots are in memory. While the kernel flushes a snapshot to the
+same disk, a read of the leader can wait for longer than its lease lasts, and it steps down.
+
 usage: data_run.py MEBIBYTES LEASES
 """
 
@@ -16,7 +19,7 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from dev.sandbox import DATA, world
+from dev.sandbox import world
 from dev.stage import node
 from dev.stage.clients import api, backing_up, openbao, replacing, restoring
 from dev.stage.clients.cluster import Cluster
@@ -27,6 +30,8 @@ NAMESPACE = "demo"
 PATIENCE_SECONDS = 900
 LOGIN_THREADS = 100  # Raft commits their writes together
 PIECE = 1 << 20
+STORE_BYTES = 4 << 30  # two snapshots, and the parts of the larger one
+BY_HAND = pathlib.Path("/run/by-hand.snap")  # the sandbox has a tmpfs of its own there
 MARK = "sys/policies/acl/mark"
 
 
@@ -130,6 +135,14 @@ def restore_by_hand(cluster: Cluster, file: pathlib.Path) -> None:
 
 def back_up(cluster: Cluster, count: int) -> str:
     backing_up.ask(cluster, f"number-{count}")
+
+    def has_ended() -> bool:
+        found = backing_up.status(cluster)
+        return bool(found.get("consecutiveFailures") or found.get("successfulBackups", 0) >= count)
+
+    until("the backup to end", has_ended, PATIENCE_SECONDS, 0.02)
+    if (found := backing_up.status(cluster)).get("consecutiveFailures"):  # the operator does not try again
+        raise RuntimeError(f"the backup has failed: {found}")
     return str(backing_up.wait_good(cluster, count, PATIENCE_SECONDS)["lastBackupName"])
 
 
@@ -180,9 +193,9 @@ def step_down_by_hand(cluster: Cluster) -> float:
 
 
 def main(mebibytes: int, leases: int) -> None:
-    cluster, file = Cluster(NAMESPACE, "vault"), DATA / "by-hand.snap"
+    cluster, file = Cluster(NAMESPACE, "vault"), BY_HAND
     found: dict[str, float] = {}
-    with world.running(lambda: None), backing_up.ObjectStore() as store:
+    with world.running(lambda: None), backing_up.ObjectStore(STORE_BYTES) as store:
         store.credentials(NAMESPACE)
         backup = {"schedule": backing_up.NIGHTLY, "target": store.target()}
         cluster.create(3, storage={"size": "20Gi"}, backup=backup).wait_running().wait_voters(3)
