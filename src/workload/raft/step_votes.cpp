@@ -2,9 +2,10 @@
 // they are not.
 //
 // Votes are read before a cluster becomes Ready after a server has started or an operation has
-// ended, during a restore, and again and again while they are wrong. Otherwise they are read at a
-// resync, with the login that reads the mounts, and only if the leader's index has moved: every
-// change of a vote is a Raft write. So an idle cluster costs nothing.
+// ended, during a restore, while a restart waits for one, and again and again while they are wrong.
+// Otherwise they are read at a resync, with the login that reads the mounts, and only if the
+// leader's index has moved: every change of a vote is a Raft write. So an idle cluster costs
+// nothing.
 #include "../health/active_server.hpp"
 #include "../health/decide_trouble.hpp"
 #include "../login/recovery_login.hpp"
@@ -219,6 +220,7 @@ async::Task<Next> step_votes(Pass& pass) {
     const bool in_doubt = memory.basis != vote_basis(pass, seen);
     const bool retries = pass.asked && !memory.unreadable.empty();  // there may be a login now
     if (!memory.problem.reason.empty() || pass.memory.timers.is_running("VotesUnread") ||
+        pass.rollout.waits_for_vote ||
         (in_doubt && (memory.restored || is_otherwise_settled(pass, seen))) ||
         (pass.full && !first && (index != memory.index || pass.login.index_before || retries))) {
       co_await check_votes(pass, *leader, index);

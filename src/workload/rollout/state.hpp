@@ -22,8 +22,7 @@ struct HandOverMemory {
 /// Kept between passes.
 struct RolloutMemory {
   HandOverMemory restart_hand_over;
-  std::string volumes_of_voters;  // UIDs of the claims when every server was last seen to vote
-  bool blind_restarts = false;    // the operator cannot log in to see who follows
+  bool blind_restarts = false;  // the operator cannot log in to see who follows
   std::map<std::string, async::TimePoint> cache_restarts;  // by pod: the last one for a stale cache
   Debounce stale_timers;  // by pod: how long its cache has been stale
 };
@@ -31,6 +30,7 @@ struct RolloutMemory {
 /// For later steps of the same pass.
 struct RolloutResult {
   std::string restart_waits;     // what a restart of servers waits for
+  bool waits_for_vote = false;   // and that is a server's vote, which step_votes may have to give
   std::optional<int> partition;  // the rollout's decision, for the next rendering
   bool on_delete = false;        // the same: pods that are deleted get the newest template
 };

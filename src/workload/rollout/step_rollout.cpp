@@ -83,35 +83,36 @@ const PodView* next_to_restart(const Observation& seen, const RolloutDecision& d
   return restarts ? &pod->second : nullptr;
 }
 
-/// A server that has just joined gets its vote some seconds after it follows. Until all have
-/// theirs, a restart can take the quorum away, and a leader that steps down has no successor. Votes
-/// that do not come, or cannot be read, do not hold the restart back: it may be what cures them.
+/// Until every server has its vote, a restart can take the quorum away, and a leader that steps
+/// down has no successor. A new server gets it some seconds after it follows, and a restore or a
+/// person can take it away at any time, so the votes are read before each restart. Votes that do
+/// not come, or cannot be read, only delay the restart: it may be what cures them.
 async::Task<RolloutDecision> await_votes(Pass& pass, RolloutDecision decision) {
-  constexpr std::chrono::minutes kLongestWait{2};
-  const Observation& seen = pass.observe();
-  const PodView* next = next_to_restart(seen, decision);
-  const auto leader = active_pod(seen);
-  std::string volumes;
-  for (const auto& [ordinal, claim] : seen.claims) {
-    volumes += claim.uid;
-  }
+  constexpr std::chrono::minutes kWaitForVote{2};
+  constexpr std::chrono::seconds kWaitForAnswer{30};
+  const PodView* next = next_to_restart(pass.observe(), decision);
+  const auto leader = active_pod(pass.observe());
   std::string joining;
-  // A leader that is not Ready would only let the question time out.
-  if (next != nullptr && next->ready && leader && leader->ready &&
-      volumes != pass.memory.rollout.volumes_of_voters) {
+  std::string unread;
+  // A leader that does not serve would only let the question time out.
+  if (next != nullptr && may_vote(pass.observe(), *next) && leader &&
+      (leader->ready || leader->not_serving.empty())) {
+    const PodView pod = *next;
     co_await read_peers(pass);
     const auto peers = std::exchange(pass.memory.raft.peers, {});
-    joining = server_without_vote(pass.observe(), peers);
-    if (joining.empty() && !peers.empty()) {
-      pass.memory.rollout.volumes_of_voters = std::move(volumes);
-    }
+    joining = vote_to_wait_for(pass.observe(), peers, pod);
+    unread = peers.empty() && !pass.memory.rollout.blind_restarts ? pod.uid : "";
   }
-  if (!pass.timed_out("VotesFirst", joining, kLongestWait) && !joining.empty()) {
+  const bool for_vote = !pass.timed_out("VotesFirst", joining, kWaitForVote) && !joining.empty();
+  const bool for_answer = !pass.timed_out("VotesAsked", unread, kWaitForAnswer) && !unread.empty();
+  pass.rollout.waits_for_vote = for_vote;
+  if (for_vote || for_answer) {
     decision = {RolloutDecisionKind::Wait,
                 0,
                 0,
                 "ServerNotBack",
-                fmt::format("The next one waits until {} votes.", joining)};
+                for_vote ? fmt::format("The next one waits until {} votes.", joining)
+                         : "The next one waits until the leader says who votes."};
   }
   co_return decision;
 }
