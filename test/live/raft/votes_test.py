@@ -142,6 +142,26 @@ class Votes(StoreStory):
         call("sys/storage/raft/promote", {"server_id": other})
         self.check_votes(vault)
 
+    def test_demoted_between_two_rounds_of_restarts(self):
+        vault = self.cluster().create(**backing_up.spec(self.namespace, self.store)).wait_running(300)
+        vault.wait_voters(3)
+
+        def restart_all(level):
+            before = vault.pods()
+            vault.change(configuration={"logLevel": level})
+            for pod in reversed(before):
+                vault.wait_restarted(pod)
+            self.check_votes(vault)
+
+        restart_all("debug")
+        other = next(name for name in ("vault-0", "vault-1") if name != vault.leader())
+        status, answer = vault.leader_endpoint().call("PUT", "sys/storage/raft/demote", {"server_id": other}, vault.token())
+        self.assertEqual(status, 204, answer)
+        until("its vote to be gone", lambda: vault.peers().get(other) is False, 60)
+        restart_all("info")
+        reasons = [event["reason"] for event in vault.events() if event["reason"] in ("ServerPromoted", "RestartingServer")]
+        self.assertEqual(reasons[-4:], ["ServerPromoted"] + 3 * ["RestartingServer"])
+
 
 if __name__ == "__main__":
     main(VERSION, NEWER_VERSION, only=sys.argv[1] if sys.argv[1:2] not in ([], ["--inside"]) else "", store=True)
