@@ -100,6 +100,11 @@ bool runs_server(const Observation& seen, int ordinal) {
          (pod->second.ready || pod->second.stale_cache);
 }
 
+bool is_lasting(const Error& error) {
+  return error.kind == ErrorKind::NotFound || error.kind == ErrorKind::Forbidden ||
+         error.kind == ErrorKind::Invalid;
+}
+
 async::Task<Result<std::vector<Vote>>> read_votes(Pass& pass, PodView leader, bao::Token token) {
   const bao::Endpoint at = pass.endpoint(leader);
   const auto configuration = co_await pass.services.bao.raft_configuration(at, token);

@@ -15,6 +15,9 @@ int wanted_voters(const Observation& seen);
 /// Its server has started. One with a stale cache is not Ready, and votes all the same.
 bool runs_server(const Observation& seen, int ordinal);
 
+/// Whether asking again will not help: the operator has no login, or may not read the votes.
+bool is_lasting(const Error& error);
+
 /// Writes nothing. `caught_up` of the cluster's own servers only says that they answer.
 async::Task<Result<std::vector<Vote>>> read_votes(Pass& pass, PodView leader, bao::Token token);
 

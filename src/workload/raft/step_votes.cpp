@@ -2,8 +2,8 @@
 // they are not.
 //
 // Votes are read before a cluster becomes Ready after a server has started or an operation has
-// ended, during a restore, while a restart waits for one, and again and again while they are wrong.
-// Otherwise they are read at a resync, with the login that reads the mounts, and only if the
+// ended, during a restore, while a restart or an upgrade waits, and again and again while they are
+// wrong. Otherwise they are read at a resync, with the login that reads the mounts, and only if the
 // leader's index has moved: every change of a vote is a Raft write. So an idle cluster costs
 // nothing.
 #include "../health/active_server.hpp"
@@ -50,6 +50,16 @@ bool is_upgrading(const api::Cluster& cluster) {
                              [&](api::State state) { return api::is_in(state, cluster); });
 }
 
+/// True once when the checks before an upgrade or a replacement take long. They fail if a server
+/// lacks its vote for two minutes, which is before the next resync.
+bool checks_take_long(Pass& pass) {
+  constexpr std::chrono::seconds kUsualChecks{15};
+  const bool checks = api::is_in(api::State::RollingChecks, pass.cluster) ||
+                      api::is_in(api::State::BlueGreenChecks, pass.cluster);
+  return pass.timed_out("Checks", checks ? "running" : "", kUsualChecks) &&
+         pass.memory.timers.first_attempt("Checks");
+}
+
 api::Condition stored_readiness(const Pass& pass) {
   return api::read_condition(pass.cluster.status, api::condition::kReady)
       .value_or(api::Condition{});
@@ -81,8 +91,7 @@ bool is_otherwise_settled(const Pass& pass, const Observation& seen) {
 
 void note_unreadable_votes(Pass& pass, const Error& error, std::uint64_t basis) {
   VoteMemory& memory = pass.memory.raft.votes;
-  const bool lasting = error.kind == ErrorKind::NotFound || error.kind == ErrorKind::Forbidden ||
-                       error.kind == ErrorKind::Invalid;
+  const bool lasting = is_lasting(error);
   if (lasting) {
     pass.memory.timers.reset("VotesUnread");
   } else {
@@ -151,7 +160,12 @@ async::Task<void> check_votes(Pass& pass, PodView leader, std::uint64_t index) {
   pass.memory.timers.reset("VotesUnread");
   memory.was_read = true;
   memory.unreadable.clear();
-  const VoteObstacle obstacle = co_await change_votes(pass, leader, login->token, *votes);
+  VoteObstacle obstacle = co_await change_votes(pass, leader, login->token, *votes);
+  // Nothing is sent while the server is down, which does not mean that it would be allowed now.
+  if (obstacle == VoteObstacle::None && memory.problem.needs_person &&
+      decide_votes(*votes).empty() && wrong_votes(*votes) == memory.wrong) {
+    obstacle = VoteObstacle::Forbidden;
+  }
   note_read_votes(pass, *votes, obstacle);
   const bool restoring = api::is_in(api::State::Restoring, pass.cluster);
   memory.basis = memory.wrong.empty() && !restoring ? basis : 0;
@@ -219,8 +233,9 @@ async::Task<Next> step_votes(Pass& pass) {
     skip_keyring_write(pass, index);
     const bool in_doubt = memory.basis != vote_basis(pass, seen);
     const bool retries = pass.asked && !memory.unreadable.empty();  // there may be a login now
-    if (!memory.problem.reason.empty() || pass.memory.timers.is_running("VotesUnread") ||
-        pass.rollout.waits_for_vote ||
+    const bool awaited = checks_take_long(pass) || pass.rollout.waits_for_vote;
+    if (awaited || !memory.problem.reason.empty() || pass.memory.timers.is_running("VotesUnread") ||
+
         (in_doubt && (memory.restored || is_otherwise_settled(pass, seen))) ||
         (pass.full && !first && (index != memory.index || pass.login.index_before || retries))) {
       co_await check_votes(pass, *leader, index);

@@ -22,6 +22,7 @@ struct HandOverMemory {
 /// Kept between passes.
 struct RolloutMemory {
   HandOverMemory restart_hand_over;
+  std::string awaited_voter;    // the server whose vote the next restart was last seen to need
   bool blind_restarts = false;  // the operator cannot log in to see who follows
   std::map<std::string, async::TimePoint> cache_restarts;  // by pod: the last one for a stale cache
   Debounce stale_timers;  // by pod: how long its cache has been stale

@@ -4,10 +4,10 @@
 #include "../objects/live_set.hpp"
 #include "../raft/decide_shrink.hpp"
 #include "../raft/following.hpp"
-#include "../raft/read_peers.hpp"
 #include "../raft/step_down.hpp"
 #include "../seal/seal_health.hpp"
 #include "../steps.hpp"
+#include "await_votes.hpp"
 #include "decide_rollout.hpp"
 #include "restart_pod.hpp"
 #include "template_doubt.hpp"
@@ -81,40 +81,6 @@ const PodView* next_to_restart(const Observation& seen, const RolloutDecision& d
       pod != seen.pods.end() &&
       (deletes || (lowers && pod->second.revision != seen.stateful_set->update_revision));
   return restarts ? &pod->second : nullptr;
-}
-
-/// Until every server has its vote, a restart can take the quorum away, and a leader that steps
-/// down has no successor. A new server gets it some seconds after it follows, and a restore or a
-/// person can take it away at any time, so the votes are read before each restart. Votes that do
-/// not come, or cannot be read, only delay the restart: it may be what cures them.
-async::Task<RolloutDecision> await_votes(Pass& pass, RolloutDecision decision) {
-  constexpr std::chrono::minutes kWaitForVote{2};
-  constexpr std::chrono::seconds kWaitForAnswer{30};
-  const PodView* next = next_to_restart(pass.observe(), decision);
-  const auto leader = active_pod(pass.observe());
-  std::string joining;
-  std::string unread;
-  // A leader that does not serve would only let the question time out.
-  if (next != nullptr && may_vote(pass.observe(), *next) && leader &&
-      (leader->ready || leader->not_serving.empty())) {
-    const PodView pod = *next;
-    co_await read_peers(pass);
-    const auto peers = std::exchange(pass.memory.raft.peers, {});
-    joining = vote_to_wait_for(pass.observe(), peers, pod);
-    unread = peers.empty() && !pass.memory.rollout.blind_restarts ? pod.uid : "";
-  }
-  const bool for_vote = !pass.timed_out("VotesFirst", joining, kWaitForVote) && !joining.empty();
-  const bool for_answer = !pass.timed_out("VotesAsked", unread, kWaitForAnswer) && !unread.empty();
-  pass.rollout.waits_for_vote = for_vote;
-  if (for_vote || for_answer) {
-    decision = {RolloutDecisionKind::Wait,
-                0,
-                0,
-                "ServerNotBack",
-                for_vote ? fmt::format("The next one waits until {} votes.", joining)
-                         : "The next one waits until the leader says who votes."};
-  }
-  co_return decision;
 }
 
 /// Another key or seal takes several rounds of restarts, which would look like a loop otherwise.
@@ -192,7 +158,12 @@ async::Task<Next> step_rollout(Pass& pass) {
       leads_again(pass, seen, decision.partition)) {
     decision = nobody_else_leads(seen, decision.partition);
   }
-  decision = co_await await_votes(pass, std::move(decision));
+  const PodView* next = next_to_restart(seen, decision);
+  std::optional<PodView> candidate = next == nullptr ? std::nullopt : std::optional(*next);
+  std::string for_votes = co_await await_votes(pass, std::move(candidate));
+  if (!for_votes.empty()) {
+    decision = {RolloutDecisionKind::Wait, 0, 0, "ServerNotBack", std::move(for_votes)};
+  }
   if (decision.kind == RolloutDecisionKind::Wait && restart_goes_first(seen)) {
     decision.message +=
         " The servers beyond spec.replicas leave after the restart, or when the change that needs "

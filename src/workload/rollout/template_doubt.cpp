@@ -209,26 +209,6 @@ std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int nex
   return std::nullopt;
 }
 
-bool may_vote(const Observation& seen, const PodView& pod) {
-  const auto server = seen.servers.find(pod.ordinal);
-  return pod.ready || (server != seen.servers.end() && server->second.answered &&
-                       server->second.initialized && !server->second.sealed);
-}
-
-std::string vote_to_wait_for(const Observation& seen,
-                             const std::vector<servers::Peer>& peers,
-                             const PodView& next) {
-  const servers::Peer* own = servers::find_peer(peers, next.name);
-  if (!next.ready && (own == nullptr || !own->voter)) {
-    return {};
-  }
-  const auto found = std::ranges::find_if(peers, [&seen](const servers::Peer& peer) {
-    const auto ordinal = servers::ordinal_of(peer.name, seen.name);
-    return !peer.voter && ordinal && *ordinal < seen.stateful_set->replicas;
-  });
-  return found == peers.end() ? std::string() : found->name;
-}
-
 RolloutDecision nobody_else_leads(const Observation& seen, int last) {
   std::string others;
   for (const auto& [ordinal, pod] : seen.pods) {

@@ -6,8 +6,6 @@
 #include "decide_rollout.hpp"
 
 #include <optional>
-#include <string>
-#include <vector>
 
 namespace baokeeper::workload {
 
@@ -25,15 +23,6 @@ std::optional<RolloutDecision> doubt_of_template(const Observation& seen, int ne
 /// `next` is the last server without the newest template, and no server with it has led for long
 /// enough, or one has crashed with it lately.
 std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int next);
-
-/// Whether the quorum may depend on this pod's server. It need not be Ready for that.
-bool may_vote(const Observation& seen, const PodView& pod);
-
-/// A server of the StatefulSet that is among `peers` and has to vote before `next` restarts; "" for
-/// none. One that neither votes nor is Ready waits for nobody: only the restart may bring its vote.
-std::string vote_to_wait_for(const Observation& seen,
-                             const std::vector<servers::Peer>& peers,
-                             const PodView& next);
 
 /// Server `last` handed over, and leads again each time: those with the newest template cannot
 /// lead, and nobody would if it got that template, too.
