@@ -235,7 +235,6 @@ async::Task<Next> step_votes(Pass& pass) {
     const bool retries = pass.asked && !memory.unreadable.empty();  // there may be a login now
     const bool awaited = checks_take_long(pass) || pass.rollout.waits_for_vote;
     if (awaited || !memory.problem.reason.empty() || pass.memory.timers.is_running("VotesUnread") ||
-
         (in_doubt && (memory.restored || is_otherwise_settled(pass, seen))) ||
         (pass.full && !first && (index != memory.index || pass.login.index_before || retries))) {
       co_await check_votes(pass, *leader, index);
