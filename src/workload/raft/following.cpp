@@ -1,6 +1,7 @@
 #include "following.hpp"
 
 #include "../health/active_server.hpp"
+#include "read_votes.hpp"
 
 #include "baokeeper/servers/ask.hpp"
 
@@ -14,11 +15,6 @@ struct Commit {
   std::uint64_t index = 0;  // whoever reaches it, follows; 0: not known now
   bool no_login = false;    // nothing was written: the operator may not, and waiting will not help
 };
-
-bool is_no_login(const Error& error) {
-  return error.kind == ErrorKind::NotFound || error.kind == ErrorKind::Forbidden ||
-         error.kind == ErrorKind::Invalid;
-}
 
 /// A commit through the leader, or where the operator may make none how far the leader has come.
 async::Task<Commit> make_commit(Pass& pass, PodView leader) {
@@ -36,7 +32,7 @@ async::Task<Commit> make_commit(Pass& pass, PodView leader) {
   if (made) {
     co_return Commit{*made, false};
   }
-  if (!is_no_login(made.error())) {
+  if (!is_lasting(made.error())) {
     co_return Commit{};
   }
   const auto status = co_await pass.services.bao.leader(at);

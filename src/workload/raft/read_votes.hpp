@@ -15,7 +15,7 @@ int wanted_voters(const Observation& seen);
 /// Its server has started. One with a stale cache is not Ready, and votes all the same.
 bool runs_server(const Observation& seen, int ordinal);
 
-/// Whether asking again will not help: the operator has no login, or may not read the votes.
+/// Whether asking again will not help: the operator has no login, or its request is refused.
 bool is_lasting(const Error& error);
 
 /// Writes nothing. `caught_up` of the cluster's own servers only says that they answer.
