@@ -133,6 +133,7 @@ const std::vector<Row>& rows() {
         "status.conditions.status",
         "status.conditions.reason",
         "status.conditions.message",
+        "status.conditions.lastTransitionTime",
         "status.containerStatuses.name",
         "status.containerStatuses.ready",
         "status.containerStatuses.started",

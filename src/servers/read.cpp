@@ -124,14 +124,20 @@ void read_end(const kube::Object& pod, const kube::Object* server, PodView& view
   }
 }
 
-bool has_ready_condition(const kube::Object& pod) {
+/// An empty object where the pod has no condition of that type.
+const kube::Object& pod_condition(const kube::Object& pod, std::string_view type) {
+  static const kube::Object kNone;
   for (const auto& entry : kube::array_at(pod, {"status", "conditions"})) {
     const auto* condition = entry.if_object();
-    if (condition != nullptr && kube::text_at(*condition, {"type"}) == "Ready") {
-      return kube::text_at(*condition, {"status"}) == "True";
+    if (condition != nullptr && kube::text_at(*condition, {"type"}) == type) {
+      return *condition;
     }
   }
-  return false;
+  return kNone;
+}
+
+bool has_condition(const kube::Object& pod, std::string_view type) {
+  return kube::text_at(pod_condition(pod, type), {"status"}) == "True";
 }
 
 /// Without a revision a claim is of the StatefulSet that has none in its name.
@@ -171,6 +177,16 @@ std::optional<int> ordinal_of(std::string_view name, std::string_view stateful_s
     return std::nullopt;
   }
   return ordinal;
+}
+
+std::optional<WallTime> lost_since(const kube::Object& pod) {
+  const kube::Object& ready = pod_condition(pod, "Ready");
+  if (kube::text_at(ready, {"status"}) != "False" || !has_condition(pod, "ContainersReady") ||
+      kube::text_at(ready, {"reason"}) == "ReadinessGatesNotReady") {
+    return std::nullopt;
+  }
+  const auto since = parse_rfc3339(kube::text_at(ready, {"lastTransitionTime"}));
+  return since ? since.value() : WallTime{};
 }
 
 StatefulSetView view_stateful_set(const kube::Object& object) {
@@ -229,7 +245,8 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
   if (created) {
     view.created_at = created.value();
   }
-  view.ready = has_ready_condition(object) && !view.deleting;
+  view.in_services = has_condition(object, "Ready") && !view.deleting;
+  view.lost_since = lost_since(object);
   view.labelled_server = kube::label_of(object, api::kComponentLabel) == api::kServerComponent;
   view.labelled_leaving = kube::label_of(object, api::kComponentLabel) == api::kLeavingComponent;
   view.labelled_active = kube::label_of(object, "openbao-active") == "true";
@@ -279,9 +296,10 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
   }
   view.not_serving = without_secrets(reported(kNotServingAnnotation).value_or(""));
   view.seal_error = without_secrets(reported(kSealErrorAnnotation).value_or(""));
+  view.silent_peers = without_secrets(reported(kSilentPeersAnnotation).value_or(""));
   view.leader_killed = without_secrets(kube::annotation_of(object, kLeaderKilledAnnotation));
   // The kubelet needs two probes to say so.
-  view.ready = view.ready && !view.stale_cache && view.not_serving.empty();
+  view.ready = view.in_services && !view.stale_cache && view.not_serving.empty();
   const std::string_view noted = kube::annotation_of(object, kStartedWithAnnotation);
   const std::string this_start = view.start() + " ";
   view.started_with = noted.starts_with(this_start) ? noted.substr(this_start.size()) : view.image;

@@ -85,6 +85,8 @@ struct PodView {
   std::string waiting_image;  // of the container that waits
   bool failed = false;        // ended for good: evicted, or refused by its node
   std::string node;
+  /// Its node does not respond (see lost_since() in read.hpp), so the rest of its status is old.
+  std::optional<WallTime> lost_since{};
   std::vector<std::string> finalizers;
   WallTime ends_by{};  // of a pod that is deleted: when the time that it has to end is over
   VolumeRoom room = VolumeRoom::Unknown;  // of its data volume; of one that does not tell unknown
@@ -102,6 +104,8 @@ struct PodView {
   std::string seal_error{};     // why it cannot use its seal any more, without secrets
   bool has_whole_log = false;   // its Raft log is large, and a server that joins would replay it
   std::string leader_killed{};  // the last time that it was, in any container: "TIME CAUSE"
+  std::string silent_peers{};   // servers that run, and whose pods do not answer its datagrams
+  bool in_services = false;     // Kubernetes has it as Ready, whatever it reports
 
   /// Names one start of the container: what a server answered proves nothing after the next start.
   std::string start() const { return uid + "/" + std::to_string(restarts) + "/" + started_at; }

@@ -1,0 +1,21 @@
+title: Nodes
+reasons:
+  NodeNotResponding:
+    under: [Degraded=True, Ready=False, Stalled=True, Event]
+    means: A server and its node have stopped answering. The message names the node, and since when.
+    do: Bring the node back, or [go on without it](../runbooks/node-gone.md).
+  NodeLost:
+    under: [Job, Event]
+    means: The node of a Job or a helper pod stopped answering, so the operator gave the pod up.
+  MajorityOnOneNode:
+    under: [Warnings=True, Event]
+    means: The cluster would lose its quorum with one node.
+    do: &spread Run the command in the message.
+  MajorityInOneZone:
+    under: [Warnings=True, Event]
+    means: The cluster would lose its quorum with one zone, although there are several.
+    do: *spread
+  PeerChecksBlocked:
+    under: [Degraded=True, Event]
+    means: The servers' pods cannot reach each other on UDP port 8201, so [a server that does not serve](../operations/health.md) is not replaced.
+    do: Allow that port between the nodes, and in your own network policies.
