@@ -388,7 +388,7 @@ class Pods(unittest.TestCase):
                 for item in of_kind(render(*arguments), "Deployment", "Job"):
                     self.check(item["spec"]["template"]["spec"])
 
-    def test_disruption_budget_only_for_more_than_one(self):
+    def test_disruption_budget_only_where_the_values_ask_for_several(self):
         self.assertEqual(of_kind(render(), "PodDisruptionBudget"), [])
         self.assertEqual(len(of_kind(render(*VARIANTS["two replicas"]), "PodDisruptionBudget")), 1)
 

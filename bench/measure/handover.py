@@ -61,7 +61,7 @@ def measure(table):
         cluster.delete()
         cluster.wait_gone()
         api.delete("Namespace", None, NAMESPACE)
-        installation.install(replicas=1)
+        installation.install()
     for name, runs, at_most in (("clean", clean, 1), ("killed", killed, 15)):
         led, worked = zip(*runs)
         words = f"median of {len(runs)}, worst {max(led):.2f} s"

@@ -21,7 +21,7 @@ def remove():
     for namespace in _namespaces():
         api.delete("Namespace", None, namespace, missing_ok=True)
     until("the failed benchmark's namespaces to be gone", lambda: not _namespaces(), 1800, 1)
-    installation.install(replicas=1)
+    installation.install()
 
 
 def _namespaces():

@@ -14,9 +14,10 @@ SIZES = ((0, 10), (100, 16), (1000, 32))
 
 def fresh_operator():
     """Memory of an operator that has done nothing yet."""
-    before = installation.leader_pod()["metadata"]["name"]
-    api.delete("Pod", installation.NAMESPACE, before)
-    until("a new operator", lambda: all(p["metadata"]["name"] != before for p in installation.pods()))
+    before = {pod["metadata"]["name"] for pod in installation.pods()}
+    for name in before:
+        api.delete("Pod", installation.NAMESPACE, name)
+    until("a new operator", lambda: all(p["metadata"]["name"] not in before for p in installation.pods()))
     installation.wait_ready()
 
 

@@ -1,4 +1,5 @@
-# Two replicas are allowed: one holds the lease and works, the other stands by.
+# One pod holds the lease and works. The other stands by, and takes over when the first one's node dies.
+# There is no PodDisruptionBudget, because on a single node it would hold up a drain for ever.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -10,7 +11,7 @@ metadata:
     app.kubernetes.io/component: controller
   annotations: {openbao.org/admission-policies: Warn}
 spec:
-  replicas: 1
+  replicas: 2
   selector:
     matchLabels:
       app.kubernetes.io/name: openbao-operator
@@ -33,6 +34,20 @@ spec:
         runAsUser: 65532
         runAsGroup: 65532
         seccompProfile: {type: RuntimeDefault}
+      # Instead of five minutes, in case both pods were on the node.
+      tolerations:
+      - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 10}
+      - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 10}
+      topologySpreadConstraints:
+      - maxSkew: 1
+        topologyKey: kubernetes.io/hostname
+        whenUnsatisfiable: ScheduleAnyway
+        matchLabelKeys: [pod-template-hash]
+        labelSelector:
+          matchLabels:
+            app.kubernetes.io/name: openbao-operator
+            app.kubernetes.io/instance: baokeeper
+            app.kubernetes.io/component: controller
       containers:
       - name: operator
         image: docker.io/baokeeper/baokeeper:0.1.0

@@ -69,7 +69,7 @@ def install(**values):
     for name, value in {"image.repository": repository, "image.tag": tag, **values}.items():
         words += ["--set", f"{name.replace('__', '.')}={value}"]
     helm(*words)
-    wait_ready(values.get("replicas", 1))
+    wait_ready()
 
 
 def uninstall():
@@ -85,16 +85,17 @@ def pods():
     return api.items("Pod", NAMESPACE, SELECTOR)
 
 
-def wait_ready(replicas=1, seconds=120):
-    """Until exactly `replicas` pods run, all of the newest template, and one holds the lease."""
+def wait_ready(replicas=None, seconds=120):
+    """Until exactly `replicas` pods run (or what the Deployment asks for), all of the newest template, and one holds the lease."""
 
     def so():
         deployment = api.get("Deployment", NAMESPACE, RELEASE)
         status = deployment.get("status", {})
+        wanted = replicas or deployment["spec"]["replicas"]
         return (
             status.get("observedGeneration") == deployment["metadata"]["generation"]
-            and status.get("updatedReplicas") == replicas
-            and len(pods()) == replicas
+            and status.get("updatedReplicas") == wanted
+            and len(pods()) == wanted
             and all(is_ready(pod) for pod in pods())
             and leader_pod()
         )
@@ -144,10 +145,11 @@ def away():
     def scale(replicas):
         api.merge("Deployment", NAMESPACE, RELEASE, {"spec": {"replicas": replicas}})
 
+    before = api.get("Deployment", NAMESPACE, RELEASE)["spec"]["replicas"]
     scale(0)
     try:
         until("the operator's pods to be gone", lambda: not pods(), 60)
         yield
     finally:
-        scale(1)
+        scale(before)
         wait_ready()

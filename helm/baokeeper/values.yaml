@@ -22,9 +22,11 @@ image:
 # [{name: my-secret}]
 imagePullSecrets: []
 
-# How many operator pods. One of them holds the lease and works; the others stand by. With 2 or more
-# there is also a PodDisruptionBudget. replicaCount is the same by its other name, and wins.
-replicas: 1
+# How many operator pods. One of them holds the lease and works; the others stand by. Empty: two, on
+# different nodes if possible (one if extraArgs switch leader election off). Setting 2 or more adds a
+# PodDisruptionBudget, which blocks the drain of a Kubernetes cluster's only node.
+# replicaCount is the same by its other name, and wins.
+replicas: null
 replicaCount: null
 
 # The group of OpenBaoClusters and the API's other kinds: openbao.org, or kubebao.org, to which
@@ -184,6 +186,7 @@ securityContext: {}
 # Kubernetes' own fields of the operator pod.
 podAnnotations: {}
 nodeSelector: {}
+# Unless these cover it, the operator leaves a node that is not ready or unreachable after 10 seconds.
 tolerations: []
 affinity: {}
 # Empty: with 2 or more replicas spread over nodes. A missing labelSelector is filled in.

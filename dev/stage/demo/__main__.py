@@ -78,7 +78,7 @@ Look around (as root, from the root of this repository):
   k -n {NAMESPACE} get openbaoclusters,pods,services
   k -n {NAMESPACE} describe openbaocluster {NAME}
   k -n {NAMESPACE} delete pod {NAME}-0                # and watch:  k -n {NAMESPACE} get pods -w
-  k -n {installation.NAMESPACE} logs deploy/{installation.RELEASE} -f
+  k -n {installation.NAMESPACE} logs -l app.kubernetes.io/component=controller -f
   dev/cluster/down                           # stop everything""")
 
 

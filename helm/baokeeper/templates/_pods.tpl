@@ -5,15 +5,30 @@
 {{- include "baokeeper.givenLabels" (dict "value" "podLabels" "labels" $labels) -}}
 {{- end -}}
 
-{{/* `replicas` has a default, so the other name wins where it is set. */}}
-{{- define "baokeeper.replicas" -}}
+{{/* Empty if the values name no number. With --reuse-values `replicas` may hold the default of an
+earlier chart, so the other name wins. */}}
+{{- define "baokeeper.givenReplicas" -}}
 {{- if not (has (toString .Values.replicaCount) (list "" "<nil>")) -}}
 {{- .Values.replicaCount -}}
 {{- else if not (has (toString .Values.replicas) (list "" "<nil>")) -}}
 {{- .Values.replicas -}}
-{{- else -}}
-1
 {{- end -}}
+{{- end -}}
+
+{{/* Empty if the extra arguments switch leader election off. The last flag about it wins. */}}
+{{- define "baokeeper.elects" -}}
+{{- $elects := true -}}
+{{- range concat (.Values.extraArguments | default list) (.Values.extraArgs | default list) -}}
+{{- if regexMatch "^--(no-)?leader-elect(=|$)" (toString .) -}}
+{{- $elects = regexMatch "^--(leader-elect(=true)?|no-leader-elect=false)$" . -}}
+{{- end -}}
+{{- end -}}
+{{- if $elects }}true{{ end -}}
+{{- end -}}
+
+{{/* Two, so that one outlives a node. Without an election both would work at once. */}}
+{{- define "baokeeper.replicas" -}}
+{{- include "baokeeper.givenReplicas" . | default (ternary "1" "2" (empty (include "baokeeper.elects" .))) -}}
 {{- end -}}
 
 {{/* Seconds for the Job of a hook. One that gets no pod has to fail: Argo CD would wait for ever. */}}
@@ -62,6 +77,29 @@ affinity: {{- toYaml . | nindent 2 }}
 {{- end }}
 {{- end -}}
 
+{{/* Kubernetes leaves a pod on a dead node for five minutes. The Lease makes it safe to replace an
+operator sooner, which matters when all of them were on that node. Given tolerations win. */}}
+{{- define "baokeeper.operatorPodSettings" -}}
+{{- $given := .Values.tolerations | default list -}}
+{{- $all := $given -}}
+{{- range $taint := list "node.kubernetes.io/not-ready" "node.kubernetes.io/unreachable" -}}
+{{- $add := include "baokeeper.elects" $ -}}
+{{- range $given -}}
+{{- if and (eq (.key | default $taint) $taint) (eq (.effect | default "NoExecute") "NoExecute") -}}
+{{- $add = "" -}}
+{{- end -}}
+{{- end -}}
+{{- if $add -}}
+{{- $all = append $all (dict "key" $taint "operator" "Exists" "effect" "NoExecute" "tolerationSeconds" 10) -}}
+{{- end -}}
+{{- end -}}
+{{- $settings := include "baokeeper.podSettings" . | fromYaml -}}
+{{- if $all -}}
+{{- $settings = set $settings "tolerations" $all -}}
+{{- end -}}
+{{- toYaml $settings -}}
+{{- end -}}
+
 {{- define "baokeeper.ownSecurityContext" -}}
 allowPrivilegeEscalation: false
 readOnlyRootFilesystem: true
@@ -72,12 +110,13 @@ capabilities: {drop: [ALL]}
 {{- mergeOverwrite (include "baokeeper.ownSecurityContext" . | fromYaml) (.Values.securityContext | default dict) | toYaml -}}
 {{- end -}}
 
-{{/* Several operators stand on several nodes, unless the values say where. */}}
+{{/* Several operators stand on several nodes, unless the values say where. Pods of the previous
+template do not count: they would push both new ones onto the same node. */}}
 {{- define "baokeeper.topologySpread" -}}
 {{- $given := .Values.topologySpreadConstraints -}}
 {{- $selector := dict "matchLabels" (include "baokeeper.selectorLabels" . | fromYaml) -}}
 {{- if and (not $given) (gt (include "baokeeper.replicas" . | int) 1) -}}
-{{- $given = list (dict "maxSkew" 1 "topologyKey" "kubernetes.io/hostname" "whenUnsatisfiable" "ScheduleAnyway") -}}
+{{- $given = list (dict "maxSkew" 1 "topologyKey" "kubernetes.io/hostname" "whenUnsatisfiable" "ScheduleAnyway" "matchLabelKeys" (list "pod-template-hash")) -}}
 {{- end -}}
 {{- range $given | default list }}
 - {{ merge (dict) . (dict "labelSelector" $selector) | toYaml | nindent 2 | trim }}

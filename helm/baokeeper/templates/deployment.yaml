@@ -30,7 +30,7 @@ spec:
       serviceAccountName: {{ .Values.serviceAccount.name }}
       automountServiceAccountToken: true
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
-      {{- include "baokeeper.podSettings" . | nindent 6 }}
+      {{- include "baokeeper.operatorPodSettings" . | nindent 6 }}
       containers:
       - name: operator
         image: {{ include "baokeeper.image" . }}

@@ -1,4 +1,5 @@
-{{- if gt (include "baokeeper.replicas" . | int) 1 }}
+{{- /* Not by default: on a single node it would hold up a drain for ever. */}}
+{{- if gt (include "baokeeper.givenReplicas" . | int) 1 }}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

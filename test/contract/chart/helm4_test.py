@@ -77,7 +77,7 @@ class Helm4(unittest.TestCase):
         section = (ROOT / "docs/install.md").read_text().partition("### Change the API group")[2]
         stop, start = (shlex.split(line) for line in re.findall(r"^ {7}(helm .*|kubectl .* scale .*)$", section, re.MULTILINE))
         self.upgrade()
-        for (program, *words), replicas in ((stop, 0), (start, 1)):
+        for (program, *words), replicas in ((stop, 0), (start, 2)):
             if program == "helm":
                 self.helm("helm4", *(word for word in words if word != "--wait"), "--no-hooks")
             else:
@@ -98,10 +98,10 @@ class Helm4(unittest.TestCase):
     def test_after_kubectl_scale_it_takes_force_as_the_manual_says(self):
         self.upgrade()
         # A scale to 0 leaves the field without an owner; any other number makes kubectl its owner.
-        self.kubectl("-n", NAMESPACE, "scale", "deployment/baokeeper", "--replicas=2")
+        self.kubectl("-n", NAMESPACE, "scale", "deployment/baokeeper", "--replicas=3")
         self.assertIn("conflict", self.upgrade(fails=True))
         self.upgrade("--force-conflicts")
-        self.assertEqual(self.operator()[0], 1)
+        self.assertEqual(self.operator()[0], 2)
 
     def take_over_upgrade_and_give_back(self):
         before = self.server.must("GET", ACCOUNT)["metadata"]["labels"]

@@ -101,10 +101,29 @@ class Values(unittest.TestCase):
             self.assertEqual(item["spec"]["template"]["spec"]["imagePullSecrets"], [{"name": "a"}, {"name": "b"}])
 
     def test_replicas_has_two_names(self):
-        for values, count in (({"replicaCount": 2}, 2), ({"replicas": 2}, 2), ({"replicaCount": 0}, 0), ({"replicas": None}, 1)):
+        for values, count in (({"replicaCount": 2}, 2), ({"replicas": 2}, 2), ({"replicaCount": 0}, 0), ({"replicas": 1}, 1)):
             objects = rendered(values)
             self.assertEqual(manifests.of_kind(objects, "Deployment")[0]["spec"]["replicas"], count, values)
             self.assertEqual(len(manifests.of_kind(objects, "PodDisruptionBudget")), int(count > 1), values)
+
+    def test_by_default_a_second_operator_stands_by_and_one_node_is_enough(self):
+        objects = manifests.render()
+        self.assertEqual(manifests.of_kind(objects, "Deployment")[0]["spec"]["replicas"], 2)
+        self.assertEqual(manifests.of_kind(objects, "PodDisruptionBudget"), [])
+        (spread,) = pod(objects)["spec"]["topologySpreadConstraints"]
+        self.assertEqual((spread["whenUnsatisfiable"], spread["matchLabelKeys"]), ("ScheduleAnyway", ["pod-template-hash"]))
+
+    def test_without_an_election_there_is_never_a_second_operator(self):
+        for values in ({"extraArgs": ["--no-leader-elect"]}, {"extraArguments": ["--leader-elect=false"]}):
+            objects = rendered(values)
+            self.assertEqual(manifests.of_kind(objects, "Deployment")[0]["spec"]["replicas"], 1, values)
+            self.assertNotIn("tolerations", pod(objects)["spec"], values)
+
+    def test_given_tolerations_of_a_dead_node_win(self):
+        longer = {"key": "node.kubernetes.io/unreachable", "operator": "Exists", "tolerationSeconds": 99, "effect": "NoExecute"}
+        for given, seconds in (({"key": "a"}, [None, 10, 10]), (longer, [99, 10]), ({"operator": "Exists"}, [None])):
+            found = pod(rendered({"tolerations": [given]}))["spec"]["tolerations"]
+            self.assertEqual([one.get("tolerationSeconds") for one in found], seconds, given)
 
     def test_labels_reach_every_object_and_no_selector(self):
         plain = pod(manifests.render())

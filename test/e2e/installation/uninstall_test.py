@@ -48,7 +48,7 @@ class Uninstall(Story):
         self.assertEqual(vault.identities(), before)
 
     def test_two_operators_hand_over(self):
-        installation.install(replicas=2)
+        installation.install()
         vault = self.cluster().create(1).wait_running()
         first = installation.leader_pod()["metadata"]["name"]
         self.secrets.look()
@@ -63,7 +63,7 @@ class Uninstall(Story):
         self.record(seconds_to_hand_over=time.monotonic() - began)
         api.delete("Service", self.namespace, "vault-active")
         until("it to work", lambda: api.get("Service", self.namespace, "vault-active"), 60)
-        installation.install(replicas=1)
+        installation.wait_ready()
         vault.wait_running()
 
 
