@@ -138,13 +138,13 @@ def kill():
     return name
 
 
+def scale(replicas: int) -> None:
+    api.merge("Deployment", NAMESPACE, RELEASE, {"spec": {"replicas": replicas}})
+
+
 @contextlib.contextmanager
 def away():
     """No operator runs in here; afterwards one does again."""
-
-    def scale(replicas):
-        api.merge("Deployment", NAMESPACE, RELEASE, {"spec": {"replicas": replicas}})
-
     before = api.get("Deployment", NAMESPACE, RELEASE)["spec"]["replicas"]
     scale(0)
     try:

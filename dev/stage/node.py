@@ -18,7 +18,8 @@ def container_process(pod, container=0):
     runtime, _, wanted = statuses[container]["containerID"].partition("://")
     if runtime == "process":  # of the sandbox, which names it so
         return int(wanted)
-    command = ["ctr", "--address", str(CLUSTER_DIR / "containerd.sock"), "-n", "k8s.io"]
+    further = CLUSTER_DIR / "nodes" / pod["spec"]["nodeName"]
+    command = ["ctr", "--address", str((further if further.exists() else CLUSTER_DIR) / "containerd.sock"), "-n", "k8s.io"]
     listed = subprocess.run([*command, "tasks", "ls"], capture_output=True, text=True, check=True)
     for line in listed.stdout.splitlines():
         columns = line.split()

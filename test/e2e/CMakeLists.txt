@@ -22,6 +22,9 @@ set(side_by_side access upgrade upgrade_disturbed restore refusal drill isolatio
 set(alone lease_flood create cured drain login_keys operator_loss operator_upgrade operator_rollback operator_killed
     one_namespace uninstall
     flux argocd release_files take_over tenants openshift registry chaos installations imported switch_chart switch_vault from_bucket applications)
+# These add three workers, and make them fail.
+set(on_workers node_contract dead_node)
+list(APPEND alone ${on_workers})
 foreach(story ${side_by_side} ${alone})
   file(GLOB file ${CMAKE_CURRENT_SOURCE_DIR}/*/${story}_test.py)
   if(NOT file)
@@ -34,6 +37,10 @@ endforeach()
 set_tests_properties(e2e_flux e2e_argocd e2e_waiting_tools e2e_release_files e2e_external_secrets e2e_applications e2e_imported e2e_switch_chart
   e2e_switch_vault PROPERTIES TIMEOUT 3600)
 set_tests_properties(e2e_chaos e2e_from_bucket e2e_operator_killed PROPERTIES TIMEOUT 1800)
+foreach(story ${on_workers})
+  set_tests_properties(e2e_${story} PROPERTIES TIMEOUT 2400 COST 400)
+  baokeeper_label(needs=programs e2e_${story})
+endforeach()
 baokeeper_label(quiet e2e_chaos)
 baokeeper_label(needs=flux e2e_flux)
 baokeeper_label(needs=argocd e2e_argocd)

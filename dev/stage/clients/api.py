@@ -31,6 +31,8 @@ KINDS = {
     "ResourceQuota": ("v1", "resourcequotas", True),
     "LimitRange": ("v1", "limitranges", True),
     "PersistentVolume": ("v1", "persistentvolumes", False),
+    "StorageClass": ("storage.k8s.io/v1", "storageclasses", False),
+    "EndpointSlice": ("discovery.k8s.io/v1", "endpointslices", True),
     "StatefulSet": ("apps/v1", "statefulsets", True),
     "Deployment": ("apps/v1", "deployments", True),
     "Role": ("rbac.authorization.k8s.io/v1", "roles", True),
