@@ -17,6 +17,13 @@ ROWS = {
     "image": ("image", "image"),
 }
 PARTS = list(dict.fromkeys(part for part, _what in ROWS.values()))
+# Measured on three workers, so it has a table and a commit of its own.
+WORKERS_PART, WORKERS_ROW = "dead-node", "the leader's node fails -> the last failed write at -active"
+WORKERS_SENTENCE = (
+    "From a leader's node that dies or is cut off until the last failed write through Service `vault-active`, "
+    "also with the operator on that node (the worst of four)"
+)
+SHOWN = [*PARTS, WORKERS_PART]
 SENTENCES = Template("""\
 | What | Measured |
 |---|---|
@@ -28,6 +35,12 @@ SENTENCES = Template("""\
 | The operator's image, to pull | $image |""")
 
 
+def on_workers(part: table.Part) -> str:
+    (figure,) = (table.number(row["measured"], row["unit"]) for row in part["rows"] if row["what"] == WORKERS_ROW)
+    head = f"With three worker nodes on one machine, measured {table.origin(part)}."
+    return f"{head}\n\n| What | Measured |\n|---|---|\n| {WORKERS_SENTENCE} | {figure} |"
+
+
 def as_markdown(parts: list[table.Part]) -> str:
     """REQUIRES: the parts in PARTS are of one commit and one machine."""
     rows = {(part["name"], row["what"]): row for part in parts for row in part["rows"]}
@@ -35,4 +48,5 @@ def as_markdown(parts: list[table.Part]) -> str:
         raise SystemExit(f"Nothing was published, because README.md needs these rows: {'; '.join(missing)}")
     figures = {name: table.number(rows[key]["measured"], rows[key]["unit"]) for name, key in ROWS.items()}
     source = next(part for part in parts if part["name"] in PARTS)
-    return f"Measured {table.origin(source)}.\n\n{SENTENCES.substitute(figures)}"
+    more = [on_workers(part) for part in parts if part["name"] == WORKERS_PART]
+    return "\n\n".join([f"Measured {table.origin(source)}.", SENTENCES.substitute(figures), *more])

@@ -1,6 +1,6 @@
 """Publishes stored results: bench/published.json keeps them, and both READMEs show them.
 
-It takes a whole run or the parts that the top README.md needs, and either only from one machine and one state of the
+It takes a whole run or some of its parts, and either only from one machine and one state of the
 product. A part whose script had to be mended can be measured again without the others; the table then names both commits.
 """
 
@@ -112,6 +112,8 @@ def publish(stored: list[Part], names: list[str], root: Path = ROOT) -> None:
     by_name = {part["name"]: part for part in published(root) + fresh}
     kept = ("name", "commit", "machine", "rows")
     parts = [{key: by_name[name][key] for key in kept} for name in table.ORDER if name in by_name]
+    if why := why_not_one_run([part for part in parts if part["name"] in headline.PARTS], headline.PARTS, root):
+        raise SystemExit(f"Nothing was published, because README.md shows one run, and {why}. Use --readme.")
     for name, text in (pages(parts, root) | {PUBLISHED: as_json(parts)}).items():
         (root / name).write_text(text)
     if "load" in names:

@@ -17,6 +17,7 @@ ORDER = [
     "create",
     "live",
     "failover",
+    "dead-node",
     "steady",
     "scale",
     "load",

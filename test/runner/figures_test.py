@@ -67,6 +67,19 @@ class Figures(unittest.TestCase):
         others = [part for part in page.published(self.root) if part["name"] not in headline.PARTS]
         self.assertEqual(others, [part for part in page.published() if part["name"] not in headline.PARTS])
 
+    def test_the_part_on_workers_is_published_alone_with_its_own_commit(self):
+        measured = table.Table(headline.WORKERS_PART)
+        measured.add(headline.WORKERS_ROW, 77, "s", 10)
+        measured.save()
+        page.publish(table.load(), [headline.WORKERS_PART], self.root)
+        older, newer = self.texts()[0].split("With three worker nodes")
+        self.assertTrue(self.before[0].startswith(older))
+        self.assertRegex(newer, r"(?s)measured at commit aaaa, .*\| 77 s \|")
+
+    def test_one_part_of_the_readmes_run_is_refused(self):
+        self.measure_for_the_readme()
+        self.assert_refused("README.md shows one run", ["restore"])
+
     def test_a_part_that_the_machine_could_not_run_is_refused(self):
         self.measure_for_the_readme(left_out="restore")
         self.assert_refused("needs these rows: restore", headline.PARTS)

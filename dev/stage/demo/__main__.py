@@ -4,7 +4,7 @@ watch.
 The servers are processes in Linux namespaces, the API server keeps its objects in memory: no root,
 no container runtime, and nothing is left behind. The first run builds the operator, a few minutes.
 With --node the same happens on a real one-node Kubernetes, which takes root and some ten minutes more
-to build once.
+to build once. Scenario dead-node always runs there, with three more nodes.
 """
 
 import argparse
@@ -14,7 +14,7 @@ import sys
 
 from dev import ROOT
 from dev.sandbox import link, live
-from dev.stage import bring_up, installation, machine, network
+from dev.stage import bring_up, installation, machine, network, workers
 from dev.stage.clients import from_vault
 from dev.stage.clients.cluster import Cluster
 from dev.stage.demo import scenes, showing, simulated
@@ -40,7 +40,9 @@ def arguments():
         "--simulated", action="store_true", help="simulate the servers, too: needs no namespaces"
     )
     where.add_argument("--inside", choices=["node", "sandbox"], help=argparse.SUPPRESS)
-    return parser.parse_args()
+    wanted = parser.parse_args()
+    wanted.node |= wanted.scenario in scenes.NEED_WORKERS and not wanted.simulated
+    return wanted
 
 
 def remove(cluster):
@@ -59,8 +61,16 @@ def prepare_namespace(cluster):
 
 def show(wanted):
     """Runs inside the cluster's network."""
-    print("== install the operator by its Helm chart", flush=True)
-    installation.install()
+    if wanted.scenario not in scenes.NEED_WORKERS:
+        print("== install the operator by its Helm chart", flush=True)
+        installation.install()
+        return show_installed(wanted)
+    print("== add three workers, and install the operator by its Helm chart", flush=True)
+    with workers.running(wanted.keep):
+        return show_installed(wanted)
+
+
+def show_installed(wanted):
     cluster = Cluster(NAMESPACE, NAME)
     prepare_namespace(cluster)
     if not showing.show(wanted.scenario, cluster):

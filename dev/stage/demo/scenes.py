@@ -8,6 +8,7 @@ from dev.stage.clients.cluster import NEWER_VERSION, VERSION, Cluster
 from dev.stage.clients.writer import Writer
 from dev.stage.demo import worst_day_scenes
 from dev.stage.demo.access_scene import access
+from dev.stage.demo.dead_node_scene import dead_node
 from dev.stage.demo.hung_leader_scene import hung_leader
 from dev.stage.demo.move_scene import move_in
 from dev.stage.demo.scene_parts import POINT_SECONDS, nothing_lost, timed
@@ -303,6 +304,7 @@ SCENARIOS = {
     "create": ("three servers come up", create),
     "repair": ("three servers come up, are damaged three times, and are repaired", repair),
     "hung-leader": ("the leader's audit file hangs, and then its disk, while a client writes", hung_leader),
+    "dead-node": ("the node of the leader and the operator loses power while a client writes", dead_node),
     "rolling": ("three servers go from one version to the next while a client writes", rolling),
     "blue-green": (
         "beside three servers come three of the next version: taken back once, then they take over",
@@ -325,9 +327,10 @@ SCENARIOS = {
 NEED_NEWER = {"rolling", "blue-green"}
 NEED_VAULT = {"from-vault"}
 NEED_A_STORE = {"backup"}
+NEED_WORKERS = {"dead-node"}
 NEED_TWO_SITES = {"standby"}
 # Where servers are simulated no Job runs, no Service leads to them, and no person has a password.
-NEED_REAL_SERVERS = {"blue-green", "volumes", "backup", "move-in", "from-vault", "quorum", "standby", "access", "hung-leader"}
+NEED_REAL_SERVERS = {"blue-green", "volumes", "backup", "move-in", "from-vault", "quorum", "standby", "access", "hung-leader", *NEED_WORKERS}
 
 
 def play(scenario, screen, cluster: Cluster):
