@@ -108,6 +108,11 @@ void ServerWatch::finish() {
   while ((!unwritten_.empty() || read_log()) && !time.over() && time.wait(STDERR_FILENO, POLLOUT)) {
     write_log();
   }
+  // Kubernetes keeps only the end of the log as the termination message.
+  if (!setup_.panic().empty() && time.wait(STDERR_FILENO, POLLOUT)) {
+    unwritten_ = "\nThe server ended with:\n" + setup_.panic() + "\n";
+    write_log();
+  }
 }
 
 }  // namespace baokeeper::pod

@@ -1,6 +1,7 @@
 #include "setup_log.hpp"
 
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/go_panic.hpp"
 #include "baokeeper/base/server_report.hpp"
 
 #include <boost/json.hpp>
@@ -126,6 +127,9 @@ std::optional<SetupEvent> SetupLog::failure(SetupEvent::Kind kind, std::string e
 }
 
 std::optional<SetupEvent> SetupLog::read_line(std::string_view line) {
+  if (panic_.empty() && is_panic_line(line)) {
+    panic_ = without_secrets(line);
+  }
   // The text format puts an error of several lines below `  error=`, each line behind a bar. A list
   // of errors begins with their count, and its first entry is enough.
   constexpr std::string_view kBar = "  | ";

@@ -27,12 +27,15 @@ class SetupLog {
  public:
   /// The next bytes of the log, cut anywhere.
   std::vector<SetupEvent> read(std::string_view bytes);
+  /// The line with which Go began to report a crash; "" without one.
+  const std::string& panic() const { return panic_; }
 
  private:
   std::optional<SetupEvent> read_line(std::string_view line);
   std::optional<SetupEvent> failure(SetupEvent::Kind kind, std::string error) const;
 
   std::string line_;
+  std::string panic_;
   std::string last_error_;                 // which other error the core logged last
   std::optional<SetupEvent::Kind> begun_;  // an error of several lines follows
 };

@@ -1,5 +1,8 @@
 #include "baokeeper/servers/last_words.hpp"
 
+#include "baokeeper/base/go_panic.hpp"
+#include "baokeeper/base/server_report.hpp"
+
 #include <algorithm>
 #include <cctype>
 
@@ -48,6 +51,9 @@ std::string telling_part(std::string_view log) {
   for (std::size_t begin = 0; begin < log.size();) {
     const std::size_t end = std::min(log.find('\n', begin), log.size());
     const std::string_view line = log.substr(begin, end - begin);
+    if (is_panic_line(line)) {
+      return without_secrets(line);
+    }
     if (!line.empty() && !is_news(line)) {
       told += told.empty() ? "" : "\n";
       told += without_time(line);

@@ -27,6 +27,12 @@ TEST(LastWords, ACutFirstLineIsLeftOut) {
   EXPECT_EQ(telling_part(log), "Error: the disk is full");
 }
 
+TEST(LastWords, OfACrashAreItsCauseAndNoStackFrames) {
+  const std::string frames = "\ngoroutine 1 [running]:\n" + std::string(900, 'f') + "\n";
+  EXPECT_EQ(telling_part("panic: invalid page type: 7\n" + frames), "panic: invalid page type: 7");
+  EXPECT_EQ(telling_part(frames + "fatal error: fault\n"), "fatal error: fault");
+}
+
 TEST(LastWords, AreBounded) {
   const std::string told = telling_part(std::string(1500, 'a') + "the end");
   EXPECT_LE(told.size(), 703U);
