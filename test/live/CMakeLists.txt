@@ -99,6 +99,10 @@ foreach(path health/hung_leader health/next_start login/logins raft/forwarded_li
     LABELS live TIMEOUT 1500 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 endforeach()
 
+add_test(NAME live_sick_volumes COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/health/sick_volumes_test.py)
+set_tests_properties(live_sick_volumes PROPERTIES
+  LABELS "live;sampled" COST 150 TIMEOUT 1200 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+
 # Warnings from inside OpenBao, and kubectl baokeeper leases.
 foreach(version 2.6.2 2.7.2)
   add_test(NAME live_warnings_${version}

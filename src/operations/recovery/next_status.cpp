@@ -105,7 +105,10 @@ Record with_next_generation(Record record, const Observation& seen) {
     colours.retired = record.blue_green->retired;
     colours.replacement = record.blue_green->replacement;  // or its request would count as new
   }
-  if (auto& last = colours.replacement; last && last->result == api::Replacement::Result::Running) {
+  // One that has failed would go on asking for what the recovery has just done.
+  if (auto& last = colours.replacement;
+      last && (last->result == api::Replacement::Result::Running ||
+               last->result == api::Replacement::Result::Failed)) {
     last->result = api::Replacement::Result::Cancelled;
     last->reason = "RecoveringQuorum";
     last->message = "A recovery has given the servers new volumes instead.";

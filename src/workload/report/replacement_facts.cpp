@@ -1,5 +1,7 @@
 #include "replacement_facts.hpp"
 
+#include "../storage/decide_storage.hpp"
+
 #include "baokeeper/api/volumes/replacement.hpp"
 #include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/sentences.hpp"
@@ -20,9 +22,12 @@ std::string ways_out(const api::Cluster& cluster,
     return fmt::format(
         "It begins again when you have changed that. To give up, {}. More: {}.", give_up, more);
   }
+  const bool lacked_servers =
+      replacement.reason == "ClusterNotReady" || replacement.reason == "ExecutorLoginFailed";
   return fmt::format(
-      "To try again: {}. To give up, {}. More: {}.",
+      "To try again: {}. {}To give up, {}. More: {}.",
       api::replace_command(cluster.key.namespace_, cluster.key.name, replacement.server),
+      lacked_servers ? way_without_leader(cluster) + " " : "",
       give_up,
       more);
 }
@@ -58,6 +63,9 @@ status::Replacing ended_replacement(const api::Replacement& last) {
   using enum api::Replacement::Result;
   if (last.result == Succeeded) {
     return {false, "VolumesReplaced", last.message};
+  }
+  if (last.reason == "RecoveringQuorum") {
+    return {false, "ReplacementCancelled", last.message};
   }
   if (last.result == Failed || last.result == Cancelled) {
     return {false,

@@ -35,6 +35,9 @@ StorageDecision decide_storage(const api::Cluster& cluster,
 /// A sentence on how the server of `claim` gets a volume as spec says.
 std::string way_to_new_volumes(const api::Cluster& cluster, const ClaimView& claim);
 
+/// A sentence on how servers that cannot write any more get such volumes.
+std::string way_without_leader(const api::Cluster& cluster);
+
 /// Whether the StatefulSet's claims are made as spec.storage says. They cannot be changed in it.
 bool claims_are_as_wanted(const api::Cluster& cluster, const StatefulSetView& set);
 

@@ -6,6 +6,7 @@
 #include "../read_again.hpp"
 #include "../rollout/restart_pod.hpp"
 #include "../steps.hpp"
+#include "decide_room.hpp"
 #include "decide_storage.hpp"
 
 #include "baokeeper/api/names.hpp"
@@ -25,6 +26,28 @@ namespace {
 
 using StorageDecisionKind = StorageDecision::Kind;
 
+/// Going back to the old size is no way out for voters whose volumes are full.
+std::string way_without_expansion(Pass& pass, const ClaimView& claim, std::string_view field) {
+  const Observation& seen = pass.observe();
+  const bool votes = !api::has_no_votes(pass.cluster) &&
+                     std::ranges::any_of(seen.claims, [&claim](const auto& entry) {
+                       return entry.second.name == claim.name;
+                     });
+  const bool full = std::ranges::any_of(seen.pods, [&seen](const auto& entry) {
+    return room_of(seen, entry.first) == VolumeRoom::Full;
+  });
+  if (votes && pass.facts.leaderless) {
+    return way_without_leader(pass.cluster);
+  }
+  if (votes && full) {
+    return fmt::format("Move to new volumes: {}. {}",
+                       api::replace_command(pass.cluster.key.namespace_, pass.cluster.key.name),
+                       way_without_leader(pass.cluster));
+  }
+  return fmt::format(
+      "Set {}.size back to {}. {}", field, claim.request, way_to_new_volumes(pass.cluster, claim));
+}
+
 /// Why the API server did not take the request, and what to do.
 void tell_refusal(Pass& pass,
                   const ClaimView& claim,
@@ -42,16 +65,13 @@ void tell_refusal(Pass& pass,
                              error.message),
                  true);
   } else {
-    pass.problem(
-        "StorageResizeNotSupported",
-        fmt::format("PersistentVolumeClaim {} could not grow to {}: {} Set {}.size back to {}. {}",
-                    claim.name,
-                    wanted.size,
-                    as_sentence(error.message),
-                    field,
-                    claim.request,
-                    way_to_new_volumes(pass.cluster, claim)),
-        true);
+    pass.problem("StorageResizeNotSupported",
+                 fmt::format("PersistentVolumeClaim {} could not grow to {}: {} {}",
+                             claim.name,
+                             wanted.size,
+                             as_sentence(error.message),
+                             way_without_expansion(pass, claim, field)),
+                 true);
   }
   pass.poll_after(std::chrono::minutes{5});
 }
