@@ -17,6 +17,12 @@ spec:
   replicas: 3               # one may fail; with five, two
   deletionPolicy: Retain    # deleting this object keeps volumes and seal key
 
+  # A server stays Pending rather than give one node or one zone the majority.
+  scheduling:
+    spread: {nodes: Required}
+    topologySpreadConstraints:  # remove this if you have fewer than three zones
+    - {topologyKey: topology.kubernetes.io/zone, maxSkew: 1, minDomains: 3, whenUnsatisfiable: DoNotSchedule}
+
   storage:
     size: 10Gi              # can grow later, never shrink
     storageClassName: fast  # CHANGE: fast disks, and volumes that can be expanded

@@ -17,18 +17,14 @@ constexpr std::string_view kRequiredTerms = "requiredDuringSchedulingIgnoredDuri
 constexpr std::string_view kPreferredTerms = "preferredDuringSchedulingIgnoredDuringExecution";
 constexpr int kHighestWeight = 100;
 
-/// Servers of a revision keep away from their own kind: the ones beside which they start will go.
+/// Servers keep away only from their own kind. Others beside which they start will go, such as the
+/// temporary server of a replacement, or have no vote. The first servers have no revision, so their
+/// labels alone would select those of every later one.
 Object own_kind(const Inputs& inputs) {
   const std::string& name = inputs.cluster.key.name;
-  return {
-      {"matchLabels",
-       inputs.read_replicas ? api::read_labels(name) : api::server_labels(name, inputs.revision)}};
-}
-
-/// A required rule binds both sides. So it must select neither read replicas nor, where the first
-/// servers have no revision, those of the next one.
-Object exactly_own_kind(const Inputs& inputs) {
-  Object selector = own_kind(inputs);
+  Object selector;
+  selector["matchLabels"] =
+      inputs.read_replicas ? api::read_labels(name) : api::server_labels(name, inputs.revision);
   if (inputs.read_replicas) {
     return selector;
   }
@@ -55,9 +51,8 @@ Object server_affinity(const Inputs& inputs, const Object& scheduling) {
       {{"weight", kHighestWeight},
        {"podAffinityTerm", {{"topologyKey", kNodeKey}, {"labelSelector", own_kind(inputs)}}}});
   if (text_at(scheduling, schema::kScheduling.spread.nodes) == "Required") {
-    append_term(apart,
-                kRequiredTerms,
-                {{"topologyKey", kNodeKey}, {"labelSelector", exactly_own_kind(inputs)}});
+    append_term(
+        apart, kRequiredTerms, {{"topologyKey", kNodeKey}, {"labelSelector", own_kind(inputs)}});
   }
   return affinity;
 }
@@ -66,7 +61,7 @@ Object server_affinity(const Inputs& inputs, const Object& scheduling) {
 array spread_constraints(const Inputs& inputs, const Object& scheduling) {
   array constraints = array_at(scheduling, schema::kScheduling.topologySpreadConstraints);
   for (auto& entry : constraints) {
-    entry.as_object().emplace("labelSelector", exactly_own_kind(inputs));
+    entry.as_object().emplace("labelSelector", own_kind(inputs));
   }
   for (const auto key : {kNodeKey, kZoneKey}) {
     const bool required =
@@ -82,7 +77,7 @@ array spread_constraints(const Inputs& inputs, const Object& scheduling) {
     Object ours{{"maxSkew", 1},
                 {"topologyKey", key},
                 {"whenUnsatisfiable", required ? "DoNotSchedule" : "ScheduleAnyway"},
-                {"labelSelector", required ? exactly_own_kind(inputs) : own_kind(inputs)}};
+                {"labelSelector", own_kind(inputs)}};
     if (required) {
       ours["nodeTaintsPolicy"] = "Honor";  // a zone that takes no server must not count as empty
     }

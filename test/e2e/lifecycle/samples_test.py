@@ -65,6 +65,7 @@ class Samples(Story):
                 resources={"requests": {"cpu": "50m"}},  # other stories share the node
                 unseal={"awskms": None, **keys.unseal()},
                 selfInit={"requests": requests},
+                scheduling=None,  # there is one node
                 plugins=None,
                 serviceAccount=None,
                 backup=None,
