@@ -10,11 +10,11 @@ reasons:
     under: [status.backup]
     means: A backup Job is running.
   BackupBlocked:
-    under: [BackingUp=False, Event]
-    means: &BackupBlocked No backup can start, or the last one failed. `status.backup` has the reason.
+    under: [BackingUp=False, Degraded=True, Event]
+    means: &BackupBlocked No backup can start, or the last one failed. `status.backup` has the reason. Degraded reports it once [retries](../operations/backup.md#when-it-fails) have not helped, or cannot.
     do: &BackupBlocked-do See [the runbook](../recovery/snapshot-failed.md).
   BackupFailed:
-    under: [BackingUp=False, Event]
+    under: [BackingUp=False, Degraded=True, Event]
     means: *BackupBlocked
     do: *BackupBlocked-do
   BackupWaits:

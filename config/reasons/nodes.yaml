@@ -10,7 +10,7 @@ reasons:
   MajorityOnOneNode:
     under: [Warnings=True, Event]
     means: The cluster would lose its quorum with one node.
-    do: &spread Run the command in the message.
+    do: &spread Run the command in the message, which [moves a server](../operations/warnings.md#nodes-and-zones).
   MajorityInOneZone:
     under: [Warnings=True, Event]
     means: The cluster would lose its quorum with one zone, although there are several.

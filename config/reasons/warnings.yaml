@@ -10,7 +10,7 @@ reasons:
     do: Run `kubectl baokeeper leases NAME`. If you need them all, raise `spec.resources.limits.memory`.
   IssuerExpiring:
     under: [Warnings=True, Event]
-    means: A CA that [a PKI mount](../operations/warnings.md#pki-mounts) uses expires soon. It already refuses certificates that would outlive it.
+    means: A CA that [a PKI mount](../operations/warnings.md#pki-mounts) uses expires soon, or will soon refuse certificates because they would outlive it.
     do: &new_issuer Give the mount a new issuer, and make that its default.
   IssuerExpired:
     under: [Warnings=True, Event]

@@ -16,8 +16,8 @@ Warnings:
       minimum: 1
     issuerDays:
       description: >-
-        Days before a CA of a PKI mount expires, for example 90; absent means 30, or a third of the CA's
-        lifetime if that is less.
+        Days before a CA of a PKI mount expires, for example 90; absent means 30 days before
+        it is likely to stop issuing.
       type: integer
       format: int32
       minimum: 1
@@ -56,7 +56,7 @@ IgnoredCheck:
     check:
       description: Which check.
       type: string
-      enum: [Leases, Issuers, CRLs, Space, Start]
+      enum: [Leases, Issuers, CRLs, Space, Start, Placement]
     mount:
       description: >-
         With Issuers or CRLs, the path of a PKI mount with its OpenBao namespace, for example team/pki; absent

@@ -7803,8 +7803,8 @@ spec:
                     minimum: 1
                   issuerDays:
                     description: >-
-                      Days before a CA of a PKI mount expires, for example 90; absent means 30, or a third of the
-                      CA's lifetime if that is less.
+                      Days before a CA of a PKI mount expires, for example 90; absent means 30 days before it is likely
+                      to stop issuing.
                     type: integer
                     format: int32
                     minimum: 1
@@ -7841,7 +7841,7 @@ spec:
                         check:
                           description: Which check.
                           type: string
-                          enum: [Leases, Issuers, CRLs, Space, Start]
+                          enum: [Leases, Issuers, CRLs, Space, Start, Placement]
                         mount:
                           description: >-
                             With Issuers or CRLs, the path of a PKI mount with its OpenBao namespace, for example

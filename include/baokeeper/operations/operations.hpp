@@ -38,6 +38,9 @@ struct Services : servers::Sources {
   std::function<bool()> may_write;
   /// The kinds of operations look at a cluster one after the other, and share one reading of it.
   mutable std::shared_ptr<const api::Cluster> last_read{};
+  /// All clusters whose placement is checked at about the same time share one list of the Nodes.
+  mutable std::shared_ptr<const std::vector<kube::Object>> last_nodes{};
+  mutable async::TimePoint last_nodes_at{};
 };
 
 class Operations {

@@ -1340,7 +1340,7 @@ std::span<const FieldType> cluster_spec_types() {
       {"warnings.reclaimableMiB", Shape::Integer},
       {"warnings.startPercent", Shape::Integer},
       {"warnings.ignore", Shape::Objects},
-      {"warnings.ignore[].check", Shape::Text, "Leases|Issuers|CRLs|Space|Start"},
+      {"warnings.ignore[].check", Shape::Text, "Leases|Issuers|CRLs|Space|Start|Placement"},
       {"warnings.ignore[].mount", Shape::Text},
       {"telemetry", Shape::Object},
       {"telemetry.usageGaugePeriod", Shape::Text},

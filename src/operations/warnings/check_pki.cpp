@@ -1,7 +1,9 @@
 // Finds the PKI mounts of all namespaces, and reads their issuers and CRLs. Those are public; only
-// the lists and a CRL's settings need the token. The work is bounded three times: for each turn,
-// so that other operations do not wait; for each scan; and by a pause that grows with the scan.
+// the lists, roles and a CRL's settings need the token. The work is bounded three times: for each
+// turn, so that other operations do not wait; for each scan; and by a pause that grows with the
+// scan.
 #include "checks.hpp"
+#include "decide_issuing.hpp"
 #include "next_status.hpp"
 
 #include "baokeeper/base/duration.hpp"
@@ -162,9 +164,49 @@ async::Task<Result<Done>> read_issuers(Visit& visit,
   co_return Done{};
 }
 
+/// Only while an issuer ends soon enough for them to matter. A refusal is no gap: the operator's
+/// policy cannot name the roles of PKI mounts without those of all other engines.
+async::Task<Result<Done>> read_roles(
+    Visit& visit, PkiScan& scan, PkiScan::Place place, bao::Token token, PkiMount& mount) {
+  constexpr std::size_t kMostRoles = 20;
+  const Time now = visit.services.clock.wall_now();
+  const auto ends_soon = [now](const Issuer& issuer) {
+    const Time end = issuer.certificate.not_after;
+    return now < end && end < now + std::chrono::years{3};
+  };
+  if (!visit.settings.wants(Check::Issuers, mount.path) ||
+      std::ranges::none_of(mount.issuers, ends_soon)) {
+    co_return Done{};
+  }
+  const auto listed = co_await read_in_mount(visit, scan, place, "roles?list=true", token);
+  if (listed.is(ErrorKind::NotFound) || listed.is(ErrorKind::Forbidden)) {
+    co_return Done{};  // it can sign without a role, too
+  }
+  CO_RETURN_IF_ERROR(listed);
+  const auto& names = kube::array_at(*listed, {"keys"});
+  for (std::size_t at = 0; at < std::min(names.size(), kMostRoles); ++at) {
+    const std::string name(names[at].is_string() ? names[at].get_string().subview() : "");
+    const auto role =
+        co_await read_in_mount(visit, scan, place, "roles/" + percent_encoded(name), token);
+    if (role) {
+      mount.roles.push_back({name,
+                             std::string(kube::text_at(*role, {"issuer_ref"})),
+                             std::chrono::seconds{kube::number_at(*role, {"ttl"})},
+                             std::chrono::seconds{kube::number_at(*role, {"max_ttl"})}});
+    } else if (!role.is(ErrorKind::NotFound) && !role.is(ErrorKind::Forbidden)) {
+      co_return role.error();
+    }
+  }
+  mount.has_all_roles = mount.roles.size() == names.size();
+  co_return Done{};
+}
+
 async::Task<void> scan_mount(Visit& visit, PkiScan& scan, PkiScan::Place place, bao::Token token) {
-  PkiMount mount{path_of(place)};
+  PkiMount mount{.path = path_of(place), .ttls = place.ttls};
   auto read = co_await visit.in_time(read_issuers(visit, scan, place, mount));
+  if (read) {
+    read = co_await visit.in_time(read_roles(visit, scan, place, token, mount));
+  }
   if (read) {
     // A CRL that is too large to read must not hide the end of its CA.
     read = co_await visit.in_time(read_crl(visit, scan, place, std::move(token), mount));
@@ -178,8 +220,8 @@ async::Task<void> scan_mount(Visit& visit, PkiScan& scan, PkiScan::Place place, 
 
 async::Task<void> scan_namespace(Visit& visit, PkiScan& scan, std::string ns, bao::Token token) {
   ++scan.requests;
-  const auto mounts =
-      co_await visit.in_time(visit.services.bao.secret_mounts(visit.at, std::move(token), ns));
+  const auto mounts = co_await visit.in_time(
+      visit.services.bao.read_at(visit.at, std::move(token), "sys/mounts", ns));
   const std::string prefix = path_of({ns, {}});
   if (!mounts) {
     if (!mounts.is(ErrorKind::NotFound)) {
@@ -187,9 +229,17 @@ async::Task<void> scan_namespace(Visit& visit, PkiScan& scan, std::string ns, ba
     }
     co_return;
   }
-  for (const bao::Mount& mount : *mounts) {
-    if (mount.type == "pki" && wants_pki(visit, prefix + mount.path)) {
-      scan.left.push_back({ns, mount.path});
+  if (mounts->empty()) {  // every namespace has mounts of its own
+    note_unread(scan,
+                prefix,
+                prefix + "sys/mounts",
+                make_error(ErrorKind::Malformed, "OpenBao named no mount"));
+  }
+  for (const auto& entry : *mounts) {
+    const std::string path(entry.key());
+    const kube::Object& mount = kube::object_at(*mounts, {path});
+    if (kube::text_at(mount, {"type"}) == "pki" && wants_pki(visit, prefix + path)) {
+      scan.left.push_back({ns, path, mount_ttls(*visit.cluster, mount)});
     }
   }
 }

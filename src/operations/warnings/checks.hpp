@@ -15,4 +15,7 @@ async::Task<void> check_pki(Visit& visit);
 /// Needs no leader and no login. Gives the time at which a start that is under way becomes slow.
 async::Task<std::optional<Time>> check_starts(Visit& visit);
 
+/// Needs no leader and no login, and no request while the servers stay where they are.
+async::Task<void> check_placement(Visit& visit);
+
 }  // namespace baokeeper::operations::warnings

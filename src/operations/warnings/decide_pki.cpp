@@ -1,5 +1,7 @@
 #include "decide_pki.hpp"
 
+#include "decide_issuing.hpp"
+
 #include "baokeeper/base/duration.hpp"
 
 #include <fmt/format.h>
@@ -63,13 +65,28 @@ bool is_in_use(const Issuer& issuer, const PkiMount& mount, Time now) {
 
 /// From when on people are warned. A CA that lives for a week must not be named from its start.
 Time notice_of(const pki::Certificate& certificate, const api::WarningSettings& settings) {
-  constexpr Time::duration kUsual = std::chrono::days{30};
   const auto third = (certificate.not_after - certificate.not_before) / 3;
-  return certificate.not_after -
-         (settings.issuer_notice ? *settings.issuer_notice : std::min(kUsual, third));
+  return certificate.not_after - (settings.issuer_notice
+                                      ? *settings.issuer_notice
+                                      : std::min<Time::duration>(kUsualNotice, third));
 }
 
-api::Warning issuer_warning(const PkiMount& mount, const Issuer& issuer, Time now) {
+std::string consequence_of(const std::optional<IssuingEnd>& issuing, Time expiry) {
+  if (!issuing || issuing->at >= expiry) {
+    return "No certificate below it is valid for longer.";
+  }
+  return fmt::format(
+      "From {} on, certificates of {}{} would outlive the issuer, and by default OpenBao refuses "
+      "those.",
+      format_rfc3339(issuing->at),
+      rough_duration(issuing->ttl),
+      issuing->role.empty() ? "" : " (role " + api::shown_name(issuing->role) + ")");
+}
+
+api::Warning issuer_warning(const PkiMount& mount,
+                            const Issuer& issuer,
+                            const api::WarningSettings& settings,
+                            Time now) {
   const pki::Certificate& link = weakest_link(issuer.certificate, issuer.chain);
   const bool expired = link.not_after <= now;
   std::string what = fmt::format("{} {} of PKI mount {}",
@@ -79,17 +96,18 @@ api::Warning issuer_warning(const PkiMount& mount, const Issuer& issuer, Time no
   what = &link == &issuer.certificate
              ? fmt::format("The {} ({})", what, api::shown_name(link.subject))
              : fmt::format("The CA {} above the {}", api::shown_name(link.subject), what);
-  return {expired ? Reason("IssuerExpired") : Reason("IssuerExpiring"),
-          api::shown_name(mount.path),
-          fmt::format("{} {} at {}. {} Give the mount a new issuer{}.",
-                      what,
-                      expired ? "expired" : "expires",
-                      format_rfc3339(link.not_after),
-                      expired ? "Clients refuse its certificates."
-                              : "No certificate below it is valid for longer.",
-                      issuer.is_default ? ", and make that its default" : ""),
-          now,
-          unix_time(link.not_after)};
+  return {
+      expired ? Reason("IssuerExpired") : Reason("IssuerExpiring"),
+      api::shown_name(mount.path),
+      fmt::format("{} {} at {}. {} Give the mount a new issuer{}.",
+                  what,
+                  expired ? "expired" : "expires",
+                  format_rfc3339(link.not_after),
+                  expired ? "Clients refuse its certificates."
+                          : consequence_of(issuing_end(mount, issuer, settings), link.not_after),
+                  issuer.is_default ? ", and make that its default" : ""),
+      now,
+      unix_time(link.not_after)};
 }
 
 void judge_issuers(const PkiMount& mount,
@@ -102,7 +120,9 @@ void judge_issuers(const PkiMount& mount,
       continue;
     }
     const pki::Certificate& link = weakest_link(issuer.certificate, issuer.chain);
-    const Time notice = notice_of(link, settings);
+    const auto issuing = issuing_end(mount, issuer, settings);
+    const Time notice =
+        std::min(notice_of(link, settings), issuing ? issuing->notice : Time::max());
     keep_earliest(verdict.first_issuer_end, link.not_after);
     if (now < link.not_after) {
       keep_earliest(verdict.next_threshold, now < notice ? notice : link.not_after);
@@ -115,7 +135,7 @@ void judge_issuers(const PkiMount& mount,
     }
   }
   if (first != nullptr) {
-    verdict.issuers.push_back(issuer_warning(mount, *first, now));
+    verdict.issuers.push_back(issuer_warning(mount, *first, settings, now));
   }
 }
 

@@ -15,6 +15,10 @@
 
 namespace baokeeper::operations::warnings {
 
+inline constexpr std::chrono::days kUsualNotice{30};
+/// OpenBao's default and longest TTL where nobody has set one.
+inline constexpr std::chrono::days kBuiltInTtl{32};
+
 struct Issuer {
   std::string id;
   std::string name;  // "" where it has none
@@ -31,12 +35,27 @@ struct CrlSettings {
   std::chrono::seconds grace{0};  // so long before its end OpenBao rebuilds it
 };
 
+struct MountTtls {
+  std::chrono::seconds usual = kBuiltInTtl;
+  std::chrono::seconds longest = kBuiltInTtl;
+};
+
+struct PkiRole {
+  std::string name;
+  std::string issuer;           // issuer_ref
+  std::chrono::seconds ttl{0};  // 0: the mount's, as for the next
+  std::chrono::seconds max_ttl{0};
+};
+
 struct PkiMount {
   std::string path;  // with its namespace, and a slash at its end
   std::vector<Issuer> issuers{};
   /// Of one issuer: OpenBao rebuilds all CRLs of a mount together.
   std::optional<pki::RevocationList> crl{};
   std::optional<CrlSettings> crl_settings{};  // nothing: the operator may not read them
+  MountTtls ttls{};
+  std::vector<PkiRole> roles{};
+  bool has_all_roles = false;
 };
 
 /// What the mounts that were judged so far amount to.

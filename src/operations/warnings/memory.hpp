@@ -42,6 +42,7 @@ struct PkiScan {
   struct Place {
     std::string ns;     // without a slash at its end; "" is the root
     std::string mount;  // with one; "" stands for the namespace's list of mounts
+    MountTtls ttls{};
   };
 
   std::vector<Place> left;
@@ -67,6 +68,12 @@ struct PkiWatch {
   Failing failing;
 };
 
+struct PlacementWatch {
+  std::optional<std::size_t> judged;  // hash of where the servers were
+  std::optional<api::Warning> warning;
+  Failing failing;
+};
+
 struct Memory : servers::Access {
   std::string uid;
   std::string version;               // of the cluster's object at the last turn
@@ -80,6 +87,7 @@ struct Memory : servers::Access {
   Failing login;
   MetricsWatch metrics;
   PkiWatch pki;
+  PlacementWatch placement;
   std::vector<std::size_t> listened;  // hashes of the starts whose server has answered
 };
 

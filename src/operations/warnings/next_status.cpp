@@ -17,14 +17,16 @@ struct WarningKind {
 };
 
 /// The most urgent first.
-constexpr std::array<WarningKind, 8> kWarningKinds{{{"LeasesGrowing", Check::Leases},
-                                                    {"TooManyLeases", Check::Leases},
-                                                    {"IssuerExpiring", Check::Issuers},
-                                                    {"IssuerExpired", Check::Issuers},
-                                                    {"CRLExpiring", Check::CRLs},
-                                                    {"CRLExpired", Check::CRLs},
-                                                    {"SlowStart", Check::Start},
-                                                    {"SpaceReclaimable", Check::Space}}};
+constexpr std::array<WarningKind, 10> kWarningKinds{{{"LeasesGrowing", Check::Leases},
+                                                     {"TooManyLeases", Check::Leases},
+                                                     {"IssuerExpiring", Check::Issuers},
+                                                     {"IssuerExpired", Check::Issuers},
+                                                     {"CRLExpiring", Check::CRLs},
+                                                     {"CRLExpired", Check::CRLs},
+                                                     {"MajorityOnOneNode", Check::Placement},
+                                                     {"MajorityInOneZone", Check::Placement},
+                                                     {"SlowStart", Check::Start},
+                                                     {"SpaceReclaimable", Check::Space}}};
 
 /// Nothing for a reason that another release has written.
 std::optional<Check> check_of(const api::Warning& warning) {

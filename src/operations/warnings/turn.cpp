@@ -112,6 +112,7 @@ void InspectionTurn::note_request() {
     memory_.login.next_try = memory_.metrics.failing.next_try = {};
     memory_.metrics.last = {};
     memory_.pki = {};
+    memory_.placement = {};
   }
 }
 
@@ -162,7 +163,12 @@ async::Task<Result<Done>> InspectionTurn::look() {
   } else {
     drop_ignored(after_, settings_);
     note_request();
-    if (services_.clock.now() >= memory_.next_look) {
+    const bool is_due = services_.clock.now() >= memory_.next_look;
+    if (is_due || crowd_pause(services_) < kAtRest) {
+      Visit visit{services_, cluster_, settings_, memory_, after_};
+      co_await check_placement(visit);
+    }
+    if (is_due) {
       co_await inspect();
     }
   }

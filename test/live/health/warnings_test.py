@@ -117,6 +117,34 @@ class Warnings(LiveStory):
         self.assertEqual((refused.returncode, refused.stdout), (1, ""))
         self.assertIn("sys/leases/lookup", refused.stderr)
 
+    def make_intermediate(self, mount, days_left, age="30s", **role):
+        """Below mount `top`, with a role `web`. Gives the status with which it answers a request for a certificate."""
+        self.must("POST", f"sys/mounts/{mount}", {"type": "pki", "config": {"max_lease_ttl": "87600h"}})
+        request = self.must("POST", f"{mount}/intermediate/generate/internal", {"common_name": mount, "key_type": "ec"})
+        wanted = {"csr": request["csr"], "ttl": f"{days_left * 24}h", "not_before_duration": age}
+        signed = self.must("POST", "top/root/sign-intermediate", wanted)
+        self.must("POST", f"{mount}/intermediate/set-signed", {"certificate": signed["certificate"]})
+        self.must("POST", f"{mount}/roles/web", {"allow_any_name": True, "key_type": "ec", **role})
+        return self.leader.call("POST", f"{mount}/issue/web", {"common_name": "web"}, self.token)[0]
+
+    def test_cas_that_stop_issuing(self):
+        self.start()
+        self.make_ca("top", "87000h")
+        self.assertEqual(self.make_intermediate("usual", 31, "8000h"), 400)
+        self.assertEqual(self.make_intermediate("soon", 100, "8000h", ttl="2160h"), 200)
+        self.assertEqual(self.make_intermediate("young", 45, ttl="2160h"), 400)
+        self.assertEqual(self.make_intermediate("hourly", 45, "8000h", max_ttl="1h"), 200)
+        self.vault.touch()
+        self.wait_for(*(("IssuerExpiring", mount) for mount in ("usual/", "soon/", "hourly/")))
+        self.assertEqual(leases.warnings(self.vault, "unchecked"), {})
+
+        policy = self.must("GET", "sys/policies/acl/openbao-operator")["policy"]
+        roles = 'path "+/roles/*" { capabilities = ["list", "read"] }'
+        self.must("PUT", "sys/policies/acl/openbao-operator", {"policy": f"{policy}\n{roles}"})
+        self.vault.touch()
+        said = self.wait_for(*(("IssuerExpiring", mount) for mount in ("usual/", "soon/", "young/")))
+        self.assertIn("90 days (role web)", said["IssuerExpiring", "young/"])
+
     def test_cas_and_crls(self):
         self.start(warnings={"issuerDays": 30})
         self.must("POST", "sys/namespaces/team", {})

@@ -16,7 +16,7 @@
 namespace baokeeper::api {
 
 /// As spec.warnings.ignore names them.
-BOOST_DEFINE_ENUM_CLASS(WarningCheck, Leases, Issuers, CRLs, Space, Start)
+BOOST_DEFINE_ENUM_CLASS(WarningCheck, Leases, Issuers, CRLs, Space, Start, Placement)
 
 struct Warning {
   Reason reason;

@@ -49,14 +49,32 @@ std::string of_crl(int left, std::optional<CrlSettings> settings) {
       verdict_on({"pki/", {issuer(authority("a", -9, 999), true)}, crl, settings}).crls);
 }
 
-TEST(WarningsOfPki, TheDefaultIssuerIsNamedThirtyDaysAheadOrInItsLastThird) {
-  EXPECT_EQ(of_issuers({issuer(authority("a", -300, 31), true)}), "");
+TEST(WarningsOfPki, TheDefaultIssuerIsNamedThirtyDaysBeforeItMayStopIssuingOrInItsLastThird) {
+  EXPECT_EQ(of_issuers({issuer(authority("a", -300, 121), true)}), "");
+  EXPECT_EQ(of_issuers({issuer(authority("a", -300, 119), true)}), "IssuerExpiring");
+  EXPECT_EQ(of_issuers({issuer(authority("a", -25, 35), true)}), "IssuerExpiring");
   EXPECT_EQ(of_issuers({issuer(authority("a", -300, 29), true)}), "IssuerExpiring");
   EXPECT_EQ(of_issuers({issuer(authority("a", -300, -1), true)}), "IssuerExpired");
   EXPECT_EQ(of_issuers({issuer(authority("a", -1, 8), true)}), "");
   EXPECT_EQ(of_issuers({issuer(authority("a", -7, 2), true)}), "IssuerExpiring");
-  EXPECT_EQ(verdict_on({"pki/", {issuer(authority("a", -300, 31), true)}}).next_threshold,
+  EXPECT_EQ(verdict_on({"pki/", {issuer(authority("a", -300, 121), true)}}).next_threshold,
             kNow + days{1});
+}
+
+TEST(WarningsOfPki, RolesSayWhenAnIssuerStopsIssuing) {
+  const auto with_role = [](int from, int left, const PkiRole& role) {
+    const auto found = verdict_on({.path = "pki/",
+                                   .issuers = {issuer(authority("a", from, left), true)},
+                                   .roles = {role},
+                                   .has_all_roles = true})
+                           .issuers;
+    return found.empty() ? "" : found.front().message;
+  };
+  EXPECT_THAT(with_role(0, 31, {"web", "default"}), HasSubstr("32 days (role web)"));
+  EXPECT_THAT(with_role(0, 45, {"web", "a", days{90}, days{90}}), HasSubstr("90 days"));
+  EXPECT_EQ(with_role(0, 45, {"web", "other", days{90}, days{90}}), "");
+  EXPECT_EQ(with_role(-300, 32, {"web", "default", hours{1}, days{1}}), "");
+  EXPECT_THAT(with_role(-900, 390, {"web", "default", hours{1}, days{365}}), HasSubstr("365 days"));
 }
 
 TEST(WarningsOfPki, ARotationEndsTheWarningOnlyOnceTheNewIssuerIsTheDefault) {
