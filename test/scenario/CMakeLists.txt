@@ -51,7 +51,7 @@ baokeeper_stories(stories_of_returns delete_without_status never_lived two_volum
                   return_in_upgrade return_in_key_rotation return_seal_taken_back velero_version_ahead velero_in_restore)
 baokeeper_stories(stories_of_recoveries recover recover_by_term recover_cancelled recover_wrong_approval recover_old_majority_returns
                   standby_switch_over standby_promoted standby_is_ahead)
-baokeeper_stories(stories_of_backups backup_scheduled backup_killed backup_field_refused drill_once drill_damaged drill_not_enforced)
+baokeeper_stories(stories_of_backups backup_scheduled backup_retried backup_killed backup_field_refused drill_once drill_damaged drill_not_enforced)
 baokeeper_stories(stories_of_restores restore_killed_before restore_killed_after restore_operator_restarts restore_answer_lost
                   restore_comes_back restore_from_git_again restore_fresh_other_policy restore_fresh_cloud_seal)
 baokeeper_stories(stories_of_manifests two_manifests access_stays_in_prefix access_deleted login_of_its_own rotated_password

@@ -1,5 +1,6 @@
 #include "decide.hpp"
 
+#include "baokeeper/api/backup/retry.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/version.hpp"
@@ -132,9 +133,15 @@ Step begin(const api::BackupStatus& kept,
            const schedule::Schedule& plan,
            std::optional<Instant> due) {
   // What was asked for by hand takes the place of a window that is due as well.
-  const bool manual = !seen.trigger.empty();
+  const bool asked = !seen.trigger.empty();
   const Instant now = instant(seen.now);
-  const Instant window = manual ? free_second(now, instant(kept.last_attempt_scheduled)) : *due;
+  const auto last = instant(std::max(kept.last_attempt_scheduled, kept.last_attempt));
+  const Instant window = asked || !due ? free_second(now, last) : *due;
+  // A retry has a Job and an object of its own, and keeps the time and type of what it repeats.
+  const bool retries = !asked && !due;
+  const Instant scheduled =
+      retries ? instant(kept.last_attempt_scheduled).value_or(window) : window;
+  const bool manual = retries ? plan.next(scheduled - std::chrono::seconds{1}) != scheduled : asked;
   const auto type = manual ? snapshot::SnapshotType::Manual : snapshot::SnapshotType::Scheduled;
   Step made = act(Act::Begin);
   api::ActiveBackup active;
@@ -145,7 +152,7 @@ Step begin(const api::BackupStatus& kept,
   active.job = snapshot::backup_job_name(seen.cluster, window);
   active.started_at = now;
   made.active = std::move(active);
-  made.scheduled = window;
+  made.scheduled = scheduled;
   made.hash = schedule::schedule_hash(seen.spec->schedule);
   made.trigger = seen.trigger;
   made.window = due ? schedule::next_window(plan, *due, now) : plan.next(now);
@@ -191,11 +198,13 @@ Step decide_idle(const Record& record, const Observation& seen) {
     }
     return keep;
   }
-  if (!window.due && seen.trigger.empty()) {
+  const auto retry = api::backup_retry(*seen.spec, kept, seen.now);
+  if (!window.due && seen.trigger.empty() && (!retry || seen.now < *retry)) {
     Step waiting = step(kept.blocked ? StepKind::Schedule : StepKind::Idle);
     waiting.window = instant(kept.next_scheduled);
     waiting.hash = hash;
-    waiting.until = kept.next_scheduled;
+    waiting.until =
+        retry ? std::min(*retry, kept.next_scheduled.value_or(*retry)) : kept.next_scheduled;
     return waiting;
   }
   Step obstacle = decide_obstacle(record, seen);

@@ -1,5 +1,6 @@
 #include "missing_since.hpp"
 
+#include "baokeeper/api/backup/retry.hpp"
 #include "baokeeper/schedule/decide_window.hpp"
 #include "baokeeper/schedule/schedule.hpp"
 
@@ -35,8 +36,8 @@ std::optional<api::WallTime> missing_since(std::string_view schedule,
     return plan->next(instant(*backup.last_backup));
   }
   if (backup.last_attempt_scheduled && backup.consecutive_failures > 0) {
-    return first_failed(
-        *plan, instant(*backup.last_attempt_scheduled), backup.consecutive_failures);
+    const int failed = 1 + ((backup.consecutive_failures - 1) / api::backup_attempts(backup));
+    return first_failed(*plan, instant(*backup.last_attempt_scheduled), failed);
   }
   return backup.next_scheduled;
 }

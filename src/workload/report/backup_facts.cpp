@@ -1,14 +1,15 @@
 #include "backup_facts.hpp"
 
 #include "baokeeper/api/activity/activity.hpp"
-#include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/backup/retry.hpp"
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/sentences.hpp"
 
 #include <fmt/format.h>
 
 namespace baokeeper::workload {
 
-status::Backup backup_facts(const api::Cluster& cluster) {
+status::Backup backup_facts(const api::Cluster& cluster, api::WallTime now) {
   using State = status::Backup::State;
   const auto backup = api::backup_status(cluster);
   if (backup.active) {
@@ -44,14 +45,47 @@ status::Backup backup_facts(const api::Cluster& cluster) {
         backup.consecutive_failures == 1
             ? "The last backup failed"
             : fmt::format("The last {} backups failed, the last one", backup.consecutive_failures);
+    const auto spec = api::backup_spec(cluster);
+    const auto retry = spec ? api::backup_retry(*spec, backup, now) : std::nullopt;
     return {State::Failed,
-            fmt::format("{} with {}: {}{}",
-                        which,
-                        backup.last_failure_reason,
-                        backup.last_failure_message,
-                        next)};
+            fmt::format(
+                "{} with {}: {}{}",
+                which,
+                backup.last_failure_reason,
+                backup.last_failure_message,
+                retry ? fmt::format(" It is tried again at {}.", format_rfc3339(*retry)) : next)};
   }
   return {State::Idle, "No backup is under way." + next};
+}
+
+std::optional<api::Problem> backup_problem(const api::Cluster& cluster,
+                                           api::WallTime now,
+                                           bool reported) {
+  if (number_at(cluster.status, schema::kStatus.backup.consecutiveFailures) <= 0 &&
+      !at(cluster.status, schema::kStatus.backup.blocked).is_object()) {
+    return std::nullopt;
+  }
+  const auto spec = api::backup_spec(cluster);
+  const auto blocker = api::blocker(api::Action::Backup, cluster, {.takes_lock = true});
+  if (!spec || (blocker && blocker->refused)) {
+    return std::nullopt;  // no backup will come here that could end the report
+  }
+  const auto backup = api::backup_status(cluster);
+  if (backup.blocked && api::lacks_credentials(*backup.blocked)) {
+    return api::Problem{"BackupBlocked", "No backup can start: " + backup.blocked->message};
+  }
+  const bool may_pass = !reported && backup.consecutive_failures < api::backup_attempts(backup) &&
+                        api::backup_retry(*spec, backup, now);
+  if (backup.consecutive_failures <= 0 || may_pass) {
+    return std::nullopt;
+  }
+  return api::Problem{"BackupFailed",
+                      fmt::format("The last backup failed with {}: {} Once that is put right, take "
+                                  "one: kubectl baokeeper backup {} -n {}",
+                                  backup.last_failure_reason,
+                                  as_sentence(backup.last_failure_message),
+                                  cluster.key.name,
+                                  cluster.key.namespace_)};
 }
 
 }  // namespace baokeeper::workload

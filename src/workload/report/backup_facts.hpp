@@ -1,11 +1,17 @@
 // What status.backup says, in the words of conditions. Pure.
 #pragma once
 
-#include "baokeeper/api/cluster.hpp"
+#include "baokeeper/api/backup.hpp"
 #include "baokeeper/status/summary.hpp"
 
 namespace baokeeper::workload {
 
-status::Backup backup_facts(const api::Cluster& cluster);
+status::Backup backup_facts(const api::Cluster& cluster, api::WallTime now);
+
+/// For Degraded: backups fail although they were retried, or lack what only a person can give.
+/// `reported`: a failure was told already, and then stands until a backup is good.
+std::optional<api::Problem> backup_problem(const api::Cluster& cluster,
+                                           api::WallTime now,
+                                           bool reported);
 
 }  // namespace baokeeper::workload

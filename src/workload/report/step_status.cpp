@@ -172,6 +172,14 @@ void note_missing_prerequisites(Pass& pass) {
   }
 }
 
+/// The last of all problems: as the reason of Degraded it says that the servers have none.
+void note_backup_problem(Pass& pass, WallTime now) {
+  auto problem = backup_problem(pass.cluster, now, pass.problems.is_reported("BackupFailed"));
+  if (problem && !pass.facts.paused) {
+    pass.problems.found(std::move(*problem));
+  }
+}
+
 void remember_error(Pass& pass) {
   if (pass.problems.current().empty()) {
     if (pass.problems.is_conclusive()) {
@@ -394,7 +402,7 @@ async::Task<Next> step_status(Pass& pass) {
     note_what_lasts(pass);
   }
   note_operations(pass, seen, idle);
-  pass.facts.backup = backup_facts(pass.cluster);
+  pass.facts.backup = backup_facts(pass.cluster, seen.now);
   pass.facts.ingress = ingress_facts(pass);
   note_move(pass);
   note_recovery(pass);
@@ -404,6 +412,7 @@ async::Task<Next> step_status(Pass& pass) {
   }
   note_login_risks(pass);
   note_votes(pass);
+  note_backup_problem(pass, seen.now);
   remember_error(pass);
   pass.memory.report.troubled = !pass.problems.current().empty() || pass.error.has_value();
   const bool undecided = pass.facts.images.asking && pass.as_accepted;

@@ -31,6 +31,11 @@ TEST(MissingSince, IsTheFirstOfThoseThatFailedWhereNoneWasGood) {
   backup.next_scheduled = at("2027-01-19T03:00:00Z");
   backup.consecutive_failures = 1;
   EXPECT_EQ(since(backup), "2027-01-18T03:00:00Z");
+  backup.consecutive_failures = 4;  // one backup and its retries
+  EXPECT_EQ(since(backup), "2027-01-18T03:00:00Z");
+  backup.consecutive_failures = 9;
+  EXPECT_EQ(since(backup), "2027-01-16T03:00:00Z");
+  backup.last_failure_reason = "BucketMissing";  // which is not retried
   backup.consecutive_failures = 3;
   EXPECT_EQ(since(backup), "2027-01-16T03:00:00Z");
   backup.consecutive_failures = 1000;  // looks back for no longer than an alert needs

@@ -52,6 +52,10 @@ class Backup : public testing::Test {
     seen.snapshot.job.kind = kind;
     seen.snapshot.job.sentence = "Job x: words";
   }
+  void evict() {
+    job_is(JobReading::Kind::Evicted);
+    record = next_status(record, decided(), {}, seen);
+  }
   void expect_blocked(const char* reason) const {
     const Step step = decided();
     EXPECT_EQ(step.kind, StepKind::Blocked);
@@ -163,6 +167,35 @@ TEST_F(Backup, EveryEndLetsGoOfTheLock) {
     EXPECT_EQ(after.backup.consecutive_failures, 1);
     EXPECT_FALSE(after.backup.last_failure_reason.empty());
   }
+}
+
+TEST_F(Backup, EachWindowGetsThreeRetriesWithJobsOfTheirOwn) {
+  std::set<std::string> jobs;
+  std::vector<std::int64_t> pauses;
+  for (int attempt = 0; attempt < 6; ++attempt) {
+    begin();
+    EXPECT_EQ(record.backup.active->type, "scheduled");
+    jobs.insert(record.backup.active->job);
+    evict();
+    ASSERT_EQ(decided().kind, StepKind::Idle);
+    pauses.push_back((*decided().until - seen.now) / std::chrono::seconds{1});
+    seen.now = *decided().until;
+  }
+  EXPECT_THAT(pauses, testing::ElementsAre(20, 60, 300, testing::Gt(23 * 3600), 20, 60));
+  EXPECT_EQ(jobs.size(), 6U);
+}
+
+TEST_F(Backup, ARetryKeepsItsTypeAndHeedsObstaclesAndTheDeadline) {
+  seen.trigger = "now";
+  begin();
+  seen.trigger.clear();
+  evict();
+  seen.now += std::chrono::minutes{2};
+  EXPECT_EQ(decided().active.value().type, "manual");
+  seen.restore = {RestoreView::State::Active, "r"};
+  expect_blocked("RestoreInProgress");
+  seen.spec->starting_deadline = std::chrono::seconds{60};
+  EXPECT_EQ(decided().until, at("2027-01-17T03:00:00Z"));
 }
 
 TEST_F(Backup, AJobThatDoesNotStartIsBorneForAWhile) {
