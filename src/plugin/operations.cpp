@@ -294,7 +294,7 @@ std::optional<Operation> registered(const Object& cluster) {
 bool carries_out_edit(const Object& cluster) {
   const auto reason = condition_of(cluster, "Reconciling").reason;
   return (reason == "SpecChanged" || reason == "ServersLeaving" || reason == "ChangingSeal") &&
-         !holds(cluster, "Degraded");
+         !has_troubled_servers(cluster);
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "run.hpp"
 
+#include "at_work.hpp"
 #include "kubectl/api_group.hpp"
 #include "output/pasted.hpp"
 
@@ -8,6 +9,41 @@
 
 namespace baokeeper::plugin {
 namespace {
+
+/// World::wait for any command: once it has waited for a while, it says if no operator is at work.
+/// Lifetime: `world` outlives it.
+class WatchfulWait {
+ public:
+  WatchfulWait(World& world, const Request& request)
+      : world_(world), flags_(repeated_flags(request)) {
+    constexpr std::string_view kFlag = "--namespace=";
+    for (const std::string& flag : request.kubectl) {
+      where_ = flag.starts_with(kFlag) ? flag.substr(kFlag.size()) : where_;
+    }
+  }
+
+  void operator()(std::chrono::milliseconds length) {
+    constexpr std::chrono::seconds kBetweenChecks{10};
+    world_.wait(length);
+    waited_ += length;
+    if (waited_ < kBetweenChecks) {
+      return;
+    }
+    waited_ = {};
+    std::string absence = operator_absence(world_.kubectl.run(with_operator_calls({})), where_);
+    if (!absence.empty() && absence != told_) {
+      world_.err << paragraph("", absence + " To " + absence_advice(flags_), 0) << std::flush;
+      told_ = std::move(absence);
+    }
+  }
+
+ private:
+  World& world_;
+  std::string flags_;
+  std::string where_;
+  std::string told_;
+  std::chrono::milliseconds waited_{};
+};
 
 int ask_kubernetes(World& world, const Request& request, const Command& command) {
   if (!take_named_group(world, request)) {
@@ -31,6 +67,9 @@ int ask_kubernetes(World& world, const Request& request, const Command& command)
               world.wait,
               world.token,
               world.variable};
+  if (!request.has("watch")) {  // its page says so itself
+    inner.wait = WatchfulWait(world, request);
+  }
   try {
     return command.run(inner, request);
   } catch (const BothGroups& undecided) {

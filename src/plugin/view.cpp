@@ -2,6 +2,7 @@
 
 #include "output/text.hpp"
 
+#include "baokeeper/api/backup/retry.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/api/warnings/warnings.hpp"
 #include "baokeeper/base/duration.hpp"
@@ -109,6 +110,20 @@ api::Condition condition_of(const Object& object, std::string_view type) {
 
 bool holds(const Object& object, std::string_view type) {
   return condition_of(object, type).status == api::ConditionStatus::True;
+}
+
+bool has_troubled_servers(const Object& cluster) {
+  const Reason reason = condition_of(cluster, "Degraded").reason;
+  return holds(cluster, "Degraded") && reason != "BackupFailed" && reason != "BackupBlocked";
+}
+
+std::optional<Time> coming_backup_retry(const Object& cluster, Time now) {
+  // An operator of an earlier release never retries.
+  constexpr std::chrono::minutes kOverdue{1};
+  const auto parsed = api::parse_cluster(cluster);
+  const auto spec = parsed ? api::backup_spec(*parsed) : std::nullopt;
+  const auto due = spec ? api::backup_retry(*spec, api::backup_status(*parsed), now) : std::nullopt;
+  return due && now < *due + kOverdue ? due : std::nullopt;
 }
 
 std::string command_for(std::string_view verb, std::string_view name, const std::string& flags) {

@@ -7,6 +7,8 @@
 #include "baokeeper/base/reason.hpp"
 #include "baokeeper/kube/object.hpp"
 
+#include <chrono>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -84,6 +86,12 @@ std::string next_step(const Object& cluster, const View& view, const std::string
 api::Condition condition_of(const Object& object, std::string_view type);
 /// Its status is "True".
 bool holds(const Object& object, std::string_view type);
+
+/// Degraded for more than its backups, which hold up no other work.
+bool has_troubled_servers(const Object& cluster);
+/// When a failed backup is tried again. Nothing if it is not, or if that is long overdue.
+std::optional<std::chrono::system_clock::time_point> coming_backup_retry(
+    const Object& cluster, std::chrono::system_clock::time_point now);
 
 /// "kubectl baokeeper VERB NAME FLAGS"
 std::string command_for(std::string_view verb, std::string_view name, const std::string& flags);

@@ -4,7 +4,7 @@
 #include "cluster_status.hpp"
 #include "follow.hpp"
 
-#include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/backup/retry.hpp"
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/api/supported.hpp"
@@ -38,16 +38,16 @@ std::string refusal(const Object& cluster) {
 }
 
 /// A backup that is blocked for this reason does not start by waiting.
-bool needs_user(const Reason& reason) {
-  return reason == "BackupSecretMissing" || reason == "BackupSecretIncomplete" ||
-         reason == "BackupSecretUnreadable" || reason == "BackupLoginMissing" ||
-         reason == "RestoreUnknown";
+bool needs_user(const api::BlockedBackup& blocked) {
+  return api::lacks_credentials(blocked) || blocked.reason == "BackupSecretUnreadable" ||
+         blocked.reason == "RestoreUnknown";
 }
 
 /// Before, status told of the last backup and the last failure; what differs afterwards is new.
 Progress judge_backup(const Object& cluster,
                       const api::BackupStatus& before,
                       std::string_view asked,
+                      Time now,
                       const std::string& flags) {
   using End = Progress::End;
   const api::BackupStatus backup = read_status(cluster).backup;
@@ -62,12 +62,17 @@ Progress judge_backup(const Object& cluster,
                 command_for("resume", text_at(cluster, {"metadata", "name"}), flags)};
   }
   if (backup.last_handled_manual_trigger == asked) {
-    if (backup.last_backup != before.last_backup) {
+    if (backup.last_backup && backup.last_backup != before.last_backup) {
       return {End::Well,
               "The backup is stored: " + backup.last_backup_name + ", " +
                   bytes(backup.last_backup_size) + "."};
     }
     if (backup.last_failure != before.last_failure) {
+      if (coming_backup_retry(cluster, now)) {
+        return {End::NotYet,
+                "an attempt failed, and another follows: " + backup.last_failure_reason + ": " +
+                    backup.last_failure_message};
+      }
       return {End::Badly,
               "The backup failed: " + backup.last_failure_reason + ": " +
                   as_sentence(backup.last_failure_message),
@@ -75,7 +80,7 @@ Progress judge_backup(const Object& cluster,
                   manual_page("docs/operations/backup.md") + "."};
     }
   }
-  if (needs_user(blocked.reason)) {
+  if (needs_user(blocked)) {
     return {End::Badly,
             "The backup cannot begin: " + as_sentence(blocked.message),
             "put that right; the backup then begins by itself."};
@@ -120,8 +125,8 @@ int run_backup(World& world, const Request& request) {
     return kDone;
   }
   const api::BackupStatus before = read_status(*cluster).backup;
-  return follow(world, request, name, [&](const Object& now_there, Time) {
-    return judge_backup(now_there, before, asked, flags);
+  return follow(world, request, name, [&](const Object& now_there, Time now) {
+    return judge_backup(now_there, before, asked, now, flags);
   });
 }
 

@@ -43,17 +43,22 @@ Progress judge_settled(const kube::Object& cluster, Time now, const std::string&
                : Progress{End::NotYet, in_words(first)};
   }
   const bool wrong = view.state == State::Warning || view.state == State::Down;
-  if (wrong && !view.warnings.empty() && lasts(view.warnings.front(), now)) {
+  // A restart or an upgrade has not failed because backups do.
+  const bool only_backups =
+      holds(cluster, "Degraded") && !has_troubled_servers(cluster) && !holds(cluster, "Stalled");
+  if (wrong && !only_backups && !view.warnings.empty() && lasts(view.warnings.front(), now)) {
     return badly(view.warnings.front().message);
   }
   const auto wanted = text_at(cluster, schema::kOpenBaoCluster.spec.version);
-  if (view.state != State::Ready) {
+  if (view.state != State::Ready && !(only_backups && holds(cluster, "Available"))) {
     return {End::NotYet, std::string(to_string(view.state)) + ": " + counts};
   }
   if (!same_version(wanted, read_status(cluster).release.version)) {
     return {End::NotYet, "the upgrade to " + std::string(wanted) + " has not begun yet"};
   }
-  return {End::Well, view.name + " is ready: " + counts + ", version " + view.version + "."};
+  return {End::Well,
+          view.name + " is ready: " + counts + ", version " + view.version + "." +
+              (only_backups ? " " + view.warnings.front().message : "")};
 }
 
 }  // namespace baokeeper::plugin

@@ -1,4 +1,5 @@
 // kubectl baokeeper status: reads what a page needs, all at the same time.
+#include "../at_work.hpp"
 #include "../kubectl/api_group.hpp"
 #include "../output/status_page.hpp"
 #include "../run.hpp"
@@ -72,9 +73,9 @@ std::map<std::string, Object> ask_servers(World& world,
 
 std::optional<Seen> look(World& world, const Request& request) {
   const std::string& name = request.names.front();
-  const auto answers = world.kubectl.run(std::vector<Call>{
-      {{"get", full_name(kube::kOpenBaoClusters), name, "--output=json"}},
-      {{"get", "pods", "--selector=openbao.org/cluster=" + name, "--output=json"}}});
+  const auto answers = world.kubectl.run(with_operator_calls(
+      {{{"get", full_name(kube::kOpenBaoClusters), name, "--output=json"}},
+       {{"get", "pods", "--selector=openbao.org/cluster=" + name, "--output=json"}}}));
   auto parsed = kube::parse_or_null(answers[0].out);
   Seen seen;
   seen.flags = repeated_flags(request);
@@ -83,6 +84,7 @@ std::optional<Seen> look(World& world, const Request& request) {
     return std::nullopt;
   }
   seen.cluster = std::move(parsed.get_object());
+  seen.absence = operator_absence(answers, kube::key_of(seen.cluster).namespace_);
   if (answers[1].ok()) {
     const auto pods = items_of(answers[1]);
     seen.servers =
@@ -114,15 +116,24 @@ std::optional<Page> page(World& world, const Request& request) {
   if (request.everywhere) {
     words.emplace_back("--all-namespaces");
   }
-  const auto answer = world.kubectl.run(std::move(words));
+  const auto answers = world.kubectl.run(with_operator_calls({Call{std::move(words)}}));
+  const Answer& answer = answers.front();
   if (!answer.ok()) {
     fail(world, explain(answer, "list the clusters", repeated_flags(request)));
     return std::nullopt;
   }
   const auto clusters = items_of(answer);
+  const bool of_one_namespace =
+      !request.everywhere && !clusters.empty() && clusters.front().is_object();
+  const std::string absence = operator_absence(
+      answers, of_one_namespace ? kube::key_of(clusters.front().get_object()).namespace_ : "");
   Page made;
   if (request.has("output") || request.has("watch")) {
-    made.data = json_line(status_list_json(clusters));
+    Object list = status_list_json(clusters);
+    if (!absence.empty()) {
+      list["notes"].emplace_array().emplace_back(absence);
+    }
+    made.data = json_line(list);
   }
   if (!clusters.empty()) {
     made.text = status_list(
@@ -135,6 +146,10 @@ std::optional<Page> page(World& world, const Request& request) {
                   "There are no clusters. The first one: " + manual_page("docs/quickstart.md"),
                   0)
             : "There are no clusters in this namespace. In all: kubectl baokeeper status -A\n";
+  }
+  if (!absence.empty()) {
+    made.text +=
+        "\n" + paragraph("", absence + " To " + absence_advice(repeated_flags(request)), 0);
   }
   return made;
 }
@@ -168,7 +183,15 @@ int run_status(World& world, const Request& request) {
     }
     const auto flags = repeated_flags(request);
     return follow(world, request, request.names.front(), [&](const Object& cluster, Time now) {
-      return judge_settled(cluster, now, flags);
+      Progress progress = judge_settled(cluster, now, flags);
+      // Other commands wait for something new. This one could take an old status for the end.
+      if (progress.end == Progress::End::Well &&
+          !operator_absence(world.kubectl.run(with_operator_calls({})),
+                            kube::key_of(cluster).namespace_)
+               .empty()) {
+        progress = {Progress::End::NotYet, "status says ready, but no operator is at work"};
+      }
+      return progress;
     });
   }
   if (request.has("watch")) {

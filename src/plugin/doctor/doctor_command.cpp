@@ -1,9 +1,8 @@
 // kubectl baokeeper doctor: asks for everything at the same time; findings.hpp judges the answers.
+#include "../at_work.hpp"
 #include "../kubectl/api_group.hpp"
 #include "../run.hpp"
 #include "findings.hpp"
-
-#include "baokeeper/base/duration.hpp"
 
 #include <algorithm>
 #include <ostream>
@@ -73,15 +72,6 @@ Finding about_rights(const std::vector<Answer>& answers, std::size_t first) {
                                    "Ask who manages this Kubernetes cluster for what you need."};
 }
 
-Time server_time(const Answer& who, Time otherwise) {
-  const auto parsed = kube::parse_or_null(who.out);
-  const auto time =
-      parsed.is_object()
-          ? parse_rfc3339(kube::text_at(parsed.get_object(), {"metadata", "creationTimestamp"}))
-          : Result<Time>();
-  return time ? *time : otherwise;
-}
-
 }  // namespace
 
 int run_doctor(World& world, const Request& request) {
@@ -97,13 +87,8 @@ int run_doctor(World& world, const Request& request) {
     return Call{std::move(words)};
   };
   std::vector<Call> calls{
-      list("deployments.apps",
-           {"--all-namespaces",
-            "--selector=app.kubernetes.io/name=openbao-operator,app.kubernetes.io/"
-            "component=controller"}),
-      list("leases.coordination.k8s.io",
-           {"--all-namespaces",
-            "--field-selector=metadata.name=openbao-controller-leader.openbao.org"}),
+      list_operator_deployments(),
+      list_operator_leases(),
       list("customresourcedefinitions.apiextensions.k8s.io",
            {full_name(kube::kOpenBaoClusters),
             full_name(kube::kOpenBaoRestores),
@@ -111,7 +96,7 @@ int run_doctor(World& world, const Request& request) {
       list(full_name(kube::kOpenBaoClusters),
            everywhere ? std::vector<std::string>{"--all-namespaces"} : std::vector<std::string>{}),
       list("storageclasses.storage.k8s.io", {}),
-      {{"auth", "whoami", "--output=json"}},
+      ask_server_time(),
       list("validatingadmissionpolicybindings.admissionregistration.k8s.io", {})};
   const std::size_t first_right = calls.size();
   for (const auto& right : rights()) {
@@ -130,12 +115,22 @@ int run_doctor(World& world, const Request& request) {
   }
   const array operators = objects_of(answers[0]);
   const array deployments = own_deployments(operators);
-  const array leases = objects_of(answers[1]);
-  const Time server = server_time(answers[5], now);
+  const array leases = leases_in_use(deployments, objects_of(answers[1]));
+  const Time server = server_time(answers[5]).value_or(now);
   Findings all;
   Findings others = look_at_other_operator(operators, objects_of(answers[6]));
   if (!deployments.empty() || others.empty()) {
     add(all, answers[0], "operator", look_at_operator(deployments, leases, server));
+  }
+  if (!answers[1].ok()) {
+    add(all, answers[1], "at work", {});
+  } else if (leases.empty() && std::ranges::any_of(deployments, [](const auto& one) {
+               return elects_leader(one.get_object());
+             })) {
+    all.push_back({Grade::Broken,
+                   "at work",
+                   "No operator has taken a Lease: none is at work.",
+                   "What the clusters report below may be old. The operator's log says why."});
   }
   std::move(others.begin(), others.end(), std::back_inserter(all));
   if (!answers[6].ok()) {

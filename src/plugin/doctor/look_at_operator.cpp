@@ -1,3 +1,4 @@
+#include "../at_work.hpp"
 #include "../kubectl/api_group.hpp"
 #include "../view.hpp"
 #include "findings.hpp"
@@ -42,7 +43,7 @@ Finding about_deployment(const Object& deployment) {
             named(deployment) + " is scaled to 0: nobody looks after the clusters.",
             "Raise the chart's value replicas if it is 0, or else: kubectl scale deployment " +
                 std::string(text_at(deployment, {"metadata", "name"})) + " -n " + where +
-                " --replicas=1"};
+                (elects_leader(deployment) ? " --replicas=2" : " --replicas=1")};
   }
   return {Grade::Broken,
           "operator",
@@ -70,20 +71,18 @@ Findings look_at_operator(const kube::json::array& deployments,
   for (const auto& item : leases) {
     const Object& lease = item.get_object();
     const auto renewed = parse_rfc3339(text_at(lease, {"spec", "renewTime"}));
-    const auto length =
-        std::chrono::seconds(number_at(lease, {"spec", "leaseDurationSeconds"}, 15));
-    if (renewed && now - *renewed <= 2 * length) {
+    if (is_lease_alive(lease, now)) {
       found.push_back(
           {Grade::Good, "at work", std::string(text_at(lease, {"spec", "holderIdentity"})), {}});
     } else {
-      found.push_back({Grade::Broken,
-                       "at work",
-                       "No operator has renewed its Lease" +
-                           (renewed ? " for " + span(now - *renewed) : std::string()) +
-                           ": none is at work.",
-                       "Its log says why: kubectl logs -n " +
-                           std::string(text_at(lease, {"metadata", "namespace"})) +
-                           " -l app.kubernetes.io/component=controller --tail=50"});
+      found.push_back(
+          {Grade::Broken,
+           "at work",
+           "No operator has renewed its Lease" +
+               (renewed ? " for " + span(now - *renewed) : std::string()) + ": none is at work.",
+           "What the clusters report below may be old. Its log says why: kubectl logs -n " +
+               std::string(text_at(lease, {"metadata", "namespace"})) +
+               " -l app.kubernetes.io/component=controller --tail=50"});
     }
   }
   return found;

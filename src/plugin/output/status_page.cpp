@@ -1,5 +1,6 @@
 #include "status_page.hpp"
 
+#include "../at_work.hpp"
 #include "cluster_status.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
@@ -121,6 +122,9 @@ std::string backup_text(const Object& cluster, Time now) {
                             : "the last " + std::to_string(failures) + " failed") +
              ": " + backup.last_failure_reason + ": " +
              as_sentence(harmless(backup.last_failure_message));
+    if (const auto retry = coming_backup_retry(cluster, now); retry && *retry > now) {
+      words += "\nit is tried again in " + span(*retry - now);
+    }
   }
   if (backup.blocked) {
     words += "\nwaits: " + as_sentence(harmless(backup.blocked->message));
@@ -205,6 +209,7 @@ View view_with_manifests(const Seen& seen) {
   view.warnings.insert(view.warnings.end(),
                        failing.begin(),
                        failing.begin() + std::min(kMostShown, std::ssize(failing)));
+  view.state = seen.absence.empty() ? view.state : State::Unknown;
   return view;
 }
 
@@ -213,6 +218,9 @@ View view_with_manifests(const Seen& seen) {
 std::string status_page(const Seen& seen, const Style& style) {
   const View view = view_with_manifests(seen);
   std::string text = heading(seen, view, style);
+  if (!seen.absence.empty()) {
+    text += paragraph("", seen.absence, 0);
+  }
   if (!seen.servers.empty()) {
     text += "\n" + servers_table(seen.servers);
   }
@@ -237,7 +245,10 @@ std::string status_page(const Seen& seen, const Style& style) {
     text += "\n" + paragraph("", note, 0);
   }
   return text + "\n" +
-         paragraph(style.strong("next:"), next_step(seen.cluster, view, seen.flags), 0);
+         paragraph(style.strong("next:"),
+                   seen.absence.empty() ? next_step(seen.cluster, view, seen.flags)
+                                        : absence_advice(seen.flags),
+                   0);
 }
 
 Object status_json(const Seen& seen) {
@@ -259,6 +270,10 @@ Object status_json(const Seen& seen) {
   }
   made["servers"] = std::move(servers);
   kube::json::array notes(seen.notes.begin(), seen.notes.end());
+  if (!seen.absence.empty()) {
+    notes.emplace_back(seen.absence);
+    made["next"] = absence_advice(seen.flags);
+  }
   made["notes"] = std::move(notes);
   return made;
 }

@@ -19,6 +19,7 @@ struct Seen {
   Time now;
   std::string flags;  // as view_of() takes them
   Manifests manifests;
+  std::string absence{};  // says that no operator is at work; "" if one may be
 };
 
 /// One line for each cluster of a list; with their namespaces where `everywhere`.

@@ -245,6 +245,34 @@ TEST_F(PluginCommands, BackupWaitsForItsOwn) {
   EXPECT_NE(stage.out.str().find("BucketMissing"), std::string::npos);
 }
 
+TEST_F(PluginCommands, BackupWaitsThroughARetry) {
+  stage.kubectl.answer("annotate openbaoclusters.openbao.org vault", Answer{});
+  there_is(backed_up());
+  there_is(with(backed_up(),
+                {"status", "backup"},
+                R"({"lastHandledManualTrigger":"0a1b2c3d","consecutiveFailures":1,
+          "lastFailureReason":"NodeLost","lastFailureTime":"2026-12-24T13:00:00Z"})"));
+  there_is(
+      with(backed_up(),
+           {"status", "backup"},
+           R"({"lastHandledManualTrigger":"0a1b2c3d","lastBackupTime":"2026-12-24T13:00:25Z"})"));
+  EXPECT_EQ(stage.run({"backup", "vault", "--wait"}), kDone);
+  EXPECT_NE(stage.out.str().find("another follows: NodeLost"), std::string::npos)
+      << stage.out.str();
+}
+
+TEST_F(PluginCommands, FailedBackupsAreAWarningAndFailNoOtherWait) {
+  const Object failing = with(ready_cluster(),
+                              {"status", "conditions"},
+                              R"([{"type":"Available","status":"True"},
+          {"type":"Degraded","status":"True","reason":"BackupFailed","message":"StoreFull.",
+           "lastTransitionTime":"2026-12-24T03:00:00Z"}])");
+  there_is(failing);
+  EXPECT_EQ(view_of(failing).state, State::Warning);
+  EXPECT_EQ(stage.run({"status", "vault", "--wait"}), kDone);
+  EXPECT_NE(stage.out.str().find("StoreFull."), std::string::npos) << stage.out.str();
+}
+
 TEST_F(PluginCommands, BackupWaitsThroughAnotherProblemWhoseMessageNamesSpecBackup) {
   stage.kubectl.answer("annotate openbaoclusters.openbao.org vault", Answer{});
   there_is(
@@ -405,7 +433,7 @@ TEST_F(PluginCommands, StatusOfAllClustersAsksOnceAndForTheGroupAtTheSameTime) {
   list["items"] = kube::json::array{ready_cluster()};
   stage.kubectl.answer("get openbaoclusters.openbao.org --output=json", list);
   EXPECT_EQ(stage.run({"status"}), kDone);
-  EXPECT_EQ(stage.kubectl.lines.size(), 2U);
+  EXPECT_EQ(stage.kubectl.lines.size(), 5U);  // three are about the operator
   EXPECT_EQ(stage.kubectl.times, 1);
   EXPECT_NE(stage.out.str().find("vault  Ready  3/3    2.6.2"), std::string::npos)
       << stage.out.str();
