@@ -235,7 +235,7 @@ json::object kept_annotations(const Object& object, Annotations which) {
   return result;
 }
 
-/// Conditions of a pod that the scheduler and the kubelet set and a decision reads.
+/// Conditions of a pod that a decision reads.
 void keep_pod_conditions(Object& pod) {
   auto* status = pod.if_contains("status");
   auto* conditions = status != nullptr && status->is_object()
@@ -248,7 +248,8 @@ void keep_pod_conditions(Object& pod) {
   for (const auto& condition : conditions->get_array()) {
     const auto* object = condition.if_object();
     const auto type = object != nullptr ? text_at(*object, {"type"}) : std::string_view();
-    if (type == "Ready" || type == "PodScheduled") {
+    if (type == "Ready" || type == "ContainersReady" || type == "PodScheduled" ||
+        type == "DisruptionTarget") {
       kept.push_back(condition);
     }
   }

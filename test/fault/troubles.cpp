@@ -21,6 +21,8 @@ void Troubles::note(const std::string& command) {
       {"image", "image {} there"},
       {"link", "link back"},
       {"needs-memory", "needs-memory {}"},
+      {"node", "node {} back"},
+      {"over-quota", "over-quota"},
       {"old-server", "old-server {} start"},
       {"refuse", "refuse"},
       {"refuse-keys", "refuse-keys no"},

@@ -4,7 +4,7 @@ target_sources(scenario PRIVATE commands/people_commands.cpp commands/velero.cpp
 target_sources(scenario PRIVATE commands/setup_commands.cpp commands/management_commands.cpp)
 target_sources(scenario PRIVATE commands/change_commands.cpp commands/access_commands.cpp commands/worst_day_commands.cpp)
 target_sources(scenario PRIVATE witness.cpp commands/rehearsal_commands.cpp)
-target_sources(scenario PRIVATE commands/warning_commands.cpp)
+target_sources(scenario PRIVATE commands/warning_commands.cpp commands/node_commands.cpp)
 target_include_directories(scenario PUBLIC ${CMAKE_SOURCE_DIR}/test)
 target_link_libraries(scenario PUBLIC baokeeper_app sim_bao sim_kube sim_objectstore)
 

@@ -81,6 +81,9 @@ bool is_rehearsal_copy(const kube::Object& cluster) {
 
 Invariants::Invariants(World& world) : world_(world) {
   observer_ = world_.server.store().observe([this](const sim::Change& change) {
+    if (world_.nodes().is_acting()) {
+      return;  // an eviction is not by our hand
+    }
     const auto& finalizers = kube::at(*change.object, {"metadata", "finalizers"});
     if (finalizers.is_array() && std::ranges::count(finalizers.get_array(), "orphan") > 0) {
       leave_pods_.emplace(kube::uid_of(*change.object));

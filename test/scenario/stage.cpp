@@ -3,6 +3,7 @@
 #include "scenario/commands/access_commands.hpp"
 #include "scenario/commands/change_commands.hpp"
 #include "scenario/commands/management_commands.hpp"
+#include "scenario/commands/node_commands.hpp"
 #include "scenario/commands/rehearsal_commands.hpp"
 #include "scenario/commands/setup_commands.hpp"
 #include "scenario/commands/warning_commands.hpp"
@@ -240,6 +241,7 @@ std::string Stage::perform(const std::string& line) {
     trace = trace ? trace : perform_management(world_, name, arguments);
     trace = trace ? trace : watches_.perform(name, arguments);
     trace = trace ? trace : perform_setup_command(*this, name, arguments);
+    trace = trace ? trace : perform_node_command(*this, name, arguments);
     trace = trace ? trace : perform_rehearsal_command(*this, name, arguments);
     trace = trace ? trace : perform_warning_command(*this, name, arguments);
     trace = trace ? trace : perform_worst_day(*this, name, arguments);

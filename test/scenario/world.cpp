@@ -48,6 +48,7 @@ World::World() {
              {});
   controllers_ = std::make_unique<sim::Controllers>(server);
   kubelet_ = std::make_unique<sim::Kubelet>(context, node_api, fleet);
+  workers_ = std::make_unique<sim::Nodes>(server, nodes_, fleet, *kubelet_, controllers_->jobs);
   kubelet_->objects = &objects;
   kubelet_->provides = [this](const kube::Object& claim) {
     return controllers_->claims.can_be_met(claim);

@@ -6,6 +6,7 @@
 #include "sim/bao/client.hpp"
 #include "sim/bao/fleet.hpp"
 #include "sim/bao/node/kubelet.hpp"
+#include "sim/bao/node/nodes.hpp"
 #include "sim/kube/api_client.hpp"
 #include "sim/kube/api_server.hpp"
 #include "sim/kube/controllers/controllers.hpp"
@@ -102,6 +103,7 @@ class World {
     return server.object({resource, {kNamespace, name}});
   }
   sim::Kubelet& kubelet() { return *kubelet_; }
+  sim::Nodes& nodes() { return *workers_; }
   sim::Controllers& controllers() { return *controllers_; }
 
   static constexpr const char* kNamespace = "ns";
@@ -116,6 +118,7 @@ class World {
   std::unique_ptr<sim::Controllers> controllers_;
   std::unique_ptr<sim::Kubelet> kubelet_;
   async::TaskGroup nodes_{context};
+  std::unique_ptr<sim::Nodes> workers_;
   std::unique_ptr<OperatorLife> life_;
   std::unique_ptr<OperatorLife> deposed_;
   std::vector<sim::JournalEntry> past_;

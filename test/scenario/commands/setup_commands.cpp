@@ -32,6 +32,19 @@ std::string gets_snapshot(Stage& stage, std::istringstream& arguments) {
   return {};
 }
 
+/// over-quota [POD...]: a rate limit quota that exempts no path refuses every request to these
+/// servers, and to no others. Their own probes come from another address, and pass.
+std::string over_quota(Stage& stage, std::istringstream& arguments) {
+  const std::string pods = " " + rest_of(arguments) + " ";
+  sim::Fleet& fleet = stage.world().fleet;
+  for (const std::string& cluster : fleet.clusters()) {
+    for (sim::Server* server : fleet.servers(cluster)) {
+      server->over_quota = pods.find(" " + server->node_id() + " ") != std::string::npos;
+    }
+  }
+  return {};
+}
+
 }  // namespace
 
 std::optional<std::string> perform_setup_command(Stage& stage,
@@ -42,6 +55,9 @@ std::optional<std::string> perform_setup_command(Stage& stage,
   }
   if (name == "gets-snapshot") {
     return gets_snapshot(stage, arguments);
+  }
+  if (name == "over-quota") {
+    return over_quota(stage, arguments);
   }
   return std::nullopt;
 }

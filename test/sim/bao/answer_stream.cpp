@@ -33,7 +33,8 @@ bool AnswerStream::broken() const {
 async::Task<Result<std::string>> AnswerStream::next() {
   auto& clock = fleet_.timeline().clock();
   co_await clock.sleep_for(fault_ == StreamFault::Slow ? async::Duration(kSlowPause) : kPause);
-  if (fault_ == StreamFault::Stall && at_ >= body_.size() / 2) {
+  if ((fault_ == StreamFault::Stall && at_ >= body_.size() / 2) ||
+      !fleet_.find(server_)->island.empty()) {
     co_await clock.sleep_for(kForEver);
   }
   if (at_ < body_.size() && broken()) {

@@ -126,7 +126,8 @@ async::Task<Result<bao::Answer>> BaoClient::exchange(bao::Request request, std::
   if (!server && fleet_.refuses(request.at.address)) {
     co_return unreachable(request, "connection refused");
   }
-  if (!server || (fleet_.is_link_cut() && request.at.cluster.ends_with(" (peer)"))) {
+  if (!server || !server->island.empty() ||
+      (fleet_.is_link_cut() && request.at.cluster.ends_with(" (peer)"))) {
     co_await clock.sleep_for(kConnectTimeout);
     co_return unreachable(request, "no answer");
   }
@@ -176,8 +177,8 @@ async::Task<Result<bao::Answer>> BaoClient::exchange(bao::Request request, std::
   auto answer =
       co_await async::with_deadline(clock, clock.now() + request.timeout, std::move(operation));
   co_await clock.sleep_for(kHalfRoundTrip);
-  const bool gone =
-      server->incarnation != incarnation || server->process != Server::Process::Serving;
+  const bool gone = !server->island.empty() || server->incarnation != incarnation ||
+                    server->process != Server::Process::Serving;
   if (!answer.ok() || gone) {
     co_return unanswered(request);
   }

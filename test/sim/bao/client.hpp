@@ -66,6 +66,7 @@ class BaoClient final : public bao::ApiClient, private bao::Transport {
   const std::vector<BaoCall>& journal() const { return journal_; }
   void clear_journal() { journal_.clear(); }
 
+  bao::Transport& transport() { return *this; }
   /// A request of any kind, for what bao::Client has no function for: "PUT kv/a {...}".
   async::Task<Result<bao::Answer>> request(bao::Request request) {
     return send(std::move(request));

@@ -243,6 +243,17 @@ bool Fleet::is_open(const DataDirectory& data) const {
 
 void Fleet::cut_link(bool cut) {
   link_is_cut_ = cut;
+  network_changed();
+}
+
+void Fleet::isolate(const std::string& key, std::string node) {
+  if (auto* server = find(key)) {
+    server->island = std::move(node);
+    network_changed();
+  }
+}
+
+void Fleet::network_changed() {
   for (const auto& group : groups_) {
     group->evaluate();
   }
@@ -468,6 +479,7 @@ void Fleet::give_up_volumes(const std::string& cluster) {
 void Fleet::forget(const std::string& key) {
   kill(key);
   if (auto* server = find(key)) {
+    server->island.clear();
     server->spec.address.clear();
     server->spec.names.clear();
     server->spec.data = std::make_shared<DataDirectory>();
@@ -560,7 +572,8 @@ Server* Fleet::at(const std::string& address) {
     const auto is_below = [&address](const std::string& name) {
       return name.substr(name.find('.') + 1) == address;
     };
-    if (server->serving() && std::ranges::any_of(server->spec.names, is_below)) {
+    if (server->serving() && server->island.empty() &&
+        std::ranges::any_of(server->spec.names, is_below)) {
       return server.get();
     }
   }

@@ -90,6 +90,8 @@ class Fleet {
   bool is_open(const DataDirectory& data) const;
   /// While it is cut, servers and operators reach only the servers of their own cluster.
   void cut_link(bool cut);
+  /// It reaches only the servers of that node from now on; "" = everybody again.
+  void isolate(const std::string& key, std::string node);
   bool is_link_cut() const { return link_is_cut_; }
   /// A new token of the root policy, stored in the group.
   std::string root_token(RaftGroup& group, Index index);
@@ -124,6 +126,7 @@ class Fleet {
   Server* join_target(Server& server);
   void receive_keys(Server& server);
   void unseal(Server& server);
+  void network_changed();
   void rewrap(Server& active);
   void changed(Server& server);
   void fail_start(Server& server, std::string message);

@@ -75,6 +75,8 @@ struct Server {
   std::string error_as_leader;  // why it gave up when it won an election, since it started
   bool stale_cache = false;     // it got a snapshot as a standby, and has not led since
   int leases = 0;               // as its metrics show them
+  std::string island;           // its node while that is dead or cut off; else ""
+  bool over_quota = false;      // a rate limit refuses every request, sys/health too
   int exit_code = 0;
   std::string exit_message;
 
@@ -83,7 +85,8 @@ struct Server {
   bool serving() const { return process == Process::Serving && !hung; }
   /// Servers of different clusters are at different sites.
   bool reaches(const Server& other) const {
-    return link_is_cut == nullptr || !*link_is_cut || spec.cluster == other.spec.cluster;
+    return island == other.island &&
+           (link_is_cut == nullptr || !*link_is_cut || spec.cluster == other.spec.cluster);
   }
   /// Whether it takes part in Raft.
   bool participates() const { return serving() && unsealed; }

@@ -88,6 +88,9 @@ async::Task<bao::Answer> ServerApi::answer(Call call) {
   if (server->restoring_until > fleet_.timeline().now() && !always) {
     co_await fleet_.timeline().clock().sleep_until(server->restoring_until);
   }
+  if (server->over_quota && server->unsealed) {
+    co_return error(429, fmt::format("request path \"{}\": rate limit quota exceeded", call.path));
+  }
   if (call.path == "sys/health") {
     co_return health(*server);
   }
@@ -834,7 +837,8 @@ std::optional<bao::Answer> ServerApi::refuse(const Server& server, const Call& c
 }
 
 std::optional<bao::Answer> ServerApi::without_leader(const Server& server) const {
-  if (server.data().group->leader()) {
+  if (const Server* leading = server.data().group->leader();
+      leading != nullptr && leading->island == server.island) {
     return std::nullopt;
   }
   if (server.known_leader.empty()) {

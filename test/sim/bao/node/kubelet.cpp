@@ -274,6 +274,14 @@ void Kubelet::wake(const std::string& pod_key) {
   }
 }
 
+void Kubelet::node_changed(const std::string& node) {
+  for (const auto& [name, worker] : workers_) {
+    if (worker->node() == node) {
+      worker->node_changed();
+    }
+  }
+}
+
 Unchanging& Kubelet::known_at(const std::string& node) {
   std::set<std::string> mounted;
   for (const auto& [name, worker] : workers_) {

@@ -24,6 +24,7 @@
 
 namespace baokeeper::sim {
 
+class Nodes;
 class PodWorker;
 
 class Kubelet {
@@ -70,6 +71,10 @@ class Kubelet {
   std::map<std::string, std::string> needed_to_lead;
   /// By version: the difference that the examiner of a rehearsal finds in a copy of it.
   std::map<std::string, std::string> breaks;
+  /// Null: no node ever fails.
+  Nodes* nodes = nullptr;
+  /// That node has died, is cut off, or is back.
+  void node_changed(const std::string& node);
   /// Every pod from now on goes to the same node.
   void keep_one_node() { options_.nodes = 1; }
   /// The data directory of a claim, or null.

@@ -3,6 +3,7 @@
 #include "sim/bao/audit.hpp"
 #include "sim/bao/node/examiner.hpp"
 #include "sim/bao/node/isolation.hpp"
+#include "sim/bao/node/nodes.hpp"
 #include "sim/bao/node/probe_schedule.hpp"
 #include "sim/bao/node/volume_program.hpp"
 #include "sim/kube/controllers/job_controller.hpp"
@@ -63,13 +64,49 @@ PodWorker::PodWorker(Kubelet& kubelet, kube::Object pod)
 }
 
 void PodWorker::update(kube::Object pod) {
+  if (is_silent()) {
+    unheard_ = std::move(pod);
+    return;
+  }
   pod_ = std::move(pod);
   wake();
 }
 
+// On a node that is cut off a Job runs on. Any other pod may get a successor of its name, and the
+// simulation has room for only one of the two.
 void PodWorker::gone() {
-  gone_ = true;
+  unheard_gone_ = is_silent() && !kubelet_.nodes->is_off(node_) &&
+                  !controlling(kube::kJobs, pod_).key.name.empty();
+  gone_ = !unheard_gone_;
   wake();
+}
+
+void PodWorker::node_changed() {
+  if (kubelet_.nodes->is_off(node_)) {
+    powered_off_ = true;
+    kubelet_.fleet_.kill(key());
+  }
+  kubelet_.fleet_.isolate(key(), is_silent() ? node_ : "");
+  if (!is_silent()) {
+    pod_ = std::exchange(unheard_, std::nullopt).value_or(pod_);
+    gone_ = gone_ || unheard_gone_;
+    if (kube::text_at(pod_, {"status", "phase"}) == "Running") {
+      state_.ready_since = kubelet_.clock_.wall_now();
+      published_.clear();  // others may have written to it
+    }
+  }
+  wake();
+}
+
+bool PodWorker::is_silent() const {
+  return kubelet_.nodes != nullptr && kubelet_.nodes->is_silent(node_);
+}
+
+async::Task<void> PodWorker::await_node() {
+  while (is_silent() && !gone_) {
+    woken_ = false;
+    co_await wait_until(async::TimePoint::max());
+  }
 }
 
 void PodWorker::wake() {
@@ -87,6 +124,7 @@ async::Task<void> PodWorker::run(std::shared_ptr<PodWorker> self) {
 
 async::Task<void> PodWorker::live() {
   co_await bind();
+  co_await await_node();
   co_await mount();
   if (container_ == kServerContainer) {
     co_await serve();
@@ -145,6 +183,18 @@ async::Task<void> PodWorker::bind() {
       continue;
     }
     const auto node = kubelet_.node_for(kube::key_of(pod_).name);
+    if (kubelet_.nodes != nullptr && !kubelet_.nodes->empty()) {
+      const auto chosen = kubelet_.nodes->schedule(pod_, node);
+      state_.scheduled = chosen.ok();
+      if (chosen.ok()) {
+        node_ = *chosen;
+        co_return;
+      }
+      state_.unschedulable = chosen.error().message;
+      co_await publish();
+      co_await pause(kubelet_.options_.retry);
+      continue;
+    }
     kube::Object patch{{"spec", json::object{{"nodeName", node}}}};
     const auto bound = co_await kubelet_.api_.merge_patch(ref(), patch, kube::WriteOptions{});
     if (bound.ok()) {
@@ -251,6 +301,7 @@ async::Task<void> PodWorker::serve() {
     }
     co_await await_turn();
     co_await pause(watchdog_.sits_out_until - kubelet_.clock_.now());
+    co_await await_node();
     if (stopping() || wanted_image() != image) {
       continue;
     }
@@ -281,6 +332,7 @@ async::Task<std::string> PodWorker::pull() {
     co_await publish();
     co_await pause(*duration);
   }
+  co_await await_node();
   kubelet_.images_.pulled(node_, image);
   co_return stopping() || wanted_image() != image ? "" : image;
 }
@@ -419,7 +471,7 @@ async::TimePoint PodWorker::probe_readiness(const Server& server) {
   const auto& container = container_of(pod_, container_);
   auto& state = state_.container;
   const auto status = Fleet::health_status(server);
-  const bool healthy = watchdog_.not_serving.empty() &&
+  const bool healthy = (watchdog_.not_serving.empty() || watchdog_.stays_ready) &&
                        (status == 200 || (status == 429 && held_until_ <= now &&
                                           (!server.stale_cache || kubelet_.earlier_release)));
   if (healthy != healthy_) {
@@ -495,6 +547,7 @@ async::Task<void> PodWorker::run_other() {
     container.waiting.clear();
     container.started_at = state_.ready_since = kubelet_.clock_.wall_now();
     container.started = container.ready = true;
+    powered_off_ = false;
     co_await publish();
     auto running = run_container();
     const auto end = co_await std::move(running);
@@ -505,6 +558,7 @@ async::Task<void> PodWorker::run_other() {
                                                        .started_at = container.started_at,
                                                        .finished_at = kubelet_.clock_.wall_now()};
     state_.phase = end.exit_code == 0 ? "Succeeded" : "Failed";
+    co_await await_node();
     co_await publish();
     while (!stopping()) {
       woken_ = false;
@@ -520,12 +574,15 @@ async::Task<ProgramEnd> PodWorker::run_container() {
   container.spawn("container " + container_, run_program_into(end));
   auto waiting = until_ended(end);
   co_await container.close_after(std::move(waiting));
-  co_return end.value_or(ProgramEnd{.exit_code = 143, .message = {}});
+  co_return end.value_or(ProgramEnd{.exit_code = powered_off_ ? 255 : 143, .message = {}});
 }
 
 async::Task<void> PodWorker::until_ended(const std::optional<ProgramEnd>& end) {
-  while (!end && !stopping()) {
+  while (!end && !stopping() && !powered_off_) {
     woken_ = false;
+    if (published_.empty()) {
+      co_await publish();
+    }
     co_await wait_until(async::TimePoint::max());
   }
 }
@@ -547,13 +604,16 @@ async::Task<void> PodWorker::run_program_into(std::optional<ProgramEnd>& end) {
     wake();
     co_return;
   }
+  NodeLink* link = kubelet_.nodes == nullptr ? nullptr : &kubelet_.nodes->link_of(node_);
+  kube::Api& api = link == nullptr ? kubelet_.api_ : link->kubernetes;
+  bao::Client& servers = link == nullptr ? static_cast<bao::Client&>(kubelet_.executors_) : *link;
   auto running =
       is_volume_pod(pod_)      ? run_volume_program(kubelet_, kubelet_.api_, kubelet_.fleet_, pod_)
       : kubelet_.run_other_pod ? kubelet_.run_other_pod(pod_, files_)
                                : run_program(Machine{.context = kubelet_.context_,
                                                      .clock = kubelet_.clock_,
-                                                     .api = kubelet_.api_,
-                                                     .bao = kubelet_.executors_,
+                                                     .api = api,
+                                                     .bao = servers,
                                                      .version = kubelet_.version_of(wanted_image()),
                                                      .objects = kubelet_.objects},
                                              pod_,
@@ -563,6 +623,7 @@ async::Task<void> PodWorker::run_program_into(std::optional<ProgramEnd>& end) {
 }
 
 async::Task<void> PodWorker::finish() {
+  co_await await_node();
   if (container_ == kServerContainer) {
     kubelet_.fleet_.forget(key());
   }
@@ -585,7 +646,7 @@ async::Task<void> PodWorker::publish() {
   auto status = pod_status(state_, container_);
   add_isolation_status(state_.isolation, status);
   add_sidecar_status(pod_, status);
-  if (gone_ || status == published_) {
+  if (gone_ || is_silent() || status == published_) {
     co_return;
   }
   kube::Object patch{{"status", status}};
@@ -604,7 +665,7 @@ async::Task<void> PodWorker::publish() {
 // The server itself writes these; a server that was killed leaves the last ones behind.
 async::Task<void> PodWorker::publish_labels(const Server& server) {
   const auto status = Fleet::health_status(server);
-  if (!server.config.service_registration || status == 0 || gone_) {
+  if (!server.config.service_registration || status == 0 || gone_ || is_silent()) {
     co_return;
   }
   const auto text = [](bool value) { return value ? "true" : "false"; };
@@ -632,7 +693,7 @@ async::Task<void> PodWorker::publish_report(const Server& server) {
       without_secrets(as_standby ? setup_failure(server)->error : server.error_as_leader);
   const std::string news = (server.stale_cache ? "stale\n" : "") + error + watchdog_.not_serving +
                            watchdog_.seal_error + watchdog_.leader_killed;
-  if (news == reported_ || kubelet_.earlier_release || gone_) {
+  if (news == reported_ || kubelet_.earlier_release || gone_ || is_silent()) {
     co_return;
   }
   const auto value = [this](bool holds, std::string_view text) {

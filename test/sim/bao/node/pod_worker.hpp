@@ -28,6 +28,8 @@ class PodWorker {
   void gone();
   /// Something about its server changed.
   void wake();
+  /// Its node has died, is cut off, or is back.
+  void node_changed();
   /// `self` keeps it alive.
   static async::Task<void> run(std::shared_ptr<PodWorker> self);
 
@@ -59,6 +61,7 @@ class PodWorker {
   async::Task<void> until_ended(const std::optional<ProgramEnd>& end);
   async::Task<void> run_program_into(std::optional<ProgramEnd>& end);
   async::Task<void> finish();
+  async::Task<void> await_node();
   async::Task<void> publish();
   async::Task<void> publish_labels(const Server& server);
   async::Task<void> publish_report(const Server& server);
@@ -70,6 +73,7 @@ class PodWorker {
   async::TimePoint probe_readiness(const Server& server);
   void record_exit(const Server& server);
   bool stopping() const;
+  bool is_silent() const;
   std::string wanted_image() const;
   std::string key() const;
   kube::Ref ref() const;
@@ -81,6 +85,10 @@ class PodWorker {
   std::string container_;
   std::string node_;
   bool gone_ = false;
+  /// What its kubelet has not heard of, because the node is silent.
+  std::optional<kube::Object> unheard_;
+  bool unheard_gone_ = false;
+  bool powered_off_ = false;  // since its container started
   bool woken_ = false;
   PodFiles files_;
   std::shared_ptr<DataDirectory> data_;

@@ -18,7 +18,8 @@ pod::Succession succession_of(Fleet& fleet, const Server& leader) {
   for (const Member& member : leader.data().group->configuration()) {
     succession.voters += member.voter ? 1 : 0;
     for (const Server* other : fleet.servers(leader.spec.cluster)) {
-      const bool able = other->participates() && other->hang == Server::Hang::None;
+      const bool able =
+          other->participates() && other->reaches(leader) && other->hang == Server::Hang::None;
       succession.able += member.voter && other->node_id() == member.node_id && able ? 1 : 0;
     }
   }
@@ -57,6 +58,11 @@ async::TimePoint Watchdog::look(Fleet& fleet, Server& server, bool may_kill, boo
   not_serving = server.hang == Server::Hang::Disk
                     ? "a write to its data volume data-" + server.node_id() + " does not return"
                     : "a write to audit device log (/var/log/audit.log) does not return";
+  const auto passes = [&server](const Server* other) {
+    return other->participates() && other->reaches(server) && other->hang == Server::Hang::None;
+  };
+  stays_ready = (server.hang == Server::Hang::Disk && Fleet::is_active(server)) ||
+                std::ranges::none_of(fleet.servers(server.spec.cluster), passes);
   if (ending) {
     fleet.kill(server.spec.key);
   } else if (Fleet::is_active(server) && now >= fails_at + pod::kTimeToConfirm) {

@@ -19,6 +19,7 @@ class Watchdog {
   std::string not_serving;
   std::string seal_error;
   std::string leader_killed;  // with its time
+  bool stays_ready = false;   // it fails a check, but leads and answers reads, or all fail
   async::TimePoint sits_out_until{};
 
  private:

@@ -68,6 +68,11 @@ void JobController::notice(const Change& change) {
   } else if (change.ref.resource == kube::kPods) {
     const auto owner = controlling(kube::kJobs, *change.object);
     if (!owner.key.name.empty()) {
+      const Object& pod = *change.object;
+      if (counts_deleted_pods && kube::text_at(pod, {"status", "phase"}) != "Succeeded" &&
+          (change.type == Change::Type::Deleted || kube::is_deleting(pod))) {
+        deleted_pods_[std::string(kube::controller_uid_of(pod))].emplace(kube::uid_of(pod));
+      }
       enqueue(owner);
     }
   }
@@ -125,9 +130,13 @@ void JobController::reconcile(const Ref& ref) {
 
 JobController::Count JobController::count_pods(const Object& job) const {
   Count count;
+  const auto found = deleted_pods_.find(std::string(kube::uid_of(job)));
+  const auto deleted = found == deleted_pods_.end() ? std::set<std::string>() : found->second;
+  count.failed = std::ssize(deleted);
   const std::string ns(kube::text_at(job, {"metadata", "namespace"}));
   for (const auto& pod : server_.store().list(kube::kPods, ns)) {
-    if (kube::controller_uid_of(*pod) != kube::uid_of(job)) {
+    if (kube::controller_uid_of(*pod) != kube::uid_of(job) ||
+        deleted.contains(std::string(kube::uid_of(*pod)))) {
       continue;
     }
     const auto phase = kube::text_at(*pod, {"status", "phase"});
@@ -172,6 +181,16 @@ void JobController::start_pod(const Object& job, int attempt) {
 
 async::Task<void> JobController::play_pod(Ref pod, JobOutcome ends) {
   co_await server_.clock().sleep_for(ends.after);
+  const auto text_of_pod = [&](std::string_view part, std::string_view member) {
+    const auto object = server_.object(pod);
+    return std::string(kube::text_at(object, {part, member}));
+  };
+  while (is_silent && is_silent(text_of_pod("spec", "nodeName"))) {
+    co_await server_.clock().sleep_for(5s);
+    if (text_of_pod("status", "phase") == "Failed") {
+      co_return;  // its node has restarted
+    }
+  }
   const json::object terminated{{"exitCode", ends.succeeded ? 0 : ends.exit_code},
                                 {"reason", ends.succeeded ? "Completed" : "Error"},
                                 {"message", ends.message},
@@ -201,12 +220,14 @@ void JobController::finish(const Ref& ref,
                            const Count& count) {
   const auto now = server_.timestamp();
   const bool complete = type == "Complete";
+  bool terminating = false;
   if (!complete) {
     const std::string uid(kube::uid_of(server_.object(ref)));
     for (const auto& pod : server_.store().list(kube::kPods, ref.key.namespace_)) {
       const auto phase = kube::text_at(*pod, {"status", "phase"});
       if (kube::controller_uid_of(*pod) == uid && phase != "Succeeded" && phase != "Failed") {
         server_.remove({kube::kPods, kube::key_of(*pod)});
+        terminating = counts_deleted_pods;
       }
     }
   }
@@ -223,6 +244,9 @@ void JobController::finish(const Ref& ref,
                                             {"message", ""},
                                             {"lastProbeTime", now},
                                             {"lastTransitionTime", now}});
+        }
+        if (terminating) {
+          conditions.pop_back();
         }
         status["conditions"] = std::move(conditions);
         if (complete) {

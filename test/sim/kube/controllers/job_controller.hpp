@@ -7,6 +7,7 @@
 #include "sim/kube/controllers/controller.hpp"
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -31,6 +32,11 @@ class JobController final : public Controller {
   /// How the next pod of `job` ends; nullopt leaves it to the simulated node. `attempt` counts
   /// from 1. Empty by default.
   std::function<std::optional<JobOutcome>(const Object& job, int attempt)> outcome;
+  /// Whether that node reports nothing, so that no pod ends there. May be empty.
+  std::function<bool(const std::string& node)> is_silent;
+  /// A pod that is deleted has failed, and its Job fails only when no pod is Terminating any more.
+  /// Off, such a pod just gets a successor.
+  bool counts_deleted_pods = false;
 
  private:
   struct Count;
@@ -45,6 +51,7 @@ class JobController final : public Controller {
   void expire(const Ref& ref, const Object& job);
 
   async::TaskGroup& players_;
+  std::map<std::string, std::set<std::string>> deleted_pods_;  // UIDs, by the UID of their Job
 };
 
 }  // namespace baokeeper::sim

@@ -1,0 +1,116 @@
+#include "scenario/commands/node_commands.hpp"
+
+#include "scenario/reading.hpp"
+#include "scenario/stage.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <stdexcept>
+
+namespace baokeeper::scenario {
+namespace {
+
+/// A story that names no workers has three, in three zones.
+sim::Nodes& workers_of(Stage& stage) {
+  sim::Nodes& nodes = stage.world().nodes();
+  if (nodes.empty()) {
+    for (const auto* zone : {"a", "b", "c"}) {
+      nodes.add(zone);
+    }
+  }
+  return nodes;
+}
+
+/// workers ZONE...: one more worker in each of these zones. They are called node-0, node-1 and on.
+std::string add_workers(Stage& stage, std::istringstream& arguments) {
+  for (std::string zone; arguments >> zone;) {
+    stage.world().nodes().add(zone);
+  }
+  return {};
+}
+
+/// volumes-bound zone|host|nowhere: where a volume can be mounted after its first use.
+std::string volumes_bound(Stage& stage, std::istringstream& arguments) {
+  static const std::map<std::string, std::string> labels = {
+      {"zone", sim::Nodes::kZoneLabel}, {"host", sim::Nodes::kHostLabel}, {"nowhere", ""}};
+  workers_of(stage).volume_label = labels.at(rest_of(arguments));
+  return {};
+}
+
+/// jobs-go-to NODE: the scheduler prefers it for every pod that has no volume.
+std::string jobs_go_to(Stage& stage, std::istringstream& arguments) {
+  arguments >> workers_of(stage).favourite;
+  return {};
+}
+
+/// node NODE dies | cut-off | drained [LIMIT] | back | deleted | replaced. A drain is waited for,
+/// by default for five minutes, and goes on until the node is back. A node that is replaced is
+/// deleted, and a new one comes in its zone.
+std::string node_event(Stage& stage, std::istringstream& arguments) {
+  sim::Nodes& nodes = workers_of(stage);
+  std::string node, what, limit = "5m";
+  arguments >> node >> what >> limit;
+  if (!nodes.has(node)) {
+    throw std::runtime_error("no such node: " + node);
+  }
+  if (what == "dies") {
+    nodes.power_off(node);
+  } else if (what == "cut-off") {
+    nodes.cut_off(node);
+  } else if (what == "back") {
+    nodes.bring_back(node);
+  } else if (what == "deleted") {
+    nodes.remove(node);
+  } else if (what == "replaced") {
+    nodes.remove(node);
+    nodes.add(nodes.zone_of(node));
+  } else if (what == "drained") {
+    nodes.drain(node);
+    if (duration_of(limit) > async::Duration::zero() &&
+        !stage.wait([&] { return nodes.undrained(node).empty(); }, duration_of(limit))) {
+      return fmt::format("the drain waits for {}\n", fmt::join(nodes.undrained(node), " "));
+    }
+  } else {
+    throw std::runtime_error("what happens to the node? " + what);
+  }
+  return {};
+}
+
+/// placement: the node of each server's pod, and what Kubernetes knows of that pod.
+std::string show_placement(Stage& stage, std::istringstream& /*arguments*/) {
+  std::string text;
+  for (const auto& pod : stage.world().server.store().list(kube::kPods, World::kNamespace)) {
+    if (sim::controlling(kube::kStatefulSets, *pod).key.name.empty()) {
+      continue;
+    }
+    const bool ready = std::ranges::any_of(
+        kube::array_at(*pod, {"status", "conditions"}),
+        [](const auto& one) { return one.at("type") == "Ready" && one.at("status") == "True"; });
+    const auto node = kube::text_at(*pod, {"spec", "nodeName"});
+    text += fmt::format("{} on {}: {}{}{}\n",
+                        kube::key_of(*pod).name,
+                        node.empty() ? "no node" : node,
+                        ready ? "Ready" : "not Ready",
+                        kube::label_of(*pod, "openbao-active") == "true" ? ", active" : "",
+                        kube::is_deleting(*pod) ? ", Terminating" : "");
+  }
+  return text;
+}
+
+}  // namespace
+
+std::optional<std::string> perform_node_command(Stage& stage,
+                                                const std::string& name,
+                                                std::istringstream& arguments) {
+  using Command = std::string (*)(Stage&, std::istringstream&);
+  static const std::map<std::string, Command> commands = {{"workers", add_workers},
+                                                          {"volumes-bound", volumes_bound},
+                                                          {"jobs-go-to", jobs_go_to},
+                                                          {"node", node_event},
+                                                          {"placement", show_placement}};
+  const auto found = commands.find(name);
+  return found == commands.end() ? std::nullopt : std::optional(found->second(stage, arguments));
+}
+
+}  // namespace baokeeper::scenario
