@@ -64,7 +64,8 @@ async::Task<Outcome> unused(kube::Api& api, std::string ns, std::set<std::string
   co_return Outcome{};
 }
 
-/// One volume, if it is there and this cluster's.
+}  // namespace
+
 async::Task<Outcome> delete_volume(const Services& services, api::Cluster cluster, kube::Ref ref) {
   const auto live = co_await services.api.get(ref);
   if (live.is(ErrorKind::NotFound)) {
@@ -83,8 +84,6 @@ async::Task<Outcome> delete_volume(const Services& services, api::Cluster cluste
   const auto gone = co_await remove_if_there(services, std::move(ref), std::move(options));
   co_return outcome_of(gone);
 }
-
-}  // namespace
 
 async::Task<Outcome> remove_workload(const Services& services,
                                      api::Cluster cluster,

@@ -1,7 +1,7 @@
 // What is left of a set of servers goes: its StatefulSet, then its volumes. Nothing that is not
-// provably this cluster's is deleted, and no volume that a pod could use. REQUIRES of both: the
-// leader's own configuration, read a moment ago, names none of these servers. Lifetime: Services
-// outlives every call. Reactor thread only.
+// provably this cluster's is deleted, and no volume that a pod could use. REQUIRES of the first
+// two: the leader's own configuration, read a moment ago, names none of these servers. Lifetime:
+// Services outlives every call. Reactor thread only.
 #pragma once
 
 #include "outcome.hpp"
@@ -22,5 +22,8 @@ async::Task<Outcome> remove_volumes(const Services& services,
                                     api::Cluster cluster,
                                     std::string revision,
                                     int replicas);
+
+/// One volume, if it is there and this cluster's. Kubernetes keeps it until its pod has ended.
+async::Task<Outcome> delete_volume(const Services& services, api::Cluster cluster, kube::Ref ref);
 
 }  // namespace baokeeper::operations

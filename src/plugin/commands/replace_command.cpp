@@ -4,6 +4,7 @@
 #include "change.hpp"
 #include "follow.hpp"
 
+#include "baokeeper/api/audit_storage.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/api/schema/paths.hpp"
@@ -27,8 +28,7 @@ std::string server_named(const api::Cluster& cluster, const std::string& word) {
 
 /// The PVC has to go, so its PersistentVolume is what deletionPolicy Retain can keep. The operator
 /// has no rights on those. False after a failure, which was told.
-bool retain_volume(World& world, const std::string& server, const std::string& flags) {
-  const std::string claim = "data-" + server;
+bool retain_volume(World& world, const std::string& claim, const std::string& flags) {
   Answer answer = world.kubectl.run(
       {"get", "persistentvolumeclaims", claim, "--ignore-not-found", "--output=json"});
   boost::system::error_code error;
@@ -58,6 +58,16 @@ bool retain_volume(World& world, const std::string& server, const std::string& f
                            0);
   }
   return true;
+}
+
+bool retain_volumes(World& world,
+                    const api::Cluster& cluster,
+                    const std::string& server,
+                    const std::string& flags) {
+  const auto audit = api::audit_storage(cluster);
+  return retain_volume(world, "data-" + server, flags) &&
+         (!audit || !audit->per_server ||
+          retain_volume(world, std::string(api::kAuditClaimTemplate) + "-" + server, flags));
 }
 
 /// `asked`: the value of the request; "" after a cancellation.
@@ -204,7 +214,7 @@ int run_replace(World& world, const Request& request) {
   }
   const bool edits = keeper_of(*object).empty() || request.has("force");
   if (retains && edits && !retries && !request.has("delete-pvc") &&
-      !retain_volume(world, server, flags)) {
+      !retain_volumes(world, *cluster, server, flags)) {
     return kNotDone;
   }
   return change_and_follow(

@@ -2,10 +2,12 @@
 
 #include "../../audit.hpp"
 #include "../../job/make_once.hpp"
+#include "../../removal.hpp"
 #include "../jobs.hpp"
 #include "../orders.hpp"
 #include "../phases.hpp"
 
+#include "baokeeper/api/audit_storage.hpp"
 #include "baokeeper/api/autopilot.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/async/deadline.hpp"
@@ -137,6 +139,22 @@ async::Task<Outcome> delete_claim(const Services& services,
                                   api::Replacement replacement) {
   kube::Ref ref{kube::kPersistentVolumeClaims,
                 {cluster->key.namespace_, "data-" + replacement.server}};
+  // The audit volume would tie the new pod to the old node. It goes first, because only the old
+  // data volume proves that it is not the new one.
+  if (const auto storage = api::audit_storage(*cluster); storage && storage->per_server) {
+    const auto data = co_await services.api.get(ref);
+    if (!data && !data.is(ErrorKind::NotFound)) {
+      co_return outcome_of(data.error());
+    }
+    if (data && kube::uid_of(*data) == replacement.old_volume_uid && !kube::is_deleting(*data)) {
+      kube::Ref logs = ref;
+      logs.key.name = std::string(api::kAuditClaimTemplate) + "-" + replacement.server;
+      auto deleted = co_await delete_volume(services, *cluster, std::move(logs));
+      if (!deleted.done()) {
+        co_return deleted;
+      }
+    }
+  }
   kube::DeleteOptions options;
   options.uid = replacement.old_volume_uid;
   audit(*cluster, "VolumeDeleted", {{"object", ref.text()}});
