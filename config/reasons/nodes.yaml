@@ -5,7 +5,7 @@ reasons:
     means: A server and its node have stopped answering. The message names the node, and since when.
     do: Bring the node back, or [go on without it](../runbooks/node-gone.md).
   NodeLost:
-    under: [Job, Event]
+    under: [Job, status.backup, Event]
     means: The node of a Job or a helper pod stopped answering, so the operator gave the pod up.
   MajorityOnOneNode:
     under: [Warnings=True, Event]

@@ -297,7 +297,7 @@
 /* NoWarnings */ {.under = " Warnings=False "},
 /* NobodyCanSignIn */ {.under = " Degraded=True Event "},
 /* NobodyLeads */ {.under = " Job "},
-/* NodeLost */ {.under = " Job Event "},
+/* NodeLost */ {.under = " Job status.backup Event "},
 /* NodeNotResponding */ {.under = " Degraded=True Ready=False Stalled=True Event "},
 /* NotBlocked */ {.under = " OperationLockBlocked=False "},
 /* NotCompacted */ {.under = " Event "},

@@ -3,6 +3,7 @@
 #include "backup/listing.hpp"
 #include "backup/turn.hpp"
 #include "blue_green/turn.hpp"
+#include "job/lost_pods.hpp"
 #include "move_in/turn.hpp"
 #include "recovery/turn.hpp"
 #include "rehearsal/turn.hpp"
@@ -81,6 +82,15 @@ struct Listings {
   const Services& services;
 };
 
+struct LostPods {
+  explicit LostPods(const Services& of) : services(of) {}
+  async::Task<Result<async::Duration>> reconcile(ClusterKey key) const {
+    return abandon_lost_pods(services, std::move(key));
+  }
+
+  const Services& services;
+};
+
 struct RunnerRow {
   std::string_view name;
   std::unique_ptr<Runner> (*make)(const Services&);
@@ -131,6 +141,8 @@ Operations::Operations(Services services)
       kinds_->runners.push_back(row.make(services_));
     }
   }
+  // After the operations have read those pods, and before the warnings, which stay the last.
+  kinds_->runners.insert(kinds_->runners.end() - 1, make_runner<OfLoop<LostPods>>(services_));
 }
 Operations::~Operations() = default;
 

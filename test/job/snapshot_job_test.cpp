@@ -161,6 +161,16 @@ CORO_TEST_F(SnapshotJob, WaitsForAnElection) {
   co_await end();
 }
 
+CORO_TEST_F(SnapshotJob, DoesNotWaitForAServerOnADeadNode) {
+  co_await begin();
+  fleet.isolate(server(leader().node_id() == "c-1" ? 2 : 1).spec.key, "dead");
+  const auto times_out_at = clock.now() + std::chrono::seconds{5};
+  const auto report = co_await take(inputs());
+  EXPECT_TRUE(report.succeeded()) << report.message;
+  EXPECT_LT(clock.now(), times_out_at);
+  co_await end();
+}
+
 CORO_TEST_F(SnapshotJob, IsNotTakenWhereTwoServersLead) {
   co_await begin();
   server(leader().node_id() == "c-1" ? 2 : 1).claims_to_lead = true;

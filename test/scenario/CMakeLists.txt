@@ -59,6 +59,7 @@ baokeeper_stories(stories_of_manifests two_manifests access_stays_in_prefix acce
 baokeeper_stories(stories_of_answers secret_id_into_secret secret_id_after_restore generated_password intermediate_ca rate_limited)
 baokeeper_stories(stories_of_votes votes_demoted_by_hand votes_after_switch_over votes_before_standby votes_from_bucket)
 baokeeper_stories(stories_of_rehearsals rehearsal_passes rehearsal_differs rehearsal_withdrawn rehearsal_refused rehearsal_lost)
+baokeeper_stories(stories_of_lost_pods lost_backup_job lost_restore_job)
 baokeeper_stories(stories_of_one_secret one_secret one_secret_unknown)
 # The same stories, where every pod gets a sidecar that never ends.
 baokeeper_stories(stories_with_sidecars restore_well upgrade_distroless)

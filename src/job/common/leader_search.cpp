@@ -10,7 +10,8 @@ namespace {
 
 using std::chrono::seconds;
 
-constexpr seconds kSearchLook{5};  // one question
+constexpr seconds kSearchLook{5};                       // one question
+constexpr std::chrono::milliseconds kAfterLeader{500};  // for the other answers
 constexpr seconds kFirstSearchPause{1};
 constexpr seconds kLongestSearchPause{8};
 
@@ -59,11 +60,12 @@ async::Task<Result<bao::Health>> LeaderSearch::confirm(bao::Endpoint at, bao::He
 
 async::Task<Result<Leader>> LeaderSearch::ask_everyone() {
   Answers answers;
+  async::Notify answered(context_);
   async::TaskGroup questions(context_);
   for (const auto& [pod, at] : servers_) {
-    questions.spawn("ask " + pod, ask(pod, answers[pod]));
+    questions.spawn("ask " + pod, ask(pod, answers, answered));
   }
-  auto joining = questions.join();
+  auto joining = await_answers(answers, answered);
   co_await questions.close_after(std::move(joining));
   Result<Leader> found = nobody(answers);
   for (const auto& [pod, health] : answers) {
@@ -80,12 +82,26 @@ async::Task<Result<Leader>> LeaderSearch::ask_everyone() {
 }
 
 // Of a server that is not active, its health all the same: it tells why.
-async::Task<void> LeaderSearch::ask(std::string pod, Result<bao::Health>& answer) {
+async::Task<void> LeaderSearch::ask(std::string pod, Answers& answers, async::Notify& answered) {
   auto asking = client_.health(servers_.at(pod));
-  answer = co_await async::with_deadline(clock_, clock_.now() + kSearchLook, std::move(asking));
+  auto answer =
+      co_await async::with_deadline(clock_, clock_.now() + kSearchLook, std::move(asking));
   if (answer.ok() && answer->active()) {
     auto confirming = confirm(servers_.at(pod), *answer);
     answer = co_await std::move(confirming);
+  }
+  answers.emplace(std::move(pod), std::move(answer));
+  answered.notify_all();
+}
+
+async::Task<void> LeaderSearch::await_answers(const Answers& answers, async::Notify& answered) {
+  const auto leads = [](const auto& entry) { return entry.second.ok() && entry.second->active(); };
+  while (answers.size() < servers_.size() && std::ranges::none_of(answers, leads)) {
+    co_await answered.wait();
+  }
+  const async::TimePoint end = clock_.now() + kAfterLeader;
+  for (bool in_time = true; in_time && answers.size() < servers_.size();) {
+    in_time = co_await answered.wait_until(clock_, end);
   }
 }
 

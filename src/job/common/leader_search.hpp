@@ -1,9 +1,10 @@
 // Finds the server that leads: all are asked for their health at once, and the one that says that
-// it is active must say so of Raft, too (sys/leader). Two that do are a doubt. Lifetime: what it
-// refers to outlives it. Reactor thread only.
+// it is active must say so of Raft, too (sys/leader). Two that do are a doubt. Once one has, those
+// that are silent get only a moment. Lifetime: what it refers to outlives it. Reactor thread only.
 #pragma once
 
 #include "baokeeper/async/clock.hpp"
+#include "baokeeper/async/notify.hpp"
 #include "baokeeper/bao/client.hpp"
 #include "baokeeper/job/server_inputs.hpp"
 
@@ -40,7 +41,8 @@ class LeaderSearch {
 
   async::Task<Result<Leader>> ask_everyone();
   async::Task<Result<bao::Health>> confirm(bao::Endpoint at, bao::Health health);
-  async::Task<void> ask(std::string pod, Result<bao::Health>& answer);
+  async::Task<void> ask(std::string pod, Answers& answers, async::Notify& answered);
+  async::Task<void> await_answers(const Answers& answers, async::Notify& answered);
   static Error nobody(const Answers& answers);
 
   boost::asio::io_context& context_;

@@ -79,8 +79,10 @@ std::optional<JobView> read_executor(const kube::Store& store,
   JobView view;
   view.name = expected.name;
   view.message = reading.sentence;
+  // No other Job may change Raft before a lost pod is gone: job/lost_pods.cpp.
+  const bool over = reading.over() && reading.kind != JobReadingKind::NodeLost;
   view.state = reading.kind == JobReadingKind::Succeeded ? JobView::State::Succeeded
-               : reading.over()                          ? JobView::State::Failed
+               : over                                    ? JobView::State::Failed
                                                          : JobView::State::Running;
   if (reading.result) {
     add_result(view, *reading.result);

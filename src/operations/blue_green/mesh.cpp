@@ -96,7 +96,10 @@ std::string Mesh::vote_trouble(Side side) const {
   }
   std::set<std::string> excused;
   for (int ordinal = 0; ordinal < replicas(side); ++ordinal) {
-    if (side == Side::Blue && replaces_volumes(status_) && not_up({side, ordinal})) {
+    const bool may_be_away =
+        replaces_volumes(status_) ||
+        (status_.phase >= api::BlueGreenPhase::RollingBack && is_lost({side, ordinal}));
+    if (side == Side::Blue && may_be_away && not_up({side, ordinal})) {
       excused.insert(name({side, ordinal}));
     }
   }
@@ -167,6 +170,11 @@ std::optional<Trouble> Mesh::any_not_caught_up(Side side) const {
     }
   }
   return std::nullopt;
+}
+
+bool Mesh::is_lost(Node node) const {
+  const auto pod = view(node.side).pods.find(node.ordinal);
+  return pod != view(node.side).pods.end() && pod->second.lost_since;
 }
 
 int Mesh::caught_up(Side side) const {

@@ -46,7 +46,8 @@ class Mesh {
   bool any_vote_due(Side side) const;
   bool all_vote(Side side) const;
   /// Every server of `side` votes, nobody else does, and autopilot means to change none of it.
-  /// In a replacement it does not matter whether a Blue server votes that is down.
+  /// In a replacement it does not matter whether a Blue server votes that is down, nor in a
+  /// rollback where its node is lost.
   bool votes_exactly(Side side) const;
   /// Why votes_exactly() is false.
   std::string vote_trouble(Side side) const;
@@ -59,6 +60,8 @@ class Mesh {
   /// The first trouble of any server of `side`.
   std::optional<Trouble> any_not_up(Side side) const;
   std::optional<Trouble> any_not_caught_up(Side side) const;
+  /// Its node does not respond.
+  bool is_lost(Node node) const;
   int caught_up(Side side) const;
   /// Why Blue is not sound enough to give Green votes. An upgrade needs all its servers. A
   /// replacement of all volumes needs a majority, because it is the way off a dead node.

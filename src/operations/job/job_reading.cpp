@@ -132,6 +132,8 @@ JobReading read_trouble(const ExpectedJob& expected, const PodTrouble& trouble) 
       return reading(JobReadingKind::CannotPull, expected, trouble.sentence);
     case PodTrouble::Kind::CannotStart:
       return reading(JobReadingKind::CannotStart, expected, trouble.sentence);
+    case PodTrouble::Kind::NodeLost:
+      return reading(JobReadingKind::NodeLost, expected, trouble.sentence);
     case PodTrouble::Kind::Evicted:
       break;
   }
@@ -201,6 +203,7 @@ bool JobReading::over() const {
     case JobReadingKind::Succeeded:
     case JobReadingKind::Failed:
     case JobReadingKind::Evicted:
+    case JobReadingKind::NodeLost:
     case JobReadingKind::Deleted:
     case JobReadingKind::NotOurs:
       return true;
@@ -233,7 +236,8 @@ JobReading read_job(const ExpectedJob& expected,
     return made;
   }
   const auto trouble = pod == nullptr ? std::nullopt : trouble_of(*pod);
-  if (trouble && trouble->kind == PodTrouble::Kind::Evicted) {
+  if (trouble &&
+      (trouble->kind == PodTrouble::Kind::Evicted || trouble->kind == PodTrouble::Kind::NodeLost)) {
     return read_trouble(expected, *trouble);
   }
   const auto condition = condition_of(*job);

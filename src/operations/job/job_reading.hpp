@@ -41,6 +41,7 @@ struct JobReading {
     CannotPull,      // its image cannot be pulled, so far
     CannotStart,     // its pod or its container cannot be made, so far
     Evicted,         // the node put its pod out
+    NodeLost,        // its pod was given up with its node, and may run on there
     Deleted,         // the Job, or its pod under it, is gone
     NotOurs,         // somebody else's Job has the name
   };

@@ -2,6 +2,7 @@
 
 #include "baokeeper/api/job_containers.hpp"
 #include "baokeeper/servers/judge.hpp"
+#include "baokeeper/servers/read.hpp"
 
 #include <algorithm>
 #include <array>
@@ -102,7 +103,23 @@ std::optional<PodTrouble> waiting(const kube::Object& pod) {
 
 }  // namespace
 
+bool is_lost(const kube::Object& pod) {
+  // A pod that was never Ready shows it only by the reason of its eviction.
+  const auto blames_node = [](const kube::json::value& condition) {
+    return condition.is_object() &&
+           text_at(condition.get_object(), {"reason"}) == "DeletionByTaintManager";
+  };
+  return kube::is_deleting(pod) && !work_has_ended(pod) &&
+         (servers::lost_since(pod) ||
+          std::ranges::any_of(kube::array_at(pod, {"status", "conditions"}), blames_node));
+}
+
 std::optional<PodTrouble> trouble_of(const kube::Object& pod) {
+  if (is_lost(pod)) {
+    return PodTrouble{PodTroubleKind::NodeLost,
+                      "its pod was given up, because node " +
+                          std::string(text_at(pod, {"spec", "nodeName"})) + " is not available"};
+  }
   const auto phase = text_at(pod, {"status", "phase"});
   const auto reason = text_at(pod, {"status", "reason"});
   if (phase == "Failed" && !reason.empty()) {

@@ -10,11 +10,15 @@
 namespace baokeeper::operations {
 
 struct PodTrouble {
-  enum class Kind { NeverScheduled, CannotPull, CannotStart, Evicted };
+  enum class Kind { NeverScheduled, CannotPull, CannotStart, Evicted, NodeLost };
   Kind kind = Kind::NeverScheduled;
   std::string sentence;  // "no node takes its pod: 0/3 nodes are available"
   bool of_node = false;  // CannotStart: the node broke the start off, and tries again
 };
+
+/// Whether the pod was deleted before its end because its node does not respond. It will never
+/// report a result, and on a node that is only cut off it may run on for a while.
+bool is_lost(const kube::Object& pod);
 
 /// Nothing for a pod that is on its way, runs or has ended by itself.
 std::optional<PodTrouble> trouble_of(const kube::Object& pod);

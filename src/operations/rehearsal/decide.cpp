@@ -133,6 +133,11 @@ Step decide(const Status& status, const Observation& seen) {
     if (!answers(*status, seen)) {
       return {std::nullopt, Act::None, "It is no longer what is asked for."};
     }
+    if (!seen.lost_node.empty() && status->phase != RehearsalPhase::Checking) {
+      return {std::nullopt,
+              Act::None,
+              fmt::format("Node {} does not respond, so it begins again.", seen.lost_node)};
+    }
     return seen.held_up.empty() ? decide_running(*status, seen)
                                 : Step{std::nullopt, Act::None, seen.held_up};
   }

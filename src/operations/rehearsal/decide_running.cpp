@@ -141,6 +141,13 @@ Step Phases::checking() {
   if (seen_.undeleted) {
     return act(Act::Clear);
   }
+  // A copy on a node that is only cut off runs on, so it must keep its NetworkPolicy.
+  if (!seen_.lost_node.empty()) {
+    return wait(fmt::format("A pod of the earlier attempt does not end on node {}. If that lasts, "
+                            "bring the node back, or make sure that it is off and delete the Node.",
+                            seen_.lost_node),
+                kTimeForData);
+  }
   if (seen_.remains) {
     return wait(fmt::format("What is left of the earlier copy {} is being deleted.",
                             seen_.stand_in.key.name),

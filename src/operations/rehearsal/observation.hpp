@@ -48,6 +48,7 @@ struct Observation {
   WallTime now{};
   WallTime watching_since{};  // deadlines do not count the time without an operator
   std::string cluster_uid;
+  std::string lost_node;  // of the copy or the examiner, also of an earlier attempt; may be empty
   api::Release running;
   api::Release asked;  // by spec
   std::optional<Target> target;

@@ -144,7 +144,15 @@ void observe_objects(const kube::Store& store,
     seen.copy = view_copy(store, *copy, *status);
   }
   if (examiner != nullptr) {
-    seen.examiner = view_examiner(kube::Store::parse(*examiner));
+    const kube::Object pod = kube::Store::parse(*examiner);
+    seen.examiner = view_examiner(pod);
+    seen.lost_node = is_lost(pod) ? kube::text_at(pod, {"spec", "nodeName"}) : "";
+  }
+  for (const auto* cached : store.of_cluster(key, kube::kPods)) {
+    const kube::Object pod = kube::Store::parse(*cached);
+    if (is_lost(pod) || servers::lost_since(pod)) {
+      seen.lost_node = kube::text_at(pod, {"spec", "nodeName"});
+    }
   }
   seen.undeleted = seen.has_policy || has_copy || (examiner != nullptr && !examiner->deleting()) ||
                    seen.isolation.canary_exists || seen.isolation.canary_policy_exists;

@@ -68,7 +68,8 @@ std::string as_told(std::string_view words) {
 bool concludes(const api::Restore& restore, const Step& step) {
   return restore.status.execution && restore.status.execution->stage <= ExecutionStage::Created &&
          (step.change == Change::Fail || step.change == Change::Doubt ||
-          step.change == Change::Observe || step.act == Act::CreateJob);
+          step.change == Change::Observe || step.act == Act::CreateJob ||
+          step.reason == "NodeLost");
 }
 
 bool concludes_of_cluster(const api::Restore& restore, const Step& step) {

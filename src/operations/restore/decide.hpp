@@ -1,8 +1,9 @@
 // What is to be done about one restore next: pure. The destructive request itself is never decided
 // here: the Job sends it, at most once, after it has put its claim into the restore's status. What
-// is decided here is that a Job is made at most once, that its end is believed only when its words
-// or the absence of a claim prove it, and that everything else of the cluster stands still until
-// then. Source: spec of restores, "submit at most once, never guess".
+// is decided here is that another Job is made only for one that has lost its node without a claim,
+// that a Job's end is believed only when its words or the absence of a claim prove it, and that
+// everything else of the cluster stands still until then. Source: spec of restores, "submit at most
+// once, never guess".
 #pragma once
 
 #include "observation.hpp"

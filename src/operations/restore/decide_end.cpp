@@ -17,11 +17,15 @@ bool runs(const JobReading& job) {
 
 bool exists(const JobReading& job) {
   return runs(job) || job.kind == JobKind::Succeeded || job.kind == JobKind::Failed ||
-         job.kind == JobKind::Evicted;
+         job.kind == JobKind::Evicted || job.kind == JobKind::NodeLost;
 }
 
 Step withdraw_first(const api::Restore& restore, const Observation& seen) {
-  const bool over = seen.job.over() && seen.job.kind != JobKind::Absent;
+  const auto& execution = *restore.status.execution;
+  const bool begins_again =
+      seen.job.kind == JobKind::NodeLost ||
+      (execution.stage == ExecutionStage::Committed && !execution.job_uid.empty());
+  const bool over = seen.job.over() && seen.job.kind != JobKind::Absent && !begins_again;
   if (over || restore.status.submission_claim) {
     return decide_execution(restore, seen);
   }

@@ -151,6 +151,12 @@ Step decide_job(const api::Restore& restore, const Observation& seen) {
       return decide_stuck(restore, seen, "RestoreJobCannotStart");
     case JobKind::NotOurs:
       return lost(restore, "RestoreJobNameTaken", seen.job.sentence + ".");
+    case JobKind::NodeLost:
+      return claimed(restore)
+                 ? doubt(seen.job.sentence + ".")
+                 : change(Change::Commit,
+                          "NodeLost",
+                          seen.job.sentence + ". It had sent nothing, so another Job begins.");
     case JobKind::Absent:
     case JobKind::Succeeded:
     case JobKind::Failed:
@@ -215,6 +221,7 @@ Step await_read_replicas(const api::Restore& restore, const Observation& seen) {
 
 /// A Job may exist. Where there is none, because its creation failed or the operator was
 /// interrupted, it is made: none of this stage can have claimed, and of several only one could.
+/// A restore comes back to this stage when its Job has lost its node before it claimed.
 Step decide_committed(const api::Restore& restore, const Observation& seen) {
   // Of a Job that is there its pod may be gone: that one is noted, and its end read.
   const bool absent = seen.job_uid.empty();
@@ -222,7 +229,8 @@ Step decide_committed(const api::Restore& restore, const Observation& seen) {
     return lost(restore, "RestoreJobNameTaken", seen.job.sentence + ".");
   }
   if (!absent) {
-    return change(Change::NoteJob);
+    const bool was_lost = seen.job_uid == restore.status.execution->job_uid;
+    return was_lost ? act(Act::DeleteJob) : change(Change::NoteJob);
   }
   if (claimed(restore)) {
     return doubt(

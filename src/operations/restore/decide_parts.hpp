@@ -77,4 +77,7 @@ std::optional<Step> decide_new_keys(const api::Restore& restore, const Observati
 /// well. `restarts`: one that stays sealed is restarted.
 Step decide_servers(const Observation& seen, bool restarts);
 
+/// Waits for a server that does not answer, and names its node if that is why.
+Step report_silent(const Server& server);
+
 }  // namespace baokeeper::operations::restore

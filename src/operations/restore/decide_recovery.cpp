@@ -71,6 +71,16 @@ Step report(Reason reason, std::string message) {
   return made;
 }
 
+Step report_silent(const Server& server) {
+  return report("WaitingForPod",
+                server.is_lost()
+                    ? fmt::format("{} does not answer, and neither does its node {}. Bring the "
+                                  "node back, or make sure that it is off and delete the Node.",
+                                  server.name,
+                                  server.node)
+                    : fmt::format("{} does not answer.", server.name));
+}
+
 Step report_cannot_lead(const std::string& why) {
   return report(servers::kCannotLead, "The snapshot was sent. " + why);
 }
@@ -118,7 +128,7 @@ Step decide_servers(const Observation& seen, bool restarts) {
   }
   for (const auto& server : seen.servers) {
     if (!server.is_there()) {
-      return report("WaitingForPod", fmt::format("{} does not answer.", server.name));
+      return report_silent(server);
     }
   }
   if (leaders(seen) == 0 && !seen.cannot_lead.empty()) {
@@ -157,9 +167,14 @@ Step decide_recovery(const api::Restore& restore, const Observation& seen) {
   if (auto restarting = decide_new_keys(restore, seen)) {
     return *restarting;
   }
-  Step servers = decide_servers(seen, true);
+  // A leader has a majority behind it, and gives the data to a server whose node comes back.
+  Observation present = seen;
+  if (leaders(seen) == 1) {
+    std::erase_if(present.servers, [](const Server& server) { return server.is_lost(); });
+  }
+  Step servers = decide_servers(present, true);
   if (servers.change == Change::None) {
-    servers = decide_membership(seen);
+    servers = decide_membership(present);
   }
   if (servers.change != Change::None) {
     return servers;

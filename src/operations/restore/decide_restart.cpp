@@ -41,7 +41,7 @@ std::optional<Step> not_ready_to_restart(const api::Restore& restore, const Obse
   const auto& before = restore.status.submission_claim->target_cluster_id;
   for (const auto& server : seen.servers) {
     if (!server.is_there()) {
-      return report("WaitingForPod", fmt::format("{} does not answer.", server.name));
+      return report_silent(server);
     }
     if (server.sealed ? server.sealed_for < kSealedPatience
                       : server.cluster_id.empty() || server.cluster_id == before) {
@@ -74,6 +74,10 @@ std::optional<Step> restart_next(const api::Restore& restore, const Observation&
   const auto& pods = restore.status.restart->pods;
   const bool together = has_data_of_another_cluster(restore, seen);
   const bool led = leaders(seen) == 1;
+  const auto lost = std::ranges::find_if(seen.servers, &Server::is_lost);
+  if (lost != seen.servers.end() && !together) {
+    return report_silent(*lost);
+  }
   const Server* next = nullptr;
   std::size_t done = 0;
   for (const auto& server : seen.servers) {
@@ -143,7 +147,12 @@ Step begin_resume(const api::Restore& restore, const Observation& seen) {
     return blocked("Resume is not possible: the cluster is being deleted.");
   }
   if (seen.executors == Executors::MayRun) {
-    return blocked("Resume waits until the last pod of the restore's Job has ended.");
+    const std::string lost = fmt::format(
+        " {}. It could still send the snapshot: bring the node back, or make sure that it is off "
+        "and delete the Node.",
+        seen.job.sentence);
+    return blocked("Resume waits until the last pod of the restore's Job has ended." +
+                   (seen.job.kind == JobReading::Kind::NodeLost ? lost : ""));
   }
   if (!lock::is_mine(seen.cluster->lock, claim_of(restore))) {
     return blocked(

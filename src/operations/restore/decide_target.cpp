@@ -137,7 +137,7 @@ Step decide_restored_server(const api::Restore& restore, const Observation& seen
   }
   const auto& server = seen.servers.front();
   if (!server.running || server.deleting || !server.answered) {
-    return report("WaitingForPod", fmt::format("{} does not answer.", server.name));
+    return report_silent(server);
   }
   if (server.sealed) {
     return decide_sealed(restore, server);

@@ -164,7 +164,17 @@ void complete(Draft& draft,
             "The snapshot was restored, and the servers have its data.");
   const bool left = !step.reason.empty();
   const bool first_data = !restore.replaces().empty();
-  const std::string well = first_data             ? "The cluster starts with the restored data."
+  const auto lost = std::ranges::find_if(seen.servers, &Server::is_lost);
+  const std::string without =
+      lost == seen.servers.end()
+          ? ""
+          : fmt::format(
+                "The snapshot was restored, and a majority of the servers has its data. Node {} "
+                "does not respond, so {} gets it later.",
+                lost->node,
+                lost->name);
+  const std::string well = !without.empty()       ? without
+                           : first_data           ? "The cluster starts with the restored data."
                            : restore.disposable() ? "The new cluster serves the restored data."
                            : seen.login == Login::Works
                                ? "Every server serves, and the operator can log in."
@@ -174,9 +184,10 @@ void complete(Draft& draft,
             left ? step.reason : "Recovered",
             left ? step.message : well);
   draft.end(RestorePhase::Completed,
-            left         ? "The snapshot was restored. " + step.message
-            : first_data ? "The snapshot was restored, and the cluster starts with it."
-                         : "The snapshot was restored, and every server has its data.");
+            left               ? "The snapshot was restored. " + step.message
+            : !without.empty() ? without
+            : first_data       ? "The snapshot was restored, and the cluster starts with it."
+                               : "The snapshot was restored, and every server has its data.");
 }
 
 void resumed(Draft& draft, const api::Restore& restore, const Step& step) {

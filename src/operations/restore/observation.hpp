@@ -33,6 +33,7 @@ struct Server : servers::PodView, servers::ServerView {
   bool in_raft = true;                  // false: that configuration does not have it
 
   bool is_there() const { return running && !deleting && answered; }
+  bool is_lost() const { return lost_since && !answered; }
   bool serves() const { return is_there() && !sealed; }
 };
 

@@ -41,6 +41,11 @@ std::string eviction_for_storage(const kube::Object& pod) {
 }
 
 bool may_run(const api::Restore& restore, const kube::Object& pod) {
+  // A lost pod without the claim can send nothing before it has written one.
+  const auto& claim = restore.status.submission_claim;
+  if (is_lost(pod) && !(claim && claim->pod_uid == kube::uid_of(pod))) {
+    return false;
+  }
   return is_running_executor(pod) && kube::annotation_of(pod, api::kUpgradeRunIdAnnotation) ==
                                          resources::run_id({restore.uid, 1});
 }

@@ -209,9 +209,13 @@ void tell(const Services& services,
       teller.event(false, "RestoreAcknowledged", begins ? step.message : after.message);
       break;
     }
+    case Change::Commit:
+      if (!step.reason.empty()) {
+        teller.event(true, step.reason, step.message);
+      }
+      break;
     case Change::None:
     case Change::Reserve:
-    case Change::Commit:
       break;
   }
 }

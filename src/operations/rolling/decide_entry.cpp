@@ -123,7 +123,7 @@ Step decide_pull_image(const Record& record, const Observation& seen) {
   const api::UpgradeStatus& upgrade = *record.upgrade;
   std::set<std::string> nodes;
   for (const auto& [ordinal, pod] : seen.pods) {
-    if (!pod.node.empty()) {
+    if (!pod.node.empty() && !pod.lost_since) {
       nodes.insert(pod.node);
     }
   }

@@ -180,6 +180,13 @@ Step begin_pod(const Record& record, const Observation& seen, int target) {
       !servers::may_restart(*seen.seal_failure, seen, pod->second)) {
     return wait("SealNotAnswering", std::string(servers::kWaitsForSeal));
   }
+  if (pod != seen.pods.end() && pod->second.lost_since) {
+    return wait("PodNotReady",
+                fmt::format("{} cannot get {} while its node {} does not respond.",
+                            pod->second.name,
+                            upgrade.target_version,
+                            pod->second.node));
+  }
   const bool in_place = upgrade.mode == UpgradeMode::InPlace;
   if (in_place && (pod == seen.pods.end() || pod->second.deleting)) {
     return wait("PodNotReady", fmt::format("{} is not there yet.", seen.pod_name(target)));

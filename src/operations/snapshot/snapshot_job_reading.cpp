@@ -104,6 +104,8 @@ SnapshotVerdict judge_snapshot(const resources::SnapshotOrder& order,
       return judge_end(order, reading);
     case Job::Evicted:
       return {SnapshotVerdictKind::Failed, "BackupJobEvicted", sentence + "."};
+    case Job::NodeLost:
+      return {SnapshotVerdictKind::Failed, "NodeLost", sentence + "."};
     case Job::Deleted:
       return {SnapshotVerdictKind::Failed, "BackupJobDeleted", sentence + "."};
     case Job::NotOurs:

@@ -3,6 +3,7 @@
 #include "../metadata.hpp"
 
 #include "baokeeper/api/labels.hpp"
+#include "baokeeper/resources/node_toleration.hpp"
 
 #include <algorithm>
 
@@ -109,11 +110,25 @@ void place_job(Object& pod, const api::Cluster& cluster) {
   for (const auto& member : node_placement(cluster)) {
     pod[member.key()] = member.value();
   }
+  // The first toleration of a taint counts, and those of spec are meant for servers.
+  array tolerations;
+  for (const auto* taint : {"node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"}) {
+    tolerations.push_back(Object{{"key", taint},
+                                 {"operator", "Exists"},
+                                 {"effect", "NoExecute"},
+                                 {"tolerationSeconds", kLostNodeToleration.count()}});
+  }
+  for (const auto& given : kube::array_at(pod, {"tolerations"})) {
+    tolerations.push_back(given);
+  }
+  pod["tolerations"] = std::move(tolerations);
 }
 
 void place_server(Object& pod, const Inputs& inputs) {
   const Object scheduling = as_stored(object_at(inputs.cluster.spec, schema::kSpec.scheduling));
-  place_job(pod, inputs.cluster);
+  for (const auto& member : node_placement(inputs.cluster)) {
+    pod[member.key()] = member.value();
+  }
   pod["affinity"] = server_affinity(inputs, scheduling);
   pod["topologySpreadConstraints"] = spread_constraints(inputs, scheduling);
   if (const auto name = text_at(scheduling, schema::kScheduling.priorityClassName); !name.empty()) {

@@ -58,8 +58,16 @@ std::optional<Trouble> promote_trouble(const Mesh& mesh,
 }
 
 std::optional<Trouble> demote_trouble(const Mesh& mesh) {
-  if (auto trouble = mesh.any_not_caught_up(Side::Green)) {
-    return trouble;
+  // Once Green leads, its majority is enough. The Job checks the quorum before each demotion.
+  const auto leader = mesh.leader();
+  const bool has_majority =
+      leader && leader->side == Side::Green &&
+      servers::is_majority(mesh.caught_up(Side::Green), mesh.replicas(Side::Green));
+  for (int ordinal = 0; ordinal < mesh.replicas(Side::Green); ++ordinal) {
+    const Node node{Side::Green, ordinal};
+    if (auto trouble = mesh.not_caught_up(node); trouble && !(has_majority && mesh.is_lost(node))) {
+      return trouble;
+    }
   }
   if (!mesh.all_vote(Side::Green)) {
     return Trouble{"PromotionFailed", "Not every Green server votes.", -1};

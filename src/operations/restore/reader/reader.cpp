@@ -97,7 +97,8 @@ ReaderView observe_reader(const kube::Store& store, const api::Restore& restore)
     view.live_exists = live != nullptr;
     view.blocker = live ? api::blocker(api::Action::OneSecret, *live) : std::nullopt;
     const ClusterKey pod{restore.key.namespace_, api::reader_name(restore.cluster().name)};
-    view.exists = store.find(kube::kPods, pod) != nullptr;
+    const auto* reader = store.find(kube::kPods, pod);
+    view.exists = reader != nullptr && !reader->deleting();
   }
   return view;
 }
