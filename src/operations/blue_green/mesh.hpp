@@ -60,7 +60,7 @@ class Mesh {
   /// The first trouble of any server of `side`.
   std::optional<Trouble> any_not_up(Side side) const;
   std::optional<Trouble> any_not_caught_up(Side side) const;
-  /// Its node does not respond.
+  /// Its node does not respond, or no node takes its pod.
   bool is_lost(Node node) const;
   int caught_up(Side side) const;
   /// Why Blue is not sound enough to give Green votes. An upgrade needs all its servers. A

@@ -161,6 +161,26 @@ Step decide_joining(const Record& record, const Observation& seen) {
   return begin_job(record, seen);
 }
 
+std::optional<Step> decide_dropped_green(const Record& record, const Observation& seen) {
+  const Mesh mesh(*record.blue_green, seen);
+  for (int ordinal = 0; mesh.leader() && ordinal < mesh.replicas(Side::Green); ++ordinal) {
+    const Node node{Side::Green, ordinal};
+    const auto server = seen.green.servers.find(ordinal);
+    const bool is_back = server != seen.green.servers.end() && server->second.answered &&
+                         server->second.initialized && !server->second.sealed;
+    if ((is_back || mesh.is_lost(node)) && mesh.peer(node) == nullptr) {
+      return unwind_if(seen.wish.back_on_job_failure,
+                       record,
+                       seen,
+                       "NotInRaft",
+                       fmt::format("A new server was removed from Raft, and it cannot "
+                                   "join again with its data. {}",
+                                   mesh.not_caught_up(node)->message));
+    }
+  }
+  return std::nullopt;
+}
+
 Step decide_syncing(const Record& record, const Observation& seen) {
   const BlueGreenStatus& status = *record.blue_green;
   const Mesh mesh(status, seen);
@@ -169,6 +189,9 @@ Step decide_syncing(const Record& record, const Observation& seen) {
   }
   if (const auto trouble = hopeless(mesh, seen)) {
     return unwind(record, seen, trouble->reason, trouble->message);
+  }
+  if (const auto step = decide_dropped_green(record, seen)) {
+    return *step;
   }
   if (mesh.any_vote_due(Side::Green) && !status.promotion_approved_at) {
     return votes_early(status);

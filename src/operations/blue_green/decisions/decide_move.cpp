@@ -57,7 +57,8 @@ Step decide_promoting(const Record& record, const Observation& seen) {
   if (is_job_done(*record.blue_green, seen)) {
     return advance(BlueGreenPhase::DemotingBlue);
   }
-  return begin_job(record, seen);
+  const auto dropped = decide_dropped_green(record, seen);
+  return dropped ? *dropped : begin_job(record, seen);
 }
 
 Step decide_demoting(const Record& record, const Observation& seen) {

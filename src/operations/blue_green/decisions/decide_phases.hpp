@@ -65,4 +65,8 @@ Step unwind_if(bool allowed,
 /// True while Green never voted, as far as is known: taking it away changes nothing for Blue.
 bool is_early(const api::BlueGreenStatus& status, const Observation& seen);
 
+/// Ends the attempt where a Green server was removed from Raft, as autopilot does after some
+/// minutes without its node.
+std::optional<Step> decide_dropped_green(const Record& record, const Observation& seen);
+
 }  // namespace baokeeper::operations::blue_green
