@@ -1,7 +1,7 @@
 # The fault tier: every story spoiled at the points of a sample; one ctest entry a story, so that they run side by side.
 add_executable(fault_test fault_test.cpp successor_test.cpp branches.cpp spoil.cpp reference.cpp end_state.cpp spoiler.cpp)
 target_sources(fault_test PRIVATE people_test.cpp people_run.cpp person.cpp advice.cpp oracle.cpp desk.cpp client.cpp phases.cpp troubles.cpp)
-target_sources(fault_test PRIVATE operations.cpp crossing.cpp)
+target_sources(fault_test PRIVATE operations.cpp crossing.cpp outage.cpp)
 target_link_libraries(fault_test PRIVATE scenario gtest gmock gtest_main)
 
 file(GLOB_RECURSE stories CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/test/scenario/stories/*.txt)
@@ -40,6 +40,8 @@ if(NOT BAOKEEPER_SANITIZE)
       set_tests_properties(people_in_${operation} PROPERTIES LABELS "fault;sampled" COST 100)
     endif()
   endforeach()
+  add_test(NAME people_in_backup COMMAND fault_test --gtest_brief=1 --gtest_filter=Backup.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+  set_tests_properties(people_in_backup PROPERTIES LABELS "fault;sampled")
   # One act of each kind, and the proof that the oracle sees lost writes.
   add_test(NAME people_sample COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/People.*/people_restore:Oracle.*:Registry.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   set_tests_properties(people_sample PROPERTIES LABELS fault TIMEOUT 300 ENVIRONMENT BAOKEEPER_FAULT_SAMPLE=story)

@@ -183,6 +183,19 @@ TEST_P(EveryPhase, IsHitByEachKind) {
   EXPECT_THAT(missing, IsEmpty());
 }
 
+/// A backup has no phases, and few enough points to play them all.
+TEST(Backup, OutlivesItsNode) {
+  const auto acts = play_one_of_each("people_restore", Excuses::None, [](const Chance& one) {
+    const bool is_outage =
+        one.spoil.kind == Spoil::Kind::NodeDies || one.spoil.kind == Spoil::Kind::NodeDrained;
+    return is_outage && one.situation == "state: BackingUp" ? text_of(one.spoil) : "";
+  });
+  EXPECT_EQ(acts.empty(),
+            !sample_from_environment().has_kind(Spoil::Kind::NodeDies) &&
+                !sample_from_environment().has_kind(Spoil::Kind::NodeDrained));
+  report("people_restore", acts);
+}
+
 class EveryAction : public testing::TestWithParam<Operation> {};
 
 TEST_P(EveryAction, IsAskedForInEveryPhase) {

@@ -1,6 +1,7 @@
 #include "fault/person.hpp"
 
 #include "fault/crossing.hpp"
+#include "fault/outage.hpp"
 #include "fault/phases.hpp"
 #include "scenario/reading.hpp"
 
@@ -207,6 +208,12 @@ Verdict Person::act(const Spoil& spoil, std::span<const std::string> later) {
         desk.perform("run 1s");
         desk.perform(fmt::format("delete Pod {}-0", cluster_));
       }
+      break;
+    case Spoil::Kind::NodeDies:
+      let_node_die(desk, spoil.point, complaints);
+      break;
+    case Spoil::Kind::NodeDrained:
+      drain_node(desk, spoil.point);
       break;
     case Spoil::Kind::ReplicasChanged: {
       const auto replicas = kube::number_at(spec, {"replicas"});

@@ -45,6 +45,8 @@ std::vector<KindOfSpoil> list_kinds() {
       {Paused, Place::Person, "paused at write"},
       {SettingChanged, Place::Person, "setting changed at write"},
       {ReplicasChanged, Place::Person, "replicas changed at write"},
+      {NodeDies, Place::Person, "node dies at write"},
+      {NodeDrained, Place::Person, "node drained at write"},
   });
   for (const api::Action action : api::kAllActions) {
     all.push_back({asking_for(action),

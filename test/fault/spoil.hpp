@@ -51,7 +51,9 @@ struct Spoil {
     Paused,           // and resumed later
     SettingChanged,   // one that restarts the servers
     ReplicasChanged,  // two servers more or fewer
-    Asked,            // it stays the last: a kind for each api::Action follows, see asking_for()
+    NodeDies,         // or is cut off; later it comes back or is replaced
+    NodeDrained,
+    Asked,  // it stays the last: a kind for each api::Action follows, see asking_for()
   };
   Kind kind = Kind::Nothing;
   std::size_t point = 0;  // from 1

@@ -1,0 +1,89 @@
+#include "fault/outage.hpp"
+
+#include "fault/advice.hpp"
+
+#include "baokeeper/base/hash.hpp"
+
+#include <fmt/format.h>
+
+namespace baokeeper::fault {
+namespace {
+
+/// One of `count` choices; those for different questions do not depend on each other.
+std::uint64_t choice(std::string_view question, std::size_t variant, std::uint64_t count) {
+  return (fnv1a(fmt::format("{} {}", variant, question)) >> 16U) % count;
+}
+
+std::vector<sim::StoredObject> unfinished_pods(const Desk& desk) {
+  auto pods = desk.world().server.store().list(kube::kPods, "");
+  std::erase_if(pods, [](const sim::StoredObject& pod) {
+    const auto phase = kube::text_at(*pod, {"status", "phase"});
+    return phase == "Succeeded" || phase == "Failed" ||
+           kube::text_at(*pod, {"spec", "nodeName"}).empty();
+  });
+  return pods;
+}
+
+bool is_of_stateful_set(const kube::Object& pod) {
+  return !sim::controlling(kube::kStatefulSets, pod).key.name.empty();
+}
+
+/// That of a Job or a helper pod, if one is at work. The next ones go there too, while they can.
+std::string choose_victim(Desk& desk, std::size_t variant) {
+  std::string node = fmt::format("node-{}", choice("node", variant, 3));
+  for (const auto& pod : unfinished_pods(desk)) {
+    if (!is_of_stateful_set(*pod)) {
+      node = kube::text_at(*pod, {"spec", "nodeName"});
+    }
+  }
+  desk.perform("jobs-go-to " + node);
+  // Nobody can take back a restart that the last write has ordered, so that comes first. After a
+  // second a new Job is in the middle of its work.
+  desk.perform(choice("moment", variant, 2) == 0 ? "run 100ms" : "run 1s");
+  return node;
+}
+
+/// Long enough for every Job to be given up, or longer than the deadlines of most phases.
+void sit_out(Desk& desk, std::size_t variant) {
+  desk.wait([] { return false; }, std::chrono::minutes{choice("long", variant, 4) == 0 ? 12 : 4});
+}
+
+}  // namespace
+
+void let_node_die(Desk& desk, std::size_t variant, Complaints& complaints) {
+  const std::string node = choose_victim(desk, variant);
+  desk.perform(
+      fmt::format("node {} {}", node, choice("power", variant, 3) == 0 ? "cut-off" : "dies"));
+  sit_out(desk, variant);
+  for (const auto& pod : unfinished_pods(desk)) {
+    const bool is_there = kube::text_at(*pod, {"spec", "nodeName"}) == node;
+    if (is_there && !sim::controlling(kube::kJobs, *pod).key.name.empty() &&
+        !kube::is_deleting(*pod)) {
+      complaints.emplace("job", kube::key_of(*pod).name + " was not given up");
+    }
+  }
+  std::string said = kube::canonical_text(kube::object_at(desk.cluster(), {"status"}));
+  for (const auto& restore : desk.world().server.store().list(kube::kOpenBaoRestores, "")) {
+    said += kube::canonical_text(kube::object_at(*restore, {"status"}));
+  }
+  if (!is_settled(desk) && !desk.is_true(api::condition::kPaused) &&
+      said.find("ode " + node) == std::string::npos &&
+      said.find("nodes are available") == std::string::npos) {
+    complaints.emplace("node", "status does not name it: " + why_unsettled(desk));
+  }
+  desk.perform(
+      fmt::format("node {} {}", node, choice("end", variant, 2) == 0 ? "replaced" : "back"));
+  desk.perform("run 90s");
+}
+
+void drain_node(Desk& desk, std::size_t variant) {
+  const std::string node = choose_victim(desk, variant);
+  desk.perform(
+      fmt::format("volumes-bound {}", choice("volumes", variant, 2) == 0 ? "nowhere" : "zone"));
+  desk.perform(fmt::format("node {} drained 0s", node));
+  sit_out(desk, variant);
+  desk.perform(fmt::format("node {} back", node));
+  desk.perform("run 30s");
+}
+
+}  // namespace baokeeper::fault
