@@ -58,7 +58,7 @@ TEST(Strip, PodKeepsWhatItRunsAndHowItFares) {
         "lastState":{"terminated":{"exitCode":1,"containerID":"z"}}}]}})"),
       R"({"metadata":{"annotations":{"openbao.org/a":"1"},"creationTimestamp":"t","labels":{"l":"1"}},)"
       R"("spec":{"containers":[{"image":"i","name":"openbao"}],"nodeName":"n"},)"
-      R"("status":{"conditions":[{"message":"m","reason":"ContainersNotReady","status":"False","type":"Ready"}],)"
+      R"("status":{"conditions":[{"lastTransitionTime":"t","message":"m","reason":"ContainersNotReady","status":"False","type":"Ready"}],)"
       R"("containerStatuses":[{"image":"i","lastState":{"terminated":{"exitCode":1}},"name":"openbao","ready":false,)"
       R"("restartCount":2,"started":true,"state":{"waiting":{"reason":"CrashLoopBackOff"}}}],"phase":"Running","podIP":"10.0.0.1"}})");
 }
