@@ -99,6 +99,11 @@ def _load_image(born):
     _remember(image=image, image_cluster=born)
 
 
+def keep() -> None:
+    """The cluster is a person's from now on: no story or benchmark takes it down."""
+    _remember(ours=None)
+
+
 def down():
     """Takes the cluster down if up() started it."""
     if not is_up():

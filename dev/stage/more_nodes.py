@@ -198,9 +198,15 @@ class Node:
 
     def remove_with_pods(self) -> None:
         self.remove()
-        for pod in api.items("Pod"):
-            if pod["spec"].get("nodeName") == self.name:
-                api.delete("Pod", pod["metadata"]["namespace"], pod["metadata"]["name"], grace=0, missing_ok=True)
+        delete_orphans()
+
+
+def delete_orphans() -> None:
+    """The pods of deleted Nodes look Ready until Kubernetes collects them, which would mislead the next story."""
+    known = {None, *(one["metadata"]["name"] for one in api.items("Node"))}
+    for pod in api.items("Pod"):
+        if pod["spec"].get("nodeName") not in known:
+            api.delete("Pod", pod["metadata"]["namespace"], pod["metadata"]["name"], grace=0, missing_ok=True)
 
 
 def nodes() -> list[Node]:

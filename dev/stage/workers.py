@@ -13,7 +13,7 @@ from typing import Any
 from dev.stage import installation
 from dev.stage.clients import api
 from dev.stage.clients.cluster import NEWER_VERSION, OLDER_VERSION, VERSION, Cluster
-from dev.stage.more_nodes import Node, nodes
+from dev.stage.more_nodes import Node, delete_orphans, nodes
 from dev.stage.waiting import until
 
 FIRST = Node("node")
@@ -80,6 +80,7 @@ def repair() -> None:
         add(zone)
     for worker in nodes():
         bring_back(worker)
+    delete_orphans()
 
 
 def up() -> None:

@@ -16,6 +16,15 @@ def build() -> None:
         subprocess.run([ROOT / "dev/build", "--preset", "dev", PROGRAM.name], check=True)
 
 
+def as_typed(line: str) -> str:
+    """Runs a command of the manual or of a message in a shell, where kubectl finds the plugin. It has to succeed."""
+    variables = {**os.environ, "PATH": f"{PROGRAM.parent}:{os.environ['PATH']}"}
+    done = subprocess.run(["sh", "-c", line], env=variables, stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False)
+    if done.returncode:
+        raise AssertionError(f"{line}\n{done.stdout}{done.stderr}")
+    return done.stdout
+
+
 def run(*words: str, **environment: str) -> subprocess.CompletedProcess[str]:
     variables = {**os.environ, **environment}
     return subprocess.run(

@@ -3,6 +3,7 @@
 import subprocess
 import time
 
+from dev import ROOT
 from dev.stage import KUBE_DIRECTORY, installation
 from dev.stage.cases.story import Story, main
 from dev.stage.clients import api
@@ -69,6 +70,15 @@ class Drain(Story):
         after = self.vault.identities()
         self.assertTrue(all(after[name][0] != before[name][0] for name in before))
         self.assertEqual(writer.lost(), [])
+
+    def test_the_charts_defaults_let_a_single_node_be_drained(self):
+        before = {pod["metadata"]["name"] for pod in installation.pods()}
+        command = [KUBECTL, "drain", self.node, f"--pod-selector={installation.SELECTOR}", "--delete-emptydir-data", "--timeout=120s"]
+        subprocess.run(command, check=True)
+        self.assertFalse(before & {pod["metadata"]["name"] for pod in installation.pods()})
+        self.uncordon()
+        installation.helm("upgrade", installation.RELEASE, ROOT / "helm/baokeeper", "--reuse-values", "--wait")
+        installation.wait_ready(2)
 
     def test_the_operator_is_away(self):
         """Whoever evicts asks at once for the next server, and nobody but the budget says no."""
