@@ -20,7 +20,7 @@ class CrowdedNode(WorkersStory):
             return [workers.node_of(pod).name for pod in vault.pods()]
 
         def warnings():
-            return [one for one in api.at(vault.status(), "warnings", default=[]) if one["reason"].startswith("Majority")]
+            return [one for one in api.at(vault.status(), "warnings", "active", default=[]) if one["reason"].startswith("Majority")]
 
         (warning,) = until("the warning", warnings, every=1, last=vault.status)
         self.say(warning["message"])
