@@ -1,6 +1,7 @@
 """A damaged database, and full volumes that cannot grow: status says what is wrong, and its advice works."""
 
 import os
+import sys
 
 from dev.sandbox import volumes
 from dev.stage import node
@@ -51,12 +52,19 @@ class SickVolumes(LiveStory):
         self.new_volumes_have("256m")
         self.vault.change(storage={"size": "256Mi"})
         self.wait_told("spec.storage.size: kubectl baokeeper recover vault")
+        self.wait_told("No server leads")
+        self.vault.change(storage={"replace": {"request": "in vain"}})
+        failed = self.vault.wait_condition("ReplacingVolumes", "ReplacementFailed", "False", 300)
+        self.assertIn("kubectl baokeeper recover vault", failed["message"])
         recovering.survey(self.vault)
         recovering.approve(self.vault)
+        until("the servers to have stopped", lambda: recovering.status(self.vault)["phase"] == "Saving")
+        # Unlike a disk, the sandbox's tmpfs needs free pages to read the holes of a mapped file.
+        (self.directory(recovering.status(self.vault)["survivor"]) / "filler").unlink()
         recovering.wait_over(self.vault)
         self.vault.wait_condition("Ready", "AsSpecified", "True")
         self.assertEqual(self.vault.read(self.vault.leader_endpoint(), "before"), "kept")
 
 
 if __name__ == "__main__":
-    main()
+    main(only=next((word for word in sys.argv[1:] if word.startswith("SickVolumes")), ""))
