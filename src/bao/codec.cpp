@@ -153,6 +153,12 @@ Result<Health> decode_health(const Answer& answer) {
   }
   const auto body = parse(answer);
   RETURN_IF_ERROR(body);
+  // A rate limit quota and a proxy use the same codes, and say nothing about the server.
+  if (!json_members::at(*body, {"initialized"}).is_bool()) {
+    Error foreign = error_from_answer(answer);
+    foreign.kind = answer.status == 429 ? ErrorKind::Throttled : ErrorKind::Malformed;
+    return foreign;
+  }
   Health health;
   health.initialized = flag(*body, "initialized");
   health.sealed = flag(*body, "sealed", true);

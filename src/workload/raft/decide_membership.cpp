@@ -35,6 +35,9 @@ MembershipDecision decide_join(const Observation& seen,
       !server->second.answered || server->second.initialized || pod->second.deleting) {
     return {};
   }
+  if (pod->second.in_services) {
+    return {};  // its own probe finds it initialized
+  }
   const std::string& name = pod->second.name;
   if (uninitialized_for < kJoinPatience) {
     return {MembershipDecisionKind::Wait,

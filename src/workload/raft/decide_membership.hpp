@@ -3,10 +3,10 @@
 // needs proof that nothing is on it.
 //
 // Proof for a server that cannot join: the leader lists it, and the server itself has said all the
-// time, for kJoinPatience, that it is not initialised. Where the leader lists it as a voter, that
-// takes kVoterPatience, and the others must hold the quorum without it. Proof for server 0 of a
-// cluster that was never initialised: its init container found the data directory empty, and nobody
-// can have used the server since.
+// time, for kJoinPatience, that it is not initialised, and its pod is not Ready. Where the leader
+// lists it as a voter, that takes kVoterPatience, and the others must hold the quorum without it.
+// Proof for server 0 of a cluster that was never initialised: its init container found the data
+// directory empty, and nobody can have used the server since.
 #pragma once
 
 #include "baokeeper/base/reason.hpp"

@@ -74,6 +74,17 @@ struct CodecTest : test::CoroTest {
   Token token{std::string("s.secret")};
 };
 
+CORO_TEST_F(CodecTest, AQuotaOrAProxySaysNothingAboutHealth) {
+  transport.answer(429, R"({"errors":["request path \"sys/health\": rate limit quota exceeded"]})");
+  const auto quota = co_await client.health(at);
+  EXPECT_TRUE(quota.is(ErrorKind::Throttled));
+  for (const int status : {200, 501, 503}) {
+    transport.answer(status, R"({"message":"no healthy upstream"})");
+    const auto proxy = co_await client.health(at);
+    EXPECT_TRUE(proxy.is(ErrorKind::Malformed)) << status;
+  }
+}
+
 CORO_TEST_F(CodecTest, HealthOfEveryState) {
   transport.answer(501, R"({"initialized":false,"sealed":true,"standby":true,"version":"2.7.2"})");
   transport.answer(503, R"({"initialized":true,"sealed":true,"standby":true,"version":"2.7.2"})");

@@ -51,6 +51,12 @@ TEST(Join, AnInterruptedJoinGetsAFreshVolume) {
   EXPECT_EQ(decide_join(stuck(), 2, kJoinPatience).kind, MembershipDecisionKind::ReplaceVolume);
 }
 
+TEST(Join, NoVolumeGoesWhileItsPodIsReady) {
+  Observation seen = stuck();
+  seen.pods.at(2).in_services = true;
+  EXPECT_EQ(decide_join(seen, 2, seconds{600}).kind, MembershipDecisionKind::Settled);
+}
+
 TEST(Join, AVoterGetsAFreshVolumeOnlyWhileTheOthersHoldTheQuorum) {
   Observation seen = stuck();
   seen.peers.at(2).voter = true;
