@@ -170,7 +170,9 @@ Step decide_recovery(const api::Restore& restore, const Observation& seen) {
   // A leader has a majority behind it, and gives the data to a server whose node comes back.
   Observation present = seen;
   if (leaders(seen) == 1) {
-    std::erase_if(present.servers, [](const Server& server) { return server.is_lost(); });
+    std::erase_if(present.servers, [](const Server& server) {
+      return server.is_lost() || server.waiting_reason == "Unschedulable";
+    });
   }
   Step servers = decide_servers(present, true);
   if (servers.change == Change::None) {
