@@ -33,7 +33,7 @@ reasons:
     do: If the other servers are Ready, delete the leader's pod as the message says. Then repair the disk or the device.
   ServerNotServing:
     under: [Degraded=True, Event]
-    means: A server is not Ready, because the named disk or audit device hangs or fails. It is Ready again as soon as that works.
+    means: The named disk, audit device or network of a server hangs or fails. Its pod is not Ready if another server does better.
     do: Repair the disk, its node or the device. [More](../operations/health.md).
   HungLeaderKilled:
     under: [Event]

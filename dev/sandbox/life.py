@@ -209,7 +209,10 @@ class Life(threading.Thread):
                 server.status(each) for server, each in zip(self._servers, spec["containers"])
             ],
         }
-        if status != self._published:
+        # A kubelet also puts right what somebody else has written there.
+        stored = api.at(self.pod, "status", "conditions", default=[])
+        overruled = ready and any(one["type"] == "Ready" and one.get("reason") for one in stored)
+        if status != self._published or overruled:
             where = api.path("Pod", *self.key, "status")
             code, _answer = api.call("PATCH", where, {"status": status}, api.MERGE_PATCH)
             self._published = status if code < 300 else None

@@ -162,7 +162,7 @@ async::Task<Result<Done>> ApiClient::read_padding(Endpoint at, Token token, std:
 }
 
 async::Task<Result<Done>> ApiClient::serves(Endpoint at) {
-  auto request = read(std::move(at), "sys/internal/ui/mounts");
+  auto request = read(std::move(at), std::string(kAuditedPath));
   const auto answer = co_await transport_.send(std::move(request));
   CO_RETURN_IF_ERROR(answer);
   co_return decode_done(*answer);

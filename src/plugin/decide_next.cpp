@@ -72,6 +72,10 @@ std::string next_step(const Object& cluster, const View& view, const std::string
            (parsed ? api::standby_advice(*parsed) : "") +
            "Only if they are gone for good: " + command_for("recover", view.name, flags);
   }
+  if (degraded == "NodeNotResponding") {
+    return "bring back the node that is named above, or go on without it: " +
+           manual_page("docs/runbooks/node-gone.md");
+  }
   if (const auto* warning = gravest(view)) {
     return "put right what " + warning->type +
            " names above; the operator then goes on by itself. More about it: " +
@@ -83,7 +87,8 @@ std::string next_step(const Object& cluster, const View& view, const std::string
            "restarts. If it lasts: kubectl describe pod NAME" +
            flags;
   }
-  if (view.state == State::Down) {
+  const bool is_idle = view.operations.empty() && !holds(cluster, "Reconciling");
+  if (view.state == State::Down || (view.state == State::Busy && is_idle)) {
     return "look at the servers that are not ready: kubectl describe pod NAME" + flags;
   }
   if (!view.operations.empty() && view.operations.front().kind == "change" &&

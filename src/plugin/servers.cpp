@@ -4,6 +4,9 @@
 #include "output/text.hpp"
 
 #include "baokeeper/api/labels.hpp"
+#include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/lost_pod.hpp"
+#include "baokeeper/base/server_report.hpp"
 
 #include <algorithm>
 
@@ -48,18 +51,25 @@ std::string obstacle(const Object& pod) {
 }
 
 std::string state_of(const Object& pod) {
+  if (const auto since = lost_since(pod)) {
+    return "node " + std::string(text_at(pod, {"spec", "nodeName"})) + " has not responded since " +
+           format_rfc3339(*since);
+  }
   if (kube::is_deleting(pod)) {
     return "being stopped";
   }
+  const Object& container = server_container(pod);
   std::string state = "ready";
-  if (!is_ready(pod)) {
+  if (reported_since(kube::annotation_of(pod, kNotServingAnnotation),
+                     text_at(container, {"state", "running", "startedAt"}))) {
+    state = is_ready(pod) ? "fails a check, and keeps its clients" : "fails a check";
+  } else if (!is_ready(pod)) {
     const auto why = obstacle(pod);
     state = !why.empty()                                     ? why
             : label_of(pod, api::kSealedLabel) == "true"     ? "sealed"
-            : text_at(pod, {"status", "phase"}) == "Running" ? "running, not ready yet"
+            : text_at(pod, {"status", "phase"}) == "Running" ? "running, not ready"
                                                              : "starting";
   }
-  const Object& container = server_container(pod);
   // An upgrade restarts each server once, which is no news.
   const auto last = text_at(container, {"lastState", "terminated", "reason"});
   if (const auto restarts = number_at(container, {"restartCount"});
@@ -71,8 +81,9 @@ std::string state_of(const Object& pod) {
 }
 
 std::string role_of(const Object& cluster, const Object& pod, const Object* answer) {
-  const bool active = answer != nullptr ? flag_at(*answer, {"is_self"})
-                                        : label_of(pod, api::kActiveLabel) == "true";
+  const bool active = answer != nullptr
+                          ? flag_at(*answer, {"is_self"})
+                          : label_of(pod, api::kActiveLabel) == "true" && !lost_since(pod);
   if (active && !kube::is_deleting(pod)) {
     return "leader";
   }

@@ -1,5 +1,7 @@
 #include "health_request.hpp"
 
+#include "baokeeper/base/text.hpp"
+
 #include <openssl/err.h>
 #include <openssl/ssl.h>
 #include <openssl/x509v3.h>
@@ -20,6 +22,9 @@ using Session = std::unique_ptr<SSL, decltype(&SSL_free)>;
 /// Where distributions keep their roots; a static binary does not know the image it runs in.
 constexpr const char* kSystemRoots[] = {
     "/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt", "/etc/ssl/cert.pem"};
+
+/// More than Kubernetes stores of a pod.
+constexpr std::size_t kLongestAnswer = 2U << 20;
 
 Error out_of_time() { return make_error(ErrorKind::Timeout, "no answer in time"); }
 
@@ -155,7 +160,8 @@ Result<std::size_t> Stream::read(char* buffer, std::size_t size) {
   }
 }
 
-/// The status of "HTTP/1.1 200 OK", or 0.
+}  // namespace
+
 int status_of(std::string_view line) {
   const auto space = line.find(' ');
   if (!line.starts_with("HTTP/1.") || space == std::string_view::npos) {
@@ -167,7 +173,22 @@ int status_of(std::string_view line) {
   return parsed.ec == std::errc() && status >= 100 && status <= 999 ? status : 0;
 }
 
-}  // namespace
+boost::json::object body_of(std::string_view answer) {
+  const std::string_view head = answer.substr(0, answer.find("\r\n\r\n"));
+  std::string_view rest = answer.substr(std::min(head.size() + 4, answer.size()));
+  const bool chunked = lower(head).find("transfer-encoding: chunked") != std::string::npos;
+  std::string text(chunked ? "" : rest);
+  while (chunked && rest.find("\r\n") != std::string_view::npos) {
+    std::size_t size = 0;  // also of the empty line after each chunk
+    std::from_chars(rest.data(), rest.data() + rest.size(), size, 16);
+    rest.remove_prefix(rest.find("\r\n") + 2);
+    text += rest.substr(0, size);
+    rest.remove_prefix(std::min(size, rest.size()));
+  }
+  boost::system::error_code failed;
+  auto body = boost::json::parse(text, failed);
+  return body.is_object() ? std::move(body.get_object()) : boost::json::object();
+}
 
 bool is_address(const std::string& text) {
   unsigned char bytes[16];
@@ -268,23 +289,9 @@ Result<int> get_status(const Target& target, const std::string& path, const Coun
 }
 
 Result<int> get_status(const Target& target, const Request& wanted, const Countdown& time) {
-  auto stream = request(target, wanted, time);
-  RETURN_IF_ERROR(stream);
-  std::string answer;
-  char buffer[1024];
-  while (answer.find("\r\n") == std::string::npos && answer.size() < 4096) {
-    const auto size = stream->read(buffer, sizeof buffer);
-    RETURN_IF_ERROR(size);
-    if (*size == 0) {
-      return make_error(ErrorKind::Unreachable, "the connection ended before an answer");
-    }
-    answer.append(buffer, *size);
-  }
-  const int status = status_of(answer.substr(0, answer.find("\r\n")));
-  if (status == 0) {
-    return make_error(ErrorKind::Malformed, "the answer is not HTTP");
-  }
-  return status;
+  const auto answer = get_text(target, wanted, time);
+  RETURN_IF_ERROR(answer);
+  return status_of(*answer);
 }
 
 Result<std::string> get_text(const Target& target, const std::string& path, const Countdown& time) {
@@ -296,13 +303,22 @@ Result<std::string> get_text(const Target& target, const Request& wanted, const 
   RETURN_IF_ERROR(stream);
   std::string answer;
   char buffer[1024];
-  while (answer.size() < 4096) {
+  while (answer.size() < kLongestAnswer) {
     const auto size = stream->read(buffer, sizeof buffer);
-    RETURN_IF_ERROR(size);
-    if (*size == 0) {
+    if (!size && answer.empty()) {
+      return size.error();
+    }
+    // A proxy may hang up without ending TLS. A body that was cut off is no JSON, and so shows.
+    if (!size || *size == 0) {
       break;
     }
     answer.append(buffer, *size);
+  }
+  if (answer.empty()) {
+    return make_error(ErrorKind::Unreachable, "the connection ended before an answer");
+  }
+  if (status_of(answer) == 0) {
+    return make_error(ErrorKind::Malformed, "the answer is not HTTP");
   }
   return answer;
 }

@@ -7,6 +7,8 @@
 
 #include "baokeeper/base/result.hpp"
 
+#include <boost/json.hpp>
+
 #include <cstdint>
 #include <string>
 
@@ -44,10 +46,13 @@ Result<int> get_status(const Target& target, const std::string& path, const Coun
 /// The same of any request.
 Result<int> get_status(const Target& target, const Request& wanted, const Countdown& time);
 
-/// The answer to GET `path` as it came, headers included, of a server that then closes; its first
-/// 4 KiB at least.
+/// The answer to GET `path` as it came, headers included, of a server that then closes.
 Result<std::string> get_text(const Target& target, const std::string& path, const Countdown& time);
 /// The same of any request.
 Result<std::string> get_text(const Target& target, const Request& wanted, const Countdown& time);
+
+/// Of such an answer: its status or 0, and its JSON or an empty object.
+int status_of(std::string_view line);
+boost::json::object body_of(std::string_view answer);
 
 }  // namespace baokeeper::pod

@@ -3,6 +3,7 @@
 #include "atomic_file.hpp"
 #include "health_request.hpp"
 
+#include "baokeeper/base/json.hpp"
 #include "baokeeper/base/server_report.hpp"
 
 #include <cstdlib>
@@ -23,32 +24,17 @@ Target api_server(const std::string& account) {
   return api;
 }
 
-/// `headers`: beside the token, each with its end of line.
-Result<Request> request_for_pod(const std::string& account, std::string headers) {
+Result<Request> request_for_pod(const std::string& name, const std::string& account) {
   const auto token = read_file(account + "/token");
   RETURN_IF_ERROR(token);
-  Request request;
-  request.path = "/api/v1/namespaces/" + variable("BAO_K8S_NAMESPACE") + "/pods/" +
-                 variable("BAO_K8S_POD_NAME");
-  request.headers = "Authorization: Bearer " + *token + "\r\n" + std::move(headers);
-  return request;
+  return Request{.path = "/api/v1/namespaces/" + variable("BAO_K8S_NAMESPACE") + "/pods/" + name,
+                 .headers = "Authorization: Bearer " + *token + "\r\nAccept: application/json\r\n"};
 }
 
-/// Empty where nobody answers. The time of deletion and the annotations come before what is long.
-std::string start_of_metadata(const std::string& account, const Countdown& time) {
-  const auto request = request_for_pod(
-      account, "Accept: application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1\r\n");
-  const auto answer = request ? get_text(api_server(account), *request, time)
-                              : Result<std::string>(request.error());
-  return answer ? *answer : "";
-}
-
-/// For values in which JSON escapes nothing. The text is cut off, so no parser would take it.
-std::string_view annotation_in(std::string_view metadata, std::string_view name) {
-  const std::string key = "\"" + std::string(name) + "\":\"";
-  const auto at = metadata.find(key);
-  const auto rest = at == std::string_view::npos ? "" : metadata.substr(at + key.size());
-  return rest.substr(0, rest.find('"'));
+/// Empty where nobody answers.
+boost::json::object own_metadata(const std::string& account, const Countdown& time) {
+  const auto pod = read_pod(variable("BAO_K8S_POD_NAME"), account, time);
+  return pod ? json_members::object_at(*pod, {"metadata"}) : boost::json::object();
 }
 
 }  // namespace
@@ -57,24 +43,44 @@ bool knows_own_pod() {
   return !variable("KUBERNETES_SERVICE_HOST").empty() && !variable("BAO_K8S_POD_NAME").empty();
 }
 
-Result<int> patch_own_pod(std::string patch, const std::string& account, const Countdown& time) {
-  auto request = request_for_pod(
-      account, "Content-Type: application/merge-patch+json\r\nAccept: application/json\r\n");
+Result<boost::json::object> read_pod(const std::string& name,
+                                     const std::string& account,
+                                     const Countdown& time) {
+  const auto request = request_for_pod(name, account);
+  RETURN_IF_ERROR(request);
+  const auto answer = get_text(api_server(account), *request, time);
+  RETURN_IF_ERROR(answer);
+  if (status_of(*answer) != 200) {
+    return make_error(ErrorKind::ServerError, "the API server does not give the pod");
+  }
+  return body_of(*answer);
+}
+
+Result<int> patch_pod(const std::string& name,
+                      std::string patch,
+                      const std::string& account,
+                      const Countdown& time) {
+  auto request = request_for_pod(name, account);
   RETURN_IF_ERROR(request);
   request->method = "PATCH";
+  request->headers += "Content-Type: application/merge-patch+json\r\n";
   request->body = std::move(patch);
   return get_status(api_server(account), *request, time);
 }
 
+Result<int> patch_own_pod(std::string patch, const std::string& account, const Countdown& time) {
+  return patch_pod(variable("BAO_K8S_POD_NAME"), std::move(patch), account, time);
+}
+
 bool is_being_deleted(const std::string& account, const Countdown& time) {
-  return start_of_metadata(account, time).find("\"deletionTimestamp\"") != std::string::npos;
+  return own_metadata(account, time).contains("deletionTimestamp");
 }
 
 std::optional<std::chrono::system_clock::time_point> time_of_restart_request(
     const std::string& account, const Countdown& time) {
-  const std::string metadata = start_of_metadata(account, time);
-  return time_of_answer(annotation_in(metadata, kRestartAnnotation),
-                        annotation_in(metadata, kStaleCacheAnnotation));
+  const boost::json::object metadata = own_metadata(account, time);
+  return time_of_answer(json_members::text_at(metadata, {"annotations", kRestartAnnotation}),
+                        json_members::text_at(metadata, {"annotations", kStaleCacheAnnotation}));
 }
 
 }  // namespace baokeeper::pod

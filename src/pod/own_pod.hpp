@@ -6,6 +6,8 @@
 
 #include "baokeeper/base/result.hpp"
 
+#include <boost/json.hpp>
+
 #include <chrono>
 #include <optional>
 #include <string>
@@ -15,7 +17,16 @@ namespace baokeeper::pod {
 /// The program runs in a pod, and knows which.
 bool knows_own_pod();
 
-/// The HTTP status of a merge patch of the pod.
+/// A pod of the same namespace.
+Result<boost::json::object> read_pod(const std::string& name,
+                                     const std::string& account,
+                                     const Countdown& time);
+
+/// The HTTP status of a merge patch. `name` may end in "/status".
+Result<int> patch_pod(const std::string& name,
+                      std::string patch,
+                      const std::string& account,
+                      const Countdown& time);
 Result<int> patch_own_pod(std::string patch, const std::string& account, const Countdown& time);
 
 /// Whether the pod is being deleted; false where nobody answers in time. What ends a container

@@ -1,7 +1,6 @@
 #include "baokeeper/pod/probe.hpp"
 
 #include "atomic_file.hpp"
-#include "data_volume.hpp"
 #include "health_request.hpp"
 #include "hold.hpp"
 #include "server_notes.hpp"
@@ -111,33 +110,23 @@ Result<Done> is_back(const Target& target, const std::string& hold_file) {
                         std::to_string(left.count() / 1000 + 1) + " s");
 }
 
-/// A server that can write no audit log answers every request with an error, and says that it is
-/// healthy.
-Result<Done> serves(const Target& target, const ProbeOptions& options, const Countdown& time) {
-  const auto usage = usage_of(options.data_directory);
-  if (!usage || usage->total == 0 || usage->available >= options.least_room) {
-    return Done{};
-  }
-  const auto status = get_status(target, "/v1/sys/internal/ui/mounts", time);
-  if (!status || *status != 500) {
-    return Done{};  // a slow server is none of this question's business
-  }
-  return make_error(
-      ErrorKind::ServerError,
-      "the data volume is full, and the server answers every request with status 500");
-}
-
 Result<Done> is_ready(const Target& target, const ProbeOptions& options, const Countdown& time) {
   const ServerNotes notes(options.notes_directory);
-  if (const std::string cause = notes.not_serving(); !cause.empty()) {
+  const std::string cause = notes.not_serving();
+  if (!cause.empty() && !notes.stays_in_services()) {
     return make_error(ErrorKind::ServerError, "the server does not serve: " + cause);
   }
   for (std::size_t attempt = 0;; ++attempt) {
     const auto snapshot = notes.snapshot();
     // With standbyok=true a standby would answer like the leader, which is never held.
-    const auto status = get_status(target, "/v1/sys/health", time);
+    const auto answer = get_text(target, "/v1/sys/health", time);
+    const auto status = answer ? Result<int>(status_of(*answer)) : answer.error();
     if (status) {
-      notes.review(*status, snapshot, target, time);
+      // A rate limit quota answers 429, too. That shows an unsealed server, but not its role.
+      const bool throttled = *status == 429 && body_of(*answer).contains("errors");
+      if (!throttled) {
+        notes.review(*status, snapshot, target, time);
+      }
       const bool good =
           *status == 200 || *status == 429 || *status == 473 || is_moving(target, *status, time);
       if (!good) {
@@ -146,13 +135,17 @@ Result<Done> is_ready(const Target& target, const ProbeOptions& options, const C
       const bool held = *status != 200 && !options.hold_file.empty();
       const auto back = held ? is_back(target, options.hold_file) : Result<Done>(Done{});
       // After the hold, because a snapshot is one way in which a server hears from its leader.
-      if (*status != 200 && notes.snapshot()) {
+      if (throttled ? notes.is_stale() : *status != 200 && notes.snapshot()) {
         return make_error(ErrorKind::Conflict,
                           "the server caught up by a snapshot and has old data in its cache; the "
                           "operator restarts it",
                           kStaleCache);
       }
-      return back ? serves(target, options, time) : back;
+      return back;
+    }
+    // Its health may come to wait for the same disk, and no other server would do better.
+    if (!cause.empty() && status.is(ErrorKind::Timeout)) {
+      return Done{};
     }
     if (!status.is(ErrorKind::Unreachable) || attempt == std::size(kPauses)) {
       return status.error();

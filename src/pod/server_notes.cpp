@@ -20,6 +20,8 @@ constexpr std::string_view kLeaderErrorNote = "leader-error";
 constexpr std::string_view kSnapshotNote = "snapshot";
 constexpr std::string_view kStaleNote = "stale";  // it was a standby after that snapshot
 constexpr std::string_view kNotServingNote = "not-serving";
+constexpr std::string_view kStaysNote = "stays";
+constexpr std::string_view kSilentPeersNote = "silent-peers";
 constexpr std::string_view kSealErrorNote = "seal-error";
 constexpr std::string_view kSealWarningNote = "seal-warning";
 constexpr std::string_view kKilledNote = "killed";
@@ -36,13 +38,6 @@ constexpr std::chrono::minutes kAwaitsRestart{5};
 /// What the kubelet leaves a probe after its own timeout.
 constexpr std::chrono::milliseconds kReportingTime{900};
 
-std::chrono::system_clock::time_point time_of_day() {
-  timespec now{};
-  ::clock_gettime(CLOCK_REALTIME, &now);
-  return std::chrono::system_clock::time_point{std::chrono::seconds{now.tv_sec}} +
-         std::chrono::microseconds{now.tv_nsec / 1000};
-}
-
 bool has_completed_setup(const Target& server, const Countdown& time) {
   Request request;
   request.path = "/v1/sys/host-info";
@@ -52,6 +47,13 @@ bool has_completed_setup(const Target& server, const Countdown& time) {
 }
 
 }  // namespace
+
+std::chrono::system_clock::time_point time_of_day() {
+  timespec now{};
+  ::clock_gettime(CLOCK_REALTIME, &now);
+  return std::chrono::system_clock::time_point{std::chrono::seconds{now.tv_sec}} +
+         std::chrono::microseconds{now.tv_nsec / 1000};
+}
 
 std::optional<ServerNotes::Note> ServerNotes::read(std::string_view name) const {
   if (directory_.empty()) {
@@ -92,6 +94,7 @@ void ServerNotes::begin() const {
                           kSnapshotNote,
                           kStaleNote,
                           kNotServingNote,
+                          kSilentPeersNote,
                           kSealErrorNote,
                           kSealWarningNote}) {
     remove(name);
@@ -132,9 +135,20 @@ void ServerNotes::write_or_remove(std::string_view name, std::string_view text) 
   }
 }
 
-void ServerNotes::note_not_serving(std::string_view cause) const {
+void ServerNotes::note_not_serving(std::string_view cause, bool stays) const {
+  if (!cause.empty()) {
+    write_or_remove(kStaysNote, stays ? cause : "");
+  }
   write_or_remove(kNotServingNote, cause);
 }
+
+void ServerNotes::note_silent_peers(std::string_view names) const {
+  write_or_remove(kSilentPeersNote, names);
+}
+
+bool ServerNotes::stays_in_services() const { return read(kStaysNote).has_value(); }
+
+bool ServerNotes::is_stale() const { return read(kStaleNote) && snapshot(); }
 
 void ServerNotes::note_seal_error(std::string_view error) const {
   write_or_remove(kSealErrorNote, error);
@@ -222,12 +236,13 @@ std::string ServerNotes::setup_error() const {
 
 void ServerNotes::report(const std::string& account) const {
   const std::string error = setup_error();
-  const bool stale = read(kStaleNote) && snapshot();
+  const bool stale = is_stale();
+  const std::string silent = read(kSilentPeersNote).value_or(Note{}).text;
   const std::string fault = not_serving();
   const std::string seal = seal_error();
   const auto killed = read(kKilledNote);
   const std::string kill = killed ? server_report(killed->at, killed->text) : "";
-  const std::string news = (stale ? "stale\n" : "") + error + fault + seal + kill;
+  const std::string news = (stale ? "stale\n" : "") + error + fault + seal + kill + silent;
   const auto reported = read(kReportedNote);
   if (news == (reported ? reported->text : "") || !knows_own_pod()) {
     return;
@@ -240,6 +255,7 @@ void ServerNotes::report(const std::string& account) const {
   annotations[kStaleCacheAnnotation] = value(stale, kStaleUntilAsked);
   annotations[kNotServingAnnotation] = value(!fault.empty(), fault);
   annotations[kSealErrorAnnotation] = value(!seal.empty(), seal);
+  annotations[kSilentPeersAnnotation] = value(!silent.empty(), silent);
   if (killed) {
     annotations[kLeaderKilledAnnotation] = kill;
   }

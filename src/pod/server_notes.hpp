@@ -15,6 +15,8 @@
 
 namespace baokeeper::pod {
 
+std::chrono::system_clock::time_point time_of_day();
+
 class ServerNotes {
  public:
   /// `directory`: "" = no notes are kept.
@@ -27,8 +29,9 @@ class ServerNotes {
   void note(const SetupEvent& event) const;
   /// Raft has replaced the server's database by a snapshot from the leader.
   void note_snapshot() const;
-  /// What the watchdog has found; "" once it is over.
-  void note_not_serving(std::string_view cause) const;
+  /// What the watchdog has found; "" once it is over. `stays`: it is Ready all the same.
+  void note_not_serving(std::string_view cause, bool stays = false) const;
+  void note_silent_peers(std::string_view names) const;
   void note_seal_error(std::string_view error) const;
   /// These two outlast the container.
   void note_leader_killed(std::string_view cause) const;
@@ -47,6 +50,10 @@ class ServerNotes {
 
   // For the probe.
 
+  /// Although it does not serve, because no other server would do better.
+  bool stays_in_services() const;
+  /// It was seen as a standby after that snapshot.
+  bool is_stale() const;
   /// When the server got a snapshot that its caches may be older than.
   std::optional<std::chrono::system_clock::time_point> snapshot() const;
   /// The server answered sys/health with `health`. `snapshot_before`: snapshot() before it was

@@ -46,7 +46,7 @@ Object pod_template(const Inputs& inputs, const std::string& config_hash);
 /// REQUIRES: spec.ingress is enabled
 Object ingress(const api::Cluster& cluster);
 
-Object pod_disruption_budget(const api::Cluster& cluster);
+Object pod_disruption_budget(const Inputs& inputs);
 
 /// Of the servers' pods: non-root with the image's own ids, unless the platform chooses them; each
 /// member can be set in spec.

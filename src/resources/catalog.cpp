@@ -132,7 +132,7 @@ constexpr Row kRows[] = {
     {kube::kStatefulSets, api::stateful_set_name, build_stateful_set, always},
     {kube::kPodDisruptionBudgets,
      api::pod_disruption_budget_name,
-     from_cluster<pod_disruption_budget>,
+     from_inputs<pod_disruption_budget>,
      budget_wanted,
      true},
     {kube::kIngresses, api::ingress_name, from_cluster<ingress>, ingress_wanted},

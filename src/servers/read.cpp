@@ -7,6 +7,7 @@
 #include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/api/volumes/replacement.hpp"
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/lost_pod.hpp"
 #include "baokeeper/base/render_report.hpp"
 #include "baokeeper/base/server_report.hpp"
 #include "baokeeper/servers/judge.hpp"
@@ -124,22 +125,6 @@ void read_end(const kube::Object& pod, const kube::Object* server, PodView& view
   }
 }
 
-/// An empty object where the pod has no condition of that type.
-const kube::Object& pod_condition(const kube::Object& pod, std::string_view type) {
-  static const kube::Object kNone;
-  for (const auto& entry : kube::array_at(pod, {"status", "conditions"})) {
-    const auto* condition = entry.if_object();
-    if (condition != nullptr && kube::text_at(*condition, {"type"}) == type) {
-      return *condition;
-    }
-  }
-  return kNone;
-}
-
-bool has_condition(const kube::Object& pod, std::string_view type) {
-  return kube::text_at(pod_condition(pod, type), {"status"}) == "True";
-}
-
 /// Without a revision a claim is of the StatefulSet that has none in its name.
 bool is_of_revision(const kube::Object& claim,
                     const api::Cluster& cluster,
@@ -177,16 +162,6 @@ std::optional<int> ordinal_of(std::string_view name, std::string_view stateful_s
     return std::nullopt;
   }
   return ordinal;
-}
-
-std::optional<WallTime> lost_since(const kube::Object& pod) {
-  const kube::Object& ready = pod_condition(pod, "Ready");
-  if (kube::text_at(ready, {"status"}) != "False" || !has_condition(pod, "ContainersReady") ||
-      kube::text_at(ready, {"reason"}) == "ReadinessGatesNotReady") {
-    return std::nullopt;
-  }
-  const auto since = parse_rfc3339(kube::text_at(ready, {"lastTransitionTime"}));
-  return since ? since.value() : WallTime{};
 }
 
 StatefulSetView view_stateful_set(const kube::Object& object) {
@@ -245,7 +220,7 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
   if (created) {
     view.created_at = created.value();
   }
-  view.in_services = has_condition(object, "Ready") && !view.deleting;
+  view.in_services = is_in_services(object);
   view.lost_since = lost_since(object);
   view.labelled_server = kube::label_of(object, api::kComponentLabel) == api::kServerComponent;
   view.labelled_leaving = kube::label_of(object, api::kComponentLabel) == api::kLeavingComponent;

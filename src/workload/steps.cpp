@@ -49,6 +49,7 @@ constexpr Step kReconcileSteps[] = {
     {.run = step_restored_servers, .barrier = Barrier::Error},
     {.run = step_named},
     {.run = step_servers, .during_restore = true},
+    {.run = step_lost_nodes, .during_restore = true},
     {.run = step_serving, .during_restore = true},
     {.run = step_seal_health},
     {.run = step_memory_kills},

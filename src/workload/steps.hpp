@@ -66,6 +66,8 @@ async::Task<Next> step_serving(Pass& pass);
 async::Task<Next> step_seal_health(Pass& pass);
 /// Counts the leases after a server was killed for memory.
 async::Task<Next> step_memory_kills(Pass& pass);
+/// Reports servers whose node does not respond.
+async::Task<Next> step_lost_nodes(Pass& pass);
 /// Corrects the label by which Services find the leader.
 async::Task<Next> step_active_label(Pass& pass);
 /// Unseals servers that were started with two seals.

@@ -54,6 +54,10 @@ in the operator's own namespace, the last in namespace default.
 - apiGroups: [""]
   resources: [pods]
   verbs: [get, list, watch, create, patch, update, delete]
+# To take the pod of a server that Raft has lost out of the Services. The servers get it, too.
+- apiGroups: [""]
+  resources: [pods/status]
+  verbs: [patch]
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [get, list, watch, create, patch, delete]

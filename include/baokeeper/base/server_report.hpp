@@ -26,11 +26,15 @@ inline constexpr std::string_view kNotServingAnnotation = "openbao.org/not-servi
 inline constexpr std::string_view kLeaderKilledAnnotation = "openbao.org/leader-killed";
 /// The server cannot use its seal any more. The text is its error.
 inline constexpr std::string_view kSealErrorAnnotation = "openbao.org/seal-error";
-/// The leader reaches these servers over TCP, but not their pods over UDP. The text names them.
+/// These pods do not answer its datagrams. The text is their names, with a blank between two.
 inline constexpr std::string_view kSilentPeersAnnotation = "openbao.org/silent-peers";
 
 /// The reason with which the leader's pod sets condition Ready of a silent server's pod to False.
 inline constexpr std::string_view kUnreachableReason = "UnreachableFromLeader";
+
+/// Needs no token, passes the audit devices, and takes no lock that a starting plugin holds, as
+/// sys/internal/ui/mounts would.
+inline constexpr std::string_view kAuditedPath = "identity/oidc/.well-known/openid-configuration";
 
 /// The server ID for which a join challenge is asked, to see whether the seal still encrypts.
 inline constexpr std::string_view kSealCheckId = "baokeeper-seal-check";

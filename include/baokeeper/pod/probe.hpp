@@ -18,8 +18,8 @@ enum class ProbeMode {
   Startup,    // does anything listen? Only pods of earlier operators ask this
   Liveness,   // does the server answer, sealed and uninitialised included? A listening port is
               // enough when it does not
-  Readiness,  // is the server unsealed, and active or long enough a standby? Where its volume is
-              // full, does it answer requests, too? Are its caches as new as its data?
+  Readiness,  // is the server unsealed, and active or long enough a standby? Has the watchdog
+              // taken it out? Are its caches as new as its data?
 };
 
 std::optional<ProbeMode> parse_probe_mode(std::string_view text);
@@ -33,11 +33,7 @@ struct ProbeOptions {
   /// A server that starts is asked again and again until shortly before the kubelet's next probe:
   /// it would be Ready up to two seconds late otherwise, with every restart of an upgrade.
   bool patient = false;
-  std::string hold_file;  // written by `baokeeper pod render`; "" = none
-  std::string data_directory{kDataDirectory};
-  // With less than this free a server is asked whether it answers clients: one entry of an audit
-  // log. Each question makes one, too.
-  std::uint64_t least_room = 16U << 10;
+  std::string hold_file;          // written by `baokeeper pod render`; "" = none
   std::string notes_directory{};  // as in SupervisorOptions
   /// With the pod's token, for reporting what the notes say.
   std::string account{"/var/run/secrets/kubernetes.io/serviceaccount"};

@@ -95,6 +95,8 @@ struct Inputs {
   std::string trust_hash{};
   /// Where the logins of the operator and its Jobs are created; "" is the usual mount.
   std::string login_mount{};
+  /// A server is Ready for its readers although the quorum cannot count on it.
+  bool holds_drains = false;
 };
 
 }  // namespace baokeeper::resources

@@ -39,9 +39,4 @@ ServerSet read_set(const kube::Store& store,
 /// The same of the read replicas. A StatefulSet that is being deleted, or is not ours, is left out.
 ServerSet read_replica_set(const kube::Store& store, const api::Cluster& cluster);
 
-/// Since when the node of any pod has not responded. A kubelet keeps conditions Ready and
-/// ContainersReady in step. Where they differ, Kubernetes' node controller or the leader's pod has
-/// taken Ready away, and no kubelet has objected. A pod that was not Ready before shows nothing.
-std::optional<WallTime> lost_since(const kube::Object& pod);
-
 }  // namespace baokeeper::servers

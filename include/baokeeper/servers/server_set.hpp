@@ -85,7 +85,7 @@ struct PodView {
   std::string waiting_image;  // of the container that waits
   bool failed = false;        // ended for good: evicted, or refused by its node
   std::string node;
-  /// Its node does not respond (see lost_since() in read.hpp), so the rest of its status is old.
+  /// Its node does not respond (base/lost_pod.hpp), so the rest of its status is old.
   std::optional<WallTime> lost_since{};
   std::vector<std::string> finalizers;
   WallTime ends_by{};  // of a pod that is deleted: when the time that it has to end is over

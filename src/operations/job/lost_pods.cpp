@@ -12,6 +12,7 @@
 #include "baokeeper/api/one_secret/copy.hpp"
 #include "baokeeper/api/rehearsal/copy.hpp"
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/lost_pod.hpp"
 #include "baokeeper/resources/node_toleration.hpp"
 #include "baokeeper/servers/read.hpp"
 
@@ -72,7 +73,7 @@ std::optional<async::WallTime> abandoned_at(const kube::Object& pod) {
   }
   const auto ends_by = parse_rfc3339(kube::text_at(pod, {"metadata", "deletionTimestamp"}));
   if (!ends_by) {  // Kubernetes stops its evictions when most nodes of a zone fail
-    const auto since = work_has_ended(pod) ? std::nullopt : servers::lost_since(pod);
+    const auto since = work_has_ended(pod) ? std::nullopt : lost_since(pod);
     return since ? std::optional<async::WallTime>(*since + resources::kLostNodeToleration)
                  : std::nullopt;
   }

@@ -1,6 +1,7 @@
 #include "pod_trouble.hpp"
 
 #include "baokeeper/api/job_containers.hpp"
+#include "baokeeper/base/lost_pod.hpp"
 #include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/read.hpp"
 
@@ -110,7 +111,7 @@ bool is_lost(const kube::Object& pod) {
            text_at(condition.get_object(), {"reason"}) == "DeletionByTaintManager";
   };
   return kube::is_deleting(pod) && !work_has_ended(pod) &&
-         (servers::lost_since(pod) ||
+         (lost_since(pod) ||
           std::ranges::any_of(kube::array_at(pod, {"status", "conditions"}), blames_node));
 }
 

@@ -9,6 +9,7 @@
 #include "baokeeper/api/one_secret/copy.hpp"
 #include "baokeeper/api/rehearsal/copy.hpp"
 #include "baokeeper/api/restore_target.hpp"
+#include "baokeeper/base/lost_pod.hpp"
 #include "baokeeper/base/version.hpp"
 #include "baokeeper/servers/read.hpp"
 
@@ -150,7 +151,7 @@ void observe_objects(const kube::Store& store,
   }
   for (const auto* cached : store.of_cluster(key, kube::kPods)) {
     const kube::Object pod = kube::Store::parse(*cached);
-    if (is_lost(pod) || servers::lost_since(pod)) {
+    if (is_lost(pod) || lost_since(pod)) {
       seen.lost_node = kube::text_at(pod, {"spec", "nodeName"});
     }
   }

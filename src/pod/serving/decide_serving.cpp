@@ -5,8 +5,6 @@
 namespace baokeeper::pod {
 namespace {
 
-/// Where a wait may be overload or a restore, and where nothing shows which device is to blame.
-constexpr std::chrono::seconds kTimeToFailInDoubt{30};
 constexpr std::chrono::seconds kTimeToKillInDoubt{60};
 
 /// `kTimeToFail` and `kTimeToConfirm` after `lasted` began.
@@ -41,20 +39,47 @@ std::optional<Fault> hang_of(const PlaceState& place, const ServingState& state)
 std::optional<Fault> audit_error(const ServingState& state) {
   const auto failing = std::ranges::find_if(
       state.places, [](const PlaceState& place) { return !place.is_data && !place.error.empty(); });
+  const std::string devices =
+      state.network_devices.empty() ? "" : " (" + state.network_devices + ")";
   return after_short_wait(
       state.request_failing,
       failing == state.places.end()
-          ? "every request fails, because no audit device of spec.audit takes its entry"
+          ? "every request fails, because no audit device of spec.audit" + devices +
+                " takes its entry"
           : "every request fails, because " + failing->name + " fails: " + failing->error,
       false);
 }
 
-}  // namespace
+std::optional<Fault> hung_request(const ServingState& state) {
+  // One that was told to end has closed its port, and would wait for the request for ever.
+  const bool lasts = state.ending ? state.request_waiting >= kTimeToFail
+                                  : state.answers && state.request_waiting >= kTimeToFailInDoubt;
+  if (!lasts) {
+    return std::nullopt;
+  }
+  return Fault{state.network_devices.empty()
+                   ? "requests do not return"
+                   : "requests do not return, so audit device " + state.network_devices +
+                         " of spec.audit probably hangs",
+               true,
+               !state.applies && state.request_waiting >= kTimeToKillInDoubt};
+}
 
-std::optional<Fault> find_fault(const ServingState& state) {
+/// Raft may still find room inside its files, but not for certain. Such a leader is not killed: it
+/// steps down when it cannot append, and might not start again.
+std::optional<Fault> full_volume(const ServingState& state) {
+  for (const PlaceState& place : state.places) {
+    if (place.is_data && place.full && place.failing > Elapsed{}) {
+      return Fault{.cause = place.name + " is full", .needs_kill = false};
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<Fault> broken_place(const ServingState& state) {
   for (const PlaceState& place : state.places) {
     auto fault = hang_of(place, state);
-    if (!fault && place.is_data && !state.applies) {
+    if (!fault && place.is_data && !place.full && !state.applies) {
       fault = after_short_wait(
           place.failing, "a write to " + place.name + " fails: " + place.error, false);
     }
@@ -62,13 +87,18 @@ std::optional<Fault> find_fault(const ServingState& state) {
       return fault;
     }
   }
-  if (auto fault = audit_error(state)) {
-    return fault;
-  }
-  if (state.answers && state.request_waiting >= kTimeToFailInDoubt) {
-    return Fault{"a request that passes the audit devices does not return",
-                 true,
-                 !state.applies && state.request_waiting >= kTimeToKillInDoubt};
+  return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<Fault> find_fault(const ServingState& state) {
+  for (const auto check : {broken_place, audit_error, hung_request, full_volume}) {
+    if (auto fault = check(state)) {
+      fault->answers_reads =
+          state.request_failing == Elapsed{} && state.request_waiting < kTimeToConfirm;
+      return fault;
+    }
   }
   return std::nullopt;
 }

@@ -13,8 +13,10 @@ namespace baokeeper::pod {
 
 using Elapsed = std::chrono::milliseconds;
 
-/// A disk or a pipe that takes nothing for so long makes the server not Ready.
+/// A disk or a pipe that takes nothing for so long has failed.
 inline constexpr std::chrono::seconds kTimeToFail{8};
+/// Where a wait may be overload or a restore, and where nothing shows which device is to blame.
+inline constexpr std::chrono::seconds kTimeToFailInDoubt{30};
 /// So much later a leader is killed. The other servers check themselves meanwhile.
 inline constexpr std::chrono::seconds kTimeToConfirm{4};
 /// After which a killed leader starts again: an election takes up to 24 s with OpenBao's own
@@ -31,21 +33,25 @@ struct PlaceState {
   std::string error{};     // of the operating system
   bool disk_busy = false;  // its block device completes other writes
   bool disk_seen = false;  // there is a block device that would show them
+  bool full = false;       // which `error` says
 };
 
 struct ServingState {
   std::vector<PlaceState> places;
-  Elapsed request_waiting{};  // of our request that passes the audit devices
-  Elapsed request_failing{};  // since such requests end with "internal error"
-  bool answers = true;        // sys/leader does, which it does not while a restore locks the server
-  bool applies = false;       // its Raft index has moved lately
-  bool ending = false;        // it was sent SIGTERM or SIGKILL, and may have closed its port
+  std::string network_devices{};  // the audit devices that are no files, with a comma between two
+  Elapsed request_waiting{};      // of our request that passes the audit devices
+  Elapsed request_failing{};      // since such requests end with "internal error"
+  bool answers = true;   // sys/leader does, which it does not while a restore locks the server
+  bool applies = false;  // its Raft index has moved lately
+  bool ending = false;   // it was sent SIGTERM or SIGKILL, and may have closed its port
 };
 
 struct Fault {
   std::string cause;   // a clause that names the disk or the device
   bool hangs = false;  // the server would not end at SIGTERM
   bool confirmed = false;
+  bool answers_reads = false;
+  bool needs_kill = true;  // a leader would keep its lead with it
 };
 
 std::optional<Fault> find_fault(const ServingState& state);

@@ -98,19 +98,8 @@ void await_reader(const std::string& fifo) {
   }
 }
 
-bool has_status(const Result<std::string>& answer, std::string_view status) {
-  return answer && answer->substr(answer->find(' ') + 1).starts_with(status);
-}
-
-/// Of an answer with its headers. Chunks do not matter: the JSON of these answers fits into one.
-boost::json::object body_of(std::string_view answer) {
-  const auto begin = answer.find('{', answer.find("\r\n\r\n"));
-  const auto end = answer.rfind('}');
-  boost::system::error_code failed;
-  auto body = begin < end && end != std::string_view::npos
-                  ? boost::json::parse(answer.substr(begin, end - begin + 1), failed)
-                  : boost::json::value();
-  return body.is_object() ? std::move(body.get_object()) : boost::json::object();
+bool has_status(const Result<std::string>& answer, int status) {
+  return answer && status_of(*answer) == status;
 }
 
 std::string error_in(std::string_view answer) {
@@ -121,7 +110,7 @@ std::string error_in(std::string_view answer) {
 }
 
 Result<std::string> audited_request(const Target& server, std::chrono::milliseconds timeout) {
-  return get_text(server, "/v1/sys/internal/ui/mounts", Countdown(timeout));
+  return get_text(server, "/v1/" + std::string(kAuditedPath), Countdown(timeout));
 }
 
 }  // namespace
@@ -130,15 +119,10 @@ std::string measure_disk(const std::string& directory) {
   return disk_result(directory, write_and_sync(directory));
 }
 
-std::string measure_data_volume(const std::string& directory) {
-  const int error = write_and_sync(directory);
-  return disk_result(directory, error == ENOSPC || error == EDQUOT ? 0 : error);
-}
-
-std::string list_voters(const std::string& directory) {
+std::string list_members(const std::string& directory) {
   std::string result;
-  for (const Voter& voter : read_voters(mapped_for_child(directory + "/vault.db"))) {
-    result += fmt::format("{} {}\n", voter.name, voter.host);
+  for (const Member& member : read_members(mapped_for_child(directory + "/vault.db"))) {
+    result += fmt::format("{:d} {} {}\n", member.votes, member.name, member.host);
   }
   return result;
 }
@@ -164,7 +148,7 @@ std::string measure_request(const Target& server, std::chrono::milliseconds time
   }
   // A standby without a leader answers with status 500 and other words.
   const bool fails =
-      has_status(answer, "500") && error_in(*answer).find("internal error") != std::string::npos;
+      has_status(answer, 500) && error_in(*answer).find("internal error") != std::string::npos;
   return std::string(fails ? kFailed : kPassed);
 }
 
@@ -173,12 +157,12 @@ std::string measure_seal(const Target& server) {
                           .path = "/v1/sys/storage/raft/bootstrap/challenge",
                           .body = fmt::format(R"({{"server_id":"{}"}})", kSealCheckId)};
   const auto answer = get_text(server, challenge, Countdown(kSealTimeout));
-  if (has_status(answer, "200")) {
+  if (has_status(answer, 200)) {
     return std::string(kPassed);
   }
   // The challenge passes the audit devices, too, and they may be what fails.
-  if (!(answer.is(ErrorKind::Timeout) || has_status(answer, "500")) ||
-      !has_status(audited_request(server, kRoleTimeout), "200")) {
+  if (!(answer.is(ErrorKind::Timeout) || has_status(answer, 500)) ||
+      !has_status(audited_request(server, kRoleTimeout), 200)) {
     return {};
   }
   return std::string(kFailed) + (answer ? without_secrets(error_in(*answer)) : "no answer in time");
@@ -186,8 +170,8 @@ std::string measure_seal(const Target& server) {
 
 std::string measure_role(const Target& server) {
   const auto answer = get_text(server, "/v1/sys/leader", Countdown(kRoleTimeout));
-  if (!has_status(answer, "200")) {
-    return has_status(answer, "503") ? "sealed" : "";
+  if (!has_status(answer, 200)) {
+    return has_status(answer, 503) ? "sealed" : has_status(answer, 429) ? "throttled" : "";
   }
   const boost::json::object body = body_of(*answer);
   return fmt::format("{} {}",

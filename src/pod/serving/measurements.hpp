@@ -17,11 +17,8 @@ inline constexpr std::string_view kFailed = "failed ";
 /// or full. After the first line: the block device as "MAJOR MINOR".
 std::string measure_disk(const std::string& directory);
 
-/// The same for the data directory, where a full volume is left to the operator.
-std::string measure_data_volume(const std::string& directory);
-
-/// A line "NAME HOST" for each voter, from the database in the data directory.
-std::string list_voters(const std::string& directory);
+/// A line "VOTES NAME HOST" for each member of Raft, from the database in the data directory.
+std::string list_members(const std::string& directory);
 
 /// Of a regular file, as measure_disk() beside it. Of a pipe, it returns once that has room, or its
 /// reader has taken anything. `was_on_disk`: at the last check. A pipe in its place passes at once,
@@ -34,7 +31,8 @@ std::string measure_request(const Target& server, std::chrono::milliseconds time
 /// Asks the leader for a join challenge, which it encrypts with its seal and does not store.
 std::string measure_seal(const Target& server);
 
-/// "leader INDEX", "standby INDEX", "sealed", or "" of a server that does not answer.
+/// "leader INDEX", "standby INDEX", "sealed", "throttled" by a rate limit quota, or "" of a server
+/// that does not answer.
 std::string measure_role(const Target& server);
 
 /// How many writes that block device has completed, as text; "" where it has no statistics. It

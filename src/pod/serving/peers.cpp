@@ -18,6 +18,9 @@ constexpr std::uint16_t kPeerPort = 8201;
 /// No shorter than an answer, so that the port amplifies nothing.
 constexpr std::string_view kQuestion = "baokeeper 1: can you lead instead of me?";
 constexpr std::string_view kKillNotice = "baokeeper 1: the leader is killed";
+/// The name of a pod follows, because its address may have passed to another one.
+constexpr std::string_view kGreeting = "baokeeper 1: do you serve, ";
+constexpr int kMostAtOnce = 16;  // a flood must not keep the watchdog from its checks
 constexpr std::chrono::milliseconds kAnswerTime{900};
 constexpr std::chrono::milliseconds kBetweenAnswerReads{20};
 constexpr int kDatagram = SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC;
@@ -27,7 +30,7 @@ struct PeerSocket {
   std::string address;
 };
 
-PeerSocket send_to_peer(const std::string& host, std::string_view text, int flags) {
+PeerSocket connect_to_peer(const std::string& host, int flags) {
   addrinfo wanted{};
   wanted.ai_socktype = SOCK_DGRAM;
   wanted.ai_flags = AI_NUMERICSERV | flags;
@@ -45,11 +48,16 @@ PeerSocket send_to_peer(const std::string& host, std::string_view text, int flag
                 0,
                 NI_NUMERICHOST);
   Descriptor socket(::socket(found->ai_family, kDatagram, 0));
-  if (::connect(socket.get(), found->ai_addr, found->ai_addrlen) != 0 ||
-      ::send(socket.get(), text.data(), text.size(), 0) < 0) {
+  if (::connect(socket.get(), found->ai_addr, found->ai_addrlen) != 0) {
     return {};
   }
   return {std::move(socket), address.data()};
+}
+
+PeerSocket send_to_peer(const std::string& host, std::string_view text, int flags) {
+  PeerSocket peer = connect_to_peer(host, flags);
+  return ::send(peer.socket.get(), text.data(), text.size(), 0) < 0 ? PeerSocket()
+                                                                    : std::move(peer);
 }
 
 /// Its address and its answer on one line, or "".
@@ -86,11 +94,10 @@ void PeerPort::open() {
   }
 }
 
-PeerPort::News PeerPort::receive(const PeerAnswer& own) const {
-  constexpr int kMostAtOnce = 16;  // a flood must not keep the watchdog from its checks
+PeerPort::News PeerPort::receive(std::string_view name, const PeerAnswer& own) const {
   News news;
   for (int count = 0; count < kMostAtOnce; ++count) {
-    std::array<char, 64> buffer{};
+    std::array<char, 128> buffer{};
     sockaddr_storage storage{};
     auto* from = reinterpret_cast<sockaddr*>(&storage);
     socklen_t length = sizeof storage;
@@ -107,9 +114,32 @@ PeerPort::News PeerPort::receive(const PeerAnswer& own) const {
                                              own.seal_fails,
                                              own.since_kill.value_or(Elapsed{-1}).count());
       ::sendto(socket_.get(), answer.data(), answer.size(), 0, from, length);
+    } else if (text.starts_with(kGreeting) && text.substr(kGreeting.size()) == name) {
+      ::sendto(socket_.get(), own.passes ? "1" : "0", 1, 0, from, length);
     }
   }
   return news;
+}
+
+std::string address_of_peer(const std::string& host) { return connect_to_peer(host, 0).address; }
+
+Descriptor socket_to_peer(const std::string& address) {
+  return connect_to_peer(address, AI_NUMERICHOST).socket;
+}
+
+Greeting greet(const Descriptor& socket, std::string_view name) {
+  Greeting last = Greeting::None;
+  for (int count = 0; count < kMostAtOnce; ++count) {
+    char answer = 0;
+    if (::recv(socket.get(), &answer, 1, 0) < 0) {
+      last = errno == ECONNREFUSED ? Greeting::Refused : last;
+      break;
+    }
+    last = answer == '1' ? Greeting::Passes : Greeting::Fails;
+  }
+  const std::string text = fmt::format("{}{}", kGreeting, name);
+  ::send(socket.get(), text.data(), text.size(), 0);
+  return last;
 }
 
 std::string ask_peers(const std::vector<std::string>& hosts) {

@@ -1,7 +1,7 @@
 // How the watchdogs of a cluster ask each other, in datagrams on UDP port 8201. OpenBao's API does
-// not tell whether a server's disk works, and Kubernetes may be away. Nothing is sent at rest. The
-// datagrams are not authenticated: a forged one can prevent a kill, or allow that of a leader which
-// does not serve anyway. Lifetime: a member of the watchdog.
+// not tell whether a server's disk works, and Kubernetes may be away. The datagrams are not
+// authenticated: a forged one can keep a dead server in the Services, prevent a kill, or cost a
+// server that has a fault anyway its clients or its lead. Lifetime: a member of the watchdog.
 #pragma once
 
 #include "../descriptor.hpp"
@@ -18,6 +18,7 @@ struct PeerAnswer {
   bool can_lead = false;
   bool seal_fails = false;
   std::optional<Elapsed> since_kill{};
+  bool passes = false;  // could take the clients of another server
 };
 
 class PeerPort {
@@ -30,12 +31,21 @@ class PeerPort {
   /// Without the port nobody gets an answer, and so no leader is killed.
   void open();
   int descriptor() const { return socket_.get(); }
-  /// Answers every question that waits. It never blocks.
-  News receive(const PeerAnswer& own) const;
+  /// Answers every question that waits. It never blocks. `name`: of this pod.
+  News receive(std::string_view name, const PeerAnswer& own) const;
 
  private:
   Descriptor socket_;
 };
+
+/// For a child process: "" where DNS does not know the host.
+std::string address_of_peer(const std::string& host);
+Descriptor socket_to_peer(const std::string& address);
+
+enum class Greeting { None, Refused, Fails, Passes };
+/// Greets that pod, and gives the answer to the greetings before. It never blocks, and causes no
+/// check at the other end.
+Greeting greet(const Descriptor& socket, std::string_view name);
 
 /// For a child process: asks those hosts, and gives a line for each that answers.
 std::string ask_peers(const std::vector<std::string>& hosts);

@@ -5,6 +5,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <sstream>
+#include <system_error>
 
 namespace baokeeper::pod {
 namespace {
@@ -61,6 +63,8 @@ void Readings::collect_place(Place& place, Elapsed now) {
   place.passed = result->starts_with(kPassed);
   place.failing_since = failing_since(*result, place.failing_since, now);
   place.state.error = result->starts_with(kFailed) ? lines[0].substr(kFailed.size()) : "";
+  place.state.full = place.state.error == std::generic_category().message(ENOSPC) ||
+                     place.state.error == std::generic_category().message(EDQUOT);
   if (!place.device.empty() && lines.size() < 2) {
     place.check = Check();  // it has become a pipe, which is measured at once
   }
@@ -69,15 +73,15 @@ void Readings::collect_place(Place& place, Elapsed now) {
 }
 
 /// Those of before stay where the disk no longer lets them be read.
-void Readings::collect_voters(Elapsed now) {
-  const auto listed = voter_check_.collect(now);
+void Readings::collect_members(Elapsed now) {
+  const auto listed = member_check_.collect(now);
   if (!listed || listed->empty()) {
     return;
   }
-  voters_.clear();
-  for (const std::string_view line : lines_of(*listed)) {
-    const auto blank = line.find(' ');
-    voters_.push_back({std::string(line.substr(0, blank)), std::string(line.substr(blank + 1))});
+  members_.clear();
+  std::istringstream words(*listed);
+  for (Member member; words >> member.votes >> member.name >> member.host;) {
+    members_.push_back(member);
   }
 }
 
@@ -87,16 +91,19 @@ void Readings::collect(Elapsed now) {
   }
   if (const auto role = role_check_.collect(now)) {
     answers_ = !role->empty();
-    if (answers_) {
+    if (answers_ && *role != "throttled") {
       unsealed_ = *role != "sealed";
       leads_ = role->starts_with("leader");
       const std::string index = role->substr(role->find(' ') + 1);
       applied_at_ = std::exchange(index_, index) == index ? applied_at_ : now;
     }
   }
+  // A request that hung and then fails continues the same fault, without a healthy moment between.
+  const bool hung = answers_ && serving_state(now).request_waiting >= kTimeToFailInDoubt;
   if (const auto result = request_check_.collect(now)) {
     request_passed_ = result->starts_with(kPassed);
-    request_failing_since_ = failing_since(*result, request_failing_since_, now);
+    request_failing_since_ =
+        failing_since(*result, request_failing_since_, hung ? now - kTimeToFail : now);
   }
   if (second_request_.collect(now).value_or("").starts_with(kPassed)) {
     second_answered_at_ = now;
@@ -107,30 +114,36 @@ void Readings::collect(Elapsed now) {
   } else if (seal.starts_with(kPassed) || !leads_) {
     seal_failures_ = 0;  // only a leader can tell, and the next one does
   }
-  collect_voters(now);
+  collect_members(now);
 }
 
-void Readings::start_checks(Elapsed now, bool asked, bool ending) {
-  bool suspect = request_failing_since_ != Elapsed{} || request_check_.waiting(now) >= kSuspect;
-  for (Place& place : places_) {
-    suspect = suspect || place.check.waiting(now) >= kSuspect || place.failing_since != Elapsed{};
-  }
+bool Readings::is_suspect(Elapsed now) const {
+  return request_failing_since_ != Elapsed{} || request_check_.waiting(now) >= kSuspect ||
+         std::ranges::any_of(places_, [now](const Place& place) {
+           return place.check.waiting(now) >= kSuspect || place.failing_since != Elapsed{};
+         });
+}
+
+void Readings::start_checks(Elapsed now, bool asked, bool ending, bool election) {
+  const bool suspect = is_suspect(now);
   const Elapsed period = asked || suspect ? kInTrouble : kAtRest;
   for (Place& place : places_) {
     // A pipe's reader may end when we close it, unless the server has it open, too.
     if (place.state.is_data) {
-      place.check.repeat(now, period, [&place] { return measure_data_volume(place.path); });
+      place.check.repeat(now, period, [&place] { return measure_disk(place.path); });
     } else if (unsealed_) {
       place.check.repeat(
           now, period, [&place] { return measure_audit_file(place.path, !place.device.empty()); });
     }
   }
   const Target& server = config_.server;
-  role_check_.repeat(now, unsealed_ ? period : kAtRest, [&server] { return measure_role(server); });
+  const Elapsed between_roles = !unsealed_ ? kAtRest : election ? kInTrouble : period;
+  role_check_.repeat(now, between_roles, [&server] { return measure_role(server); });
   if (!unsealed_ || ending) {
     return;
   }
-  const Elapsed at_rest = config_.audits_over_network ? kBetweenNetworkRequests : kBetweenRequests;
+  const Elapsed at_rest =
+      config_.network_devices.empty() ? kBetweenRequests : kBetweenNetworkRequests;
   const Elapsed between_requests = asked ? kInTrouble : suspect ? kSuspect : at_rest;
   request_check_.repeat(
       now, between_requests, [&server] { return measure_request(server, kFirstRequestTimeout); });
@@ -138,9 +151,7 @@ void Readings::start_checks(Elapsed now, bool asked, bool ending) {
     second_request_.repeat(
         now, kSuspect, [&server] { return measure_request(server, kSecondRequestTimeout); });
   }
-  if (leads_) {
-    voter_check_.repeat(now, period, [this] { return list_voters(places_.front().path); });
-  }
+  member_check_.repeat(now, period, [this] { return list_members(places_.front().path); });
   if (config_.has_remote_seal && leads_) {
     const Elapsed between = seal_failures_ > 0 ? kBetweenFailedSealChecks
                             : suspect          ? kAtRest
@@ -158,6 +169,7 @@ ServingState Readings::serving_state(Elapsed now) const {
     state.places.back().disk_busy = is_within(place.device_wrote_at, now, kTimeToFail);
     state.places.back().disk_seen = !place.device_writes.empty();
   }
+  state.network_devices = fmt::format("{}", fmt::join(config_.network_devices, ", "));
   state.request_waiting = std::min(request_check_.waiting(now), now - second_answered_at_);
   state.request_failing = unsealed_ ? since(request_failing_since_, now) : Elapsed{};
   state.answers = answers_;

@@ -18,14 +18,17 @@ class Readings {
 
   void collect(Elapsed now);
   /// `asked`: a leader with a fault wants fresh results. `ending`: the server was told to end.
-  void start_checks(Elapsed now, bool asked, bool ending);
+  /// `election`: one is likely.
+  void start_checks(Elapsed now, bool asked, bool ending, bool election);
 
   ServingState serving_state(Elapsed now) const;
+  /// The server is unsealed, and no check is slow or has failed.
+  bool passes(Elapsed now) const { return unsealed_ && answers_ && !is_suspect(now); }
   /// Every check has just passed, and quickly.
   bool passes_promptly(Elapsed now) const;
   /// As the server said when it answered last.
   bool leads() const { return leads_; }
-  const std::vector<Voter>& voters() const { return voters_; }
+  const std::vector<Member>& members() const { return members_; }
   /// "" unless the seal has failed twice in a row: a KMS that fails one call is not away.
   std::string seal_error() const { return seal_failures_ >= 2 ? seal_error_ : ""; }
   /// It has failed once, or is slow to answer just now.
@@ -44,11 +47,12 @@ class Readings {
   };
 
   static void collect_place(Place& place, Elapsed now);
-  void collect_voters(Elapsed now);
+  void collect_members(Elapsed now);
+  bool is_suspect(Elapsed now) const;
 
   WatchedConfig config_;
   std::vector<Place> places_;  // the data volume is the first
-  Check role_check_, request_check_, second_request_, seal_check_, voter_check_;
+  Check role_check_, request_check_, second_request_, seal_check_, member_check_;
   bool answers_ = false, unsealed_ = false, leads_ = false;
   std::string index_;
   Elapsed applied_at_{};
@@ -57,7 +61,7 @@ class Readings {
   Elapsed request_failing_since_{};
   int seal_failures_ = 0;  // in a row
   std::string seal_error_;
-  std::vector<Voter> voters_;
+  std::vector<Member> members_;
 };
 
 }  // namespace baokeeper::pod

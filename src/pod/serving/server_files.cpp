@@ -28,24 +28,23 @@ std::string_view first_word(std::string_view line) {
 }
 
 /// A server has its suffrage, which is zero and left out for a voter, its ID and its address.
-std::optional<Voter> voter_in(std::string_view server) {
+std::optional<Member> member_in(std::string_view server) {
   const auto fields = protobuf_fields(server);
   if (!fields) {
     return std::nullopt;
   }
-  Voter voter;
+  Member member;
   for (const ProtobufField& field : *fields) {
     const std::string_view text = field.bytes.value_or("");
-    if (field.number == 1 && field.value != 0) {
-      return std::nullopt;
-    }
-    if (field.number == 2) {
-      voter.name = text;
+    if (field.number == 1) {
+      member.votes = field.value == 0;
+    } else if (field.number == 2) {
+      member.name = text;
     } else if (field.number == 3) {
-      voter.host = text.substr(0, text.rfind(':'));
+      member.host = text.substr(0, text.rfind(':'));
     }
   }
-  return voter;
+  return member;
 }
 
 }  // namespace
@@ -72,7 +71,9 @@ WatchedConfig read_watched_config(std::string_view config) {
     if (!line.starts_with(' ')) {
       block = line;
       listeners += word == "listener" ? 1 : 0;
-      found.audits_over_network |= word == "audit" && value != "file";
+      if (word == "audit" && value != "file") {
+        found.network_devices.emplace_back(quoted_part(line, 1));
+      }
       found.has_remote_seal |= word == "seal" && value != "static";
     } else if (block.starts_with("listener ") && listeners == 1 && word == "tls_cert_file") {
       found.server.tls = true;
@@ -84,15 +85,15 @@ WatchedConfig read_watched_config(std::string_view config) {
   return found;
 }
 
-std::vector<Voter> read_voters(std::string_view vault_db) {
-  std::vector<Voter> voters;
+std::vector<Member> read_members(std::string_view vault_db) {
+  std::vector<Member> members;
   const auto configuration = find_in_bolt(vault_db, "config", "latest_config");
   for (const std::string_view server : protobuf_bytes(configuration ? *configuration : "", 2)) {
-    if (auto voter = voter_in(server)) {
-      voters.push_back(std::move(*voter));
+    if (auto member = member_in(server)) {
+      members.push_back(std::move(*member));
     }
   }
-  return voters;
+  return members;
 }
 
 }  // namespace baokeeper::pod

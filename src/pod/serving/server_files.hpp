@@ -20,21 +20,22 @@ struct AuditFile {
 struct WatchedConfig {
   Target server;  // over the loopback address
   std::vector<AuditFile> audit_files;
-  bool audits_over_network = false;
+  std::vector<std::string> network_devices;  // of audit, by their paths in sys/audit
   bool has_remote_seal = false;
 };
 
 /// Of a configuration as the operator renders it, with one attribute on each line.
 WatchedConfig read_watched_config(std::string_view config);
 
-struct Voter {
+struct Member {
   std::string name;
   std::string host;
-  bool operator==(const Voter&) const = default;
+  bool votes = true;
+  bool operator==(const Member&) const = default;
 };
 
 /// From the last Raft configuration that was applied to vault.db. Empty where it cannot be read.
-std::vector<Voter> read_voters(std::string_view vault_db);
+std::vector<Member> read_members(std::string_view vault_db);
 
 /// The lines of `text`, without their ends.
 std::vector<std::string_view> lines_of(std::string_view text);

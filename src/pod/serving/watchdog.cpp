@@ -3,6 +3,7 @@
 #include "../atomic_file.hpp"
 #include "../hold.hpp"
 #include "../server_notes.hpp"
+#include "neighbours.hpp"
 #include "peers.hpp"
 #include "readings.hpp"
 
@@ -45,42 +46,52 @@ class Watchdog {
  public:
   Watchdog(const SupervisorOptions& options,
            pid_t server,
-           std::string_view config,
+           const WatchedConfig& config,
            std::string name)
       : options_(options),
         server_(server),
         name_(std::move(name)),
         notes_(options.notes_directory),
-        readings_(read_watched_config(config), options.data_directory, name_) {}
+        readings_(config, options.data_directory, name_),
+        neighbours_(name_, options.account, config.server) {}
 
   [[noreturn]] void run();
 
  private:
+  struct Findings {
+    std::string fault;
+    bool stays = false;
+    std::string seal_error, silent_peers;
+    bool operator==(const Findings&) const = default;
+  };
+
   void answer_peers(Elapsed now);
   void tick(Elapsed now);
   /// Asks the other voters, and gives why the leader may not be killed.
   std::string ask_about_kill(Elapsed now);
   void kill_leader(const std::string& cause, Elapsed now);
-  void note(const std::string& fault, Elapsed now);
+  void note(const Findings& found, Elapsed now);
 
   const SupervisorOptions& options_;
   pid_t server_;
   std::string name_;
   ServerNotes notes_;
   Readings readings_;
+  Neighbours neighbours_;
   PeerPort port_;
   Check peer_check_;
   std::string peer_answers_;
   std::optional<Elapsed> asked_at_;  // by a leader with a fault
   Check noting_;
-  std::string noted_fault_, noted_seal_error_;
+  Findings noted_;
   bool ending_ = false, killed_ = false;
 };
 
 void Watchdog::answer_peers(Elapsed now) {
   const bool can_lead = readings_.passes_promptly(now) && !ending_ && notes_.setup_error().empty();
-  const PeerPort::News news =
-      port_.receive({can_lead, !notes_.seal_error().empty(), notes_.since_leader_killed()});
+  const bool passes = readings_.passes(now) && !ending_ && !notes_.is_stale();
+  const PeerPort::News news = port_.receive(
+      name_, {can_lead, !notes_.seal_error().empty(), notes_.since_leader_killed(), passes});
   asked_at_ = news.asked ? now : asked_at_;
   if (news.leader_killed) {
     notes_.note_other_leader_killed();
@@ -89,15 +100,17 @@ void Watchdog::answer_peers(Elapsed now) {
 
 std::string Watchdog::ask_about_kill(Elapsed now) {
   std::vector<std::string> hosts;
-  for (const Voter& voter : readings_.voters()) {
-    if (voter.name != name_) {
-      hosts.push_back(voter.host);
+  int voters = 0;
+  for (const Member& member : readings_.members()) {
+    voters += member.votes ? 1 : 0;
+    if (member.votes && member.name != name_) {
+      hosts.push_back(neighbours_.way_to(member));
     }
   }
   const auto mode =
       read_file(std::filesystem::path(options_.members).parent_path() / kHungLeaderKey);
   Succession succession{.allowed = !mode || *mode != kOnlyReport,
-                        .voters = static_cast<int>(readings_.voters().size()),
+                        .voters = voters,
                         .able = static_cast<int>(hosts.size()),
                         .seal_fails = readings_.doubts_seal(now) || !notes_.seal_error().empty(),
                         .since_kill = notes_.since_leader_killed()};
@@ -128,21 +141,19 @@ void Watchdog::kill_leader(const std::string& cause, Elapsed now) {
   ending_ = killed_ = true;
 }
 
-void Watchdog::note(const std::string& fault, Elapsed now) {
+void Watchdog::note(const Findings& found, Elapsed now) {
   noting_.collect(now);
-  const std::string seal_error = readings_.seal_error();
-  if (noting_.waiting(now) > Elapsed{} ||
-      (fault == noted_fault_ && seal_error == noted_seal_error_)) {
+  if (noting_.waiting(now) > Elapsed{} || found == noted_) {
     return;
   }
-  if (std::exchange(noted_fault_, fault) != fault) {
-    log_without_waiting(fault.empty() ? "the server serves again"
-                                      : "the server does not serve: " + fault);
+  if (std::exchange(noted_, found).fault != found.fault) {
+    log_without_waiting(found.fault.empty() ? "the server serves again"
+                                            : "the server does not serve: " + found.fault);
   }
-  noted_seal_error_ = seal_error;
   noting_.repeat(now, {}, [this] {
-    notes_.note_not_serving(noted_fault_);
-    notes_.note_seal_error(noted_seal_error_);
+    notes_.note_not_serving(noted_.fault, noted_.stays);
+    notes_.note_seal_error(noted_.seal_error);
+    notes_.note_silent_peers(noted_.silent_peers);
     return std::string();
   });
 }
@@ -154,14 +165,16 @@ void Watchdog::tick(Elapsed now) {
   ServingState state = readings_.serving_state(now);
   state.ending = ending_;
   const auto fault = find_fault(state);
-  readings_.start_checks(now, asked_at_ && now - *asked_at_ < kTimeToConfirm, ending_);
+  neighbours_.tick(readings_.members(), readings_.leads() && !ending_, now);
+  readings_.start_checks(
+      now, asked_at_ && now - *asked_at_ < kTimeToConfirm, ending_, neighbours_.expects_election());
   std::string text = fault ? fault->cause : "";
   if (fault && ending_) {
     // A leader that hangs closes its port at SIGTERM and keeps its lead, so that nobody serves.
     if (fault->hangs && !std::exchange(killed_, true)) {
       ::kill(server_, SIGKILL);
     }
-  } else if (fault && readings_.leads()) {
+  } else if (fault && readings_.leads() && fault->needs_kill) {
     const std::string why_not = ask_about_kill(now);
     if (fault->confirmed && why_not.empty()) {
       kill_leader(fault->cause, now);
@@ -169,7 +182,16 @@ void Watchdog::tick(Elapsed now) {
       text += ". It leads, and is not killed, because " + why_not;
     }
   }
-  note(text, now);
+  const Neighbourhood& site = neighbours_.site();
+  Findings found{text,
+                 fault && !leaves_services(site, *fault),
+                 readings_.seal_error(),
+                 silent_neighbours(site)};
+  if (neighbours_.is_cut_off()) {
+    found.fault = "its network does not reach the other servers";
+    found.stays = false;
+  }
+  note(found, now);
 }
 
 void Watchdog::run() {
@@ -195,7 +217,7 @@ pid_t start_watchdog(const SupervisorOptions& options, pid_t server) {
   if (child == 0) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     std::signal(SIGCHLD, SIG_IGN);  // its own children need no reaping then
-    Watchdog(options, server, *config, name).run();
+    Watchdog(options, server, read_watched_config(*config), name).run();
   }
   return std::max(child, 0);
 }

@@ -1,6 +1,7 @@
 // Measures whether the server serves, notes for the readiness probe what keeps it from that, and
 // kills it where that helps: a leader that another server can replace, or any server that hangs and
-// was told to end. It asks neither the operator nor Kubernetes, and writes nothing to Raft. It is a
+// was told to end. It also keeps clients away from lost servers (neighbours.hpp). It needs no
+// operator, and writes nothing to Raft. It is a
 // process of its own, because the supervisor looks at volumes and may hang with them. Lifetime: it
 // ends with the supervisor.
 #pragma once

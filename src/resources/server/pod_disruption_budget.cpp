@@ -7,10 +7,11 @@
 
 namespace baokeeper::resources {
 
-Object pod_disruption_budget(const api::Cluster& cluster) {
+Object pod_disruption_budget(const Inputs& inputs) {
+  const api::Cluster& cluster = inputs.cluster;
   Object object =
       new_object(kube::kPodDisruptionBudgets, cluster, api::pod_disruption_budget_name(cluster));
-  object["spec"] = {{"maxUnavailable", 1},
+  object["spec"] = {{"maxUnavailable", inputs.holds_drains ? 0 : 1},
                     {"selector",
                      {{"matchLabels", api::base_labels(cluster.key.name)},
                       {"matchExpressions",

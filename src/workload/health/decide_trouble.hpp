@@ -29,6 +29,8 @@ inline constexpr Reason kOldNames = "RaftKnowsOldNames";
 /// Nobody leads although a majority runs and is unsealed, so no volume has to be recovered.
 inline constexpr Reason kNoLeaderElected = "NoLeaderElected";
 
+inline constexpr Reason kNodeNotResponding = "NodeNotResponding";
+
 /// The most telling first. REQUIRES: the servers were asked.
 std::vector<api::Problem> find_trouble(const Observation& seen);
 
@@ -54,6 +56,12 @@ std::string volume_awaited(const PodView& pod,
 
 /// The sentence of that trouble, with what to do.
 std::string pod_trouble_message(const PodView& pod, const Reason& reason);
+
+/// The same for kNodeNotResponding.
+std::string lost_node_message(const PodView& pod, WallTime since);
+
+/// The same for a pod that has a volume and finds no node, while another server leads.
+std::string unschedulable_message(const PodView& pod, std::string_view cluster);
 
 /// The part of it that does not change with every try of the node.
 std::string pod_trouble_start(const PodView& pod, const Reason& reason);

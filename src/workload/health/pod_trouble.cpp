@@ -3,6 +3,7 @@
 #include "decide_trouble.hpp"
 
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/sentences.hpp"
 #include "baokeeper/servers/judge.hpp"
 
@@ -87,6 +88,9 @@ bool cannot_unseal(const PodView& pod) {
 
 Reason pod_trouble(const PodView& pod, WallTime now) {
   const bool keeps_ending = pod.restarts >= 2 && pod.last_exit && *pod.last_exit != 0;
+  if (pod.lost_since) {
+    return kNodeNotResponding;
+  }
   if (pod.deleting) {
     const bool overdue = pod.ends_by != WallTime{} && now - pod.ends_by >= kTroublePatience;
     return overdue ? kTerminating : "";
@@ -152,7 +156,36 @@ std::string volume_awaited(const PodView& pod, const ClaimView* claim, std::stri
                    field);
 }
 
+std::string lost_node_message(const PodView& pod, WallTime since) {
+  return fmt::format(
+      "Node {0}, which runs {1}, has not responded since {2}. If it comes back, so does the "
+      "server. "
+      "Kubernetes does not move the pod by itself. Only if that machine is off for good: kubectl "
+      "delete node {0}. More: {3}",
+      pod.node,
+      pod.name,
+      format_rfc3339(since),
+      manual_page("docs/runbooks/node-gone.md"));
+}
+
+std::string unschedulable_message(const PodView& pod, std::string_view cluster) {
+  std::string message = pod_trouble_message(pod, "Unschedulable");
+  if (pod.waiting_message.find("affinity") == std::string::npos) {
+    return message;
+  }
+  return fmt::format(
+      "{} If its volume is bound to a node or zone that is gone for good, this gives it a new "
+      "one with the data of the others: kubectl baokeeper replace {} {} -n {}",
+      as_sentence(message),
+      cluster,
+      pod.name,
+      pod.ns);
+}
+
 std::string pod_trouble_message(const PodView& pod, const Reason& reason) {
+  if (pod.lost_since) {
+    return lost_node_message(pod, *pod.lost_since);
+  }
   if (reason == kTerminating) {
     return terminating_message(pod);
   }

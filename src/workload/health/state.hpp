@@ -16,6 +16,7 @@ struct ServerMemory {
   std::string start;  // PodView::start()
   ServerView view;
   std::optional<async::TimePoint> uninitialized_since;
+  std::optional<WallTime> silent_since;
   std::optional<async::TimePoint> ready_since;  // as far as a restart under way has seen
   std::uint64_t index_before = 0;  // its applied index at a slow pass; 0 = not noted yet
   async::TimePoint index_at{};

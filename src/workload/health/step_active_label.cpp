@@ -6,6 +6,7 @@
 #include "active_server.hpp"
 
 #include "baokeeper/api/labels.hpp"
+#include "baokeeper/base/lost_pod.hpp"
 #include "baokeeper/servers/ask.hpp"
 
 #include <fmt/format.h>
@@ -19,8 +20,8 @@ namespace {
 /// After an election the servers label their pods themselves, in well under a second.
 constexpr std::chrono::seconds kTimeToLabel{2};
 
-/// The leader first, so that the Service never has fewer pods than before. A server that gave no
-/// answer keeps its label, unless its pod says that it does not serve.
+/// The leader first, so that the Service never has fewer pods than before. A silent server that
+/// gets no clients keeps its label until it starts again.
 std::vector<PodView> mislabelled_pods(const Observation& seen, const PodView& leader) {
   std::vector<PodView> wrong;
   if (!leader.labelled_active) {
@@ -31,8 +32,8 @@ std::vector<PodView> mislabelled_pods(const Observation& seen, const PodView& le
     for (const auto& [ordinal, pod] : set->pods) {
       const auto server = set->servers.find(ordinal);
       const bool answered = server != set->servers.end() && server->second.answered;
-      const bool is_known = answered || !pod.not_serving.empty();
-      if (pod.labelled_active && is_known && !pod.deleting && pod.name != leader.name) {
+      const bool matters = answered || pod.in_services || !pod.not_serving.empty();
+      if (pod.labelled_active && matters && !pod.deleting && pod.name != leader.name) {
         wrong.push_back(pod);
       }
     }
@@ -40,7 +41,16 @@ std::vector<PodView> mislabelled_pods(const Observation& seen, const PodView& le
   return wrong;
 }
 
-async::Task<void> set_active_label(Pass& pass, PodView pod, bool leads) {
+/// It led, and has fallen silent without giving that up. The next leader's pod marks such a pod
+/// itself, unless it is of an earlier release.
+bool has_vanished(const Observation& seen, const PodView& pod) {
+  const ServerSet& set = seen.pod_name(pod.ordinal) == pod.name ? seen : seen.green;
+  const auto server = set.servers.find(pod.ordinal);
+  return pod.ready && server != set.servers.end() && !server->second.answered;
+}
+
+async::Task<void> set_active_label(Pass& pass, PodView pod, std::string leader) {
+  const bool leads = pod.name == leader;
   kube::Object patch;
   kube::Object& metadata = kube::make_at(patch, {"metadata"});
   metadata["uid"] = pod.uid;
@@ -69,6 +79,13 @@ async::Task<void> set_active_label(Pass& pass, PodView pod, bool leads) {
                   pod.name,
                   leads ? "leads" : "does not lead",
                   api::kActiveLabel));
+  if (has_vanished(pass.observe(), pod)) {
+    // If this fails, Kubernetes does the same within a minute.
+    kube::Object mark = mark_as_lost(written.value(), leader, pass.services.clock.wall_now());
+    kube::WriteOptions of_status{std::string(status::kWorkloadManager), "status", false, false};
+    [[maybe_unused]] const auto marked = co_await pass.services.api.merge_patch(
+        pass.ref(kube::kPods, pod.name), std::move(mark), std::move(of_status));
+  }
 }
 
 }  // namespace
@@ -95,7 +112,7 @@ async::Task<Next> step_active_label(Pass& pass) {
   }
   for (const PodView& pod : wrong) {
     if (!pass.error) {
-      co_await set_active_label(pass, pod, pod.name == leader->name);
+      co_await set_active_label(pass, pod, leader->name);
     }
   }
   co_return Next::Continue;

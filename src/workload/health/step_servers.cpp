@@ -50,7 +50,7 @@ bool unsettled(const Pass& pass, const Observation& seen) {
     const bool known = server != seen.servers.end() && server->second.answered;
     labelled += pod.labelled_active ? 1 : 0;
     if (!pod.ready || !known || pod.labelled_active != server->second.active ||
-        server->second.lacks_setup) {
+        server->second.lacks_setup || !pod.silent_peers.empty()) {
       return true;
     }
   }
@@ -93,6 +93,7 @@ async::Task<void> ask(Pass& pass, PodView pod, ServerMemories& kept, bool about_
   }
   about_setup = about_setup || before.view.lacks_setup;
   async::Clock& clock = pass.services.clock;
+  const WallTime asked_at = clock.wall_now();
   auto answer = co_await servers::ask_server(clock, pass.services.bao, pass.endpoint(pod));
   if (about_setup) {
     answer = co_await servers::ask_about_setup(
@@ -104,6 +105,8 @@ async::Task<void> ask(Pass& pass, PodView pod, ServerMemories& kept, bool about_
   } else if (!server.uninitialized_since) {
     server.uninitialized_since = clock.now();
   }
+  server.silent_since =
+      answer.answered ? std::nullopt : std::optional(server.silent_since.value_or(asked_at));
   server.view = with_memory(std::move(answer), server.view, clock.wall_now());
 }
 
@@ -240,7 +243,7 @@ async::Task<Next> step_servers(Pass& pass) {
         co_await ask(pass, pod, pass.memory.health.servers, about_setup);
         const ServerView& view = pass.memory.health.servers[ordinal].view;
         // Its readiness arrives by watch; only what no watch tells is worth asking again soon.
-        waiting = waiting || !view.answered || !view.initialized;
+        waiting = waiting || (!pod.lost_since && (!view.answered || !view.initialized));
       }
     }
   }

@@ -44,6 +44,9 @@ void report_leader(Pass& pass, const std::string& message) {
 }
 
 void report_pod(Pass& pass, const PodView& pod, bool leads) {
+  if (pod.lost_since || (pod.room == VolumeRoom::Full && pod.not_serving.ends_with(" is full"))) {
+    return;  // other steps know more about these
+  }
   const std::string start =
       fmt::format("{} on node {} does not serve: {}.", pod.name, pod.node, pod.not_serving);
   if (leads) {

@@ -5,8 +5,24 @@
 #include "baokeeper/servers/operator_login.hpp"
 
 namespace baokeeper::workload {
+namespace {
+
+/// Each step would wait for its own timeout at a server that does not serve, and so hold up the
+/// restart that cures it. One whose volume is full answers, and has to be asked to step down.
+Result<Done> is_worth_asking(const Pass& pass, const bao::Endpoint& at) {
+  for (const auto& [ordinal, pod] : pass.observe().pods) {
+    if (pod.ip == at.address && !pod.not_serving.empty() && pod.room != VolumeRoom::Full) {
+      return make_error(ErrorKind::Timeout, pod.name + " does not serve");
+    }
+  }
+  return Done{};
+}
+
+}  // namespace
 
 async::Task<Result<servers::OperatorLogin>> operator_login(Pass& pass, bao::Endpoint at) {
+  const Result<Done> worth = is_worth_asking(pass, at);
+  CO_RETURN_IF_ERROR(worth);
   const Settings& settings = pass.services.settings;
   servers::OperatorIdentity identity{
       settings.operator_namespace, settings.operator_service_account, settings.jwt_audience};
@@ -36,6 +52,8 @@ async::Task<Result<bao::Token>> operator_token(Pass& pass, bao::Endpoint at) {
     bao::Token token = std::move(pass.memory.bootstrap.new_root_token);
     co_return token;
   }
+  const Result<Done> worth = is_worth_asking(pass, at);
+  CO_RETURN_IF_ERROR(worth);
   auto login = co_await operator_login(pass, std::move(at));
   if (login) {
     co_return std::move(login->token);

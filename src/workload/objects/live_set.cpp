@@ -52,7 +52,8 @@ std::string fingerprint_of(const resources::Inputs& inputs) {
                domain,
                authority,
                trust,
-               login_mount] = inputs;
+               login_mount,
+               holds_drains] = inputs;
   std::string text;
   const auto add = [&text](const auto&... part) { ((text.append(part) += '\0'), ...); };
   add(authority,
@@ -85,7 +86,8 @@ std::string fingerprint_of(const resources::Inputs& inputs) {
                                                                 labelled,
                                                                 live != nullptr,
                                                                 serve_acme,
-                                                                read_replicas},
+                                                                read_replicas,
+                                                                holds_drains},
                             ",")));
   for (const auto& endpoint : api_server.endpoints) {
     add(endpoint.address, std::to_string(endpoint.port));
@@ -163,6 +165,9 @@ void note_running_pods(const Observation& seen, resources::Inputs& inputs) {
   for (const auto* pods : {&seen.pods, &seen.green.pods}) {
     inputs.pods_serve_acme &= std::all_of(
         pods->begin(), pods->end(), [](const auto& entry) { return entry.second.serves_acme; });
+    inputs.holds_drains |= std::ranges::any_of(*pods, [](const auto& entry) {
+      return entry.second.in_services && !entry.second.not_serving.empty();
+    });
   }
 }
 

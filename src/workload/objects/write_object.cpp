@@ -254,8 +254,20 @@ async::Task<void> write_object(Pass& pass, resources::Desired desired, NeededWri
   if (creates_set && removal_of_set(pass, desired.ref.key.name) != SetRemoval::None) {
     co_return;
   }
-  const std::string_view done = done_by_somebody(pass, desired, how);
+  std::string_view done = done_by_somebody(pass, desired, how);
   auto written = co_await send(pass, desired.ref, desired.body, exclusive);
+  if (written.is(ErrorKind::Forbidden) && desired.ref.resource == kube::kRoles &&
+      written.error().message.find("pods/status") != std::string::npos) {
+    // Rights that somebody wrote by hand for an earlier release.
+    desired.body["rules"].as_array().pop_back();
+    done = {};
+    pass.event(true,
+               written.error().shown_reason(),
+               "Reconcile",
+               "The operator lacks the right to patch pods/status, so clients leave the server of "
+               "a dead node only after about a minute. Grant it, and restart the operator.");
+    written = co_await send(pass, desired.ref, desired.body, exclusive);
+  }
   if (exclusive && written.is(ErrorKind::Conflict)) {
     const bool ours = co_await may_take_over(pass, desired.ref);
     if (!ours) {

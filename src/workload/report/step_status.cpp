@@ -52,8 +52,9 @@ void count_ready(Pass& pass, const Observation& seen) {
                                !pass.memory.bootstrap.root_token_gone;
   const std::map<int, PodView>& pods = serving_pods(seen);
   for (const auto& [ordinal, pod] : pods) {
-    pass.facts.ready += pod.ready ? 1 : 0;
-    if (pod.ready) {
+    const bool is_lost = pass.lost_pods.contains(pod.name);
+    pass.facts.ready += pod.ready && !is_lost ? 1 : 0;
+    if (pod.ready || is_lost) {
       pass.memory.report.served.insert(ordinal);
     }
   }
@@ -87,6 +88,10 @@ std::string trouble_message(const Pass& pass,
       !volume.empty()) {
     return volume;
   }
+  if (reason == "Unschedulable" && claim != seen.claims.end() && claim->second.bound &&
+      pass.facts.active.size() == 1) {
+    return unschedulable_message(pod, pass.cluster.key.name);
+  }
   const api::Problem* before = pass.problems.reported(reason, subject_of(pod));
   return reason == "ImagePullBackOff" && before != nullptr ? before->message
                                                            : pod_trouble_message(pod, reason);
@@ -97,6 +102,9 @@ std::string trouble_message(const Pass& pass,
 void note_pod_trouble(Pass& pass, const Observation& seen) {
   std::set<std::string> missing_images;
   for (const auto& [ordinal, pod] : serving_pods(seen)) {
+    if (pass.lost_pods.contains(pod.name)) {
+      continue;  // the rest of its status is old
+    }
     const Reason reason = pod_trouble(pod, seen.now);
     if (reason == "ImagePullBackOff" && !missing_images.insert(pod.waiting_image).second) {
       continue;  // one pod is enough to say it

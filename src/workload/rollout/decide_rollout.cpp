@@ -198,7 +198,8 @@ bool lacks_new_key(const Observation& seen, const PodView& pod) {
 /// A server below `next` that does not get to run with the template that it has.
 const PodView* stuck_below(const Observation& seen, int next) {
   for (const auto& [ordinal, pod] : seen.pods) {
-    if (ordinal < next && !pod.deleting && pod.revision != seen.stateful_set->update_revision &&
+    if (ordinal < next && !pod.deleting && !pod.lost_since &&
+        pod.revision != seen.stateful_set->update_revision &&
         (!pod_trouble(pod, seen.now).empty() || lacks_new_key(seen, pod))) {
       return &pod;
     }

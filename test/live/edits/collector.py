@@ -11,16 +11,20 @@ class Collector:
     """For as long as the story lasts. `http`, `tcp`, `udp` and `other_...` are its addresses.
 
     `requests` has (path, Authorization header) of what came by HTTP; `received` counts bytes.
+    HTTP requests get no answer while `answering` is cleared.
     """
 
     def __init__(self, story):
         self.requests, self.received = [], {"tcp": 0, "udp": 0}
         requests, received = self.requests, self.received
+        answering = self.answering = threading.Event()
+        answering.set()
 
         class Http(http.server.BaseHTTPRequestHandler):
             def do_POST(self):
                 self.rfile.read(int(self.headers.get("Content-Length", 0)))
                 requests.append((self.path, self.headers.get("Authorization")))
+                answering.wait()
                 self.send_response(200)
                 self.send_header("Content-Length", "0")
                 self.end_headers()

@@ -133,7 +133,7 @@ async::Task<bao::Answer> ServerApi::answer(Call call) {
     co_await fleet_.timeline().clock().sleep_for(kNeverAnswered);
     co_return error(500, "context canceled");
   }
-  const bool is_open = call.path == "sys/internal/ui/mounts";
+  const bool is_open = call.path == "identity/oidc/.well-known/openid-configuration";
   if (server->data().free_percent == 0 && (is_open || !is_forwarded(call))) {
     co_return error(500, "internal error");
   }

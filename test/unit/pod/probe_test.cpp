@@ -112,22 +112,6 @@ TEST_F(ProbeTest, AStandbyThatWasAwayIsReadyOnceItsLeaderSendsItAnything) {
       << result.error().message;
 }
 
-TEST_F(ProbeTest, AServerWithAFullVolumeIsReadyOnlyWhenItAnswersClients) {
-  ProbeOptions options{.timeout = 2000ms};
-  options.data_directory = path("");
-  const auto asked_with = [&](int status) {
-    ScriptedServer server({answer(200), answer(status)});
-    options.address = server.url();
-    const auto result = ask(options);
-    return std::pair(result ? "" : result.error().message, server.connections());
-  };
-  EXPECT_EQ(asked_with(500), std::pair(std::string(), 1)) << "with room nobody asks";
-  options.least_room = ~0ULL;
-  EXPECT_EQ(asked_with(200), std::pair(std::string(), 2)) << "full, and no audit log on it";
-  EXPECT_EQ(asked_with(500).first,
-            "the data volume is full, and the server answers every request with status 500");
-}
-
 TEST_F(ProbeTest, LivenessTakesAnOpenPortWhereTheServerDoesNotAnswer) {
   timeout = 2s;
   for (const char* act : {"reset", "close", "nonsense\r\n", "hang"}) {

@@ -71,6 +71,31 @@ TEST_F(ServerNotesTest, AStandbyThatGotASnapshotIsNotReadyUntilItLeads) {
   EXPECT_EQ(patches(), 2U) << "the report is taken back";
 }
 
+TEST_F(ServerNotesTest, AQuotaDoesNotMakeAStandbyOfALeader) {
+  serve(kGetsSnapshot);
+  const ScriptedServer server(
+      {"HTTP/1.1 429 X\r\n\r\n{\"errors\":[\"rate limit quota exceeded\"]}"});
+  const ProbeOptions options{
+      .address = server.url(), .notes_directory = path("notes"), .account = path("")};
+  EXPECT_TRUE(ask(options).ok());
+  EXPECT_FALSE(is_ready(kStandby));
+  EXPECT_FALSE(ask(options).ok()) << "nor a leader of a standby";
+}
+
+TEST_F(ServerNotesTest, AFaultIsReportedWhetherOrNotTheServerStaysReady) {
+  ServerNotes(path("notes")).note_not_serving("its disk hangs", true);
+  EXPECT_TRUE(is_ready(kStandby));
+  EXPECT_EQ(patches(), 1U);
+  const ScriptedServer hung({"hang"});
+  EXPECT_TRUE(ask({.address = hung.url(),
+                   .timeout = std::chrono::milliseconds{200},
+                   .notes_directory = path("notes"),
+                   .account = path("")})
+                  .ok());
+  ServerNotes(path("notes")).note_not_serving("its disk hangs", false);
+  EXPECT_FALSE(is_ready(kStandby));
+}
+
 TEST_F(ServerNotesTest, AProbeThatWaitsForAStartDoesNotWaitWithAStaleCache) {
   serve(kGetsSnapshot);
   ScriptedServer server({"HTTP/1.1 429 X\r\nContent-Length: 2\r\n\r\n{}"});

@@ -95,6 +95,27 @@ TEST(Serving, ErrorsCountAsWellAndNeedNoSigkill) {
   EXPECT_EQ(verdict(state), "confirmed");
 }
 
+TEST(Serving, AFullVolumeFailsAtOnceAndKillsNobody) {
+  ServingState state{.places = {{"the disk", true, {}, minutes{5}, "No space left on device"}}};
+  state.places[0].full = true;
+  EXPECT_EQ(verdict(state), "fails");
+  EXPECT_TRUE(find_fault(state)->answers_reads);
+  state.request_failing = seconds{12};  // its audit log is on that volume
+  EXPECT_EQ(verdict(state), "confirmed");
+  EXPECT_FALSE(find_fault(state)->answers_reads);
+}
+
+TEST(Serving, AHungRequestBlamesOnlyDevicesThatExist) {
+  ServingState state{.request_waiting = seconds{30}};
+  EXPECT_EQ(find_fault(state)->cause, "requests do not return");
+  state.network_devices = "siem";
+  EXPECT_THAT(find_fault(state)->cause, HasSubstr("audit device siem"));
+}
+
+TEST(Serving, AServerThatWasToldToEndDoesNotWaitForItsCollector) {
+  EXPECT_TRUE(find_fault({.request_waiting = seconds{9}, .answers = false, .ending = true})->hangs);
+}
+
 TEST(Serving, ALeaderIsKilledOnlyIfAMajorityOfOthersCanDoBetter) {
   EXPECT_EQ(why_not_killed({.voters = 3, .able = 2}), "");
   EXPECT_EQ(why_not_killed({.voters = 5, .able = 3, .since_kill = minutes{10}}), "");
@@ -136,7 +157,8 @@ audit "file" "none" {
 audit "http" "collector" {
 }
 )");
-  EXPECT_TRUE(found.server.tls && found.audits_over_network && found.has_remote_seal);
+  EXPECT_TRUE(found.server.tls && found.has_remote_seal);
+  EXPECT_THAT(found.network_devices, ElementsAre("collector"));
   EXPECT_THAT(found.audit_files, ElementsAre(AuditFile{"kept", "/bao/data/audit.log"}));
   const WatchedConfig plain = read_watched_config(R"(seal "static" {
 }
@@ -146,10 +168,10 @@ listener "tcp" {
   tls_cert_file = "/of/the/metrics/listener"
 }
 )");
-  EXPECT_FALSE(plain.server.tls || plain.audits_over_network || plain.has_remote_seal);
+  EXPECT_FALSE(plain.server.tls || !plain.network_devices.empty() || plain.has_remote_seal);
 }
 
-TEST(Serving, OnlyVotersAreReadFromTheDatabase) {
+TEST(Serving, MembersAndTheirVotesAreReadFromTheDatabase) {
   const auto bytes = [](char tag, const std::string& text) {
     return std::string{tag, static_cast<char>(text.size())} + text;
   };
@@ -158,11 +180,13 @@ TEST(Serving, OnlyVotersAreReadFromTheDatabase) {
   };
   const std::string configuration = "\x08\x07" + server("", "c-0") + server("\x08\x01", "c-read-0");
   const auto voters_of = [](const std::string& value) {
-    return read_voters(bolt_pages::database("config", "latest_config", value));
+    return read_members(bolt_pages::database("config", "latest_config", value));
   };
-  EXPECT_THAT(voters_of(configuration), ElementsAre(Voter{"c-0", "c-0.c.ns.svc"}));
+  EXPECT_THAT(
+      voters_of(configuration),
+      ElementsAre(Member{"c-0", "c-0.c.ns.svc"}, Member{"c-read-0", "c-read-0.c.ns.svc", false}));
   EXPECT_THAT(voters_of(configuration.substr(0, configuration.size() - 1)), ElementsAre());
-  EXPECT_THAT(read_voters("no database"), ElementsAre());
+  EXPECT_THAT(read_members("no database"), ElementsAre());
 }
 
 TEST(Serving, TheLogTellsOfASealThatDoesNotDecrypt) {

@@ -1,0 +1,189 @@
+#include "neighbours.hpp"
+
+#include "../own_pod.hpp"
+#include "../server_notes.hpp"
+#include "measurements.hpp"
+#include "peers.hpp"
+
+#include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/json.hpp"
+#include "baokeeper/base/lost_pod.hpp"
+#include "baokeeper/base/server_report.hpp"
+
+#include <algorithm>
+
+namespace baokeeper::pod {
+namespace {
+
+constexpr Elapsed kBetweenKnocks{900};
+constexpr Elapsed kKnockTimeout{1500};
+/// Short, because one of several API servers may have died with the node.
+constexpr std::chrono::seconds kApiTimeout{2};
+constexpr int kApiTries = 3;
+/// For so long a silence is news. After that, DNS and Kubernetes are asked less often.
+constexpr std::chrono::seconds kSilenceIsNews{30};
+constexpr std::chrono::seconds kAfterTheNews{10};
+constexpr std::chrono::seconds kClockSkew{5};
+
+std::string_view domain_of(std::string_view host) {
+  return host.substr(std::min(host.find('.'), host.size()));
+}
+
+Elapsed period_after(Elapsed silence) {
+  return silence < kSilenceIsNews ? kBetweenKnocks : Elapsed{kAfterTheNews};
+}
+
+/// The path is outside the API, so it takes no lock, no quota and no audit entry.
+bool server_answers(Target server, std::string address) {
+  server.host = std::move(address);
+  const auto status = get_status(server, "/baokeeper", Countdown(kKnockTimeout));
+  // A mesh's proxy answers with 503 for a server that it cannot reach. Malformed: the other server
+  // has other TLS settings.
+  return status ? *status < 500 : status.is(ErrorKind::Malformed);
+}
+
+/// For a child process. Gives the pod's address, which DNS may not know yet.
+std::string mark_if_lost(const std::string& name,
+                         const Neighbourhood& site,
+                         const Target& server,
+                         const std::string& account) {
+  const auto pod = read_pod(name, account, Countdown(kApiTimeout));
+  std::string address(pod ? json_members::text_at(*pod, {"status", "podIP"}) : "");
+  if (!address.empty() && is_in_services(*pod) && !server_answers(server, address) &&
+      !(site.leads && measure_role(server).starts_with("standby"))) {
+    // What fails is tried again while the pod stays Ready.
+    [[maybe_unused]] const auto status =
+        patch_pod(name + "/status",
+                  boost::json::serialize(mark_as_lost(*pod, site.name, time_of_day())),
+                  account,
+                  Countdown(kApiTimeout));
+  }
+  return address;
+}
+
+/// For a child process of a pod that has reached no majority for `alone`. Either the others have
+/// died, and it is the last server, or its own network has failed.
+bool others_go_on(const std::string& name, Elapsed alone, const std::string& account) {
+  for (int tries = 0; tries < kApiTries; ++tries) {
+    const auto own = read_pod(name, account, Countdown(kApiTimeout));
+    if (own.is(ErrorKind::Timeout) || own.is(ErrorKind::Unreachable)) {
+      continue;
+    }
+    const auto marked_by = reported_since(
+        own ? json_members::text_at(*own, {"metadata", "annotations", kUnreachableAnnotation}) : "",
+        format_rfc3339(time_of_day() - alone - kClockSkew));
+    if (!marked_by) {
+      return false;
+    }
+    const auto leader = read_pod(*marked_by, account, Countdown(kApiTimeout));
+    return leader && is_in_services(*leader);
+  }
+  return true;  // no client reaches it either; or no API server runs, and no Service changes
+}
+
+}  // namespace
+
+void Neighbours::follow(const std::vector<Member>& members, Elapsed now) {
+  const auto own = std::ranges::find(members, site_.name, &Member::name);
+  std::map<std::string, Contact> before = std::exchange(contacts_, {});
+  if (own == members.end()) {
+    return;
+  }
+  site_.votes = own->votes;
+  for (const Member& member : members) {
+    // The servers of another site, and the old ones of a move, are not ours.
+    if (member.name != own->name && domain_of(member.host) == domain_of(own->host)) {
+      contacts_.insert(before.extract(member.name));
+      contacts_.try_emplace(member.name, Contact{member, now, now}).first->second.member = member;
+    }
+  }
+}
+
+Neighbour Neighbours::listen(Contact& contact, Elapsed now) {
+  const Greeting greeting = greet(contact.socket, contact.member.name);
+  if (greeting == Greeting::Refused) {
+    contact.refused_at = now;
+  } else if (greeting != Greeting::None) {
+    contact.heard_at = contact.reached_at = now;
+    contact.passes = greeting == Greeting::Passes;
+  }
+  if (contact.knock.collect(now) == kPassed) {
+    contact.reached_at = now;
+  }
+  for (Check* source : {&contact.lookup, &contact.marking}) {
+    const std::string address = source->collect(now).value_or("");
+    // While its watchdog answers, another address can only be an old one from a cache.
+    if (!address.empty() && (address != contact.address || !contact.socket) &&
+        contact.heard_at != now) {
+      contact.address = address;
+      contact.socket = socket_to_peer(address);
+    }
+  }
+  return {.name = contact.member.name,
+          .votes = contact.member.votes,
+          .unreachable = now - contact.reached_at,
+          .silent = now - contact.heard_at,
+          .passes = contact.passes,
+          .refuses = now - contact.refused_at < kTimeToLose};
+}
+
+void Neighbours::ask(Contact& contact, const Neighbour& heard, Elapsed now) const {
+  const bool is_silent = heard.silent >= kBetweenKnocks;
+  if (is_silent || contact.address.empty()) {
+    contact.lookup.repeat(
+        now, period_after(heard.silent), [&] { return address_of_peer(contact.member.host); });
+  }
+  // Datagrams may be blocked, and pods of earlier releases do not answer these.
+  if (is_silent && !contact.address.empty()) {
+    contact.knock.repeat(now, kBetweenKnocks, [&] {
+      return std::string(server_answers(server_, contact.address) ? kPassed : "");
+    });
+  }
+  if (gives_up(site_, heard) && knows_own_pod()) {
+    contact.marking.repeat(now, period_after(heard.unreachable), [&] {
+      return mark_if_lost(heard.name, site_, server_, account_);
+    });
+  }
+}
+
+void Neighbours::check_isolation(Elapsed now) {
+  const auto result = isolation_.collect(now);
+  // Raft's word counts for more than ours.
+  if (site_.leads || reaches_majority(site_) || !knows_own_pod()) {
+    in_majority_at_ = now;
+    cut_off_ = false;
+    return;
+  }
+  cut_off_ = result ? *result == kFailed : cut_off_;
+  const Elapsed alone = now - in_majority_at_;
+  isolation_.repeat(now, period_after(alone), [&] {
+    return std::string(others_go_on(site_.name, alone, account_) ? kFailed : kPassed);
+  });
+}
+
+void Neighbours::tick(const std::vector<Member>& members, bool leads, Elapsed now) {
+  follow(members, now);
+  site_.leads = leads;
+  site_.others.clear();
+  for (auto& [name, contact] : contacts_) {
+    site_.others.push_back(listen(contact, now));
+  }
+  for (const Neighbour& other : site_.others) {
+    ask(contacts_.at(other.name), other, now);
+  }
+  check_isolation(now);
+}
+
+std::string Neighbours::way_to(const Member& member) const {
+  const auto contact = contacts_.find(member.name);
+  return contact == contacts_.end() || contact->second.address.empty() ? member.host
+                                                                       : contact->second.address;
+}
+
+bool Neighbours::expects_election() const {
+  return std::ranges::any_of(site_.others, [](const Neighbour& other) {
+    return other.unreachable > kKnockTimeout && other.unreachable < kSilenceIsNews;
+  });
+}
+
+}  // namespace baokeeper::pod

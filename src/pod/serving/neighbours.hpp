@@ -1,0 +1,61 @@
+// Keeps in touch with the other members of Raft at this site, and takes the pod of one that is lost
+// out of the Services (base/lost_pod.hpp). At rest that costs two datagrams a second for each, and
+// asks neither DNS nor Kubernetes: both may have died with the same node. All times are the
+// machine's uptime. Lifetime: a member of the watchdog.
+#pragma once
+
+#include "check.hpp"
+#include "decide_neighbours.hpp"
+#include "server_files.hpp"
+
+#include <map>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace baokeeper::pod {
+
+class Neighbours {
+ public:
+  /// `name`: of this pod. `account`: the directory with its token. `server`: its own.
+  Neighbours(std::string name, std::string account, Target server)
+      : account_(std::move(account)), server_(std::move(server)), site_{std::move(name)} {}
+
+  /// Reads the answers, asks again, and acts. It never blocks.
+  void tick(const std::vector<Member>& members, bool leads, Elapsed now);
+
+  const Neighbourhood& site() const { return site_; }
+  /// Its address where that is known, else its host name.
+  std::string way_to(const Member& member) const;
+  /// Somebody has just stopped answering, so who leads may be about to change.
+  bool expects_election() const;
+  /// The others go on without this server, although its kubelet may see nothing wrong.
+  bool is_cut_off() const { return cut_off_; }
+
+ private:
+  struct Contact {
+    Member member;
+    Elapsed heard_at{};    // from its watchdog
+    Elapsed reached_at{};  // ... or from its server
+    Elapsed refused_at{};
+    bool passes = false;
+    std::string address{};
+    Descriptor socket{};
+    Check lookup{}, knock{}, marking{};
+  };
+
+  void follow(const std::vector<Member>& members, Elapsed now);
+  static Neighbour listen(Contact& contact, Elapsed now);
+  void ask(Contact& contact, const Neighbour& heard, Elapsed now) const;
+  void check_isolation(Elapsed now);
+
+  std::string account_;
+  Target server_;
+  Neighbourhood site_;
+  std::map<std::string, Contact> contacts_;  // by name
+  Elapsed in_majority_at_{};
+  Check isolation_;
+  bool cut_off_ = false;
+};
+
+}  // namespace baokeeper::pod

@@ -1,0 +1,115 @@
+// Reports servers whose node does not respond. As a rule the leader's pod has marked such a pod
+// (base/lost_pod.hpp). Where it could not, because nobody leads or the pod was not Ready before,
+// two witnesses count: another pod hears nothing of it, and neither does the operator.
+#include "../raft/step_down.hpp"
+#include "../steps.hpp"
+#include "active_server.hpp"
+#include "decide_trouble.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+namespace baokeeper::workload {
+namespace {
+
+/// A pod that was replaced needs so long to be heard at its new address.
+constexpr std::chrono::seconds kTimeToBeHeard{5};
+/// A reboot takes less. After it Kubernetes deletes the pod, too, and makes no other.
+constexpr std::chrono::minutes kTimeToComeBack{5};
+
+/// The pod that says that it hears nothing of `pod`, or null.
+const PodView* witness_of_silence(const Observation& seen, const PodView& pod) {
+  for (const auto* pods : {&seen.pods, &seen.green.pods}) {
+    for (const auto& [ordinal, other] : *pods) {
+      if (!other.silent_peers.empty() && !other.lost_since &&
+          (" " + other.silent_peers + " ").find(" " + pod.name + " ") != std::string::npos) {
+        return &other;
+      }
+    }
+  }
+  return nullptr;
+}
+
+bool has_answered(const ServerSet& set, const PodView& pod) {
+  const auto server = set.servers.find(pod.ordinal);
+  return server != set.servers.end() && server->second.answered;
+}
+
+std::optional<WallTime> silent_to_both(Pass& pass, const Observation& seen, const PodView& pod) {
+  const auto server = pass.memory.health.servers.find(pod.ordinal);
+  if (!pod.running || witness_of_silence(seen, pod) == nullptr ||
+      server == pass.memory.health.servers.end() || !pod.has_start(server->second.start) ||
+      !server->second.silent_since) {
+    return std::nullopt;
+  }
+  const WallTime since = *server->second.silent_since;
+  if (seen.now - since < kTimeToBeHeard && !pass.problems.is_reported(kNodeNotResponding)) {
+    pass.requeue_after(since + kTimeToBeHeard - seen.now);
+    return std::nullopt;
+  }
+  return since;
+}
+
+void report_lost(Pass& pass, const Observation& seen, const ServerSet& set) {
+  for (const auto& [ordinal, pod] : set.pods) {
+    const auto since = pod.lost_since ? pod.lost_since : silent_to_both(pass, seen, pod);
+    if (!since) {
+      continue;
+    }
+    const auto left = *since + kTimeToComeBack - seen.now;
+    if (left.count() > 0) {
+      pass.requeue_after(left);
+    }
+    pass.lost_pods.insert(pod.name);
+    pass.problems.found(
+        {kNodeNotResponding, lost_node_message(pod, *since), left.count() <= 0, pod.name});
+  }
+}
+
+/// Pods of another template may be of a release that answers no greeting.
+void report_blocked_checks(Pass& pass, const Observation& seen) {
+  std::vector<std::string> names;
+  for (const auto& [ordinal, pod] : seen.pods) {
+    const PodView* witness = witness_of_silence(seen, pod);
+    if (witness != nullptr && witness->labelled_active && witness->revision == pod.revision &&
+        pod.ready && has_answered(seen, pod)) {
+      names.push_back(fmt::format("{} on node {}", pod.name, pod.node));
+    }
+  }
+  if (pass.debounce("PeerChecksBlocked", names.empty() ? "" : "blocked", kTroublePatience)) {
+    pass.problem(
+        "PeerChecksBlocked",
+        fmt::format("The leader's pod gets no answer on UDP port 8201 from {}, so a leader "
+                    "that hangs might not be replaced. Allow that port between the nodes "
+                    "(security groups, firewalls) and in your own network policies.",
+                    listed(names)));
+  }
+}
+
+/// Only its kubelet is away, so Raft keeps it as leader while Kubernetes sends it no client.
+bool leads_outside_services(const Observation& seen, const PodView& leader) {
+  const auto others = std::ranges::count_if(seen.pods, [&seen](const auto& entry) {
+    return entry.second.ready && has_answered(seen, entry.second);
+  });
+  return leader.lost_since && seen.stateful_set &&
+         servers::is_majority(static_cast<int>(others), seen.stateful_set->replicas);
+}
+
+}  // namespace
+
+async::Task<Next> step_lost_nodes(Pass& pass) {
+  const Observation& seen = pass.observe();
+  pass.lost_pods.clear();
+  report_lost(pass, seen, seen);
+  report_lost(pass, seen, seen.green);
+  report_blocked_checks(pass, seen);
+  auto leader = pass.lost_pods.empty() ? std::nullopt : active_pod(seen);
+  if (leader && leads_outside_services(seen, *leader) && !pass.held &&
+      !api::is_blocked(api::Action::Repair, pass.cluster)) {
+    co_await step_down(pass, std::move(*leader), kNodeNotResponding);
+  }
+  co_return Next::Continue;
+}
+
+}  // namespace baokeeper::workload
