@@ -1,5 +1,6 @@
 """Small volumes with an audit log on them: a leader without room hands over before clients notice."""
 
+import contextlib
 import os
 
 from dev.sandbox import volumes
@@ -29,7 +30,8 @@ class VolumeFull(LiveStory):
         room = os.statvfs(directory)
         size = (room.f_bavail - room.f_blocks * leave // 100) * room.f_frsize
         filler = directory / "filler"
-        filler.write_bytes(bytes(size))
+        with contextlib.suppress(OSError):  # the server may take the last block first
+            filler.write_bytes(bytes(size))
         return filler
 
     def wait_healed(self):

@@ -87,7 +87,8 @@ class NoHarm(LiveStory):
         filler = hanging.volume_of(self.vault, full) / "filler"
         room = os.statvfs(filler.parent)
         with world.without_operator():
-            filler.write_bytes(bytes(room.f_bavail * room.f_frsize))
+            with contextlib.suppress(OSError):  # the server may take the last block first
+                filler.write_bytes(bytes(room.f_bavail * room.f_frsize))
             until("it to leave the Services", lambda: self.in_services() == {self.leader, other})
             self.assertFalse(self.vault.evict(other))
         self.vault.wait_condition("Degraded", "VolumeFull", "True")
