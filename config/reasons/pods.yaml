@@ -153,7 +153,7 @@ reasons:
   ContainerCreating:
     under: [Degraded=True]
     from: Kubernetes
-    means: &ContainerCreating The pod is still starting.
+    means: &ContainerCreating The pod is still starting. It waits for a volume or an image, or its node does not respond.
   PodInitializing:
     under: [Degraded=True]
     from: Kubernetes

@@ -9,6 +9,10 @@
 namespace baokeeper {
 namespace {
 
+using WallTime = std::chrono::system_clock::time_point;
+
+constexpr std::string_view kNodeLostReason = "NodeNotResponding";
+
 bool is_condition(const boost::json::value& entry, std::string_view type) {
   return entry.is_object() && json_members::text_at(entry.get_object(), {"type"}) == type;
 }
@@ -24,6 +28,33 @@ std::string_view condition_field(const boost::json::object& pod,
   return {};
 }
 
+WallTime ready_changed_at(const boost::json::object& object) {
+  const auto since = parse_rfc3339(condition_field(object, "Ready", "lastTransitionTime"));
+  return since ? since.value() : WallTime{};
+}
+
+boost::json::object patch_of_ready(const boost::json::object& pod,
+                                   std::string_view reason,
+                                   const std::string& message,
+                                   WallTime since) {
+  boost::json::array conditions;
+  conditions.push_back({{"type", "Ready"},
+                        {"status", "False"},
+                        {"reason", reason},
+                        {"message", message},
+                        {"lastTransitionTime", format_rfc3339(since)}});
+  for (const auto& entry : json_members::array_at(pod, {"status", "conditions"})) {
+    if (!is_condition(entry, "Ready")) {
+      conditions.push_back(entry);
+    }
+  }
+  boost::json::object patch;
+  json_members::make_at(patch, {"status"})["conditions"] = std::move(conditions);
+  json_members::make_at(patch, {"metadata"})["resourceVersion"] =
+      json_members::text_at(pod, {"metadata", "resourceVersion"});
+  return patch;
+}
+
 }  // namespace
 
 bool is_in_services(const boost::json::object& pod) {
@@ -31,37 +62,40 @@ bool is_in_services(const boost::json::object& pod) {
          json_members::text_at(pod, {"metadata", "deletionTimestamp"}).empty();
 }
 
-std::optional<std::chrono::system_clock::time_point> lost_since(const boost::json::object& pod) {
-  if (condition_field(pod, "Ready", "status") != "False" ||
-      condition_field(pod, "ContainersReady", "status") != "True" ||
-      condition_field(pod, "Ready", "reason") == "ReadinessGatesNotReady") {
+std::optional<WallTime> lost_since(const boost::json::object& pod) {
+  if (condition_field(pod, "Ready", "status") != "False") {
     return std::nullopt;
   }
-  const auto since = parse_rfc3339(condition_field(pod, "Ready", "lastTransitionTime"));
-  return since ? since.value() : std::chrono::system_clock::time_point{};
+  const std::string_view reason = condition_field(pod, "Ready", "reason");
+  const bool was_taken_away = condition_field(pod, "ContainersReady", "status") == "True" &&
+                              reason != "ReadinessGatesNotReady";
+  return was_taken_away || reason == kNodeLostReason ? std::optional(ready_changed_at(pod))
+                                                     : std::nullopt;
 }
 
 boost::json::object mark_as_lost(const boost::json::object& pod,
                                  std::string_view leader,
-                                 std::chrono::system_clock::time_point now) {
-  boost::json::array conditions = json_members::array_at(pod, {"status", "conditions"});
-  for (auto& entry : conditions) {
-    if (is_condition(entry, "Ready")) {
-      boost::json::object& ready = entry.get_object();
-      ready["status"] = "False";
-      ready["reason"] = kUnreachableReason;
-      ready["message"] = "The server does not answer, and " + std::string(leader) + " serves.";
-      ready["lastTransitionTime"] = format_rfc3339(now);
-    }
-  }
-  boost::json::object patch;
-  json_members::make_at(patch, {"status"})["conditions"] = std::move(conditions);
+                                 WallTime now) {
+  boost::json::object patch =
+      patch_of_ready(pod,
+                     kUnreachableReason,
+                     "The server does not answer, and " + std::string(leader) + " serves.",
+                     now);
   boost::json::object& metadata = json_members::make_at(patch, {"metadata"});
-  metadata["resourceVersion"] = json_members::text_at(pod, {"metadata", "resourceVersion"});
   json_members::make_at(metadata, {"labels"})["openbao-active"] = "false";
   json_members::make_at(metadata, {"annotations"})[kUnreachableAnnotation] =
       server_report(now, leader);
   return patch;
+}
+
+boost::json::object mark_node_as_lost(const boost::json::object& pod, WallTime since) {
+  return patch_of_ready(pod, kNodeLostReason, "The pod's node does not respond.", since);
+}
+
+std::optional<WallTime> node_lost_since(const boost::json::object& node) {
+  return condition_field(node, "Ready", "status") == "Unknown"
+             ? std::optional(ready_changed_at(node))
+             : std::nullopt;
 }
 
 }  // namespace baokeeper

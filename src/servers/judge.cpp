@@ -256,6 +256,8 @@ bool waits_for_node(const PodView& pod) {
          pod.waiting_reason == "SchedulingGated";
 }
 
+bool lacks_node(const PodView& pod) { return pod.lost_since || waits_for_node(pod); }
+
 /// The kubelet doubles its pause with each crash, from 10 s or, by choice, from 1 s. A restart for
 /// another image counts as a crash there, so one accident after it is enough for a pause.
 static bool has_ended_once(const PodView& pod) {

@@ -19,7 +19,7 @@ inline constexpr std::string_view kUnreachableAnnotation = "openbao.org/unreacha
 bool is_in_services(const boost::json::object& pod);
 
 /// When Ready was taken away, if no kubelet has objected. A pod that was not Ready before its node
-/// died shows nothing.
+/// died shows nothing until it gets mark_node_as_lost().
 std::optional<std::chrono::system_clock::time_point> lost_since(const boost::json::object& pod);
 
 /// The merge patch of its status that takes Ready away, and the label of a leader. It fails if the
@@ -27,5 +27,13 @@ std::optional<std::chrono::system_clock::time_point> lost_since(const boost::jso
 boost::json::object mark_as_lost(const boost::json::object& pod,
                                  std::string_view leader,
                                  std::chrono::system_clock::time_point now);
+
+/// The same for a pod that was not Ready anyway, once Kubernetes has missed its Node.
+boost::json::object mark_node_as_lost(const boost::json::object& pod,
+                                      std::chrono::system_clock::time_point since);
+
+/// When Kubernetes stopped hearing from the kubelet of this Node.
+std::optional<std::chrono::system_clock::time_point> node_lost_since(
+    const boost::json::object& node);
 
 }  // namespace baokeeper

@@ -107,6 +107,8 @@ bool node_is_to_blame(const Reason& reason, std::string_view message);
 /// No node has it yet: none fits, the scheduler failed and tries again, or a scheduling gate holds
 /// it back.
 bool waits_for_node(const PodView& pod);
+/// It waits for a node, or its node does not respond. A majority need not wait for such a server.
+bool lacks_node(const PodView& pod);
 
 /// The container cannot start, and says so. Not for a pod that is merely being made, one whose
 /// node is to blame, or one that has only crashed once: the kubelet tries again.

@@ -174,8 +174,7 @@ std::optional<Trouble> Mesh::any_not_caught_up(Side side) const {
 
 bool Mesh::is_lost(Node node) const {
   const auto pod = view(node.side).pods.find(node.ordinal);
-  return pod != view(node.side).pods.end() &&
-         (pod->second.lost_since || servers::waits_for_node(pod->second));
+  return pod != view(node.side).pods.end() && servers::lacks_node(pod->second);
 }
 
 int Mesh::caught_up(Side side) const {

@@ -72,13 +72,15 @@ Step report(Reason reason, std::string message) {
 }
 
 Step report_silent(const Server& server) {
-  return report("WaitingForPod",
-                server.is_lost()
-                    ? fmt::format("{} does not answer, and neither does its node {}. Bring the "
-                                  "node back, or make sure that it is off and delete the Node.",
-                                  server.name,
-                                  server.node)
-                    : fmt::format("{} does not answer.", server.name));
+  return report(
+      "WaitingForPod",
+      server.lost_since
+          ? fmt::format("{} does not answer, and neither does its node {}. Bring the "
+                        "node back, or make sure that it is off and delete the Node.",
+                        server.name,
+                        server.node)
+          : fmt::format(
+                "{} {}.", server.name, server.is_lost() ? "waits for a node" : "does not answer"));
 }
 
 Step report_cannot_lead(const std::string& why) {
@@ -170,9 +172,7 @@ Step decide_recovery(const api::Restore& restore, const Observation& seen) {
   // A leader has a majority behind it, and gives the data to a server whose node comes back.
   Observation present = seen;
   if (leaders(seen) == 1) {
-    std::erase_if(present.servers, [](const Server& server) {
-      return server.is_lost() || server.waiting_reason == "Unschedulable";
-    });
+    std::erase_if(present.servers, [](const Server& server) { return server.is_lost(); });
   }
   Step servers = decide_servers(present, true);
   if (servers.change == Change::None) {

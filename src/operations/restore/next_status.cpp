@@ -166,13 +166,13 @@ void complete(Draft& draft,
   const bool first_data = !restore.replaces().empty();
   const auto lost = std::ranges::find_if(seen.servers, &Server::is_lost);
   const std::string without =
-      lost == seen.servers.end()
-          ? ""
-          : fmt::format(
-                "The snapshot was restored, and a majority of the servers has its data. Node {} "
-                "does not respond, so {} gets it later.",
-                lost->node,
-                lost->name);
+      lost == seen.servers.end() ? ""
+                                 : fmt::format(
+                                       "The snapshot was restored, and a majority of the servers "
+                                       "has its data. {}, so {} gets it later.",
+                                       lost->lost_since ? "Node " + lost->node + " does not respond"
+                                                        : "One pod waits for a node",
+                                       lost->name);
   const std::string well = !without.empty()       ? without
                            : first_data           ? "The cluster starts with the restored data."
                            : restore.disposable() ? "The new cluster serves the restored data."

@@ -8,6 +8,7 @@
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/job/restore_report.hpp"
 #include "baokeeper/resources/restore_job.hpp"
+#include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/server_set.hpp"
 
 #include <chrono>
@@ -33,7 +34,7 @@ struct Server : servers::PodView, servers::ServerView {
   bool in_raft = true;                  // false: that configuration does not have it
 
   bool is_there() const { return running && !deleting && answered; }
-  bool is_lost() const { return lost_since && !answered; }
+  bool is_lost() const { return servers::lacks_node(*this) && !answered; }
   bool serves() const { return is_there() && !sealed; }
 };
 

@@ -55,12 +55,11 @@ bool has_recent_nodes(const Visit& visit, const std::vector<PlacedVoter>& voters
 
 /// An empty list for an operator that is limited to namespaces, and so may read no Node.
 async::Task<Result<SharedNodes>> list_lasting_nodes(kube::Api& api) {
-  static constexpr kube::Resource kNodeResource{"", "v1", "nodes", "Node", false};
   auto nodes = std::make_shared<std::vector<kube::Object>>();
   kube::ListOptions options;
   options.limit = 100;  // a Node lists its images, and is large
   for (bool more = true; more; more = !options.continue_token.empty()) {
-    const auto page = co_await api.list(kNodeResource, std::string(), options);
+    const auto page = co_await api.list(kube::kNodes, std::string(), options);
     if (page.is(ErrorKind::Forbidden)) {
       nodes->clear();
       break;

@@ -53,6 +53,7 @@ struct HealthMemory {
   std::uint64_t highest_index = 0;            // that a server was seen to have applied
   unsigned waits = 0;    // passes in a row that waited for a server; spaces the questions out
   WallTime told_kill{};  // of a hung leader
+  std::optional<async::TimePoint> next_node_read;  // while a server is silent
   LeaderWatch leader_watch;
   MemoryKill memory_kill;
 };

@@ -1,10 +1,14 @@
 // Reports servers whose node does not respond. As a rule the leader's pod has marked such a pod
 // (base/lost_pod.hpp). Where it could not, because nobody leads or the pod was not Ready before,
-// two witnesses count: another pod hears nothing of it, and neither does the operator.
+// two witnesses count: another pod hears nothing of it, and neither does the operator. Nodes are
+// not watched. One is read only while its server is neither Ready nor answers.
 #include "../raft/step_down.hpp"
 #include "../steps.hpp"
 #include "active_server.hpp"
 #include "decide_trouble.hpp"
+
+#include "baokeeper/base/lost_pod.hpp"
+#include "baokeeper/base/manual.hpp"
 
 #include <fmt/format.h>
 
@@ -17,6 +21,10 @@ namespace {
 constexpr std::chrono::seconds kTimeToBeHeard{5};
 /// A reboot takes less. After it Kubernetes deletes the pod, too, and makes no other.
 constexpr std::chrono::minutes kTimeToComeBack{5};
+/// An ordinary restart takes less, and so costs no request.
+constexpr std::chrono::seconds kBetweenNodeReads{20};
+/// For a pod to get its volume and its image.
+constexpr std::chrono::minutes kTimeToCreate{2};
 
 /// The pod that says that it hears nothing of `pod`, or null.
 const PodView* witness_of_silence(const Observation& seen, const PodView& pod) {
@@ -49,6 +57,80 @@ std::optional<WallTime> silent_to_both(Pass& pass, const Observation& seen, cons
     return std::nullopt;
   }
   return since;
+}
+
+/// Pods that have a node, and of which nothing shows whether that node lives.
+std::vector<PodView> silent_pods(const Observation& seen) {
+  std::vector<PodView> silent;
+  for (const ServerSet* set : {static_cast<const ServerSet*>(&seen), &seen.green}) {
+    for (const auto& [ordinal, pod] : set->pods) {
+      if (!pod.node.empty() && !pod.in_services && !pod.lost_since && !pod.failed &&
+          !has_answered(*set, pod)) {
+        silent.push_back(pod);
+      }
+    }
+  }
+  return silent;
+}
+
+/// Errors are left to the next poll. An operator that is limited to namespaces may read no Node.
+async::Task<void> mark_if_node_is_lost(Pass& pass, PodView pod) {
+  kube::ListOptions options;  // the operator may list Nodes, but not get them
+  options.field_selector = "metadata.name=" + pod.node;
+  const auto nodes = co_await pass.services.api.list(kube::kNodes, {}, std::move(options));
+  const auto since =
+      nodes && !nodes->items.empty() ? node_lost_since(nodes->items.front()) : std::nullopt;
+  if (!since) {
+    co_return;
+  }
+  const kube::Ref ref = pass.ref(kube::kPods, pod.name);
+  const auto live = co_await pass.services.api.get(ref);
+  if (!live || kube::uid_of(*live) != pod.uid || is_in_services(*live)) {
+    co_return;
+  }
+  kube::WriteOptions of_status{std::string(status::kWorkloadManager), "status", false, false};
+  const auto marked = co_await pass.services.api.merge_patch(
+      ref, mark_node_as_lost(*live, *since), std::move(of_status));
+  if (marked) {
+    pass.services.store.write_through(kube::kPods, *marked, 0);
+  }
+}
+
+async::Task<void> read_nodes_of_silent_pods(Pass& pass) {
+  const std::vector<PodView> silent = silent_pods(pass.observe());
+  std::optional<async::TimePoint>& due = pass.memory.health.next_node_read;
+  if (silent.empty()) {
+    due.reset();
+    co_return;
+  }
+  pass.poll_after(kBetweenNodeReads);
+  if (due && pass.services.clock.now() < *due) {
+    co_return;
+  }
+  if (std::exchange(due, pass.services.clock.now() + kBetweenNodeReads)) {
+    for (const PodView& pod : silent) {
+      co_await mark_if_node_is_lost(pass, pod);
+    }
+  }
+}
+
+/// Its kubelet names no obstacle: the node is away, or a disk is still attached to another.
+void report_unstarted(Pass& pass, const Observation& seen) {
+  std::vector<std::string> names;
+  for (const PodView& pod : silent_pods(seen)) {
+    if (!pod.running && !pod.deleting && !pod.waits_for_name && pod.waiting_reason.empty() &&
+        pod.restarts == 0) {
+      names.push_back(fmt::format("{} on node {}", pod.name, pod.node));
+    }
+  }
+  if (pass.debounce("ContainerCreating", listed(names), kTimeToCreate)) {
+    pass.problem("ContainerCreating",
+                 fmt::format("Pod {} has not started for minutes. Its Events say whether it waits "
+                             "for a volume or an image: kubectl describe pod. If the node is not "
+                             "Ready: {}",
+                             listed(names),
+                             manual_page("docs/runbooks/node-gone.md")));
+  }
 }
 
 void report_lost(Pass& pass, const Observation& seen, const ServerSet& set) {
@@ -99,10 +181,12 @@ bool leads_outside_services(const Observation& seen, const PodView& leader) {
 }  // namespace
 
 async::Task<Next> step_lost_nodes(Pass& pass) {
+  co_await read_nodes_of_silent_pods(pass);
   const Observation& seen = pass.observe();
   pass.lost_pods.clear();
   report_lost(pass, seen, seen);
   report_lost(pass, seen, seen.green);
+  report_unstarted(pass, seen);
   report_blocked_checks(pass, seen);
   auto leader = pass.lost_pods.empty() ? std::nullopt : active_pod(seen);
   if (leader && leads_outside_services(seen, *leader) && !pass.held &&

@@ -15,7 +15,6 @@ using kube::Object;
 using kube::text_at;
 
 constexpr kube::Resource kResourceQuotas{"", "v1", "resourcequotas", "ResourceQuota"};
-constexpr kube::Resource kNodes{"", "v1", "nodes", "Node", false};
 /// Of the cluster autoscaler, also where it runs out of sight.
 constexpr const char* kGrowthNamespace = "kube-system";
 constexpr const char* kGrowthStatus = "cluster-autoscaler-status";
@@ -101,7 +100,7 @@ async::Task<Result<bool>> nodes_grow(kube::Api& api) {
 async::Task<Result<std::optional<NodeSupply>>> ask_nodes(kube::Api& api,
                                                          std::optional<std::int64_t> priority) {
   NodeSupply supply;
-  auto nodes = co_await read_all(api, Listing{kNodes, {}});
+  auto nodes = co_await read_all(api, Listing{kube::kNodes, {}});
   if (nodes.is(ErrorKind::Forbidden)) {
     co_return std::optional<NodeSupply>();
   }

@@ -272,7 +272,9 @@ void Nodes::publish(const std::string& node) {
     kube::make_at(live, {"status", "allocatable"}) = {
         {"cpu", "64"}, {"memory", "256Gi"}, {"ephemeral-storage", "1Ti"}, {"pods", "110"}};
     kube::make_at(live, {"status"})["conditions"].emplace_array().push_back(
-        {{"type", "Ready"}, {"status", worker.tainted ? "Unknown" : "True"}});
+        {{"type", "Ready"},
+         {"status", worker.tainted ? "Unknown" : "True"},
+         {"lastTransitionTime", server_.timestamp()}});
   };
   server_.edit(node_ref(node), describe, {}, kNodeManager);
   server_.edit(node_ref(node), describe, "status", kNodeManager);
