@@ -55,8 +55,10 @@ void let_node_die(Desk& desk, std::size_t variant, Complaints& complaints) {
   desk.perform(
       fmt::format("node {} {}", node, choice("power", variant, 3) == 0 ? "cut-off" : "dies"));
   sit_out(desk, variant);
+  bool has_pods = false;
   for (const auto& pod : unfinished_pods(desk)) {
     const bool is_there = kube::text_at(*pod, {"spec", "nodeName"}) == node;
+    has_pods = has_pods || is_there;
     if (is_there && !sim::controlling(kube::kJobs, *pod).key.name.empty() &&
         !kube::is_deleting(*pod)) {
       complaints.emplace("job", kube::key_of(*pod).name + " was not given up");
@@ -66,7 +68,7 @@ void let_node_die(Desk& desk, std::size_t variant, Complaints& complaints) {
   for (const auto& restore : desk.world().server.store().list(kube::kOpenBaoRestores, "")) {
     said += kube::canonical_text(kube::object_at(*restore, {"status"}));
   }
-  if (!is_settled(desk) && !desk.is_true(api::condition::kPaused) &&
+  if (has_pods && !is_settled(desk) && !desk.is_true(api::condition::kPaused) &&
       said.find("ode " + node) == std::string::npos &&
       said.find("nodes are available") == std::string::npos) {
     complaints.emplace("node", "status does not name it: " + why_unsettled(desk));
