@@ -69,6 +69,9 @@ std::string pod_trouble_start(const PodView& pod, const Reason& reason);
 /// A pod that was just made is allowed to wait for its volume and its node.
 inline constexpr std::chrono::seconds kSchedulingPatience{15};
 
+/// Its pod reports that a request would hang or fail. A server whose volume is full still answers.
+bool fails_requests(const PodView& pod);
+
 /// Its server ended last because it could not use its seal.
 bool cannot_unseal(const PodView& pod);
 

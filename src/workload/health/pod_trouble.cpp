@@ -82,6 +82,10 @@ std::string out_of_memory_message(const PodView& pod) {
 
 }  // namespace
 
+bool fails_requests(const PodView& pod) {
+  return !pod.not_serving.empty() && pod.room != VolumeRoom::Full;
+}
+
 bool cannot_unseal(const PodView& pod) {
   return pod.last_words.find(kSealError) != std::string::npos;
 }

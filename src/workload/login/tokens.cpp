@@ -1,3 +1,4 @@
+#include "../health/decide_trouble.hpp"
 #include "../pass.hpp"
 #include "recovery_login.hpp"
 
@@ -8,10 +9,10 @@ namespace baokeeper::workload {
 namespace {
 
 /// Each step would wait for its own timeout at a server that does not serve, and so hold up the
-/// restart that cures it. One whose volume is full answers, and has to be asked to step down.
+/// restart that cures it.
 Result<Done> is_worth_asking(const Pass& pass, const bao::Endpoint& at) {
   for (const auto& [ordinal, pod] : pass.observe().pods) {
-    if (pod.ip == at.address && !pod.not_serving.empty() && pod.room != VolumeRoom::Full) {
+    if (pod.ip == at.address && fails_requests(pod)) {
       return make_error(ErrorKind::Timeout, pod.name + " does not serve");
     }
   }

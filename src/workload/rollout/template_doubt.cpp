@@ -193,7 +193,8 @@ std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int nex
   // half as long, and is back ten seconds earlier.
   const bool needs_no_more = api::gets_other_seal(seen.cluster.status) && !must_hand_over(seen) &&
                              last->second.memory_limit == newest_limit(seen, next);
-  if (needs_no_more) {
+  // A leader that fails requests cannot step down, and has no clients to lose.
+  if (needs_no_more || (leader->ordinal == next && fails_requests(*leader))) {
     return std::nullopt;
   }
   if (leader->ordinal == next) {
