@@ -73,6 +73,13 @@
   labels: {subject: vault-1}
   says: Server vault-1 of OpenBao team/vault starts slowly.
 
+- story: Drains leave two servers on one node.
+  series: {'baokeeper_cluster_warning{namespace="team", cluster="vault", reason="MajorityOnOneNode", subject="node-1"}': _x6 1x90}
+  silent: 65m
+  fires: 66m
+  alert: OpenBaoMajorityInOnePlace
+  says: OpenBao team/vault would stop with the loss of one node or zone.
+
 - story: Somebody deletes most of the data.
   series: {'baokeeper_cluster_warning{namespace="team", cluster="vault", reason="SpaceReclaimable", subject="vault-0"}': _x6 1x90}
   silent: 65m

@@ -103,6 +103,16 @@ groups:
         A server that needs longer than its probe allows is killed at every start. Raise
         spec.probes.startup.failureThreshold.
       runbook: docs/operations/warnings.md#slow-starts
+  - alert: OpenBaoMajorityInOnePlace
+    expr: max by (namespace, cluster) (baokeeper_cluster_warning{reason=~"MajorityOnOneNode|MajorityInOneZone"})
+    for: 1h
+    labels: {severity: warning}
+    annotations:
+      summary: OpenBao {{ $labels.namespace }}/{{ $labels.cluster }} would stop with the loss of one node or zone.
+      description: >-
+        Kubernetes never spreads the servers again by itself. The command that moves one: kubectl baokeeper status
+        {{ $labels.cluster }} -n {{ $labels.namespace }}
+      runbook: docs/operations/warnings.md#nodes-and-zones
   - alert: OpenBaoSpaceReclaimable
     expr: max by (namespace, cluster) (baokeeper_cluster_warning{reason="SpaceReclaimable"})
     for: 1h
