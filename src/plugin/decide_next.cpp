@@ -23,6 +23,10 @@ const Warning* gravest(const View& view) {
 
 std::string about_backups(const Object& cluster, const View& view, const std::string& flags) {
   const api::BackupStatus backup = read_status(cluster).backup;
+  if (backup.last_failure && coming_backup_retry(cluster, *backup.last_failure)) {
+    return "wait for the next try of the backup. To have one now: " +
+           command_for("backup", view.name, flags) + " --wait";
+  }
   if (backup.consecutive_failures > 0) {
     return "put right why the last backup failed, then: " +
            command_for("backup", view.name, flags) + " --wait";
