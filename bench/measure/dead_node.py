@@ -66,16 +66,23 @@ def follower_dies_with_a_backup(cluster: Cluster, store: backing_up.ObjectStore)
     return ended("a follower's", cluster, worker, seen), seconds
 
 
-def disks_stall(cluster: Cluster) -> tuple[list[bool], int]:
-    """Whether each read succeeded, and the number of lost writes."""
+def disks_stall(cluster: Cluster) -> tuple[list[str], int]:
+    """What became of each read, and the number of lost writes.
+
+    A write that waits for the disk holds one of the 256 locks of OpenBao's cache, and a read may need the same one.
+    So a read that fails is sent to the leader's own address too, which tells such a read from a fault of the Services.
+    """
     until("a write", lambda: cluster.write(cluster.leader_endpoint(), "read", "yes"))
     cluster.wait_following()
 
-    def read(suffix: str) -> list[bool]:
-        service, token, end = cluster.service(suffix), cluster.token(), time.monotonic() + STALL_SECONDS
-        answers = []
+    leader, token = cluster.leader_endpoint(), cluster.token()
+
+    def read(suffix: str) -> list[str]:
+        service, end = cluster.service(suffix), time.monotonic() + STALL_SECONDS
+        ways, answers = {"served": service, "failed": leader}, []
         while (began := time.monotonic()) < end:
-            answers.append(service.call("GET", "kv/read", None, token, PATIENCE_SECONDS)[0] == 200)
+            answered = (outcome for outcome, way in ways.items() if way.call("GET", "kv/read", None, token, PATIENCE_SECONDS)[0] == 200)
+            answers.append(next(answered, "locked"))
             time.sleep(max(0.0, began + PERIOD_SECONDS - time.monotonic()))
         return answers
 
@@ -113,7 +120,9 @@ def play(table: Table, cluster: Cluster, store: backing_up.ObjectStore) -> None:
     worst("... with the operator on that node", both, lambda run: run.not_ready, 40)
     table.add("the node of a backup's Job dies -> a good backup", backup_seconds, "s", 180)
     reads, lost = disks_stall(cluster)
-    table.add(f"all disks stall for {STALL_SECONDS} s: failed reads at both Services", reads.count(False), "", 0, f"of {len(reads)}")
+    failed = reads.count("failed") + reads.count("locked")
+    table.add(f"all disks stall for {STALL_SECONDS} s: failed reads at both Services", failed, "", 0, f"of {len(reads)}")
+    table.add("... of these, answered at the leader's own address", reads.count("failed"), "", 0)
     table.add("acknowledged writes lost in all of these", lost + sum(run.lost for run in every), "", 0)
     table.add("API requests of the servers' pods at rest", of_servers, "", 0, f"in {REST_SECONDS} s; the operators: {of_operators}")
 
