@@ -107,7 +107,7 @@ in the operator's own namespace, the last in namespace default.
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get, list]
-# Whether a second set of servers fits on the nodes.
+# Whether a second set of servers fits, how the servers are spread, and whether the node of a silent one responds.
 - apiGroups: [""]
   resources: [nodes]
   verbs: [list]

@@ -59,12 +59,12 @@ std::optional<WallTime> silent_to_both(Pass& pass, const Observation& seen, cons
   return since;
 }
 
-/// Pods that have a node, and of which nothing shows whether that node lives.
+/// Pods that have a node and do not serve, while neither their kubelet nor their server says why.
 std::vector<PodView> silent_pods(const Observation& seen) {
   std::vector<PodView> silent;
   for (const ServerSet* set : {static_cast<const ServerSet*>(&seen), &seen.green}) {
     for (const auto& [ordinal, pod] : set->pods) {
-      if (!pod.node.empty() && !pod.in_services && !pod.lost_since && !pod.failed &&
+      if (!pod.node.empty() && !pod.in_services && !pod.lost_since && pod.waiting_reason.empty() &&
           !has_answered(*set, pod)) {
         silent.push_back(pod);
       }
@@ -114,12 +114,11 @@ async::Task<void> read_nodes_of_silent_pods(Pass& pass) {
   }
 }
 
-/// Its kubelet names no obstacle: the node is away, or a disk is still attached to another.
+/// Its node is away, or its disk is still attached to another.
 void report_unstarted(Pass& pass, const Observation& seen) {
   std::vector<std::string> names;
   for (const PodView& pod : silent_pods(seen)) {
-    if (!pod.running && !pod.deleting && !pod.waits_for_name && pod.waiting_reason.empty() &&
-        pod.restarts == 0) {
+    if (!pod.running && !pod.deleting && !pod.waits_for_name && pod.restarts == 0) {
       names.push_back(fmt::format("{} on node {}", pod.name, pod.node));
     }
   }

@@ -72,6 +72,19 @@ class DeadNode(WorkersStory):
         self.play("with_operator", Node.kill, self.status_names_the_node)
         self.check_whole(self.vault)
 
+    def test_dead_before_its_server_is_ready(self):
+        """Kubernetes changes nothing on a pod that was never Ready."""
+        workers.spare_operator(self.worker)
+        server = spread.server_on(self.vault, self.worker)
+        before = api.get("Pod", self.namespace, server)["metadata"]["uid"]
+        self.worker.kill()
+        api.delete("Pod", self.namespace, server, grace=0)
+        until("another pod on that node", lambda: [pod for pod in self.vault.pods() if workers.node_of(pod) == self.worker and pod["metadata"]["uid"] != before])
+        until("Kubernetes to notice", lambda: not self.node_is_ready(), every=1)
+        self.status_names_the_node()
+        workers.bring_back(self.worker)
+        self.check_whole(self.vault)
+
     def test_without_any_operator(self):
         def plugin_tells():
             self.assertIn("no operator", self.plugin_status().lower())
