@@ -10,6 +10,7 @@
 #include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/kube/store.hpp"
@@ -54,7 +55,8 @@ std::vector<Object> made_with(const kube::Store& store,
   templates.insert(std::string());
   std::vector<Object> labels;
   for (const auto& made_from : templates) {
-    Object each = api::server_labels(cluster.key.name, colour.revision);
+    Object each =
+        api::with_generation(api::server_labels(cluster.key.name, colour.revision), cluster);
     if (!made_from.empty()) {
       each[api::kControllerRevisionLabel] = made_from;
     }
