@@ -48,7 +48,7 @@ async::Task<std::optional<Time>> check_starts(Visit& visit) {
     const servers::PodView& pod = entry.second;
     const auto began = parse_rfc3339(pod.started_at);
     starts.push_back({pod.name, began ? *began : Time()});
-    if (!began || !servers::may_answer(pod)) {
+    if (!began || !servers::may_answer(pod) || pod.lost_since) {
       continue;
     }
     const std::size_t id = std::hash<std::string>()(pod.start());
