@@ -209,7 +209,7 @@ Operation taken_back(const ClusterStatus& cluster,
                      const std::string& flags) {
   const api::FailedTarget& target = *cluster.blue_green.failed_target;
   return {.kind = "upgrade",
-          .what = "to " + text(target.version) + ", which was taken back",
+          .what = "to " + text(target.version) + " (taken back),",
           .since = time_text(target.at),
           .stopped = true,
           .reason = Reason::from_text(text(target.reason)),

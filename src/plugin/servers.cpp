@@ -50,7 +50,8 @@ std::string obstacle(const Object& pod) {
                            : std::string(scheduled);
 }
 
-std::string state_of(const Object& pod) {
+/// `is_silent`: other servers have answered, and this one has not.
+std::string state_of(const Object& pod, bool is_silent) {
   if (const auto since = lost_since(pod)) {
     return "node " + std::string(text_at(pod, {"spec", "nodeName"})) + " has not responded since " +
            format_rfc3339(*since);
@@ -59,10 +60,15 @@ std::string state_of(const Object& pod) {
     return "being stopped";
   }
   const Object& container = server_container(pod);
-  std::string state = "ready";
-  if (reported_since(kube::annotation_of(pod, kNotServingAnnotation),
-                     text_at(container, {"state", "running", "startedAt"}))) {
+  const auto reports = [&](std::string_view annotation) {
+    return reported_since(kube::annotation_of(pod, annotation),
+                          text_at(container, {"state", "running", "startedAt"}));
+  };
+  std::string state = is_silent ? "does not answer, although its pod is Ready" : "ready";
+  if (reports(kNotServingAnnotation)) {
     state = is_ready(pod) ? "fails a check, and keeps its clients" : "fails a check";
+  } else if (reports(kStaleCacheAnnotation)) {
+    state = "has an old cache, and restarts when the quorum can spare it";
   } else if (!is_ready(pod)) {
     const auto why = obstacle(pod);
     state = !why.empty()                                     ? why
@@ -124,8 +130,9 @@ std::vector<Server> servers_of(const Object& cluster,
     Server server{.name = std::string(text_at(pod, {"metadata", "name"}))};
     const auto found = answers.find(server.name);
     const Object* answer = found == answers.end() ? nullptr : &found->second;
+    const bool is_silent = answer == nullptr && !answers.empty();
     server.role = role_of(cluster, pod, answer);
-    server.state = state_of(pod);
+    server.state = state_of(pod, is_silent);
     server.version =
         answer != nullptr ? text_at(*answer, {"version"}) : label_of(pod, api::kVersionLabel);
     server.version = server.version.empty() ? "-" : server.version;

@@ -138,17 +138,17 @@ int cancel_replacement(World& world,
   }
   kube::Object spec;
   put_at(spec, schema::kSpec.storage.replace) = nullptr;
-  return change_and_follow(
-      world,
-      request,
-      object,
-      spec,
-      !runs ? "The request is withdrawn."
-      : status->phase == api::BlueGreenPhase::Rejoining
-          ? "The temporary server leaves. The old PVC of " +
-                printable(status->replacement->server) +
-                " does not come back: the server joins with a new one as soon as its pod can start."
-          : std::string("The replacement is rolled back."));
+  return change_and_follow(world,
+                           request,
+                           object,
+                           spec,
+                           !runs ? "The request is withdrawn."
+                           : status->phase == api::BlueGreenPhase::Rejoining
+                               ? "The temporary server leaves. If the old PVC of " +
+                                     printable(status->replacement->server) +
+                                     " was deleted already, the server joins with a new one as "
+                                     "soon as its pod can start."
+                               : std::string("The replacement is rolled back."));
 }
 
 }  // namespace
