@@ -39,6 +39,12 @@ bool is_sealed(const Observation& seen, int ordinal) {
          server->second.sealed;
 }
 
+/// Ready, as its own probe says, and silent towards the operator: such a server may well lead.
+bool is_unheard(const Observation& seen, const PodView& pod) {
+  const auto server = seen.servers.find(pod.ordinal);
+  return pod.ready && (server == seen.servers.end() || !server->second.answered);
+}
+
 /// The servers that take no part, each with why.
 std::vector<std::string> away(const Observation& seen) {
   std::vector<std::string> list;
@@ -56,6 +62,8 @@ std::vector<std::string> away(const Observation& seen) {
     } else if (!pod->second.ready) {
       why = pod_trouble(pod->second, seen.now);
       why = why.empty() ? "not Ready" : why;
+    } else if (is_unheard(seen, pod->second) && witness_of_silence(seen, pod->second) != nullptr) {
+      why = kNodeNotResponding;
     }
     if (!why.empty()) {
       list.push_back(fmt::format("{} ({})", pod_name(seen, ordinal), why));
@@ -142,12 +150,6 @@ void add_cannot_lead(const Observation& seen, std::vector<api::Problem>& found) 
                    seen.pods.at(first->ordinal).name),
        true,
        "setup"});
-}
-
-/// Ready, as its own probe says, and silent towards the operator: such a server may well lead.
-bool is_unheard(const Observation& seen, const PodView& pod) {
-  const auto server = seen.servers.find(pod.ordinal);
-  return pod.ready && (server == seen.servers.end() || !server->second.answered);
 }
 
 std::string recover_command(const Observation& seen) {
@@ -319,6 +321,18 @@ void add_missing_pods(const Observation& seen, std::vector<api::Problem>& found)
 }
 
 }  // namespace
+
+const PodView* witness_of_silence(const Observation& seen, const PodView& pod) {
+  for (const auto* pods : {&seen.pods, &seen.green.pods}) {
+    for (const auto& [ordinal, other] : *pods) {
+      if (!other.silent_peers.empty() && !other.lost_since &&
+          (" " + other.silent_peers + " ").find(" " + pod.name + " ") != std::string::npos) {
+        return &other;
+      }
+    }
+  }
+  return nullptr;
+}
 
 std::vector<std::string> missing_pods(const Observation& seen) {
   std::vector<std::string> names;

@@ -26,19 +26,6 @@ constexpr std::chrono::seconds kBetweenNodeReads{20};
 /// For a pod to get its volume and its image.
 constexpr std::chrono::minutes kTimeToCreate{2};
 
-/// The pod that says that it hears nothing of `pod`, or null.
-const PodView* witness_of_silence(const Observation& seen, const PodView& pod) {
-  for (const auto* pods : {&seen.pods, &seen.green.pods}) {
-    for (const auto& [ordinal, other] : *pods) {
-      if (!other.silent_peers.empty() && !other.lost_since &&
-          (" " + other.silent_peers + " ").find(" " + pod.name + " ") != std::string::npos) {
-        return &other;
-      }
-    }
-  }
-  return nullptr;
-}
-
 bool has_answered(const ServerSet& set, const PodView& pod) {
   const auto server = set.servers.find(pod.ordinal);
   return server != set.servers.end() && server->second.answered;
@@ -143,8 +130,13 @@ void report_lost(Pass& pass, const Observation& seen, const ServerSet& set) {
       pass.requeue_after(left);
     }
     pass.lost_pods.insert(pod.name);
-    pass.problems.found(
-        {kNodeNotResponding, lost_node_message(pod, *since), left.count() <= 0, pod.name});
+    // Kubernetes notices later than we do, and its time would replace ours.
+    const api::Problem* before = pass.problems.reported(kNodeNotResponding, pod.name);
+    const bool stands = before != nullptr && before->message.starts_with("Node " + pod.node + ",");
+    pass.problems.found({kNodeNotResponding,
+                         stands ? before->message : lost_node_message(pod, *since),
+                         left.count() <= 0,
+                         pod.name});
   }
 }
 

@@ -38,6 +38,14 @@ TEST(Trouble, AReadyServerThatTheOperatorCannotHearMayLead) {
   EXPECT_EQ(reasons(seen), std::vector<std::string>{"NoLeaderElected"}) << "everybody was heard";
 }
 
+TEST(Trouble, ReadyServersThatTheLastOneCannotHearEitherAreAway) {
+  Observation seen = healthy();
+  seen.servers.at(0) = seen.servers.at(1) = ServerView{};
+  EXPECT_TRUE(find_trouble(seen).empty());
+  seen.pods.at(2).silent_peers = "c-0 c-1";
+  EXPECT_EQ(reasons(seen), std::vector<std::string>{"QuorumLost"});
+}
+
 TEST(Trouble, AHungLeaderThatGotSigtermIsNamedAndNoRecoveryIsOffered) {
   Observation seen = healthy();
   seen.pods.at(0).ready = false;
