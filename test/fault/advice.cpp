@@ -1,6 +1,7 @@
 #include "fault/advice.hpp"
 
 #include "fault/phases.hpp"
+#include "scenario/reading.hpp"
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/restore.hpp"
@@ -105,7 +106,37 @@ bool Advice::follow_until(const std::function<bool()>& done) {
   return done();
 }
 
+/// The way out may stand in Degraded behind the reason of an operation that waits for the server.
+bool Advice::give_new_volume() {
+  const std::string message = desk_.condition(condition::kDegraded).message;
+  const auto word_after = [&message](const std::string& words) {
+    const auto found = message.find(words);
+    const auto start = found + words.size();
+    return found == std::string::npos ? ""
+                                      : message.substr(start, message.find(' ', start) - start);
+  };
+  const std::string replaced =
+      word_after(fmt::format("others: kubectl baokeeper replace {} ", desk_.name()));
+  const std::string wiped = word_after(" delete pvc/data-");
+  if ((replaced.empty() && wiped.empty()) || followed_["new volume"]++ >= kMostRepeats) {
+    return false;
+  }
+  if (wiped.empty()) {
+    desk_.edit(scenario::parse_object(fmt::format(
+        R"({{"storage": {{"replace": {{"request": "{}", "server": "{}", "deletePVC": true}}}}}})",
+        desk_.new_token(),
+        replaced)));
+  } else {
+    desk_.perform("wipe " + wiped);
+  }
+  desk_.perform(kTimeToTakeEffect);
+  return true;
+}
+
 bool Advice::follow() {
+  if (desk_.world().nodes().volume_label == sim::Nodes::kHostLabel && give_new_volume()) {
+    return true;
+  }
   for (const auto& restore : desk_.restores()) {
     const auto said = api::parse_conditions(kube::at(*restore, {"status", "conditions"}));
     const auto* ready = api::find(said, condition::kReady);

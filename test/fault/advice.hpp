@@ -29,6 +29,7 @@ class Advice {
 
  private:
   bool follow();
+  bool give_new_volume();
   bool follow_reason(const std::string& reason);
   bool correct_spec();
   bool follow_stopped_upgrade(const std::string& reason);

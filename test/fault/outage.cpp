@@ -48,6 +48,12 @@ void sit_out(Desk& desk, std::size_t variant) {
   desk.wait([] { return false; }, std::chrono::minutes{choice("long", variant, 4) == 0 ? 12 : 4});
 }
 
+/// Whether the data outlives the volumes of one node. A recovery goes on from a single volume.
+bool has_other_copies(const Desk& desk) {
+  return kube::number_at(desk.cluster(), {"spec", "replicas"}) >= 3 &&
+         !desk.is_true(api::condition::kQuorumRecovery);
+}
+
 }  // namespace
 
 void let_node_die(Desk& desk, std::size_t variant, Complaints& complaints) {
@@ -73,8 +79,11 @@ void let_node_die(Desk& desk, std::size_t variant, Complaints& complaints) {
       said.find("nodes are available") == std::string::npos) {
     complaints.emplace("node", "status does not name it: " + why_unsettled(desk));
   }
-  desk.perform(
-      fmt::format("node {} {}", node, choice("end", variant, 2) == 0 ? "replaced" : "back"));
+  const bool is_replaced = choice("end", variant, 2) == 0;
+  if (is_replaced && choice("volumes", variant, 2) == 0 && has_other_copies(desk)) {
+    desk.perform("volumes-bound host");
+  }
+  desk.perform(fmt::format("node {} {}", node, is_replaced ? "replaced" : "back"));
   desk.perform("run 90s");
 }
 

@@ -41,6 +41,9 @@ bool nobody_can_lead(const Observation& seen);
 /// still go.
 std::vector<std::string> missing_pods(const Observation& seen);
 
+/// The pod that says that it hears nothing of `pod`, or null.
+const PodView* witness_of_silence(const Observation& seen, const PodView& pod);
+
 /// "a, b"; "" of none.
 std::string listed(const std::vector<std::string>& names);
 
@@ -61,7 +64,9 @@ std::string pod_trouble_message(const PodView& pod, const Reason& reason);
 std::string lost_node_message(const PodView& pod, WallTime since);
 
 /// The same for a pod that has a volume and finds no node, while another server leads.
-std::string unschedulable_message(const PodView& pod, std::string_view cluster);
+std::string unschedulable_message(const PodView& pod,
+                                  const ClaimView& claim,
+                                  const api::Cluster& cluster);
 
 /// The part of it that does not change with every try of the node.
 std::string pod_trouble_start(const PodView& pod, const Reason& reason);

@@ -2,6 +2,9 @@
 // declares it. Pure.
 #include "decide_trouble.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
+#include "baokeeper/api/audit_storage.hpp"
+#include "baokeeper/api/volumes/replacement.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/sentences.hpp"
@@ -172,18 +175,38 @@ std::string lost_node_message(const PodView& pod, WallTime since) {
       manual_page("docs/runbooks/node-gone.md"));
 }
 
-std::string unschedulable_message(const PodView& pod, std::string_view cluster) {
+std::string unschedulable_message(const PodView& pod,
+                                  const ClaimView& claim,
+                                  const api::Cluster& cluster) {
   std::string message = pod_trouble_message(pod, "Unschedulable");
   if (pod.waiting_message.find("affinity") == std::string::npos) {
     return message;
   }
+  if (api::is_replacing(cluster)) {
+    const auto running = api::blue_green_status(cluster)->replacement;
+    if (running && running->old_volume_uid == claim.uid) {
+      return message;  // it is getting a new one
+    }
+  }
+  std::string command = api::replace_command(pod.ns, cluster.key.name, pod.name);
+  // A replacement waits for every other operation, and most of these wait for this server.
+  if (const auto blocker = api::blocker(api::Action::ReplaceVolumes, cluster);
+      blocker && blocker->state != api::State::BackingUp) {
+    const auto audit = api::audit_storage(cluster);
+    command = fmt::format("kubectl -n {} delete pvc/{}{} pod/{}",
+                          pod.ns,
+                          claim.name,
+                          audit && audit->per_server
+                              ? fmt::format(" pvc/{}-{}", api::kAuditClaimTemplate, pod.name)
+                              : "",
+                          pod.name);
+  }
   return fmt::format(
-      "{} If its volume is bound to a node or zone that is gone for good, this gives it a new "
-      "one with the data of the others: kubectl baokeeper replace {} {} -n {}",
+      "{} Uncordon or add a node that can mount its volume. If the volume's node or zone is gone "
+      "for good, this gives the server a new "
+      "one with the data of the others: {}",
       as_sentence(message),
-      cluster,
-      pod.name,
-      pod.ns);
+      command);
 }
 
 std::string pod_trouble_message(const PodView& pod, const Reason& reason) {

@@ -90,7 +90,7 @@ std::string trouble_message(const Pass& pass,
   }
   if (reason == "Unschedulable" && claim != seen.claims.end() && claim->second.bound &&
       pass.facts.active.size() == 1) {
-    return unschedulable_message(pod, pass.cluster.key.name);
+    return unschedulable_message(pod, claim->second, pass.cluster);
   }
   const api::Problem* before = pass.problems.reported(reason, subject_of(pod));
   return reason == "ImagePullBackOff" && before != nullptr ? before->message

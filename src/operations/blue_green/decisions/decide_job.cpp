@@ -103,6 +103,32 @@ std::optional<Trouble> repair_trouble(const Mesh& mesh) {
   return std::nullopt;
 }
 
+/// A majority can let the temporary server go, but not without the server that it stood in for.
+bool is_needed_back(const Mesh& mesh, Node node) {
+  return node == mesh.single() || !mesh.is_lost(node);
+}
+
+std::optional<Trouble> return_trouble(const Mesh& mesh) {
+  for (int ordinal = 0; ordinal < mesh.replicas(Side::Blue); ++ordinal) {
+    const Node node{Side::Blue, ordinal};
+    if (auto trouble = mesh.not_caught_up(node); trouble && is_needed_back(mesh, node)) {
+      return trouble;
+    }
+  }
+  return repair_trouble(mesh);
+}
+
+bool has_votes_back(const Mesh& mesh) {
+  for (int ordinal = 0; ordinal < mesh.replicas(Side::Blue); ++ordinal) {
+    const Node node{Side::Blue, ordinal};
+    const auto* peer = mesh.peer(node);
+    if ((peer == nullptr || !peer->voter || peer->wished != true) && is_needed_back(mesh, node)) {
+      return false;
+    }
+  }
+  return mesh.votes_exactly(Side::Blue);
+}
+
 /// What has to come first where `trouble` keeps a Job from acting: a commit to measure servers
 /// with, which a new process of the operator knows none of. Else the wait for its end.
 Step before_job(const BlueGreenStatus& status, const Observation& seen, const Trouble& trouble) {
@@ -126,7 +152,7 @@ std::optional<Trouble> job_trouble(const Record& record, const Observation& seen
     case BlueGreenPhase::RollingBack:
       return repair_trouble(mesh);
     case BlueGreenPhase::DemotingGreen:
-      return mesh.any_not_caught_up(Side::Blue);
+      return return_trouble(mesh);
     case BlueGreenPhase::RollbackCleanup:
     case BlueGreenPhase::RemovingGreen:
       return remove_trouble(mesh, Side::Green);
@@ -159,8 +185,7 @@ bool is_job_done(const BlueGreenStatus& status, const Observation& seen) {
     case BlueGreenPhase::RollingBack:
       return leader->side == Side::Blue && mesh.votes_exactly(Side::Blue);
     case BlueGreenPhase::DemotingGreen:
-      return leader->side == Side::Blue && mesh.votes_exactly(Side::Blue) &&
-             mesh.all_vote(Side::Blue);
+      return leader->side == Side::Blue && has_votes_back(mesh);
     case BlueGreenPhase::RollbackCleanup:
     case BlueGreenPhase::RemovingGreen:
       return !mesh.any_listed(Side::Green);
