@@ -168,6 +168,15 @@ class Node:
 
         until(f"the containers of {self.name} to end", all_ended, 60, 0.5)
 
+    @contextlib.contextmanager
+    def kubelet_hangs(self) -> Iterator[None]:
+        """Its pods and their network go on."""
+        _shell(self.directory, "send_signal", "STOP", "kubelet")
+        try:
+            yield
+        finally:
+            _shell(self.directory, "send_signal", "CONT", "kubelet")
+
     def _unmount(self, below: Path) -> None:
         mounts = [line.split()[1] for line in Path("/proc/mounts").read_text().splitlines()]
         if ours := sorted((mount for mount in mounts if mount.startswith(f"{below}/")), reverse=True):

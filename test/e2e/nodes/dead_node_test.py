@@ -9,6 +9,7 @@ from dev.stage.cases.workers_story import WorkersStory
 from dev.stage.clients import api, plugin, spread
 from dev.stage.clients.cluster import is_ready
 from dev.stage.clients.outage import SERVICES, Outage
+from dev.stage.clients.writer import Writer
 from dev.stage.more_nodes import Node
 from dev.stage.waiting import stays, until
 
@@ -84,6 +85,27 @@ class DeadNode(WorkersStory):
         self.status_names_the_node()
         workers.bring_back(self.worker)
         self.check_whole(self.vault)
+
+    def test_only_the_kubelet_of_the_leader_hangs(self):
+        """Raft keeps that leader, and Kubernetes takes it out of the Services."""
+        workers.spare_operator(self.worker)
+        before = self.vault.leader()
+        with Writer(self.vault) as writer:
+            with self.worker.kubelet_hangs():
+                until("another server to lead", lambda: self.vault.leader() not in (None, before), every=1)
+                self.wait_writes(writer)
+                self.status_names_the_node()
+            self.check_whole(self.vault)
+        self.assertEqual(writer.lost(), [])
+
+    def test_rights_of_an_earlier_release(self):
+        """Without the right to patch pods/status the operator cannot grant it, and says so."""
+        rules = api.get("ClusterRole", None, installation.RELEASE)["rules"]
+        api.merge("ClusterRole", None, installation.RELEASE, {"rules": [rule for rule in rules if "pods/status" not in rule.get("resources", [])]})
+        self.addCleanup(api.merge, "ClusterRole", None, installation.RELEASE, {"rules": rules})
+        other = self.cluster("other").create(1)
+        other.wait_condition("Ready", "AsSpecified")
+        self.assertIn("pods/status", api.dump(other.events()))
 
     def test_without_any_operator(self):
         def plugin_tells():

@@ -372,6 +372,20 @@ TEST_F(PluginCommands, ReplaceOfOneRetainsItsVolumeFirst) {
   EXPECT_NE(stage.kubectl.asked(R"("server":"vault-1","deletePVC":true)"), "");
 }
 
+TEST_F(PluginCommands, ReplaceOfOneRetainsItsAuditVolumeToo) {
+  kube::Object cluster = ready_cluster();
+  kube::make_at(cluster, {"spec"})["auditFileStorage"] = {{"mode", "PerServer"}, {"size", "1Gi"}};
+  there_is(cluster);
+  patches_work();
+  stage.kubectl.answer("get persistentvolumeclaims data-vault-1",
+                       Answer{0, R"({"spec":{"volumeName":"pv-7"}})", {}});
+  stage.kubectl.answer("get persistentvolumeclaims audit-log-vault-1",
+                       Answer{0, R"({"spec":{"volumeName":"pv-8"}})", {}});
+  stage.kubectl.answer("patch persistentvolumes", Answer{});
+  EXPECT_EQ(stage.run({"replace", "vault", "1"}), kDone);
+  EXPECT_NE(stage.kubectl.asked("patch persistentvolumes pv-8"), "");
+}
+
 TEST_F(PluginCommands, ReplaceOfOneStopsWhereItsVolumeCannotBeRetained) {
   there_is(ready_cluster());
   stage.kubectl.answer("get persistentvolumeclaims data-vault-1",
