@@ -2,6 +2,7 @@
 
 #include "../metadata.hpp"
 
+#include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/resources/node_toleration.hpp"
 
@@ -43,6 +44,27 @@ void append_term(Object& rules, std::string_view list, Object term) {
   (terms.is_array() ? terms.get_array() : terms.emplace_array()).push_back(std::move(term));
 }
 
+/// The temporary server of a replacement votes with all the others but one.
+void keep_from_other_voters(Object& apart, const Inputs& inputs) {
+  const auto status = api::blue_green_colours(inputs.cluster);
+  if (!status || !api::replaces_one_volume(*status) || status->green.revision != inputs.revision) {
+    return;
+  }
+  Object voters;
+  voters["matchLabels"] = api::server_labels(inputs.cluster.key.name);
+  voters["matchExpressions"] = array{
+      Object{{"key", api::kPoolLabel}, {"operator", "NotIn"}, {"values", array{api::kReadPool}}},
+      Object{{"key", "statefulset.kubernetes.io/pod-name"},
+             {"operator", "NotIn"},
+             {"values", array{status->replacement->server}}}};
+  for (const auto key : {kNodeKey, kZoneKey}) {
+    append_term(apart,
+                kPreferredTerms,
+                {{"weight", kHighestWeight},
+                 {"podAffinityTerm", {{"topologyKey", key}, {"labelSelector", voters}}}});
+  }
+}
+
 Object server_affinity(const Inputs& inputs, const Object& scheduling) {
   Object affinity = object_at(scheduling, schema::kScheduling.affinity);
   Object& apart = make_at(affinity, schema::kSchedulingAffinity.podAntiAffinity);
@@ -55,6 +77,7 @@ Object server_affinity(const Inputs& inputs, const Object& scheduling) {
     append_term(
         apart, kRequiredTerms, {{"topologyKey", kNodeKey}, {"labelSelector", own_kind(inputs)}});
   }
+  keep_from_other_voters(apart, inputs);
   return affinity;
 }
 
