@@ -40,9 +40,14 @@ bool is_sealed(const Observation& seen, int ordinal) {
 }
 
 /// Ready, as its own probe says, and silent towards the operator: such a server may well lead.
-bool is_unheard(const Observation& seen, const PodView& pod) {
-  const auto server = seen.servers.find(pod.ordinal);
-  return pod.ready && (server == seen.servers.end() || !server->second.answered);
+bool is_unheard(const ServerSet& set, const PodView& pod) {
+  const auto server = set.servers.find(pod.ordinal);
+  return pod.ready && (server == set.servers.end() || !server->second.answered);
+}
+
+/// Without a leader nobody marks a pod, and Kubernetes takes most of a minute.
+bool is_lost(const Observation& seen, const ServerSet& set, const PodView& pod) {
+  return pod.lost_since || (is_unheard(set, pod) && witness_of_silence(seen, pod) != nullptr);
 }
 
 /// The servers that take no part, each with why.
@@ -62,7 +67,7 @@ std::vector<std::string> away(const Observation& seen) {
     } else if (!pod->second.ready) {
       why = pod_trouble(pod->second, seen.now);
       why = why.empty() ? "not Ready" : why;
-    } else if (is_unheard(seen, pod->second) && witness_of_silence(seen, pod->second) != nullptr) {
+    } else if (is_lost(seen, seen, pod->second)) {
       why = kNodeNotResponding;
     }
     if (!why.empty()) {
@@ -223,7 +228,21 @@ bool majority_answers(const Observation& seen) {
 api::Problem no_leader_elected(const Observation& seen) {
   const auto colours = api::blue_green_colours(seen.cluster);
   for (const auto& [ordinal, pod] : seen.green.pods) {
-    if (colours && colours->phase >= api::BlueGreenPhase::Promoting && !pod.running) {
+    const bool votes = colours && colours->phase >= api::BlueGreenPhase::Promoting;
+    if (votes && is_lost(seen, seen.green, pod)) {
+      return {
+          "QuorumLost",
+          fmt::format(
+              "No server leads, so nothing can be written. Votes were moving to the new servers, "
+              "and too many are away with node {}, which runs {}. Bring that node back. Only when "
+              "it is gone for good, go on from a volume that is left: {}",
+              pod.node,
+              pod.name,
+              recover_command(seen)),
+          false,
+          "no leader"};
+    }
+    if (votes && !pod.running) {
       return {kNoLeaderElected,
               fmt::format("No server leads, so nothing can be written. The new server {0} has a "
                           "vote by now, and does not run: kubectl -n {1} describe pod {0}. If it "
@@ -280,7 +299,7 @@ void add_lost_quorum(const Observation& seen, std::vector<api::Problem>& found) 
   }
   const bool majority_is_away = 2 * missing.size() >= static_cast<std::size_t>(wanted_pods(seen));
   const bool unheard = std::any_of(seen.pods.begin(), seen.pods.end(), [&](const auto& entry) {
-    return is_unheard(seen, entry.second);
+    return is_unheard(seen, entry.second) && !is_lost(seen, seen, entry.second);
   });
   if (unheard && !majority_is_away) {
     return;

@@ -1,6 +1,8 @@
 #include "../../../src/workload/health/decide_trouble.hpp"
 #include "observations.hpp"
 
+#include "baokeeper/api/blue_green.hpp"
+
 #include <gtest/gtest.h>
 
 namespace baokeeper::workload {
@@ -44,6 +46,22 @@ TEST(Trouble, ReadyServersThatTheLastOneCannotHearEitherAreAway) {
   EXPECT_TRUE(find_trouble(seen).empty());
   seen.pods.at(2).silent_peers = "c-0 c-1";
   EXPECT_EQ(reasons(seen), std::vector<std::string>{"QuorumLost"});
+}
+
+TEST(Trouble, ANodeWithVotersOfBothColoursIsNamedAsTheCause) {
+  Observation seen = healthy();
+  api::BlueGreenStatus upgrade;
+  upgrade.phase = api::BlueGreenPhase::DemotingBlue;
+  upgrade.blue = {"", "2.6.2", "openbao:2.6.2", 3};
+  upgrade.green = {"30b1090d66549592", "2.7.2", "openbao:2.7.2", 3};
+  seen.cluster.status["blueGreen"] = api::to_json(upgrade);
+  seen.servers.at(0) = ServerView{};
+  PodView& green = seen.green.pods.emplace(0, make_pod(0)).first->second;
+  green.name = "c-30b1090d66549592-0";
+  green.node = "node-7";
+  seen.pods.at(1).silent_peers = "c-0 " + green.name;
+  ASSERT_EQ(reasons(seen), std::vector<std::string>{"QuorumLost"});
+  EXPECT_NE(find_trouble(seen).front().message.find("node node-7"), std::string::npos);
 }
 
 TEST(Trouble, AHungLeaderThatGotSigtermIsNamedAndNoRecoveryIsOffered) {
