@@ -131,7 +131,9 @@ std::vector<Server> servers_of(const Object& cluster,
     const auto found = answers.find(server.name);
     const Object* answer = found == answers.end() ? nullptr : &found->second;
     const bool is_silent = answer == nullptr && !answers.empty();
-    server.role = role_of(cluster, pod, answer);
+    server.role = is_silent && label_of(pod, api::kActiveLabel) == "true"
+                      ? "-"
+                      : role_of(cluster, pod, answer);
     server.state = state_of(pod, is_silent);
     server.version =
         answer != nullptr ? text_at(*answer, {"version"}) : label_of(pod, api::kVersionLabel);
