@@ -9,6 +9,7 @@
 
 #include "baokeeper/base/lost_pod.hpp"
 #include "baokeeper/base/manual.hpp"
+#include "baokeeper/base/members.hpp"
 
 #include <fmt/format.h>
 
@@ -32,10 +33,12 @@ bool has_answered(const ServerSet& set, const PodView& pod) {
 }
 
 std::optional<WallTime> silent_to_both(Pass& pass, const Observation& seen, const PodView& pod) {
-  const auto server = pass.memory.health.servers.find(pod.ordinal);
-  if (!pod.running || witness_of_silence(seen, pod) == nullptr ||
-      server == pass.memory.health.servers.end() || !pod.has_start(server->second.start) ||
-      !server->second.silent_since) {
+  const HealthMemory& memory = pass.memory.health;
+  const auto& asked =
+      seen.pod_name(pod.ordinal) == pod.name ? memory.servers : memory.green_servers;
+  const auto server = asked.find(pod.ordinal);
+  if (!pod.running || witness_of_silence(seen, pod) == nullptr || server == asked.end() ||
+      !pod.has_start(server->second.start) || !server->second.silent_since) {
     return std::nullopt;
   }
   const WallTime since = *server->second.silent_since;
@@ -46,13 +49,15 @@ std::optional<WallTime> silent_to_both(Pass& pass, const Observation& seen, cons
   return since;
 }
 
-/// Pods that have a node and do not serve, while neither their kubelet nor their server says why.
+/// Pods that have a node and do not serve, while nothing says why.
 std::vector<PodView> silent_pods(const Observation& seen) {
   std::vector<PodView> silent;
   for (const ServerSet* set : {static_cast<const ServerSet*>(&seen), &seen.green}) {
     for (const auto& [ordinal, pod] : set->pods) {
-      if (!pod.node.empty() && !pod.in_services && !pod.lost_since && pod.waiting_reason.empty() &&
-          !has_answered(*set, pod)) {
+      const bool awaits_turn = seen.named.contains(pod.name + std::string(kLaterMark));
+      const bool is_explained = pod.lost_since || !pod.waiting_reason.empty() ||
+                                (pod.deleting && !pod.finalizers.empty()) || awaits_turn;
+      if (!pod.node.empty() && !pod.in_services && !is_explained && !has_answered(*set, pod)) {
         silent.push_back(pod);
       }
     }

@@ -13,7 +13,9 @@
 #include "raft_facts.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/base/duration.hpp"
@@ -88,8 +90,10 @@ std::string trouble_message(const Pass& pass,
       !volume.empty()) {
     return volume;
   }
-  if (reason == "Unschedulable" && claim != seen.claims.end() && claim->second.bound &&
-      pass.facts.active.size() == 1) {
+  // The leader of servers that move in, or of a standby, is not one of ours.
+  const bool is_led = pass.facts.active.size() == 1 || api::awaits_move(pass.cluster) ||
+                      api::has_no_votes(pass.cluster);
+  if (reason == "Unschedulable" && claim != seen.claims.end() && claim->second.bound && is_led) {
     return unschedulable_message(pod, claim->second, pass.cluster);
   }
   const api::Problem* before = pass.problems.reported(reason, subject_of(pod));
