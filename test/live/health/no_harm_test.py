@@ -70,6 +70,7 @@ class NoHarm(LiveStory):
             self.skipTest("a disk that hangs takes root and a loop device")
         hanging.use_disks(self.namespace)
         self.create()
+        self.vault.enable_store()
         with contextlib.ExitStack() as disks:
             for pod in self.before:
                 disks.enter_context(hanging.frozen_disk(self.vault, pod))
@@ -77,6 +78,9 @@ class NoHarm(LiveStory):
             self.assertEqual(self.call("GET", "sys/mounts"), 200)
             self.assertEqual(self.vault.condition("Ready")["status"], "False")
             self.assertFalse(self.vault.evict(self.followers[0]))
+            # What the manual says of OpenBao itself: a write that waits holds a lock that reads need.
+            self.assertEqual(self.call("PUT", "kv/held", {"a": "b"}, 1), 0)
+            self.assertEqual(self.call("GET", "kv/held", timeout=2), 0)
         self.wait_ready()
         self.assertEqual(self.vault.identities(), self.before)
 
