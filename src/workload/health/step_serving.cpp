@@ -4,6 +4,7 @@
 #include "../steps.hpp"
 #include "active_server.hpp"
 
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/async/deadline.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/servers/ask.hpp"
@@ -78,11 +79,30 @@ async::Task<Result<Done>> write_once(Pass& pass, PodView leader) {
   co_return Done{};
 }
 
+async::Task<Result<Done>> send_audited_request(Pass& pass, PodView leader) {
+  async::Clock& clock = pass.services.clock;
+  co_return co_await async::with_deadline<Done>(
+      clock, clock.now() + kHangTimeout, pass.services.bao.serves(pass.endpoint(leader)));
+}
+
+/// A restart ends a pod's report, and the new pod needs up to half a minute to find the same fault.
+/// So status improves only after a leader has answered a request.
+async::Task<void> confirm_recovery(Pass& pass, std::optional<PodView> leader) {
+  if (leader) {
+    const auto request = co_await send_audited_request(pass, std::move(*leader));
+    if (request || !(got_no_answer(request.error()) || request.error().http_status == 500)) {
+      co_return;
+    }
+  }
+  pass.problems.unknown("LeaderCannotServe");
+  pass.problems.unknown("ServerNotServing");
+  pass.requeue_after(kHangTimeout);
+}
+
 /// What hangs, as a clause; "" where nothing does.
 async::Task<std::string> find_hang(Pass& pass, PodView leader, bool with_write) {
   async::Clock& clock = pass.services.clock;
-  const auto request = co_await async::with_deadline<Done>(
-      clock, clock.now() + kHangTimeout, pass.services.bao.serves(pass.endpoint(leader)));
+  const auto request = co_await send_audited_request(pass, leader);
   if (!request && got_no_answer(request.error())) {
     co_return "requests do not return, so an audit device or the disk below it probably hangs";
   }
@@ -145,12 +165,15 @@ async::Task<void> watch_earlier_leader(Pass& pass, PodView leader) {
 async::Task<Next> step_serving(Pass& pass) {
   const Observation& seen = pass.observe();
   const auto leader = active_pod(seen);
+  bool reports_ended = pass.problems.is_reported("LeaderCannotServe") ||
+                       pass.problems.is_reported("ServerNotServing");
   if (leader && !leader->not_serving.empty()) {
     report_pod(pass, *leader, true);
   }
   for (const auto* pods : {&seen.pods, &seen.green.pods}) {
     for (const auto& [ordinal, pod] : *pods) {
       tell_of_kill(pass, pod, seen.now);
+      reports_ended = reports_ended && pod.not_serving.empty();
       if (!pod.not_serving.empty() && !(leader && leader->name == pod.name)) {
         report_pod(pass, pod, false);
       }
@@ -158,6 +181,8 @@ async::Task<Next> step_serving(Pass& pass) {
   }
   if (leader && !leader->watches && pass.workload.initialized && !pass.held) {
     co_await watch_earlier_leader(pass, *leader);
+  } else if (reports_ended && !api::has_no_votes(pass.cluster)) {
+    co_await confirm_recovery(pass, leader);
   }
   co_return Next::Continue;
 }

@@ -40,7 +40,8 @@ std::string kms_gone(World& world, std::istringstream& arguments) {
   return {};
 }
 
-/// hangs POD disk|audit|no: its data volume or its audit device takes no write from now on.
+/// hangs POD disk|audit|collector|no: its data volume, its audit file or its audit device on the
+/// network takes no write from now on.
 std::string hangs(World& world, std::istringstream& arguments) {
   using Hang = sim::Server::Hang;
   std::string pod;
@@ -50,7 +51,8 @@ std::string hangs(World& world, std::istringstream& arguments) {
   if (server == nullptr) {
     return "not there\n";
   }
-  server->hang = what == "disk" ? Hang::Disk : what == "audit" ? Hang::Audit : Hang::None;
+  server->hang = what == "disk" ? Hang::Disk : what == "no" ? Hang::None : Hang::Audit;
+  server->hangs_at_collector = what == "collector";
   world.fleet.tell_everybody();
   return {};
 }

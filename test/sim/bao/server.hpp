@@ -43,6 +43,7 @@ struct Server {
   ServerSpec spec;
   ServerConfig config;
   Hang hang = Hang::None;
+  bool hangs_at_collector = false;  // no check of a file shows that, so its pod needs longer
   Process process = Process::Exited;
   unsigned incarnation = 0;  // counts starts; an event of an earlier one is void
   bool unsealed = false;

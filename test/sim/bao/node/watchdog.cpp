@@ -51,12 +51,15 @@ async::TimePoint Watchdog::look(Fleet& fleet, Server& server, bool may_kill, boo
     return next;
   }
   hangs_since_ = hangs_since_.value_or(now);
-  const async::TimePoint fails_at = *hangs_since_ + pod::kTimeToFail;
+  const async::TimePoint fails_at =
+      *hangs_since_ + (server.hangs_at_collector ? pod::kTimeToFailInDoubt : pod::kTimeToFail);
   if (now < fails_at) {
     return std::min(next, fails_at);
   }
   not_serving = server.hang == Server::Hang::Disk
                     ? "a write to its data volume data-" + server.node_id() + " does not return"
+                : server.hangs_at_collector
+                    ? "requests do not return"
                     : "a write to audit device log (/var/log/audit.log) does not return";
   const auto passes = [&server](const Server* other) {
     return other->participates() && other->reaches(server) && other->hang == Server::Hang::None;
