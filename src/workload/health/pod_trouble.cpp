@@ -209,6 +209,13 @@ std::string unschedulable_message(const PodView& pod,
       command);
 }
 
+std::string rollback_advice(const api::Cluster& cluster) {
+  const std::string target = fmt::format("{} -n {}", cluster.key.name, cluster.key.namespace_);
+  return "Until a new server has led, this rolls back the " +
+         (api::is_replacing(cluster) ? "replacement: kubectl baokeeper replace --cancel " + target
+                                     : "upgrade: kubectl baokeeper upgrade rollback " + target);
+}
+
 std::string pod_trouble_message(const PodView& pod, const Reason& reason) {
   if (pod.lost_since) {
     return lost_node_message(pod, *pod.lost_since);

@@ -58,6 +58,22 @@ bool goes_back_to_blue(const api::Cluster& cluster) {
   return colours && colours->phase >= api::BlueGreenPhase::RollingBack;
 }
 
+/// Nobody joins while a run moves votes to Green, and the run may be waiting for this very server.
+void report_kept_out(Pass& pass, const Observation& seen) {
+  const auto colours = api::blue_green_colours(pass.cluster);
+  if (!colours || colours->phase >= api::BlueGreenPhase::Cleanup) {
+    return;
+  }
+  for (const auto& [ordinal, pod] : seen.pods) {
+    if (pod.waits_for_name && !seen.named.contains(pod.name)) {
+      pass.problem("VoterWithoutData",
+                   fmt::format("The volume of {} is empty, and it cannot join while votes move. {}",
+                               pod.name,
+                               rollback_advice(pass.cluster)));
+    }
+  }
+}
+
 void admit(Pass& pass, const std::string& name) {
   pass.memory.raft.admitted.insert(name);
   pass.outdated = true;  // the ConfigMap says it, then the pod is told
@@ -151,8 +167,11 @@ async::Task<Next> step_empty_volumes(Pass& pass) {
     pass.requeue_after(async::Duration::zero());  // the loss was accepted, and a snapshot comes
     co_return Next::Stop;
   }
-  if (lost || !pass.workload.initialized ||
-      !(votes_as_ever(pass.cluster) || goes_back_to_blue(pass.cluster))) {
+  if (lost || !pass.workload.initialized) {
+    co_return Next::Continue;
+  }
+  if (!votes_as_ever(pass.cluster) && !goes_back_to_blue(pass.cluster)) {
+    report_kept_out(pass, pass.observe());
     co_return Next::Continue;
   }
   pass.memory.raft.peers.clear();

@@ -19,6 +19,7 @@
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/sentences.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
@@ -31,10 +32,10 @@ namespace {
 /// How long a server that has never been ready is "joining", not "lost".
 constexpr std::chrono::minutes kTimeToJoin{5};
 
-/// The pods that clients are sent to.
-const std::map<int, PodView>& serving_pods(const Observation& seen) {
+/// The servers that clients are sent to.
+const ServerSet& serving_set(const Observation& seen) {
   const std::string revision = api::traffic_colour(seen.cluster).revision;
-  return revision == api::serving_revision(seen.cluster) ? seen.pods : seen.green.pods;
+  return revision == api::serving_revision(seen.cluster) ? seen : seen.green;
 }
 
 /// An election, a restart and a node that is drained take servers away for seconds: that is no
@@ -52,7 +53,7 @@ void count_ready(Pass& pass, const Observation& seen) {
   pass.facts.initialized = pass.workload.initialized;
   pass.facts.root_token_kept = pass.workload.initialized && !pass.workload.self_initialized &&
                                !pass.memory.bootstrap.root_token_gone;
-  const std::map<int, PodView>& pods = serving_pods(seen);
+  const std::map<int, PodView>& pods = serving_set(seen).pods;
   for (const auto& [ordinal, pod] : pods) {
     const bool is_lost = pass.lost_pods.contains(pod.name);
     pass.facts.ready += pod.ready && !is_lost ? 1 : 0;
@@ -81,19 +82,19 @@ std::string subject_of(const PodView& pod) {
 /// The sentence of a pod's trouble. A registry's answer differs with every try (ports, wording),
 /// and says the same: the first one stays.
 std::string trouble_message(const Pass& pass,
-                            const Observation& seen,
+                            const ServerSet& set,
                             const PodView& pod,
                             const Reason& reason) {
-  const auto claim = seen.claims.find(pod.ordinal);
+  const auto claim = set.claims.find(pod.ordinal);
   if (std::string volume =
-          volume_awaited(pod, claim == seen.claims.end() ? nullptr : &claim->second);
+          volume_awaited(pod, claim == set.claims.end() ? nullptr : &claim->second);
       !volume.empty()) {
     return volume;
   }
   // The leader of servers that move in, or of a standby, is not one of ours.
   const bool is_led = pass.facts.active.size() == 1 || api::awaits_move(pass.cluster) ||
                       api::has_no_votes(pass.cluster);
-  if (reason == "Unschedulable" && claim != seen.claims.end() && claim->second.bound && is_led) {
+  if (reason == "Unschedulable" && claim != set.claims.end() && claim->second.bound && is_led) {
     return unschedulable_message(pod, claim->second, pass.cluster);
   }
   const api::Problem* before = pass.problems.reported(reason, subject_of(pod));
@@ -105,7 +106,8 @@ std::string trouble_message(const Pass& pass,
 /// no node that fits.
 void note_pod_trouble(Pass& pass, const Observation& seen) {
   std::set<std::string> missing_images;
-  for (const auto& [ordinal, pod] : serving_pods(seen)) {
+  const ServerSet& serving = serving_set(seen);
+  for (const auto& [ordinal, pod] : serving.pods) {
     if (pass.lost_pods.contains(pod.name)) {
       continue;  // the rest of its status is old
     }
@@ -115,7 +117,7 @@ void note_pod_trouble(Pass& pass, const Observation& seen) {
     }
     if (!reason.empty()) {
       pass.problems.found(
-          {reason, trouble_message(pass, seen, pod, reason), false, subject_of(pod)});
+          {reason, trouble_message(pass, serving, pod, reason), false, subject_of(pod)});
       continue;
     }
     if (pod.deleting) {
@@ -127,6 +129,26 @@ void note_pod_trouble(Pass& pass, const Observation& seen) {
     const bool starting = !pod.ready && seen.now - pod.created_at < kSchedulingPatience;
     const bool replaced = starting && pass.problems.unchanged_about(pod.name);
     if (replaced || (!pod.waiting_reason.empty() && !pod.ready)) {
+      pass.requeue_after(kSchedulingPatience);
+    }
+  }
+}
+
+/// A Green server that has run and now finds no node holds up the run, which cannot mend that.
+void note_unschedulable_green(Pass& pass, const Observation& seen) {
+  const auto colours = api::blue_green_colours(pass.cluster);
+  if (!colours || colours->phase < api::BlueGreenPhase::JoiningMesh ||
+      colours->phase > api::BlueGreenPhase::DemotingBlue) {
+    return;
+  }
+  for (const auto& [ordinal, pod] : seen.green.pods) {
+    if (pod_trouble(pod, seen.now) == "Unschedulable") {
+      const std::string message =
+          fmt::format("{} Uncordon or add a node that can mount its volume. {}",
+                      as_sentence(pod_trouble_message(pod, "Unschedulable")),
+                      rollback_advice(pass.cluster));
+      pass.problems.found({"Unschedulable", message, false, subject_of(pod)});
+    } else if (servers::waits_for_node(pod)) {
       pass.requeue_after(kSchedulingPatience);
     }
   }
@@ -404,6 +426,7 @@ async::Task<Next> step_status(Pass& pass) {
   const bool idle = (pass.facts.refused && !pass.as_accepted) || pass.facts.paused;
   if (!idle) {
     note_pod_trouble(pass, seen);
+    note_unschedulable_green(pass, seen);
     look_at_app_armor(pass, seen);
     note_blocked_restart(pass);
     note_missing_prerequisites(pass);
