@@ -68,8 +68,9 @@ std::string unschedulable_message(const PodView& pod,
                                   const ClaimView& claim,
                                   const api::Cluster& cluster);
 
-/// The way out of a blue-green run that waits for a server in vain.
-std::string rollback_advice(const api::Cluster& cluster);
+/// The way out of a blue-green run that waits for a server in vain, as a sentence to append.
+/// A rollback needs a leader, so it is "" without one.
+std::string rollback_advice(const Observation& seen);
 
 /// The part of it that does not change with every try of the node.
 std::string pod_trouble_start(const PodView& pod, const Reason& reason);

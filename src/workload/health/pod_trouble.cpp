@@ -1,5 +1,6 @@
 // Why a single pod does not run, as a reason and as a sentence with the way out. decide_trouble.hpp
 // declares it. Pure.
+#include "active_server.hpp"
 #include "decide_trouble.hpp"
 
 #include "baokeeper/api/activity/activity.hpp"
@@ -209,9 +210,13 @@ std::string unschedulable_message(const PodView& pod,
       command);
 }
 
-std::string rollback_advice(const api::Cluster& cluster) {
+std::string rollback_advice(const Observation& seen) {
+  if (!active_pod(seen)) {
+    return {};
+  }
+  const api::Cluster& cluster = seen.cluster;
   const std::string target = fmt::format("{} -n {}", cluster.key.name, cluster.key.namespace_);
-  return "Until a new server has led, this rolls back the " +
+  return " Until a new server has led, this rolls back the " +
          (api::is_replacing(cluster) ? "replacement: kubectl baokeeper replace --cancel " + target
                                      : "upgrade: kubectl baokeeper upgrade rollback " + target);
 }

@@ -67,9 +67,9 @@ void report_kept_out(Pass& pass, const Observation& seen) {
   for (const auto& [ordinal, pod] : seen.pods) {
     if (pod.waits_for_name && !seen.named.contains(pod.name)) {
       pass.problem("VoterWithoutData",
-                   fmt::format("The volume of {} is empty, and it cannot join while votes move. {}",
+                   fmt::format("The volume of {} is empty, and it cannot join while votes move.{}",
                                pod.name,
-                               rollback_advice(pass.cluster)));
+                               rollback_advice(seen)));
     }
   }
 }

@@ -144,9 +144,9 @@ void note_unschedulable_green(Pass& pass, const Observation& seen) {
   for (const auto& [ordinal, pod] : seen.green.pods) {
     if (pod_trouble(pod, seen.now) == "Unschedulable") {
       const std::string message =
-          fmt::format("{} Uncordon or add a node that can mount its volume. {}",
+          fmt::format("{} Uncordon or add a node that can mount its volume.{}",
                       as_sentence(pod_trouble_message(pod, "Unschedulable")),
-                      rollback_advice(pass.cluster));
+                      rollback_advice(seen));
       pass.problems.found({"Unschedulable", message, false, subject_of(pod)});
     } else if (servers::waits_for_node(pod)) {
       pass.requeue_after(kSchedulingPatience);
