@@ -1,0 +1,105 @@
+#include "pod_problems.hpp"
+
+#include "../health/decide_trouble.hpp"
+
+#include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/raft/standby.hpp"
+#include "baokeeper/base/sentences.hpp"
+#include "baokeeper/servers/judge.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+namespace baokeeper::workload {
+namespace {
+
+/// The subject of a pod that its node ended is its bare name, which its replacement has too.
+std::string subject_of(const PodView& pod) {
+  return pod.failed ? pod.name : fmt::format("{} {} {}", pod.name, pod.image, pod.waiting_image);
+}
+
+/// The sentence of a pod's trouble. A registry's answer differs with every try (ports, wording),
+/// and says the same: the first one stays.
+std::string trouble_message(const Pass& pass,
+                            const ServerSet& set,
+                            const PodView& pod,
+                            const Reason& reason) {
+  const auto claim = set.claims.find(pod.ordinal);
+  if (std::string volume =
+          volume_awaited(pod, claim == set.claims.end() ? nullptr : &claim->second);
+      !volume.empty()) {
+    return volume;
+  }
+  // The leader of servers that move in, or of a standby, is not one of ours.
+  const bool is_led = pass.facts.active.size() == 1 || api::awaits_move(pass.cluster) ||
+                      api::has_no_votes(pass.cluster);
+  if (reason == "Unschedulable" && claim != set.claims.end() && claim->second.bound && is_led) {
+    return unschedulable_message(pod, claim->second, pass.cluster);
+  }
+  const api::Problem* before = pass.problems.reported(reason, subject_of(pod));
+  return reason == "ImagePullBackOff" && before != nullptr ? before->message
+                                                           : pod_trouble_message(pod, reason);
+}
+
+/// A Green server that has run and now finds no node holds up the run, which cannot mend that.
+void note_unschedulable_green(Pass& pass, const Observation& seen) {
+  const auto colours = api::blue_green_colours(pass.cluster);
+  if (!colours || colours->phase < api::BlueGreenPhase::JoiningMesh ||
+      colours->phase > api::BlueGreenPhase::DemotingBlue) {
+    return;
+  }
+  for (const auto& [ordinal, pod] : seen.green.pods) {
+    if (pod_trouble(pod, seen.now) == "Unschedulable") {
+      const std::string message =
+          fmt::format("{} Uncordon or add a node that can mount its volume.{}",
+                      as_sentence(pod_trouble_message(pod, "Unschedulable")),
+                      rollback_advice(seen));
+      pass.problems.found({"Unschedulable", message, false, subject_of(pod)});
+    } else if (servers::waits_for_node(pod)) {
+      pass.requeue_after(kSchedulingPatience);
+    }
+  }
+}
+
+}  // namespace
+
+const ServerSet& serving_set(const Observation& seen) {
+  const std::string revision = api::traffic_colour(seen.cluster).revision;
+  return revision == api::serving_revision(seen.cluster) ? seen : seen.green;
+}
+
+void note_pod_trouble(Pass& pass, const Observation& seen) {
+  std::set<std::string> missing_images;
+  const ServerSet& serving = serving_set(seen);
+  for (const auto& [ordinal, pod] : serving.pods) {
+    if (pass.lost_pods.contains(pod.name)) {
+      continue;  // the rest of its status is old
+    }
+    const Reason reason = pod_trouble(pod, seen.now);
+    if (reason == "ImagePullBackOff" && !missing_images.insert(pod.waiting_image).second) {
+      continue;  // one pod is enough to say it
+    }
+    if (!reason.empty()) {
+      pass.problems.found(
+          {reason, trouble_message(pass, serving, pod, reason), false, subject_of(pod)});
+      continue;
+    }
+    if (pod.deleting) {
+      pass.requeue_after(std::max<async::Duration>(pod.ends_by + kTroublePatience - seen.now,
+                                                   std::chrono::seconds{1}));
+      continue;
+    }
+    // A node may end the replacement of a pod as it ended the pod. That shows only after its start.
+    const bool starting = !pod.ready && seen.now - pod.created_at < kSchedulingPatience;
+    const bool replaced = starting && pass.problems.unchanged_about(pod.name);
+    if (replaced || (!pod.waiting_reason.empty() && !pod.ready)) {
+      pass.requeue_after(kSchedulingPatience);
+    }
+  }
+  note_unschedulable_green(pass, seen);
+}
+
+}  // namespace baokeeper::workload
