@@ -96,7 +96,7 @@ async::Task<void> confirm_recovery(Pass& pass, std::optional<PodView> leader) {
   }
   pass.problems.unknown("LeaderCannotServe");
   pass.problems.unknown("ServerNotServing");
-  pass.requeue_after(kHangTimeout);
+  pass.poll_after(kHangTimeout);
 }
 
 /// What hangs, as a clause; "" where nothing does.
