@@ -40,7 +40,7 @@ if(NOT BAOKEEPER_SANITIZE)
       set_tests_properties(people_in_${operation} PROPERTIES LABELS "fault;sampled" COST 100)
     endif()
   endforeach()
-  add_test(NAME people_in_backup COMMAND fault_test --gtest_brief=1 --gtest_filter=Backup.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+  add_test(NAME people_in_backup COMMAND fault_test --gtest_brief=1 --gtest_filter=Backup.*:Kms.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   set_tests_properties(people_in_backup PROPERTIES LABELS "fault;sampled")
   # One act of each kind, and the proof that the oracle sees lost writes.
   add_test(NAME people_sample COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/People.*/people_restore:Oracle.*:Registry.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})

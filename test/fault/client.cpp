@@ -174,4 +174,18 @@ std::string Client::unreadable(const std::string& cluster) const {
   return why;
 }
 
+std::vector<std::string> Client::first_keys_of_gaps(const std::string& cluster) const {
+  std::vector<std::string> firsts;
+  const Ledger& ledger = ledgers_.at(cluster);
+  for (const sim::Server* server : leaders(cluster, ledger)) {
+    bool in_gap = false;
+    for (const std::string& key : ledger.keys) {
+      if (!std::exchange(in_gap, !has_key(*server, key)) && in_gap) {
+        firsts.push_back(key);
+      }
+    }
+  }
+  return firsts;
+}
+
 }  // namespace baokeeper::fault

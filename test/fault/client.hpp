@@ -26,6 +26,8 @@ class Client {
   std::size_t acknowledged(const std::string& cluster) const;
   /// Why the acknowledged writes of `cluster` cannot all be read now; "" when they can.
   std::string unreadable(const std::string& cluster) const;
+  /// Where each run of keys begins that the leader lacks.
+  std::vector<std::string> first_keys_of_gaps(const std::string& cluster) const;
 
  private:
   struct Ledger {

@@ -58,8 +58,18 @@ void name_owners(kube::json::value& value, const Owners& owners) {
   }
 }
 
+/// Members that are noise only somewhere below another one.
+bool is_noise_below(std::string_view path, std::string_view member) {
+  const auto is = [&](std::string_view name, std::string_view parent) {
+    return member == name && path.find(parent) != std::string_view::npos;
+  };
+  return is("digest", "/restoreTest") ||                         // of a snapshot
+         is("term", "/recovery") || is("index", "/recovery") ||  // elections and logins raise these
+         is("uids", "/openbao.org/data-record");
+}
+
 /// Members that say when or which, not what.
-void forget_noise(kube::json::value& value) {
+void forget_noise(kube::json::value& value, const std::string& path = {}) {
   static const std::set<std::string> noise = {
       "uid",
       "resourceVersion",
@@ -121,7 +131,6 @@ void forget_noise(kube::json::value& value) {
       "retiredAt",
       "rollbackStartTime",
       "deleteAfter",
-      "digest",  // of a snapshot, in what is said of a restore test
       "openbao-active",
       "openbao.org/acknowledge-data-loss",  // a word made by chance, and its copy
       "nonce",
@@ -130,8 +139,6 @@ void forget_noise(kube::json::value& value) {
       "openbao.org/rejoin",
       "refusedApproval",
       "claimUID",
-      "term",  // of a surveyed volume: elections and logins raise these
-      "index",
       "highestIndex",
       "node",
       "peerLeader",
@@ -151,9 +158,12 @@ void forget_noise(kube::json::value& value) {
       "controller-revision-hash",
       "blueControllerRevision",
       "initialization",
-      "openbao.org/data-record",  // parts of status with UIDs and times, and a count of its changes
       "formerUIDs",
       "sealKeyFingerprint"};
+  if (value.is_string() && path.ends_with("/openbao.org/data-record")) {
+    boost::system::error_code unreadable;  // a story may have damaged it
+    value = kube::json::parse(value.get_string(), unreadable);
+  }
   if (value.is_string() && parse_rfc3339(value.get_string())) {
     value = "a time";  // whatever went wrong has shifted it
   }
@@ -162,16 +172,16 @@ void forget_noise(kube::json::value& value) {
   }
   if (auto* object = value.if_object()) {
     for (auto member = object->begin(); member != object->end();) {
-      if (noise.contains(std::string(member->key()))) {
+      if (noise.contains(std::string(member->key())) || is_noise_below(path, member->key())) {
         member = object->erase(member);
       } else {
-        forget_noise(member->value());
+        forget_noise(member->value(), path + "/" + std::string(member->key()));
         ++member;
       }
     }
   } else if (auto* array = value.if_array()) {
     for (auto& element : *array) {
-      forget_noise(element);
+      forget_noise(element, path);
     }
   }
 }

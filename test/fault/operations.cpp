@@ -244,15 +244,9 @@ bool makes_copy(const Desk& /*desk*/, const sim::Change& change) {
 
 void switch_over(Desk& desk) { desk.perform("switch-over " + desk.name()); }
 
-/// Every volume but the leader's is lost, so the survivor has each acknowledged write. Until a
-/// move has handed over and made its login, the operator has no way out of that, and the volumes
-/// stay.
+/// Every volume but the leader's is lost, so the survivor has each acknowledged write.
 void lose_quorum(Desk& desk) {
-  const auto cluster = api::parse_cluster(desk.cluster());
-  const bool shares_votes =
-      cluster && (api::is_in(api::State::OldServersVote, *cluster) ||
-                  (api::is_in(api::State::MovingIn, *cluster) && !cluster->initialized()));
-  const sim::Server* leader = shares_votes ? nullptr : leader_of(desk);
+  const sim::Server* leader = leader_of(desk);
   std::vector<std::string> lost;
   for (const sim::Server* server : servers_of(desk)) {
     if (leader != nullptr && server != leader) {

@@ -73,17 +73,28 @@ void start_all_servers_again(Desk& desk) {
   desk.perform("run 10s");
 }
 
-/// The writes of the last of up to three safety passes; "" as soon as one has none.
+/// The writes of the last of up to three safety passes; "" as soon as one has none. A scheduled
+/// backup accounts for its Job and a few writes of status, and for nothing else.
 std::string restless_writes(Desk& desk) {
+  constexpr int kStatusWritesOfABackup = 10;
   std::string writes;
   for (int pass = 0; pass < 3; ++pass) {
     desk.world().forget_trace();
     desk.perform("run 6m5s");
     writes.clear();
-    for (const auto& entry : desk.world().writes()) {
-      writes += entry.text() + "; ";
+    const auto entries = desk.world().writes();
+    const auto is_of_backup_job = [](const sim::JournalEntry& entry) {
+      return entry.resource == kube::kJobs && entry.key.name.starts_with("backup-");
+    };
+    auto allowed = kStatusWritesOfABackup * std::ranges::count_if(entries, is_of_backup_job);
+    for (const auto& entry : entries) {
+      const bool is_status =
+          entry.resource == kube::kOpenBaoClusters && entry.subresource == "status";
+      if (!is_of_backup_job(entry) && !(is_status && allowed-- > 0)) {
+        writes += entry.text() + "; ";
+      }
     }
-    if (writes.empty() || writes.find("create Job ns/backup-") != std::string::npos) {
+    if (writes.empty()) {
       return {};
     }
   }
@@ -125,10 +136,14 @@ void judge(Desk& desk, Advice& advice, bool cold_start, Complaints& complaints) 
     complaints.emplace("rest", "it writes without end: " + writes.substr(0, 300));
   }
   if (!desk.wait(is_readable, minutes{1})) {
-    complaints.emplace("data", desk.client().unreadable(desk.name()));
+    const std::string why = desk.client().unreadable(desk.name());
+    complaints.emplace("data", why);
+    for (const std::string& key : desk.client().first_keys_of_gaps(desk.name())) {
+      complaints.emplace("data from " + key, why);
+    }
   }
-  if (const auto& broken = desk.world().fleet.monitor().violations(); !broken.empty()) {
-    complaints.emplace("invariant", broken.front());
+  for (const std::string& broken : desk.world().fleet.monitor().violations()) {
+    complaints.emplace("invariant" + broken.substr(broken.find(' ')), broken);  // without its time
   }
 }
 

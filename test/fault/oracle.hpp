@@ -11,7 +11,8 @@
 
 namespace baokeeper::fault {
 
-/// What went wrong, by rule: "data", "ready", "backup", "invariant", "rest", and so on.
+/// What went wrong, by rule: "data", "ready", "backup", "rest", and so on. Each broken invariant
+/// and each gap in the data is a rule of its own, so that none is excused with another.
 using Complaints = std::map<std::string, std::string>;
 
 /// Asks for a backup, if the cluster has any: it is taken, or condition BackingUp says why not.

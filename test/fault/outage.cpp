@@ -54,7 +54,108 @@ bool has_other_copies(const Desk& desk) {
          !desk.is_true(api::condition::kQuorumRecovery);
 }
 
+/// The servers of the cluster whose pods exist.
+std::vector<const sim::Server*> servers_with_pods(const Desk& desk) {
+  std::vector<const sim::Server*> found;
+  for (const sim::Server* server :
+       desk.world().fleet.servers(fmt::format("{}/{}", scenario::World::kNamespace, desk.name()))) {
+    if (!desk.world().object(kube::kPods, server->node_id()).empty()) {
+      found.push_back(server);
+    }
+  }
+  return found;
+}
+
+bool is_vote_needed(const Desk& desk, const sim::RaftGroup& group, const sim::Member& one) {
+  int margin = 0;
+  for (const sim::Member& member : group.configuration()) {
+    const sim::Server* server = desk.world().fleet.find(member.server_key);
+    const auto pod = desk.world().object(kube::kPods, member.node_id);
+    const bool helps = server != nullptr && group.follows(*server) && !kube::is_deleting(pod);
+    if (member.voter && &member != &one) {
+      margin += !helps ? -1 : member.wished_voter ? 1 : 0;
+    }
+  }
+  return margin <= 0;
+}
+
+/// No other volume of its Raft group has all that this one has.
+bool is_last_copy(const Desk& desk, const sim::Server& server) {
+  const auto& group = server.data().group;
+  return group && desk.client().acknowledged(desk.name()) > 0 &&
+         std::ranges::none_of(group->configuration(), [&](const sim::Member& member) {
+           const sim::Server* other = desk.world().fleet.find(member.server_key);
+           return member.voter && other != nullptr && other != &server &&
+                  other->data().group == group &&
+                  other->data().last_index >= server.data().last_index;
+         });
+}
+
+std::set<std::string> volumes_that_stay(const Desk& desk) {
+  std::set<std::string> uids;
+  for (const auto& claim : desk.world().server.store().list(kube::kPersistentVolumeClaims, "")) {
+    if (!kube::is_deleting(*claim)) {
+      uids.emplace(kube::uid_of(*claim));
+    }
+  }
+  return uids;
+}
+
 }  // namespace
+
+void demote_voter(Desk& desk, std::size_t variant) {
+  desk.perform("run 100ms");  // a restart that has been ordered comes first
+  std::vector<std::string> voters;
+  for (const sim::Server* server : servers_with_pods(desk)) {
+    const auto& group = server->data().group;
+    const sim::Member* member = group ? group->find(server->node_id()) : nullptr;
+    if (member != nullptr && member->voter && !is_vote_needed(desk, *group, *member)) {
+      voters.push_back(member->node_id);
+    }
+  }
+  if (!voters.empty()) {
+    desk.perform(fmt::format("vote {} no", voters[choice("voter", variant, voters.size())]));
+  }
+  desk.perform("run 7m");  // a cluster at rest reads the votes at its next resync
+}
+
+void lose_volume(Desk& desk, std::size_t variant) {
+  desk.perform("run 100ms");
+  auto servers = servers_with_pods(desk);
+  std::erase_if(servers, [&desk](const sim::Server* one) { return is_last_copy(desk, *one); });
+  if (!servers.empty()) {
+    desk.perform("wipe " + servers[choice("volume", variant, servers.size())]->node_id());
+  }
+  desk.perform("run 1m");
+}
+
+void take_seal_away(Desk& desk, std::size_t variant) {
+  desk.perform("kms-gone all");
+  sit_out(desk, variant);
+  desk.perform("kms-gone all no");
+  desk.perform("run 6m");  // the kubelet's longest pause between two starts
+}
+
+void answer_for_servers(Desk& desk, std::size_t variant, Complaints& complaints) {
+  constexpr std::array kWho{"quota", "proxy", "mesh", "router"};
+  const auto servers = servers_with_pods(desk);
+  std::string pods;
+  for (const sim::Server* server : servers) {
+    if (choice("all", variant, 2) == 0 ||
+        server == servers[choice("server", variant, servers.size())]) {
+      pods += " " + server->node_id();
+    }
+  }
+  const bool at_rest = is_settled(desk);
+  const auto volumes = volumes_that_stay(desk);
+  desk.perform(fmt::format("answered-by {}{}", kWho.at(choice("who", variant, kWho.size())), pods));
+  sit_out(desk, variant);
+  if (at_rest && !std::ranges::includes(volumes_that_stay(desk), volumes)) {
+    complaints.emplace("volume", "a volume was deleted because of a foreign answer");
+  }
+  desk.perform("answered-by");
+  desk.perform("run 1m");
+}
 
 void let_node_die(Desk& desk, std::size_t variant, Complaints& complaints) {
   const std::string node = choose_victim(desk, variant);

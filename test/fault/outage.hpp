@@ -1,5 +1,6 @@
-// A node dies or is drained in the middle of a story. The person waits, and then does what a
-// message that names the node advises. Reactor thread only.
+// What befalls the servers in the middle of a story: a node, a vote, a volume or the seal goes
+// away, or somebody else answers for them. The person waits, and then does what status advises.
+// Reactor thread only.
 #pragma once
 
 #include "fault/desk.hpp"
@@ -11,5 +12,12 @@ namespace baokeeper::fault {
 void let_node_die(Desk& desk, std::size_t variant, Complaints& complaints);
 /// The same for a drain, after which the node always comes back.
 void drain_node(Desk& desk, std::size_t variant);
+/// Demotes a voter, but none whose vote the quorum needs at that moment.
+void demote_voter(Desk& desk, std::size_t variant);
+/// Empties the volume of a server of either colour, but not the last copy of a write.
+void lose_volume(Desk& desk, std::size_t variant);
+void take_seal_away(Desk& desk, std::size_t variant);
+/// For some minutes one server, or each, is behind something that answers in its place.
+void answer_for_servers(Desk& desk, std::size_t variant, Complaints& complaints);
 
 }  // namespace baokeeper::fault

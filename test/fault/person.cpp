@@ -215,6 +215,18 @@ Verdict Person::act(const Spoil& spoil, std::span<const std::string> later) {
     case Spoil::Kind::NodeDrained:
       drain_node(desk, spoil.point);
       break;
+    case Spoil::Kind::Demoted:
+      demote_voter(desk, spoil.point);
+      break;
+    case Spoil::Kind::VolumeLost:
+      lose_volume(desk, spoil.point);
+      break;
+    case Spoil::Kind::SealAway:
+      take_seal_away(desk, spoil.point);
+      break;
+    case Spoil::Kind::ForeignAnswer:
+      answer_for_servers(desk, spoil.point, complaints);
+      break;
     case Spoil::Kind::ReplicasChanged: {
       const auto replicas = kube::number_at(spec, {"replicas"});
       const bool fewer = replicas > 2 && spoil.point % 2 == 0;

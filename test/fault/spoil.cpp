@@ -47,6 +47,10 @@ std::vector<KindOfSpoil> list_kinds() {
       {ReplicasChanged, Place::Person, "replicas changed at write"},
       {NodeDies, Place::Person, "node dies at write"},
       {NodeDrained, Place::Person, "node drained at write"},
+      {Demoted, Place::Person, "server demoted at write"},
+      {VolumeLost, Place::Person, "volume lost at write"},
+      {SealAway, Place::Person, "seal away at write"},
+      {ForeignAnswer, Place::Person, "foreign answer at write"},
   });
   for (const api::Action action : api::kAllActions) {
     all.push_back({asking_for(action),

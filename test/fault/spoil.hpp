@@ -53,7 +53,11 @@ struct Spoil {
     ReplicasChanged,  // two servers more or fewer
     NodeDies,         // or is cut off; later it comes back or is replaced
     NodeDrained,
-    Asked,  // it stays the last: a kind for each api::Action follows, see asking_for()
+    Demoted,        // a voter, by hand
+    VolumeLost,     // of one server
+    SealAway,       // no server can start for some minutes
+    ForeignAnswer,  // a quota, a proxy or a mesh answers in the place of servers
+    Asked,          // it stays the last: a kind for each api::Action follows, see asking_for()
   };
   Kind kind = Kind::Nothing;
   std::size_t point = 0;  // from 1

@@ -10,6 +10,7 @@ namespace baokeeper::fault {
 void Troubles::note(const std::string& command) {
   // "{}" is the command's first argument.
   static const std::map<std::string, std::string> repair_of = {
+      {"answered-by", "answered-by"},
       {"cannot-lead", "cannot-lead {} no"},
       {"claims-to-lead", "claims-to-lead {} no"},
       {"cut-off", "cut-off {} no"},
@@ -22,7 +23,6 @@ void Troubles::note(const std::string& command) {
       {"link", "link back"},
       {"needs-memory", "needs-memory {}"},
       {"node", "node {} back"},
-      {"over-quota", "over-quota"},
       {"old-server", "old-server {} start"},
       {"refuse", "refuse"},
       {"refuse-keys", "refuse-keys no"},

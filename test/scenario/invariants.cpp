@@ -393,10 +393,12 @@ void Invariants::taken_down(const std::string& pod,
   std::size_t voters = 0, left = 0;
   for (const auto& member : members) {
     const auto* other = world_.fleet.find(member.server_key);
-    voters += member.voter ? 1 : 0;
     const bool there = other != nullptr && other != server &&
                        (starting ? other->participates() : group.follows(*other));
-    left += member.voter && there ? 1 : 0;
+    // Autopilot takes the vote of a server on its list at any moment, unless that server leads.
+    const bool loses_vote = there && !member.wished_voter && other != group.leader();
+    voters += member.voter && !loses_vote ? 1 : 0;
+    left += member.voter && there && !loses_vote ? 1 : 0;
   }
   const bool can_serve =
       group.leader() != nullptr || std::ranges::any_of(members, [this](const auto& member) {
@@ -410,12 +412,10 @@ void Invariants::taken_down(const std::string& pod,
     return std::ranges::none_of(members,
                                 [&](const auto& member) { return member.node_id == one.first; });
   });
-  // Of two voters none can go without the quorum. That is no excuse where a third is about to vote.
-  const bool third_comes =
-      voters == 2 && std::ranges::any_of(members, [&](const auto& member) {
-        return !member.voter && member.wished_voter && member.node_id != pod && !member.down_since;
-      });
-  if (up && (voters > 2 || third_comes) && left < voters / 2 + 1) {
+  // Only a cluster that is meant to have one or two servers may stop while one of them restarts.
+  const auto wanted = std::min(kube::number_at(object, {"spec", "replicas"}),
+                               kube::number_at(set, {"spec", "replicas"}));
+  if (up && votes && (voters > 2 || wanted > 2) && left < voters / 2 + 1) {
     report(fmt::format("{} was taken down, and {} of {} voters are left", pod, left, voters));
   }
   if (up && !down.empty() && !down.contains(pod)) {

@@ -3,8 +3,8 @@
 // not at what the operator says: a server counts as taken down when its pod is deleted or gets
 // another image, and as back when the leader replicates to it again.
 //
-// - at most one voter of a cluster is down by our hand, and only while the others hold the quorum
-//   (of three or more)
+// - at most one voter of a cluster is down by our hand, and only while the others hold the quorum,
+//   also after every demotion that is due. Only spec.replicas below three excuses an outage
 // - no template gets another image than the accepted release, which only changes under the lock,
 //   in a standby or by a recovery
 // - no StatefulSet is deleted by our hand while a server of it is in Raft, except with its cluster

@@ -40,6 +40,21 @@ TEST_F(Noticed, TwoServersDown) {
                           EndsWith("c-1 was taken down before c-2 was back")));
 }
 
+TEST_F(Noticed, OneOfTwoVotersWhereSpecAsksForThree) {
+  stage.perform("vote c-1 no");
+  run("15s");
+  world.server.remove(pod("c-2"));
+  EXPECT_THAT(violations(),
+              ElementsAre(EndsWith("c-2 was taken down, and 1 of 2 voters are left")));
+}
+
+TEST_F(Noticed, AVoterWhileAnotherIsAboutToLoseItsVote) {
+  stage.perform("vote c-1 no");
+  world.server.remove(pod("c-2"));
+  EXPECT_THAT(violations(),
+              ElementsAre(EndsWith("c-2 was taken down, and 1 of 2 voters are left")));
+}
+
 /// A new operator has not read the votes or the indexes yet, so its status is wrong for a moment.
 class ReadyIsUntrue : public Noticed {
  protected:

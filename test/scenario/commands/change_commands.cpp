@@ -26,7 +26,8 @@ std::string new_recovery_keys(World& world, std::istringstream& arguments) {
   return {};
 }
 
-/// kms-gone ADDRESS [no]: from now on nobody answers at this address of a transit seal.
+/// kms-gone ADDRESS|all [no]: from now on nobody answers at this address of a transit seal. With
+/// "all", no server can start with its seal, of whatever kind.
 std::string kms_gone(World& world, std::istringstream& arguments) {
   std::string address;
   std::string word;

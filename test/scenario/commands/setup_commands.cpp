@@ -32,14 +32,22 @@ std::string gets_snapshot(Stage& stage, std::istringstream& arguments) {
   return {};
 }
 
-/// over-quota [POD...]: a rate limit quota that exempts no path refuses every request to these
-/// servers, and to no others. Their own probes come from another address, and pass.
-std::string over_quota(Stage& stage, std::istringstream& arguments) {
+/// answered-by [quota|proxy|mesh|router POD...]: that answers every request to these servers, and
+/// to no others. Their own probes come from another address, and pass.
+std::string answered_by(Stage& stage, std::istringstream& arguments) {
+  static const std::map<std::string, std::pair<int, std::string>> answers = {
+      {"quota", {429, R"({"errors":["request path: rate limit quota exceeded"]})"}},
+      {"proxy", {200, "{}"}},
+      {"mesh", {403, "RBAC: access denied"}},
+      {"router", {404, "default backend - 404"}}};
+  std::string who;
+  arguments >> who;
   const std::string pods = " " + rest_of(arguments) + " ";
   sim::Fleet& fleet = stage.world().fleet;
   for (const std::string& cluster : fleet.clusters()) {
     for (sim::Server* server : fleet.servers(cluster)) {
-      server->over_quota = pods.find(" " + server->node_id() + " ") != std::string::npos;
+      const bool named = pods.find(" " + server->node_id() + " ") != std::string::npos;
+      server->foreign_answer = named ? std::optional(answers.at(who)) : std::nullopt;
     }
   }
   return {};
@@ -56,8 +64,8 @@ std::optional<std::string> perform_setup_command(Stage& stage,
   if (name == "gets-snapshot") {
     return gets_snapshot(stage, arguments);
   }
-  if (name == "over-quota") {
-    return over_quota(stage, arguments);
+  if (name == "answered-by") {
+    return answered_by(stage, arguments);
   }
   return std::nullopt;
 }

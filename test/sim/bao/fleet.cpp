@@ -104,6 +104,11 @@ Server& Fleet::start(ServerSpec spec) {
       return server;
     }
   }
+  if (unreachable_seals.contains("all") && server.config.seal_type != "shamir") {
+    fail_start(server,
+               fmt::format("Error configuring seal \"{}\": timeout", server.config.seal_type));
+    return server;
+  }
   for (const std::string& address : server.config.seal_addresses) {
     if (unreachable_seals.contains(address)) {  // also that of the disabled seal
       fail_start(
@@ -422,7 +427,9 @@ void Fleet::leave_group(Server& server, RaftGroup::Loss why) {
 }
 
 bool Fleet::is_seal_away(const Server& server) const {
-  const auto is_away = [this](const auto& address) { return unreachable_seals.contains(address); };
+  const auto is_away = [this](const auto& address) {
+    return unreachable_seals.contains(address) || unreachable_seals.contains("all");
+  };
   return server.config.disabled_seal.empty() &&
          std::ranges::any_of(server.config.seal_addresses, is_away);
 }
@@ -511,7 +518,9 @@ void Fleet::exit(Server& server, int code, std::string message) {
 /// A server that becomes active wraps the stored keys with its current seal key, if there is a
 /// recovery key. For that it has to reach its seals, and one of them has to open those keys.
 void Fleet::rewrap(Server& active) {
-  const auto is_away = [this](const auto& address) { return unreachable_seals.contains(address); };
+  const auto is_away = [this](const auto& address) {
+    return unreachable_seals.contains(address) || unreachable_seals.contains("all");
+  };
   if (std::ranges::any_of(active.config.seal_addresses, is_away) ||
       (active.config.disabled_seal.empty() && !active.data().needs_people && !fits_seal(active))) {
     return;

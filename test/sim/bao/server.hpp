@@ -77,7 +77,7 @@ struct Server {
   bool stale_cache = false;     // it got a snapshot as a standby, and has not led since
   int leases = 0;               // as its metrics show them
   std::string island;           // its node while that is dead or cut off; else ""
-  bool over_quota = false;      // a rate limit refuses every request, sys/health too
+  std::optional<std::pair<int, std::string>> foreign_answer;  // to every request, sys/health too
   int exit_code = 0;
   std::string exit_message;
 

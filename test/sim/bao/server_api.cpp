@@ -88,8 +88,8 @@ async::Task<bao::Answer> ServerApi::answer(Call call) {
   if (server->restoring_until > fleet_.timeline().now() && !always) {
     co_await fleet_.timeline().clock().sleep_until(server->restoring_until);
   }
-  if (server->over_quota && server->unsealed) {
-    co_return error(429, fmt::format("request path \"{}\": rate limit quota exceeded", call.path));
+  if (const auto& foreign = server->foreign_answer; foreign && server->unsealed) {
+    co_return bao::Answer{foreign->first, Sensitive<std::string>(foreign->second)};
   }
   if (call.path == "sys/health") {
     co_return health(*server);
