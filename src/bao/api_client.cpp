@@ -47,50 +47,43 @@ Request write(Endpoint at, std::string verb, std::string path, Token token, std:
           .mutating = true};
 }
 
+template <class T>
+async::Task<Result<T>> ask(Transport& via, Request request, Result<T> (*decode)(const Answer&)) {
+  const auto answer = co_await via.send(std::move(request));
+  CO_RETURN_IF_ERROR(answer);
+  co_return decode(*answer);
+}
+
 }  // namespace
 
 async::Task<Result<Health>> ApiClient::health(Endpoint at) {
-  auto request = read(std::move(at), "sys/health");
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_health(*answer);
+  return ask(transport_, read(std::move(at), "sys/health"), decode_health);
 }
 
 async::Task<Result<LeaderStatus>> ApiClient::leader(Endpoint at) {
-  auto request = read(std::move(at), "sys/leader");
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_leader(*answer);
+  return ask(transport_, read(std::move(at), "sys/leader"), decode_leader);
 }
 
 async::Task<Result<InitResponse>> ApiClient::initialize(Endpoint at, InitRequest wanted) {
   auto request = write(std::move(at), "PUT", "sys/init", {}, encode(wanted));
   request.timeout = kInitTimeout;
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_init(*answer);
+  return ask(transport_, std::move(request), decode_init);
 }
 
 async::Task<Result<RaftConfiguration>> ApiClient::raft_configuration(Endpoint at, Token token) {
   auto request = read(std::move(at), "sys/storage/raft/configuration", std::move(token));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_raft_configuration(*answer);
+  return ask(transport_, std::move(request), decode_raft_configuration);
 }
 
 async::Task<Result<AutopilotState>> ApiClient::autopilot_state(Endpoint at, Token token) {
   auto request = read(std::move(at), "sys/storage/raft/autopilot/state", std::move(token));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_autopilot_state(*answer);
+  return ask(transport_, std::move(request), decode_autopilot_state);
 }
 
 async::Task<Result<AutopilotConfiguration>> ApiClient::autopilot_configuration(Endpoint at,
                                                                                Token token) {
   auto request = read(std::move(at), "sys/storage/raft/autopilot/configuration", std::move(token));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_autopilot_configuration(*answer);
+  return ask(transport_, std::move(request), decode_autopilot_configuration);
 }
 
 async::Task<Result<Done>> ApiClient::configure_autopilot(Endpoint at,
@@ -101,9 +94,7 @@ async::Task<Result<Done>> ApiClient::configure_autopilot(Endpoint at,
                        "sys/storage/raft/autopilot/configuration",
                        std::move(token),
                        encode(wanted));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_done(*answer);
+  return ask(transport_, std::move(request), decode_done);
 }
 
 async::Task<Result<Login>> ApiClient::login_jwt(Endpoint at,
@@ -112,9 +103,7 @@ async::Task<Result<Login>> ApiClient::login_jwt(Endpoint at,
                                                 Sensitive<std::string> jwt) {
   auto request =
       write(std::move(at), "POST", "auth/" + mount + "/login", {}, encode_login(role, jwt));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_login(*answer);
+  return ask(transport_, std::move(request), decode_login);
 }
 
 async::Task<Result<Done>> ApiClient::configure_jwt(Endpoint at,
@@ -123,9 +112,7 @@ async::Task<Result<Done>> ApiClient::configure_jwt(Endpoint at,
                                                    JwtIssuer wanted) {
   auto request =
       write(std::move(at), "POST", "auth/" + mount + "/config", std::move(token), encode(wanted));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_done(*answer);
+  return ask(transport_, std::move(request), decode_done);
 }
 
 async::Task<Result<Done>> ApiClient::write_policy(Endpoint at,
@@ -137,16 +124,12 @@ async::Task<Result<Done>> ApiClient::write_policy(Endpoint at,
                        "sys/policies/acl/" + name,
                        std::move(token),
                        boost::json::serialize(boost::json::object{{"policy", policy}}));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_done(*answer);
+  return ask(transport_, std::move(request), decode_done);
 }
 
 async::Task<Result<Done>> ApiClient::lookup_self(Endpoint at, Token token) {
   auto request = read(std::move(at), "auth/token/lookup-self", std::move(token));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_done(*answer);
+  return ask(transport_, std::move(request), decode_done);
 }
 
 async::Task<Result<Done>> ApiClient::read_padding(Endpoint at, Token token, std::size_t padding) {
@@ -156,16 +139,11 @@ async::Task<Result<Done>> ApiClient::read_padding(Endpoint at, Token token, std:
       write(std::move(at), "POST", "sys/capabilities-self", std::move(token), std::move(body));
   request.mutating = false;
   request.timeout = kPaddingTimeout;
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_done(*answer);
+  return ask(transport_, std::move(request), decode_done);
 }
 
 async::Task<Result<Done>> ApiClient::serves(Endpoint at) {
-  auto request = read(std::move(at), std::string(kAuditedPath));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_done(*answer);
+  return ask(transport_, read(std::move(at), std::string(kAuditedPath)), decode_done);
 }
 
 async::Task<Result<Done>> ApiClient::test_seal(Endpoint at) {
@@ -175,23 +153,15 @@ async::Task<Result<Done>> ApiClient::test_seal(Endpoint at) {
                        {},
                        encode_server_id(kSealCheckId));
   request.mutating = false;
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_done(*answer);
+  return ask(transport_, std::move(request), decode_done);
 }
 
 async::Task<Result<std::int64_t>> ApiClient::count_leases(Endpoint at, Token token) {
-  auto request = read(std::move(at), "sys/metrics", std::move(token));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_lease_count(*answer);
+  return ask(transport_, read(std::move(at), "sys/metrics", std::move(token)), decode_lease_count);
 }
 
 async::Task<Result<Measurements>> ApiClient::measurements(Endpoint at, Token token) {
-  auto request = read(std::move(at), "sys/metrics", std::move(token));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_measurements(*answer);
+  return ask(transport_, read(std::move(at), "sys/metrics", std::move(token)), decode_measurements);
 }
 
 async::Task<Result<bool>> ApiClient::lacks_setup(Endpoint at) {
@@ -199,6 +169,9 @@ async::Task<Result<bool>> ApiClient::lacks_setup(Endpoint at) {
   request.ns = kUnknownNamespace;
   const auto answer = co_await transport_.send(std::move(request));
   CO_RETURN_IF_ERROR(answer);
+  if (answer->status == 429) {
+    co_return error_from_answer(*answer);  // a quota has answered
+  }
   // Any other answer counts for the server: a version that answers differently must not stop every
   // restart.
   co_return answer->status == 400 &&
@@ -207,30 +180,22 @@ async::Task<Result<bool>> ApiClient::lacks_setup(Endpoint at) {
 
 async::Task<Result<std::vector<FileSystem>>> ApiClient::file_systems(Endpoint at, Token token) {
   auto request = read(std::move(at), "sys/host-info", std::move(token));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_file_systems(*answer);
+  return ask(transport_, std::move(request), decode_file_systems);
 }
 
 async::Task<Result<VersionHistory>> ApiClient::version_history(Endpoint at, Token token) {
   auto request = read(std::move(at), "sys/version-history?list=true", std::move(token));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_version_history(*answer);
+  return ask(transport_, std::move(request), decode_version_history);
 }
 
 async::Task<Result<Done>> ApiClient::join(Endpoint at, JoinRequest wanted) {
   auto request = write(std::move(at), "PUT", "sys/storage/raft/join", {}, encode(wanted));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_done(*answer);
+  return ask(transport_, std::move(request), decode_done);
 }
 
 async::Task<Result<Done>> ApiClient::step_down(Endpoint at, Token token) {
   auto request = write(std::move(at), "PUT", "sys/step-down", std::move(token), {});
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_done(*answer);
+  return ask(transport_, std::move(request), decode_done);
 }
 
 async::Task<Result<Done>> ApiClient::remove_peer(Endpoint at, Token token, std::string node_id) {
@@ -266,39 +231,28 @@ async::Task<Result<std::vector<Mount>>> ApiClient::mounts(Endpoint at,
                                                           std::string ns) {
   auto request = read(std::move(at), std::move(path), std::move(token));
   request.ns = std::move(ns);
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_mounts(*answer);
+  return ask(transport_, std::move(request), decode_mounts);
 }
 
 async::Task<Result<std::vector<std::string>>> ApiClient::namespaces(Endpoint at, Token token) {
   auto request = read(std::move(at), "sys/namespaces?scan=true", std::move(token));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_namespaces(*answer);
+  return ask(transport_, std::move(request), decode_namespaces);
 }
 
 async::Task<Result<PluginCatalog>> ApiClient::plugin_catalog(Endpoint at, Token token) {
   auto request = read(std::move(at), "sys/plugins/catalog", std::move(token));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_plugin_catalog(*answer);
+  return ask(transport_, std::move(request), decode_plugin_catalog);
 }
 
 async::Task<Result<PluginRegistration>> ApiClient::plugin_registration(Endpoint at,
                                                                        Token token,
                                                                        CatalogEntry entry) {
   auto request = read(std::move(at), plugin_path(entry), std::move(token));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_plugin_registration(*answer);
+  return ask(transport_, std::move(request), decode_plugin_registration);
 }
 
 async::Task<Result<SealStatus>> ApiClient::seal_status(Endpoint at) {
-  auto request = read(std::move(at), "sys/seal-status");
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_seal_status(*answer);
+  return ask(transport_, read(std::move(at), "sys/seal-status"), decode_seal_status);
 }
 
 async::Task<Result<SealStatus>> ApiClient::unseal(Endpoint at,
@@ -306,16 +260,11 @@ async::Task<Result<SealStatus>> ApiClient::unseal(Endpoint at,
                                                   bool migrate) {
   auto request = write(std::move(at), "PUT", "sys/unseal", {}, encode_recovery_key(key, migrate));
   request.timeout = kUnsealTimeout;
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_seal_status(*answer);
+  return ask(transport_, std::move(request), decode_seal_status);
 }
 
 async::Task<Result<std::vector<AuditDevice>>> ApiClient::audit_devices(Endpoint at, Token token) {
-  auto request = read(std::move(at), "sys/audit", std::move(token));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_audit_devices(*answer);
+  return ask(transport_, read(std::move(at), "sys/audit", std::move(token)), decode_audit_devices);
 }
 
 async::Task<Result<std::vector<Capabilities>>> ApiClient::capabilities(
@@ -336,9 +285,7 @@ async::Task<Result<boost::json::object>> ApiClient::read_at(Endpoint at,
                                                             std::string ns) {
   auto request = read(std::move(at), std::move(path), std::move(token));
   request.ns = std::move(ns);
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_data(*answer);
+  return ask(transport_, std::move(request), decode_data);
 }
 
 async::Task<Result<Done>> ApiClient::write_at(Endpoint at,
@@ -347,9 +294,7 @@ async::Task<Result<Done>> ApiClient::write_at(Endpoint at,
                                               boost::json::object body) {
   auto request =
       write(std::move(at), "POST", std::move(path), std::move(token), boost::json::serialize(body));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_done(*answer);
+  return ask(transport_, std::move(request), decode_done);
 }
 
 async::Task<Result<boost::json::object>> ApiClient::ask_at(Endpoint at,
@@ -371,18 +316,14 @@ async::Task<Result<boost::json::object>> ApiClient::ask_at(Endpoint at,
 
 async::Task<Result<Done>> ApiClient::delete_at(Endpoint at, Token token, std::string path) {
   auto request = write(std::move(at), "DELETE", std::move(path), std::move(token), {});
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_done(*answer);
+  return ask(transport_, std::move(request), decode_done);
 }
 
 async::Task<Result<boost::json::object>> ApiClient::schema_at(Endpoint at,
                                                               Token token,
                                                               std::string path) {
   auto request = read(std::move(at), std::move(path) + "?help=1", std::move(token));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_schema(*answer);
+  return ask(transport_, std::move(request), decode_schema);
 }
 
 async::Task<Result<std::unique_ptr<Stream>>> ApiClient::snapshot(Endpoint at, Token token) {
@@ -417,9 +358,7 @@ async::Task<Result<Done>> ApiClient::post_server_id(Endpoint at,
                                                     std::string node_id) {
   auto request =
       write(std::move(at), "POST", std::move(path), std::move(token), encode_server_id(node_id));
-  const auto answer = co_await transport_.send(std::move(request));
-  CO_RETURN_IF_ERROR(answer);
-  co_return decode_done(*answer);
+  return ask(transport_, std::move(request), decode_done);
 }
 
 }  // namespace baokeeper::bao

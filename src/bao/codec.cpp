@@ -113,14 +113,26 @@ ErrorKind kind_of(int status) {
   }
 }
 
-// Runs `decode` on the body of a success, or gives the error that the status means.
+Error foreign_answer(int status) {
+  return make_error(
+      ErrorKind::Malformed,
+      fmt::format("the answer {} is not OpenBao's; a proxy may have given it", status));
+}
+
+// Runs `decode` on the body of a success, or gives the error that the status means. OpenBao's own
+// answer always has the member at `sign`; without it, every other one would read as false or empty.
 template <class T, class Decode>
-Result<T> decode_body(const Answer& answer, Decode decode) {
+Result<T> decode_body(const Answer& answer,
+                      std::initializer_list<std::string_view> sign,
+                      Decode decode) {
   if (!succeeded(answer)) {
     return error_from_answer(answer);
   }
   const auto body = parse(answer);
   RETURN_IF_ERROR(body);
+  if (sign.size() == 0 ? body->empty() : json_members::at(*body, sign).is_null()) {
+    return foreign_answer(answer.status);
+  }
   return decode(*body);
 }
 
@@ -130,9 +142,14 @@ Error error_from_answer(const Answer& answer) {
   if (is_held_back(answer)) {
     return make_error(ErrorKind::Forbidden, fmt::format("OpenBao refused: {}", kAwaitsApproval));
   }
+  // "Not there" and "not allowed" are acted on, so they count only in OpenBao's own form.
+  const ErrorKind kind = kind_of(answer.status);
+  if ((kind == ErrorKind::NotFound || kind == ErrorKind::Forbidden) && !parse(answer).ok()) {
+    return foreign_answer(answer.status);
+  }
   const auto said = error_text(answer);
   auto error =
-      make_error(kind_of(answer.status),
+      make_error(kind,
                  said.empty() ? fmt::format("OpenBao answered {}", answer.status)
                               : fmt::format("OpenBao answered {}: {}", answer.status, said));
   error.http_status = answer.status;
@@ -172,7 +189,7 @@ Result<Health> decode_health(const Answer& answer) {
 }
 
 Result<LeaderStatus> decode_leader(const Answer& answer) {
-  return decode_body<LeaderStatus>(answer, [](const json::object& body) {
+  return decode_body<LeaderStatus>(answer, {"ha_enabled"}, [](const json::object& body) {
     LeaderStatus leader;
     leader.is_self = flag(body, "is_self");  // 2.6 leaves it out when false
     leader.leader_address = text(body, "leader_address");
@@ -187,40 +204,43 @@ Result<LeaderStatus> decode_leader(const Answer& answer) {
 }
 
 Result<InitResponse> decode_init(const Answer& answer) {
-  return decode_body<InitResponse>(answer, [](const json::object& body) -> Result<InitResponse> {
-    InitResponse response;
-    response.root_token = Token(text(body, "root_token"));
-    for (auto& key : texts(body, "recovery_keys_base64")) {
-      response.recovery_keys.emplace_back(std::move(key));
-    }
-    if (response.root_token.empty()) {
-      return make_error(ErrorKind::Malformed, "OpenBao initialised without giving a root token");
-    }
-    return response;
-  });
+  return decode_body<InitResponse>(
+      answer, {}, [](const json::object& body) -> Result<InitResponse> {
+        InitResponse response;
+        response.root_token = Token(text(body, "root_token"));
+        for (auto& key : texts(body, "recovery_keys_base64")) {
+          response.recovery_keys.emplace_back(std::move(key));
+        }
+        if (response.root_token.empty()) {
+          return make_error(ErrorKind::Malformed,
+                            "OpenBao initialised without giving a root token");
+        }
+        return response;
+      });
 }
 
 Result<RaftConfiguration> decode_raft_configuration(const Answer& answer) {
-  return decode_body<RaftConfiguration>(answer, [](const json::object& body) {
-    RaftConfiguration configuration;
-    const auto& config = object(object(body, "data"), "config");
-    const auto* servers = config.if_contains("servers");
-    if (servers && servers->is_array()) {
-      for (const auto& element : servers->get_array()) {
-        if (const auto* server = element.if_object()) {
+  return decode_body<RaftConfiguration>(
+      answer,
+      {"data", "config", "servers"},
+      [](const json::object& body) -> Result<RaftConfiguration> {
+        RaftConfiguration configuration;
+        for (const auto& element : json_members::array_at(body, {"data", "config", "servers"})) {
+          const auto* server = element.if_object();
+          if (server == nullptr || !json_members::at(*server, {"voter"}).is_bool()) {
+            return make_error(ErrorKind::Malformed, "OpenBao lists a server without its vote");
+          }
           configuration.servers.push_back({.node_id = text(*server, "node_id"),
                                            .address = text(*server, "address"),
                                            .leader = flag(*server, "leader"),
                                            .voter = flag(*server, "voter")});
         }
-      }
-    }
-    return configuration;
-  });
+        return configuration;
+      });
 }
 
 Result<AutopilotState> decode_autopilot_state(const Answer& answer) {
-  return decode_body<AutopilotState>(answer, [](const json::object& body) {
+  return decode_body<AutopilotState>(answer, {"data", "servers"}, [](const json::object& body) {
     AutopilotState state;
     const auto& data = object(body, "data");
     state.healthy = flag(data, "healthy");
@@ -241,7 +261,7 @@ Result<AutopilotState> decode_autopilot_state(const Answer& answer) {
 }
 
 Result<AutopilotConfiguration> decode_autopilot_configuration(const Answer& answer) {
-  return decode_body<AutopilotConfiguration>(answer, [](const json::object& body) {
+  return decode_body<AutopilotConfiguration>(answer, {"data"}, [](const json::object& body) {
     const auto& data = object(body, "data");
     return AutopilotConfiguration{
         .cleanup_dead_servers = flag(data, "cleanup_dead_servers"),
@@ -254,7 +274,7 @@ Result<AutopilotConfiguration> decode_autopilot_configuration(const Answer& answ
 }
 
 Result<Login> decode_login(const Answer& answer) {
-  return decode_body<Login>(answer, [](const json::object& body) -> Result<Login> {
+  return decode_body<Login>(answer, {}, [](const json::object& body) -> Result<Login> {
     const auto& auth = object(body, "auth");
     Login login;
     login.token = Token(text(auth, "client_token"));
@@ -270,14 +290,14 @@ Result<Login> decode_login(const Answer& answer) {
 }
 
 Result<VersionHistory> decode_version_history(const Answer& answer) {
-  return decode_body<VersionHistory>(answer, [](const json::object& body) {
+  return decode_body<VersionHistory>(answer, {"data"}, [](const json::object& body) {
     return VersionHistory{texts(object(body, "data"), "keys")};
   });
 }
 
 Result<std::vector<Mount>> decode_mounts(const Answer& answer) {
   using Mounts = std::vector<Mount>;
-  return decode_body<Mounts>(answer, [](const json::object& body) -> Result<Mounts> {
+  return decode_body<Mounts>(answer, {}, [](const json::object& body) -> Result<Mounts> {
     const auto& data = object(body, "data");
     if (data.empty()) {  // every namespace has mounts of its own
       return make_error(ErrorKind::Malformed, "OpenBao listed its mounts without naming any");
@@ -298,7 +318,7 @@ Result<std::vector<Mount>> decode_mounts(const Answer& answer) {
 
 Result<std::vector<AuditDevice>> decode_audit_devices(const Answer& answer) {
   using Devices = std::vector<AuditDevice>;
-  return decode_body<Devices>(answer, [](const json::object& body) {
+  return decode_body<Devices>(answer, {"data"}, [](const json::object& body) {
     Devices devices;
     for (const auto& entry : object(body, "data")) {
       if (const auto* device = entry.value().if_object()) {
@@ -315,7 +335,7 @@ Result<std::vector<AuditDevice>> decode_audit_devices(const Answer& answer) {
 Result<std::vector<Capabilities>> decode_capabilities(const Answer& answer,
                                                       const std::vector<std::string>& paths) {
   using All = std::vector<Capabilities>;
-  return decode_body<All>(answer, [&](const json::object& body) {
+  return decode_body<All>(answer, {"data"}, [&](const json::object& body) {
     All found;
     for (const auto& path : paths) {
       found.push_back({path, texts(object(body, "data"), path)});
@@ -326,10 +346,10 @@ Result<std::vector<Capabilities>> decode_capabilities(const Answer& answer,
 
 Result<std::vector<std::string>> decode_namespaces(const Answer& answer) {
   using Paths = std::vector<std::string>;
-  if (answer.status == 404 && error_text(answer).empty()) {
+  if (answer.status == 404 && parse(answer).ok() && error_text(answer).empty()) {
     return Paths{};
   }
-  return decode_body<Paths>(answer, [](const json::object& body) {
+  return decode_body<Paths>(answer, {"data"}, [](const json::object& body) {
     auto paths = texts(object(body, "data"), "keys");
     for (auto& path : paths) {
       if (path.ends_with('/')) {
@@ -345,36 +365,37 @@ Result<json::object> decode_data(const Answer& answer) {
   if (answer.status == 204) {
     return json::object();
   }
-  return decode_body<json::object>(answer,
-                                   [](const json::object& body) { return object(body, "data"); });
+  return decode_body<json::object>(
+      answer, {}, [](const json::object& body) { return object(body, "data"); });
 }
 
 Result<json::object> decode_schema(const Answer& answer) {
   return decode_body<json::object>(
-      answer, [](const json::object& body) { return object(body, "openapi"); });
+      answer, {}, [](const json::object& body) { return object(body, "openapi"); });
 }
 
 Result<PluginCatalog> decode_plugin_catalog(const Answer& answer) {
-  return decode_body<PluginCatalog>(answer, [](const json::object& body) -> Result<PluginCatalog> {
-    const auto* detailed = object(body, "data").if_contains("detailed");
-    if (detailed == nullptr || !detailed->is_array()) {
-      return make_error(ErrorKind::Malformed, "OpenBao's plugin catalogue lacks its details");
-    }
-    PluginCatalog catalog;
-    for (const auto& element : detailed->get_array()) {
-      if (const auto* entry = element.if_object()) {
-        catalog.entries.push_back({.name = text(*entry, "name"),
-                                   .type = text(*entry, "type"),
-                                   .version = text(*entry, "version"),
-                                   .builtin = flag(*entry, "builtin")});
-      }
-    }
-    return catalog;
-  });
+  return decode_body<PluginCatalog>(
+      answer, {}, [](const json::object& body) -> Result<PluginCatalog> {
+        const auto* detailed = object(body, "data").if_contains("detailed");
+        if (detailed == nullptr || !detailed->is_array()) {
+          return make_error(ErrorKind::Malformed, "OpenBao's plugin catalogue lacks its details");
+        }
+        PluginCatalog catalog;
+        for (const auto& element : detailed->get_array()) {
+          if (const auto* entry = element.if_object()) {
+            catalog.entries.push_back({.name = text(*entry, "name"),
+                                       .type = text(*entry, "type"),
+                                       .version = text(*entry, "version"),
+                                       .builtin = flag(*entry, "builtin")});
+          }
+        }
+        return catalog;
+      });
 }
 
 Result<PluginRegistration> decode_plugin_registration(const Answer& answer) {
-  return decode_body<PluginRegistration>(answer, [](const json::object& body) {
+  return decode_body<PluginRegistration>(answer, {"data"}, [](const json::object& body) {
     const auto& data = object(body, "data");
     return PluginRegistration{.command = text(data, "command"),
                               .declarative = flag(data, "declarative"),
@@ -391,7 +412,7 @@ std::string plugin_path(const CatalogEntry& entry) {
 }
 
 Result<std::vector<FileSystem>> decode_file_systems(const Answer& answer) {
-  return decode_body<std::vector<FileSystem>>(answer, [](const json::object& body) {
+  return decode_body<std::vector<FileSystem>>(answer, {"data"}, [](const json::object& body) {
     std::vector<FileSystem> found;
     const auto* list = object(body, "data").if_contains("disk");
     if (const auto* disks = list ? list->if_array() : nullptr) {
@@ -423,78 +444,30 @@ Result<std::int64_t> decode_lease_count(const Answer& answer) {
 }
 
 Result<SealStatus> decode_seal_status(const Answer& answer) {
-  return decode_body<SealStatus>(answer, [](const json::object& body) -> Result<SealStatus> {
-    SealStatus seal{.type = text(body, "type"),
-                    .initialized = flag(body, "initialized"),
-                    .sealed = flag(body, "sealed", true),
-                    .version = text(body, "version"),
-                    .migration = flag(body, "migration"),
-                    .threshold = static_cast<int>(number(body, "t")),
-                    .progress = static_cast<int>(number(body, "progress"))};
-    if (seal.type.empty()) {
-      return make_error(ErrorKind::Malformed, "OpenBao does not say which seal it has");
-    }
-    return seal;
-  });
+  return decode_body<SealStatus>(
+      answer, {"initialized"}, [](const json::object& body) -> Result<SealStatus> {
+        SealStatus seal{.type = text(body, "type"),
+                        .initialized = flag(body, "initialized"),
+                        .sealed = flag(body, "sealed", true),
+                        .version = text(body, "version"),
+                        .migration = flag(body, "migration"),
+                        .threshold = static_cast<int>(number(body, "t")),
+                        .progress = static_cast<int>(number(body, "progress"))};
+        if (seal.type.empty()) {
+          return make_error(ErrorKind::Malformed, "OpenBao does not say which seal it has");
+        }
+        return seal;
+      });
 }
 
 Result<Done> decode_done(const Answer& answer) {
   if (!succeeded(answer)) {
     return error_from_answer(answer);
   }
-  if (answer.status == 200 && answer.body.empty()) {
-    return make_error(ErrorKind::Unknown,
-                      "the answer was 200 without a body, which OpenBao never sends");
+  if (const auto body = parse(answer); answer.status == 200 && (!body || body->empty())) {
+    return make_error(ErrorKind::Unknown, foreign_answer(answer.status).message);
   }
   return Done{};
-}
-
-std::string encode(const InitRequest& request) {
-  return json::serialize(json::object{{"recovery_shares", request.recovery_shares},
-                                      {"recovery_threshold", request.recovery_threshold}});
-}
-
-std::string encode(const AutopilotConfiguration& wanted) {
-  json::object body;
-  const auto add = [&body](std::string_view name, const auto& member) {
-    if (member) {
-      body[name] = *member;
-    }
-  };
-  add("cleanup_dead_servers", wanted.cleanup_dead_servers);
-  add("dead_server_last_contact_threshold", wanted.dead_server_last_contact_threshold);
-  add("last_contact_threshold", wanted.last_contact_threshold);
-  add("max_trailing_logs", wanted.max_trailing_logs);
-  add("min_quorum", wanted.min_quorum);
-  add("server_stabilization_time", wanted.server_stabilization_time);
-  return json::serialize(body);
-}
-
-std::string encode(const JoinRequest& request) {
-  json::object body{{"leader_api_addr", request.leader_address},
-                    {"retry", true},
-                    {"non_voter", request.non_voter}};
-  if (!request.leader_ca.empty()) {
-    body["leader_ca_cert"] = request.leader_ca;
-  }
-  return json::serialize(body);
-}
-
-std::string encode_login(std::string_view role, const Sensitive<std::string>& jwt) {
-  return json::serialize(json::object{{"role", role}, {"jwt", jwt.reveal()}});
-}
-
-std::string encode_recovery_key(const Sensitive<std::string>& key, bool migrate) {
-  return json::serialize(json::object{{"key", key.reveal()}, {"migrate", migrate}});
-}
-
-std::string encode(const JwtIssuer& wanted) {
-  return json::serialize(json::object{{"bound_issuer", wanted.issuer},
-                                      {"jwt_validation_pubkeys", json::value_from(wanted.keys)}});
-}
-
-std::string encode_server_id(std::string_view node_id) {
-  return json::serialize(json::object{{"server_id", node_id}});
 }
 
 }  // namespace baokeeper::bao

@@ -20,6 +20,9 @@ Reply reply_of(const Result<bao::Answer>& answer) {
   if (auto* object = parsed.if_object()) {
     reply.body = std::move(*object);
   }
+  if (reply.body.empty() && (reply.status == 200 || reply.status == 404)) {
+    return {.error = "the answer is not the server's own; a proxy may have given it"};
+  }
   for (const auto& error : json_members::array_at(reply.body, {"errors"})) {
     if (const auto* words = error.if_string()) {
       reply.error += (reply.error.empty() ? "" : "; ") + std::string(*words);

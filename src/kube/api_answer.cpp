@@ -39,6 +39,11 @@ Error error_from(const net::HttpResponse& response) {
   const json::value body = parse_or_null(response.body);
   const bool is_status = body.is_object() && text_at(body.get_object(), {"kind"}) == "Status";
   Error error = error_from_status(response.status, is_status ? body.get_object() : Object{});
+  // Absence is acted on. The API server says it in a Status, or in these words of an unknown group.
+  if (error.kind == ErrorKind::NotFound && !is_status &&
+      !response.body.starts_with("404 page not found")) {
+    error = make_error(ErrorKind::Unreachable, "something else than the API server answered 404");
+  }
   if (const auto pause = retry_after(response)) {
     error.retry_after = pause;
   }
@@ -50,7 +55,7 @@ Result<Object> object_from(const net::HttpResponse& response, bool is_write) {
     return error_from(response);
   }
   json::value body = parse_or_null(response.body);
-  if (!body.is_object()) {
+  if (!body.is_object() || body.get_object().empty()) {
     return make_error(is_write ? ErrorKind::Unknown : ErrorKind::Malformed,
                       "the API server's answer is not a JSON object");
   }
@@ -62,8 +67,8 @@ Result<ListPage> page_from(const net::HttpResponse& response, const Resource& re
     return error_from(response);
   }
   json::value body = parse_or_null(response.body);
-  if (!body.is_object()) {
-    return make_error(ErrorKind::Malformed, "the API server's list is not a JSON object");
+  if (!body.is_object() || !body.get_object().contains("items")) {
+    return make_error(ErrorKind::Malformed, "the API server's answer is not a list");
   }
   const Object& list = body.get_object();
   ListPage page;

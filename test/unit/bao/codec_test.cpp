@@ -85,6 +85,38 @@ CORO_TEST_F(CodecTest, AQuotaOrAProxySaysNothingAboutHealth) {
   }
 }
 
+CORO_TEST_F(CodecTest, AForeignSuccessIsNeverFalseOrEmpty) {
+  for (const char* body : {"{}", R"({"message":"ok"})"}) {
+    for (int question = 0; question < 6; ++question) {
+      transport.answer(200, body);
+    }
+    const auto leader = co_await client.leader(at);
+    const auto raft = co_await client.raft_configuration(at, token);
+    const auto autopilot = co_await client.autopilot_state(at, token);
+    const auto settings = co_await client.autopilot_configuration(at, token);
+    const auto history = co_await client.version_history(at, token);
+    const auto disks = co_await client.file_systems(at, token);
+    EXPECT_FALSE(leader || raft || autopilot || settings || history || disks) << body;
+  }
+  transport.answer(200, R"({"data":{"config":{"servers":[{"node_id":"c-0"}]}}})");
+  const auto without_vote = co_await client.raft_configuration(at, token);
+  EXPECT_TRUE(without_vote.is(ErrorKind::Malformed));
+  transport.answer(200, "<html>Please sign in</html>");
+  const auto demoted = co_await client.demote(at, token, "c-1");
+  EXPECT_TRUE(demoted.is(ErrorKind::Unknown));
+}
+
+CORO_TEST_F(CodecTest, OnlyOpenBaoCanSayThatSomethingIsAbsentOrForbidden) {
+  for (const int status : {403, 404}) {
+    transport.answer(status, "RBAC: access denied");
+    const auto mesh = co_await client.autopilot_state(at, token);
+    EXPECT_TRUE(mesh.is(ErrorKind::Malformed)) << status;
+  }
+  transport.answer(404, R"({"errors":[]})");
+  const auto off = co_await client.autopilot_state(at, token);
+  EXPECT_TRUE(off.is(ErrorKind::NotFound));
+}
+
 CORO_TEST_F(CodecTest, HealthOfEveryState) {
   transport.answer(501, R"({"initialized":false,"sealed":true,"standby":true,"version":"2.7.2"})");
   transport.answer(503, R"({"initialized":true,"sealed":true,"standby":true,"version":"2.7.2"})");
@@ -128,7 +160,7 @@ CORO_TEST_F(CodecTest, StatusCodesAreErrorKinds) {
                                             {503, ErrorKind::Sealed},
                                             {302, ErrorKind::Malformed}};
   for (const auto& row : rows) {
-    transport.answer(row.first, "");
+    transport.answer(row.first, R"({"errors":[]})");
     const auto answer = co_await client.step_down(at, token);
     EXPECT_TRUE(answer.is(row.second)) << row.first;
     EXPECT_EQ(answer.error().http_status, row.first);
@@ -185,8 +217,10 @@ CORO_TEST_F(CodecTest, LeaderWithoutIsSelfIsAStandby) {
 
 CORO_TEST_F(CodecTest, ALeaderTellsSinceWhen) {
   transport.answer(
-      200, R"({"is_self":true,"active_time":"2026-11-28T20:00:00.5Z","raft_applied_index":9})");
-  transport.answer(200, R"({"is_self":false,"active_time":"0001-01-01T00:00:00Z"})");
+      200,
+      R"({"ha_enabled":true,"is_self":true,"active_time":"2026-11-28T20:00:00.5Z","raft_applied_index":9})");
+  transport.answer(200,
+                   R"({"ha_enabled":true,"is_self":false,"active_time":"0001-01-01T00:00:00Z"})");
   transport.answer(200, R"({"initialized":true,"sealed":false,"server_time_utc":1795896012})");
   const auto leader = co_await client.leader(at);
   const auto standby = co_await client.leader(at);
@@ -443,7 +477,7 @@ CORO_TEST_F(CodecTest, ARefusedSnapshotSaysWhy) {
 
 CORO_TEST_F(CodecTest, ARecoveryKeyIsSentWithTheWordOfMigration) {
   const auto* opened =
-      R"({"type":"transit","sealed":false,"migration":true,"t":2,"progress":0,"version":"2.6.2"})";
+      R"({"type":"transit","initialized":true,"sealed":false,"migration":true,"t":2,"progress":0})";
   transport.answer(200, opened);
   const auto seal = co_await client.unseal(at, Sensitive<std::string>(std::string("a key")), true);
   CO_ASSERT_OK(seal);
@@ -477,7 +511,7 @@ CORO_TEST_F(CodecTest, AProcessThatDoesNotLeadChangesNothing) {
   }
   EXPECT_TRUE(transport.requests.empty());
 
-  transport.answer(200, R"({"type":"static","sealed":false})");
+  transport.answer(200, R"({"type":"static","initialized":true,"sealed":false})");
   const auto seal = co_await fenced.seal_status(at);
   EXPECT_TRUE(seal.ok()) << "it may look";
 }

@@ -37,6 +37,8 @@ class Chunks final : public net::BodySource {
   bool stays_open_;
 };
 
+constexpr const char* kObject = R"({"kind":"Pod"})";
+
 class HttpApiTest : public Loopback {
  protected:
   void SetUp() override {
@@ -115,6 +117,15 @@ TEST_F(HttpApiTest, BodiesThatAreNoStatusAreNotQuoted) {
   EXPECT_EQ(pod.error().message, "the API server answered 502");
 }
 
+TEST_F(HttpApiTest, OnlyTheApiServerCanSayThatAnObjectIsAbsent) {
+  reply(404, "default backend - 404");
+  reply(200, "{}");
+  reply(200, R"({"message":"ok"})");
+  EXPECT_TRUE(await(api_->get(pod_)).is(ErrorKind::Unreachable));
+  EXPECT_TRUE(await(api_->get(pod_)).is(ErrorKind::Malformed));
+  EXPECT_TRUE(await(api_->list(kPods, "ns", {})).is(ErrorKind::Malformed));
+}
+
 TEST_F(HttpApiTest, UnreadableSuccessIsMalformedOrUnknown) {
   reply(200, "{");
   reply(200, "{");
@@ -153,7 +164,7 @@ TEST_F(HttpApiTest, ListPagesFillInKindAndPassParameters) {
 }
 
 TEST_F(HttpApiTest, CreateFillsInIdentity) {
-  reply(201, "{}");
+  reply(201, kObject);
   WriteOptions options;
   options.field_manager = "baokeeper-workload";
   const Ref job{kJobs, {"ns", "j"}};
@@ -171,7 +182,7 @@ TEST_F(HttpApiTest, CreateFillsInIdentity) {
 }
 
 TEST_F(HttpApiTest, ApplyIsServerSide) {
-  reply(200, "{}");
+  reply(200, kObject);
   WriteOptions options;
   options.force = true;
   options.dry_run = true;
@@ -188,7 +199,7 @@ TEST_F(HttpApiTest, ApplyIsServerSide) {
 }
 
 TEST_F(HttpApiTest, MergePatchSendsThePatchAlone) {
-  reply(200, "{}");
+  reply(200, kObject);
   Object patch;
   make_at(patch, {"spec"})["paused"] = nullptr;
   EXPECT_TRUE(await(api_->merge_patch(pod_, patch, {})).ok());
@@ -212,8 +223,8 @@ TEST_F(HttpApiTest, RemoveSendsPreconditions) {
 }
 
 TEST_F(HttpApiTest, PostGoesToSubresourceOrCollection) {
-  reply(201, "{}");
-  reply(201, "{}");
+  reply(201, kObject);
+  reply(201, kObject);
   EXPECT_TRUE(await(api_->post({kServiceAccounts, {"ns", "s"}}, "token", Object{})).ok());
   EXPECT_EQ(request().target, "/prefix/api/v1/namespaces/ns/serviceaccounts/s/token");
   EXPECT_TRUE(await(api_->post({kTokenReviews, {}}, "", Object{})).ok());
@@ -223,7 +234,7 @@ TEST_F(HttpApiTest, PostGoesToSubresourceOrCollection) {
 TEST_F(HttpApiTest, ThrottledRequestsWaitAsLongAsToldAndGoOn) {
   reply(429, "{}", {{"Retry-After", "2"}});
   reply(429, "{}");
-  reply(200, "{}");
+  reply(200, kObject);
   const auto applying = start(api_->apply(pod_, Object{}, {}));
   poll();
   EXPECT_EQ(requests_.size(), 1u);
@@ -286,7 +297,7 @@ TEST_F(HttpApiTest, CreateAndPostAreNeverRepeated) {
 }
 
 TEST_F(HttpApiTest, RequestsAreCounted) {
-  reply(200, "{}");
+  reply(200, kObject);
   reply(409, "{}");
   (void)await(api_->get(pod_));
   (void)await(api_->apply(pod_, Object{}, {}));
@@ -405,10 +416,10 @@ TEST_F(HttpApiTest, IdentifiesByCertificateAndFollowsTheTokenFile) {
   config.certificates.material.ca = authority_.pem();
   config.token_file = path;
   const auto api = HttpApi::open(clock_, http_, config).value();
-  reply(200, "{}");
-  reply(200, "{}");
+  reply(200, kObject);
+  reply(200, kObject);
   reply(401, R"({"kind":"Status","reason":"Unauthorized"})");
-  reply(200, "{}");
+  reply(200, kObject);
   reply(401, R"({"kind":"Status","reason":"Unauthorized"})");
   EXPECT_TRUE(await(api->get(pod_)).ok());
   EXPECT_EQ(request().headers.get("Authorization"), "Bearer first");
