@@ -22,11 +22,13 @@ using schema::kSpec;
 
 constexpr std::size_t kMarkDigits = 12;
 
-/// The operator keeps the key from before a rotation, and spec names no other.
+/// The operator keeps the key from before a rotation. The newest snapshot may need it, so it goes
+/// before another one that spec names.
 bool keeps_previous_key(const api::Cluster& cluster) {
-  return api::has_static_seal(cluster) &&
-         !text_at(cluster.status, schema::kStatus.workload.previousKeyID).empty() &&
-         text_at(cluster.spec, kSpec.unseal.static_.previousKeySecretRef.name).empty();
+  const auto kept = text_at(cluster.status, schema::kStatus.workload.previousKeyID);
+  return api::has_static_seal(cluster) && !kept.empty() &&
+         (text_at(cluster.spec, kSpec.unseal.static_.previousKeySecretRef.name).empty() ||
+          text_at(cluster.spec, kSpec.unseal.static_.previousKeyID) != kept);
 }
 
 /// The operator finds these by the cluster's name.
@@ -230,17 +232,26 @@ std::vector<Object> kit_objects(const api::Cluster& cluster, const KitOrder& ord
   objects.push_back({{"apiVersion", "v1"},
                      {"kind", "Namespace"},
                      {"metadata", Object{{"name", cluster.key.namespace_}}}});
+  const auto& seal = kSpec.unseal.static_;
+  const bool names_kept_key =
+      keeps_previous_key(cluster) && order.secrets.contains(api::unseal_key_previous_name(cluster));
+  Object earlier_keys = order.earlier_keys;
   for (const auto& [name, live] : order.secrets) {
-    objects.push_back(kept_secret(cluster, order, live));
+    if (names_kept_key && name == text_at(cluster.spec, seal.previousKeySecretRef.name)) {
+      earlier_keys.emplace(api::earlier_key_entry(text_at(cluster.spec, seal.previousKeyID)),
+                           kube::at(live, {"data", "key"}));
+    } else {
+      objects.push_back(kept_secret(cluster, order, live));
+    }
   }
-  if (!order.earlier_keys.empty()) {
+  if (!earlier_keys.empty()) {
     objects.push_back({{"apiVersion", "v1"},
                        {"kind", "Secret"},
                        {"metadata",
                         Object{{"name", api::former_keys_name(order.name)},
                                {"namespace", cluster.key.namespace_}}},
                        {"type", "Opaque"},
-                       {"data", order.earlier_keys}});
+                       {"data", earlier_keys}});
   }
   Object metadata{{"name", order.name}, {"namespace", cluster.key.namespace_}};
   Object& annotations = kube::make_at(metadata, {"annotations"});

@@ -181,6 +181,28 @@ TEST_F(PluginBucket, DoctorAsksForARestoreFromThatFindsTheClustersOwnBackups) {
   EXPECT_EQ(kube::annotation_of(objects.back(), kRecoveryKitAnnotation), "");
 }
 
+TEST_F(PluginBucket, AfterARotationTheKitNamesTheKeyBeforeItAndKeepsTheOneThatSpecNames) {
+  put_at(cluster, kCluster.spec.unseal.static_.previousKeySecretRef.name) = "vault-former-seal-key";
+  put_at(cluster, kCluster.spec.unseal.static_.previousKeyID) = "first";
+  put_at(cluster, kCluster.status.workload.previousKeyID) = "second";
+  KitOrder order;
+  order.name = "vault";
+  for (const auto& [name, key] :
+       {std::pair{"vault-former-seal-key", "1st"}, std::pair{"vault-unseal-key-previous", "2nd"}}) {
+    kube::make_at(order.secrets[name], {"metadata"})["name"] = name;
+    kube::make_at(order.secrets[name], {"data"})["key"] = key;
+  }
+  std::map<std::string, kube::Object> kit;
+  for (const auto& object : kit_objects(api::parse_cluster(cluster).value(), order)) {
+    EXPECT_TRUE(kit.emplace(kube::key_of(object).name, object).second);
+  }
+  const kube::Object& seal = kube::object_at(kit["vault"], {"spec", "unseal", "static"});
+  const std::string named(kube::text_at(seal, {"previousKeySecretRef", "name"}));
+  EXPECT_EQ(kube::text_at(seal, {"previousKeyID"}), "second");
+  EXPECT_EQ(kube::text_at(kit[named], {"data", "key"}), "2nd");
+  EXPECT_EQ(kube::text_at(kit["vault-former-seal-keys"], {"data", "earlier-key-id.first"}), "1st");
+}
+
 TEST_F(PluginBucket, TheKitHandsEveryEarlierKeyOn) {
   secret("vault-unseal-key");
   secret("s3");
