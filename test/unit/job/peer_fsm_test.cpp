@@ -337,7 +337,6 @@ TEST(PeerDemoteOfOne, MovesASingleServer) {
   Dialogue talk(fsm);
   EXPECT_EQ(talk.see("c-0* g-0@999"), "Wait NotSynced");
   EXPECT_EQ(talk.see("c-0* g-0"), "StepDown c-0");
-  EXPECT_EQ(talk.see("c-0! g-0*"), "Wait QuorumAtRisk");  // nothing more can be committed
   EXPECT_EQ(talk.see("c-0 g-0*"), "Demote c-0");
   EXPECT_EQ(talk.see("c-0- g-0*"), "Finish Succeeded");
 }

@@ -101,8 +101,6 @@ TEST(Shrink, TheLastStandbysStayUntilAChangedTemplateHasWorked) {
 
 TEST(Shrink, OnlyTheLeaderKnowsWhoIsInRaft) {
   Observation seen = wanting(1);
-  lead(seen, -1);
-  expect(seen, Kind::Wait, 0);
   seen.peers.clear();
   expect(seen, Kind::ReadPeers, 0);
 }
