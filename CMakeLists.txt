@@ -20,7 +20,7 @@ target_link_libraries(baokeeper_kube PRIVATE yaml-cpp ${LZ4_LIBRARY})  # kubecon
 baokeeper_module(bao DEPENDS net)
 baokeeper_module(objectstore DEPENDS net)
 baokeeper_module(inventory DEPENDS bao)
-baokeeper_module(job APART restore rehearsal DEPENDS bao objectstore snapshot kube api inventory)
+baokeeper_module(job APART restore rehearsal DEPENDS bao objectstore snapshot kube api servers inventory)
 baokeeper_module(pki DEPENDS base)
 baokeeper_module(registry DEPENDS objectstore pki)
 baokeeper_module(schedule DEPENDS base)

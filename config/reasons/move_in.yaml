@@ -24,7 +24,7 @@ reasons:
     means: The addresses do not match [Raft's names](../operations/move-in.md#names-and-networks).
   MoveVolumeLost:
     under: [Degraded=True, Stalled=True, Event]
-    means: A new server has lost its volume and cannot join again, because the votes are moving, or because it has another seal by now. The old servers have all data.
+    means: A new server has lost its volume and cannot join again, because it has another seal than the old servers by now. They have all data.
     do: Take the move back with `requests.rollback`, and begin again with `requests.retry`.
   VersionsDiffer:
     under: [Degraded=True, Stalled=True, Event]

@@ -16,6 +16,11 @@ reasons:
   ServersRestarted:
     under: [Event]
     means: *RestartingServer
+  DeliberateOutage:
+    under: [Event]
+    means: >-
+      A server restarts although the others have no quorum without it. The message says why: the cluster has one or two servers, no leader
+      serves anyway, or a restore has brought the keys of another cluster.
   RestartBlocked:
     under: [Degraded=True, Event]
     means: A rolling restart has been waiting for minutes for what the message names. It resumes by itself.

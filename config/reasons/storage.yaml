@@ -59,8 +59,8 @@ reasons:
     means: A server lost its volume and rejoins as a new one.
   VoterWithoutData:
     under: [Degraded=True]
-    means: A voter lost its volume. It cannot join while the others have no quorum, or while a blue-green upgrade or a replacement moves votes.
-    do: Bring the others back, or roll back an operation that does not go on. It then joins.
+    means: A voter lost its volume. It cannot join while the others have no quorum.
+    do: Bring the others back. It then joins.
   DataLost:
     under: [Degraded=True, Event]
     means: Every volume is empty. Nothing is started on them.

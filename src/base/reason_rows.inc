@@ -126,6 +126,7 @@
 /* Deleting */ {.under = " Available=False Ready=False Reconciling=True Event "},
 /* DeletionDuringMove */ {.under = " Degraded=True "},
 /* DeletionWaits */ {.under = " OpenBaoConfiguration "},
+/* DeliberateOutage */ {.under = " Event "},
 /* DemotionFailed */ {.under = " Upgrading=False Degraded=True ", .recovery = "docs/recovery/votes-not-moved.md"},
 /* DevelopmentProfile */ {.under = " SecurityRisk=False ProductionReady=False "},
 /* DigestMismatch */ {.under = " Job "},

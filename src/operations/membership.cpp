@@ -1,35 +1,31 @@
 #include "membership.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/servers/raft.hpp"
 #include "baokeeper/servers/read.hpp"
 
 namespace baokeeper::operations {
 namespace {
 
 async::Task<void> ask_raft(const servers::Sources& sources,
-                           std::string pod,
-                           bao::Endpoint leader,
-                           bao::Token token,
+                           servers::Leader leader,
                            Membership& answers) {
-  auto configuration = co_await sources.bao.raft_configuration(leader, token);
-  if (configuration.is(ErrorKind::Forbidden)) {
+  auto raft =
+      co_await servers::read_raft(sources.clock, sources.bao, leader, servers::kRaftPatience);
+  if (raft.is(ErrorKind::Forbidden)) {
     // A token that has ended is refused everything, and so is a good one by a leader that is new.
     // Every policy that an operator ever wrote allows the next question.
-    const auto allowed = co_await sources.bao.autopilot_configuration(leader, token);
+    const auto allowed = co_await sources.bao.autopilot_configuration(leader.at, leader.token);
     if (allowed) {
-      configuration = co_await sources.bao.raft_configuration(leader, token);
-      answers.raft_withheld = configuration.is(ErrorKind::Forbidden);
+      raft =
+          co_await servers::read_raft(sources.clock, sources.bao, leader, servers::kRaftPatience);
+      answers.raft_withheld = raft.is(ErrorKind::Forbidden);
     }
   }
-  if (configuration) {
-    servers::RaftView raft;
-    raft.read_from = std::move(pod);
-    for (const auto& server : configuration->servers) {
-      raft.peers.push_back({server.node_id, server.voter, server.leader});
-    }
-    answers.raft = std::move(raft);
+  if (raft) {
+    answers.raft = std::move(raft).value();
   }
-  const auto history = co_await sources.bao.version_history(std::move(leader), std::move(token));
+  const auto history = co_await sources.bao.version_history(leader.at, leader.token);
   if (history) {
     answers.versions_led = history->versions;
   }
@@ -70,8 +66,8 @@ async::Task<std::optional<bao::Token>> ask_leader(const servers::Sources& source
   if (!token) {
     co_return std::nullopt;
   }
-  co_await ask_raft(
-      sources, api::pod_name(*cluster, leader), servers.at(leader), token.value(), answers);
+  const servers::Leader asked{api::pod_name(*cluster, leader), servers.at(leader), token.value()};
+  co_await ask_raft(sources, asked, answers);
   if (!answers.raft && !answers.raft_withheld) {
     access.token.reset();  // it may be revoked, so the next iteration logs in again
   }

@@ -2,6 +2,7 @@
 
 #include "audit.hpp"
 #include "job/make_once.hpp"
+#include "teller.hpp"
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
@@ -64,9 +65,41 @@ async::Task<Outcome> unused(kube::Api& api, std::string ns, std::set<std::string
   co_return Outcome{};
 }
 
+Outcome not_retired(const servers::Quorum& quorum, servers::Verdict verdict) {
+  return quorum.votes == servers::Quorum::Votes::Read ? refused(std::move(verdict.message))
+                                                      : failed(std::move(verdict.message));
+}
+
 }  // namespace
 
-async::Task<Outcome> delete_volume(const Services& services, api::Cluster cluster, kube::Ref ref) {
+void announce_outage(const Services& services,
+                     const api::Cluster& cluster,
+                     const servers::Permit& permit) {
+  if (std::string words = permit.outage(); !words.empty()) {
+    Teller(services, cluster, "Restart").event(servers::kOutage, std::move(words));
+  }
+}
+
+async::Task<Outcome> take_down(const Services& services,
+                               std::shared_ptr<const api::Cluster> cluster,
+                               servers::Verdict verdict,
+                               kube::Ref ref,
+                               kube::DeleteOptions options) {
+  if (!verdict.permit) {
+    co_return failed(std::move(verdict.message));
+  }
+  options.permit = verdict.permit->server();
+  const auto gone = co_await remove_if_there(services, std::move(ref), std::move(options));
+  if (gone) {
+    announce_outage(services, *cluster, *verdict.permit);
+  }
+  co_return outcome_of(gone);
+}
+
+async::Task<Outcome> delete_volume(const Services& services,
+                                   api::Cluster cluster,
+                                   kube::Ref ref,
+                                   servers::Permit permit) {
   const auto live = co_await services.api.get(ref);
   if (live.is(ErrorKind::NotFound)) {
     co_return Outcome{};
@@ -80,6 +113,7 @@ async::Task<Outcome> delete_volume(const Services& services, api::Cluster cluste
   kube::DeleteOptions options;
   options.uid = std::string(kube::uid_of(*live));
   options.resource_version = std::string(kube::resource_version_of(*live));
+  options.permit = permit.server();
   audit(cluster, "VolumeDeleted", {{"object", ref.text()}});
   const auto gone = co_await remove_if_there(services, std::move(ref), std::move(options));
   co_return outcome_of(gone);
@@ -87,7 +121,8 @@ async::Task<Outcome> delete_volume(const Services& services, api::Cluster cluste
 
 async::Task<Outcome> remove_workload(const Services& services,
                                      api::Cluster cluster,
-                                     std::string revision) {
+                                     std::string revision,
+                                     servers::Quorum quorum) {
   kube::Ref ref{kube::kStatefulSets,
                 {cluster.key.namespace_, api::stateful_set_name(cluster, revision)}};
   const auto live = co_await services.api.get(ref);
@@ -104,6 +139,12 @@ async::Task<Outcome> remove_workload(const Services& services,
   if (kube::is_deleting(*live)) {
     co_return Outcome{};
   }
+  for (int ordinal = 0; ordinal < kube::number_at(*live, {"spec", "replicas"}); ++ordinal) {
+    auto verdict = may(quorum, servers::Change::Retire, api::pod_name(cluster, revision, ordinal));
+    if (!verdict.permit) {
+      co_return not_retired(quorum, std::move(verdict));
+    }
+  }
   kube::DeleteOptions options;
   options.uid = std::string(kube::uid_of(*live));
   options.resource_version = std::string(kube::resource_version_of(*live));
@@ -116,7 +157,8 @@ async::Task<Outcome> remove_workload(const Services& services,
 async::Task<Outcome> remove_volumes(const Services& services,
                                     api::Cluster cluster,
                                     std::string revision,
-                                    int replicas) {
+                                    int replicas,
+                                    servers::Quorum quorum) {
   const std::string& ns = cluster.key.namespace_;
   const auto set = co_await services.api.get(
       kube::Ref{kube::kStatefulSets, {ns, api::stateful_set_name(cluster, revision)}});
@@ -124,16 +166,21 @@ async::Task<Outcome> remove_volumes(const Services& services,
     co_return set ? failed("Their StatefulSet is still there.") : outcome_of(set.error());
   }
   std::set<std::string> claims;
+  std::vector<servers::Permit> permits;
   for (int ordinal = 0; ordinal < replicas; ++ordinal) {
-    claims.insert("data-" + api::pod_name(cluster, revision, ordinal));
+    auto verdict = may(quorum, servers::Change::Retire, api::pod_name(cluster, revision, ordinal));
+    if (!verdict.permit) {
+      co_return not_retired(quorum, std::move(verdict));
+    }
+    claims.insert("data-" + permits.emplace_back(*verdict.permit).server());
   }
   auto free = co_await unused(services.api, ns, claims);
   if (free.kind != Outcome::Kind::Done) {
     co_return free;
   }
-  for (const auto& claim : claims) {
-    auto gone = co_await delete_volume(
-        services, cluster, kube::Ref{kube::kPersistentVolumeClaims, {ns, claim}});
+  for (const servers::Permit& permit : permits) {
+    const kube::Ref ref{kube::kPersistentVolumeClaims, {ns, "data-" + permit.server()}};
+    auto gone = co_await delete_volume(services, cluster, ref, permit);
     if (gone.kind != Outcome::Kind::Done) {
       co_return gone;
     }

@@ -1,12 +1,15 @@
 #include "baokeeper/servers/ask.hpp"
 
 #include "baokeeper/api/autopilot.hpp"
+#include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/async/deadline.hpp"
 #include "baokeeper/bao/between_seals.hpp"
 #include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/server_report.hpp"
 #include "baokeeper/base/url.hpp"
 #include "baokeeper/base/version.hpp"
+#include "baokeeper/servers/raft.hpp"
 
 #include <algorithm>
 
@@ -20,56 +23,24 @@ constexpr std::chrono::minutes kAuthorityAge{1};
 async::Task<void> ask_into(const Sources& sources,
                            int ordinal,
                            bao::Endpoint at,
+                           bool about_setup,
                            std::map<int, ServerView>& into) {
   auto answer = co_await ask_server(sources.clock, sources.bao, at);
-  answer = co_await ask_about_setup(sources.clock, sources.bao, std::move(at), std::move(answer));
-  into[ordinal] = std::move(answer);
-}
-
-async::Task<void> ask_non_voter_into(const Sources& sources,
-                                     int ordinal,
-                                     bao::Endpoint at,
-                                     std::map<int, ServerView>& into) {
-  auto answer = co_await ask_server(sources.clock, sources.bao, std::move(at));
-  into[ordinal] = std::move(answer);
-}
-
-async::Task<void> ask_all_non_voters(const Sources& sources,
-                                     async::TaskGroup& group,
-                                     Endpoints servers,
-                                     std::map<int, ServerView>& into) {
-  for (const auto& [ordinal, endpoint] : servers) {
-    group.spawn("ask a server", ask_non_voter_into(sources, ordinal, endpoint, into));
+  if (about_setup) {
+    answer = co_await ask_about_setup(sources.clock, sources.bao, std::move(at), std::move(answer));
   }
-  co_await group.join();
+  into[ordinal] = std::move(answer);
 }
 
 async::Task<void> ask_all(const Sources& sources,
                           async::TaskGroup& group,
                           Endpoints servers,
+                          bool about_setup,
                           std::map<int, ServerView>& into) {
-  ask_each(sources, group, std::move(servers), into);
+  for (const auto& [ordinal, endpoint] : servers) {
+    group.spawn("ask a server", ask_into(sources, ordinal, endpoint, about_setup, into));
+  }
   co_await group.join();
-}
-
-std::optional<bool> wish_for(const Peer& peer,
-                             const std::optional<Result<bao::AutopilotState>>& autopilot) {
-  if (!autopilot) {
-    return std::nullopt;
-  }
-  if (autopilot->is(ErrorKind::NotFound)) {
-    return peer.voter;
-  }
-  if (!autopilot->ok()) {
-    return std::nullopt;
-  }
-  const auto& servers = autopilot->value().servers;
-  const auto found = std::find_if(
-      servers.begin(), servers.end(), [&](const auto& server) { return server.id == peer.name; });
-  if (found == servers.end() || (found->wanted != "voter" && found->wanted != "non-voter")) {
-    return std::nullopt;
-  }
-  return found->wanted == "voter";
 }
 
 }  // namespace
@@ -122,6 +93,23 @@ bao::Endpoint endpoint_of(const api::Cluster& cluster,
   at.server_name = peer.server_name();
   at.ca_pem = ca_pem;
   at.cluster = cluster.key.text() + " (peer)";
+  return at;
+}
+
+std::optional<bao::Endpoint> old_endpoint_of(const api::Cluster& cluster,
+                                             std::string_view address,
+                                             std::shared_ptr<const std::string> ca_pem) {
+  const auto parsed = api::parse_server_address(address);
+  if (!parsed) {
+    return std::nullopt;
+  }
+  bao::Endpoint at;
+  at.address = parsed->host;
+  at.port = parsed->port;
+  at.tls = parsed->tls;
+  at.server_name = text_at(cluster.spec, schema::kSpec.moveFrom.tlsServerName);
+  at.ca_pem = std::move(ca_pem);
+  at.cluster = cluster.key.text() + " (old)";
   return at;
 }
 
@@ -188,40 +176,41 @@ void ask_each(const Sources& sources,
               Endpoints servers,
               std::map<int, ServerView>& into) {
   for (const auto& [ordinal, endpoint] : servers) {
-    group.spawn("ask a server", ask_into(sources, ordinal, endpoint, into));
+    group.spawn("ask a server", ask_into(sources, ordinal, endpoint, true, into));
   }
 }
 
 async::Task<std::map<int, ServerView>> ask_servers(const Sources& sources, Endpoints servers) {
   std::map<int, ServerView> answers;
   async::TaskGroup group(sources.context);
-  co_await group.close_after(ask_all(sources, group, std::move(servers), answers));
+  co_await group.close_after(ask_all(sources, group, std::move(servers), true, answers));
   co_return answers;
 }
 
 async::Task<std::map<int, ServerView>> ask_non_voters(const Sources& sources, Endpoints servers) {
   std::map<int, ServerView> answers;
   async::TaskGroup group(sources.context);
-  co_await group.close_after(ask_all_non_voters(sources, group, std::move(servers), answers));
+  co_await group.close_after(ask_all(sources, group, std::move(servers), false, answers));
   co_return answers;
 }
 
-std::optional<RaftView> raft_view(const std::string& pod,
-                                  const bao::RaftConfiguration& configuration,
-                                  const std::optional<Result<bao::AutopilotState>>& autopilot) {
-  RaftView raft;
-  raft.read_from = pod;
-  bool named = false;
-  for (const auto& server : configuration.servers) {
-    if (server.leader != (server.node_id == pod)) {
-      return std::nullopt;
-    }
-    named = named || server.leader;
-    Peer peer{server.node_id, server.voter, server.leader, std::nullopt};
-    peer.wished = wish_for(peer, autopilot);
-    raft.peers.push_back(std::move(peer));
+async::Task<std::optional<std::string>> test_seal(async::Clock& clock,
+                                                  bao::Client& bao,
+                                                  bao::Endpoint leader) {
+  constexpr std::chrono::seconds kTimeout{8};
+  const auto tested =
+      co_await async::with_deadline<Done>(clock, clock.now() + kTimeout, bao.test_seal(leader));
+  if (!tested.is(ErrorKind::ServerError) && !tested.is(ErrorKind::Timeout)) {
+    co_return tested ? std::optional<std::string>("") : std::nullopt;
   }
-  return named ? std::optional(std::move(raft)) : std::nullopt;
+  // The test passes the audit devices, too, and they may be what fails.
+  const auto serves =
+      co_await async::with_deadline<Done>(clock, clock.now() + kPatience, bao.serves(leader));
+  if (!serves) {
+    co_return std::nullopt;
+  }
+  co_return tested.is(ErrorKind::Timeout) ? "no answer in time"
+                                          : without_secrets(tested.error().message);
 }
 
 async::Task<void> read_authority(const Sources& sources,
@@ -257,6 +246,20 @@ async::Task<Result<bao::Token>> token_for(const Sources& sources,
                            ? async::TimePoint::max()
                            : sources.clock.now() + login->lease - kTokenMargin;
   co_return login->token;
+}
+
+async::Task<Result<RaftView>> raft_now(const Sources& sources,
+                                       std::shared_ptr<const api::Cluster> cluster,
+                                       bao::Endpoint leader,
+                                       Access& access) {
+  const auto token = co_await token_for(sources, std::move(cluster), leader, access);
+  CO_RETURN_IF_ERROR(token);
+  const Leader asked{{}, std::move(leader), *token};
+  auto raft = co_await read_raft(sources.clock, sources.bao, asked, kPatience);
+  if (raft.is(ErrorKind::Forbidden)) {
+    access.token.reset();  // one from before a restore is refused once, and the next login works
+  }
+  co_return raft;
 }
 
 async::Task<Result<std::uint64_t>> make_commit(bao::Client& bao,

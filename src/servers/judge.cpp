@@ -36,7 +36,7 @@ std::optional<Member> leader_of(Sets sets, const std::optional<RaftView>& raft) 
     return std::nullopt;
   }
   const std::string name = active.front().name();
-  const Peer* own = raft ? find_peer(raft->peers, name) : nullptr;
+  const Peer* own = find_peer(raft, name);
   const bool confirmed = !raft || (raft->read_from == name && own != nullptr && own->leader);
   return confirmed ? std::optional(active.front()) : std::nullopt;
 }
@@ -57,7 +57,7 @@ std::optional<RaftView> as_they_say(const ServerSet& set) {
   }
   RaftView raft{leader->name(), {}};
   for (int ordinal = 0; ordinal < set.stateful_set->replicas; ++ordinal) {
-    raft.peers.push_back({set.pod_name(ordinal), true, ordinal == leader->ordinal});
+    raft.peers.push_back({set.pod_name(ordinal), true, ordinal == leader->ordinal, true});
   }
   return raft;
 }
@@ -68,32 +68,8 @@ const Peer* find_peer(const std::vector<Peer>& peers, const std::string& name) {
   return found == peers.end() ? nullptr : &*found;
 }
 
-bool names_leader(const std::vector<Peer>& peers) {
-  return std::any_of(peers.begin(), peers.end(), [](const Peer& peer) { return peer.leader; });
-}
-
-int voters_in(const std::vector<Peer>& peers) {
-  return static_cast<int>(
-      std::count_if(peers.begin(), peers.end(), [](const Peer& peer) { return peer.voter; }));
-}
-
-int other_living_voters(const ServerSet& set,
-                        const std::vector<Peer>& peers,
-                        const std::string& name) {
-  int alive = 0;
-  for (const auto& [ordinal, pod] : set.pods) {
-    const Peer* peer = find_peer(peers, pod.name);
-    const ServerView* server = answer_of(set, ordinal);
-    const bool votes = peer != nullptr && peer->voter && pod.name != name;
-    alive += votes && server != nullptr && server->initialized && !server->sealed ? 1 : 0;
-  }
-  return alive;
-}
-
-bool others_hold_quorum(const ServerSet& set,
-                        const std::vector<Peer>& peers,
-                        const std::string& name) {
-  return is_majority(other_living_voters(set, peers, name), voters_in(peers));
+const Peer* find_peer(const std::optional<RaftView>& raft, const std::string& name) {
+  return raft ? find_peer(raft->peers, name) : nullptr;
 }
 
 std::optional<Trouble> not_up(const ServerSet& set, int ordinal) {
@@ -215,18 +191,6 @@ std::optional<Trouble> not_back(const LedSet& set, int ordinal) {
                    ordinal};
   }
   return not_replicating(set, ordinal, leader ? set.servers.at(*leader).applied_index : 0);
-}
-
-int voters_of(const LedSet& set, int replicas) {
-  return set.raft ? voters_in(set.raft->peers) : replicas;
-}
-
-int servers_back(const LedSet& set, int replicas, int except) {
-  int back = 0;
-  for (int ordinal = 0; ordinal < replicas; ++ordinal) {
-    back += ordinal != except && !not_back(set, ordinal) ? 1 : 0;
-  }
-  return back;
 }
 
 bool node_is_to_blame(const Reason& reason, std::string_view message) {

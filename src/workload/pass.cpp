@@ -78,6 +78,10 @@ void Pass::take(api::Cluster written) {
   cluster = std::move(written);
 }
 
+void Pass::audit(std::string_view type, std::vector<telemetry::Field> fields) const {
+  telemetry::audit(type, cluster.key.namespace_, cluster.key.name, std::move(fields));
+}
+
 void Pass::event(bool warning, Reason reason, std::string action, std::string note) {
   services.notify(Notice{ref(kube::kOpenBaoClusters, cluster.key.name),
                          cluster.uid,

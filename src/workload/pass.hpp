@@ -12,6 +12,7 @@
 #include "baokeeper/servers/operator_login.hpp"
 #include "baokeeper/status/summary.hpp"
 #include "baokeeper/status/workload_status.hpp"
+#include "baokeeper/telemetry/log.hpp"
 #include "baokeeper/workload/services.hpp"
 
 #include <optional>
@@ -91,6 +92,8 @@ struct Pass {
   void take(api::Cluster written);
   /// An Event on the cluster.
   void event(bool warning, Reason reason, std::string action, std::string note);
+  /// A line of the audit log about the cluster.
+  void audit(std::string_view type, std::vector<telemetry::Field> fields = {}) const;
   /// What decisions read: stores, memory and spec, of one moment. It is valid until the pass ends.
   const Observation& observe() const;
   Derived& derived() const { return cache.derived(cluster, services.store); }
@@ -137,6 +140,13 @@ std::string seal_key_fingerprint(const api::Cluster& cluster, const Sensitive<st
 bool fits_seal_key(const api::Cluster& cluster,
                    const Sensitive<std::string>& key,
                    std::string_view kept);
+
+/// Asks one server, and keeps its answer in `kept`: the cluster's memory of the servers of its
+/// colour.
+async::Task<void> ask_again(Pass& pass,
+                            PodView pod,
+                            std::map<int, ServerMemory>& kept,
+                            bool about_setup);
 
 /// A token that may write to the cluster's Raft log: from <c>-root-token, or a login of the
 /// operator where it has a role.

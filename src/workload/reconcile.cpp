@@ -107,10 +107,6 @@ async::Task<Result<NextPass>> Reconciler::reconcile(ClusterKey key) {
   Pass pass{services_, memory, *cache, std::move(cluster).value(), {}, {}};
   pass.workload = status::parse_workload_status(pass.cluster.status);
   pass.full = full;
-  pass.raft.compares_indexes = memory.raft.next_index_look && now >= *memory.raft.next_index_look;
-  if (pass.raft.compares_indexes) {
-    memory.raft.next_index_look.reset();
-  }
   pass.asked = memory.seen_annotations != annotations;
   const bool labels_refused = std::exchange(memory.labels_refused, false);
   pass.reads_secrets = pods_await_files(pass) || full || labels_refused;

@@ -56,7 +56,7 @@ constexpr Step kReconcileSteps[] = {
     {.run = step_active_label},
     {.run = step_unseal},
     {.run = step_missing_pods},
-    {.run = step_empty_volumes, .barrier = Barrier::ErrorOrAgain, .primary_only = true},
+    {.run = step_empty_volumes, .barrier = Barrier::ErrorOrAgain},
     {.run = step_room},
     {.run = step_restore_from, .barrier = Barrier::ErrorOrAgain},
     {.run = step_initialization, .barrier = Barrier::ErrorOrAgain},

@@ -31,6 +31,11 @@ class Rules(unittest.TestCase):
         ):
             self.assertTrue(any("lambda" in complaint for complaint in rules(code)), code)
 
+    def test_only_one_file_reads_and_changes_raft(self):
+        for code in ("co_await bao.demote(at, token, id);", "auto read = client->raft_configuration(at, token);"):
+            self.assertTrue(any("past the gate" in complaint for complaint in rules(code)), code)
+            self.assertEqual(rules(code, "src/servers/raft.cpp"), [])
+
     def test_allowed_shapes(self):
         for code in (
             "co_await run();",

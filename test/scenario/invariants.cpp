@@ -9,6 +9,7 @@
 #include "baokeeper/api/rehearsal/copy.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/api/returning.hpp"
+#include "baokeeper/base/server_report.hpp"
 #include "baokeeper/base/version.hpp"
 #include "baokeeper/snapshot/object_key.hpp"
 
@@ -71,6 +72,14 @@ bool is_server_of(std::string_view pod, std::string_view set) {
 bool goes_with_namespace(World& world, const sim::Change& change) {
   return kube::is_deleting(
       world.server.object({kube::kNamespaces, {"", change.ref.key.namespace_}}));
+}
+
+bool is_of_a_server(World& world, const kube::Ref& ref) {
+  if (ref.resource == kube::kPersistentVolumeClaims) {
+    return ref.key.name.starts_with("data-");
+  }
+  return ref.resource == kube::kPods &&
+         !kube::label_of(world.server.object(ref), "statefulset.kubernetes.io/pod-name").empty();
 }
 
 bool is_rehearsal_copy(const kube::Object& cluster) {
@@ -344,7 +353,9 @@ void Invariants::see_pod(const sim::Change& change) {
   const auto conditions = api::parse_conditions(kube::at(*change.before, {"status", "conditions"}));
   const auto* ready = api::find(conditions, "Ready");
   const bool was_ready = ready != nullptr && ready->status == api::ConditionStatus::True;
-  if (gone && !was_going) {
+  const bool asked_to_restart = kube::annotation_of(*change.before, kRestartAnnotation) !=
+                                kube::annotation_of(*change.object, kRestartAnnotation);
+  if (gone ? !was_going : asked_to_restart) {
     taken_down(pod, cluster, false, was_ready);
   } else if (!gone && other_image) {
     taken_down(pod, cluster, true, was_ready);
@@ -413,8 +424,11 @@ void Invariants::taken_down(const std::string& pod,
                                 [&](const auto& member) { return member.node_id == one.first; });
   });
   // Only a cluster that is meant to have one or two servers may stop while one of them restarts.
-  const auto wanted = std::min(kube::number_at(object, {"spec", "replicas"}),
-                               kube::number_at(set, {"spec", "replicas"}));
+  // Until it is initialized, that is server 0 alone, which no client reaches.
+  const auto wanted = kube::flag_at(object, {"status", "initialized"})
+                          ? std::min(kube::number_at(object, {"spec", "replicas"}),
+                                     kube::number_at(set, {"spec", "replicas"}))
+                          : 1;
   if (up && votes && (voters > 2 || wanted > 2) && left < voters / 2 + 1) {
     report(fmt::format("{} was taken down, and {} of {} voters are left", pod, left, voters));
   }
@@ -443,6 +457,10 @@ void Invariants::see_request(const sim::Request& request) {
   constexpr int kMostInAMinute = 200;  // what fails is tried again once a second
   if (!sim::is_write(request.verb)) {
     return;
+  }
+  if (request.verb == sim::Verb::Remove && is_of_a_server(world_, request.ref) &&
+      (request.remove.permit.empty() || !request.ref.key.name.ends_with(request.remove.permit))) {
+    report(fmt::format("{} was deleted without a permit", request.ref.text()));
   }
   Repeated& last = repeated_[{request.verb, request.ref.text()}];
   if (last.times == 0 || world_.clock.now() - last.since > std::chrono::minutes{1}) {

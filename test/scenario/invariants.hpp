@@ -1,7 +1,7 @@
 // What must hold at every step of every story, whatever goes wrong: a breach is a violation of the
 // fleet's monitor, which every story asserts to be empty. It looks at what happens in the world,
-// not at what the operator says: a server counts as taken down when its pod is deleted or gets
-// another image, and as back when the leader replicates to it again.
+// not at what the operator says: a server counts as taken down when its pod is deleted, gets
+// another image or is asked to restart, and as back when the leader replicates to it again.
 //
 // - at most one voter of a cluster is down by our hand, and only while the others hold the quorum,
 //   also after every demotion that is due. Only spec.replicas below three excuses an outage
@@ -20,6 +20,7 @@
 // - a cluster is only deleted by our hand where a restore made it for itself, as Disposable
 // - condition Ready becomes True for an edit of spec only when every server runs what it asks for
 // - condition Stalled is not repeated for the edit that ends it
+// - the operator deletes a server's pod or data volume only with a permit of the gate
 // - the operator sends no write again and again without a pause
 //
 // Lifetime: the world outlives it. Reactor thread only.

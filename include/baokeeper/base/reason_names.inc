@@ -126,6 +126,7 @@
 "Deleting",
 "DeletionDuringMove",
 "DeletionWaits",
+"DeliberateOutage",
 "DemotionFailed",
 "DevelopmentProfile",
 "DigestMismatch",

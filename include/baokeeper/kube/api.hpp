@@ -75,6 +75,7 @@ struct DeleteOptions {
   std::string resource_version;  // precondition; "" = none
   std::string propagation;       // "Background", "Foreground", "Orphan"; "" = server default
   std::optional<int> grace_seconds;
+  std::string permit{};  // not sent: the server whose pod or volume may go (servers/quorum.hpp)
 };
 
 class Api {

@@ -63,6 +63,11 @@ bao::Endpoint endpoint_of(const api::Cluster& cluster,
                           std::string_view pod,
                           const std::shared_ptr<const std::string>& ca_pem);
 
+/// The old server of a move at one of spec.moveFrom.addresses; nothing for what is no address.
+std::optional<bao::Endpoint> old_endpoint_of(const api::Cluster& cluster,
+                                             std::string_view address,
+                                             std::shared_ptr<const std::string> ca_pem);
+
 /// Health, and of an unsealed server who leads and how far it has come.
 async::Task<ServerView> ask_server(async::Clock& clock, bao::Client& bao, bao::Endpoint at);
 /// `view`, the answer of `at`, and of a standby whether it has completed its setup.
@@ -81,13 +86,11 @@ async::Task<std::map<int, ServerView>> ask_servers(const Sources& sources, Endpo
 /// ask_server() alone, of all at once: for servers that never lead.
 async::Task<std::map<int, ServerView>> ask_non_voters(const Sources& sources, Endpoints servers);
 
-/// The configuration that `pod` gave. Nothing where it does not name itself leader, and nobody
-/// else: without a quorum, or after it was put off, a server shows a copy of its own. `autopilot`:
-/// what it said of that; nothing where it was not asked, or did not answer. NotFound is its answer
-/// where autopilot is off: every change takes effect at once then, so that the wish is what is.
-std::optional<RaftView> raft_view(const std::string& pod,
-                                  const bao::RaftConfiguration& configuration,
-                                  const std::optional<Result<bao::AutopilotState>>& autopilot = {});
+/// Why the leader cannot use its seal, without secrets; "" if it can. Nothing where the test shows
+/// nothing about the seal.
+async::Task<std::optional<std::string>> test_seal(async::Clock& clock,
+                                                  bao::Client& bao,
+                                                  bao::Endpoint leader);
 
 /// The roots that the servers' certificates are verified with; read once a minute.
 async::Task<void> read_authority(const Sources& sources,
@@ -98,6 +101,12 @@ async::Task<Result<bao::Token>> token_for(const Sources& sources,
                                           std::shared_ptr<const api::Cluster> cluster,
                                           bao::Endpoint leader,
                                           Access& access);
+
+/// read_raft() with the login of `access`, which is forgotten when it is refused.
+async::Task<Result<RaftView>> raft_now(const Sources& sources,
+                                       std::shared_ptr<const api::Cluster> cluster,
+                                       bao::Endpoint leader,
+                                       Access& access);
 
 /// The smallest commit that the operator may make everywhere: the autopilot settings as they are.
 /// Gives the leader's applied index after it.

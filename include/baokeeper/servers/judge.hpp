@@ -1,4 +1,4 @@
-// What the picture of the servers comes to: who leads, who is up, who follows, who could be spared.
+// What the picture of the servers comes to: who leads, who is up, who follows.
 // Every decision asks here, so that no two of them can mean different things by it. Pure.
 #pragma once
 
@@ -47,19 +47,11 @@ std::optional<RaftView> as_they_say(const ServerSet& set);
 
 /// The peer of that name, or null.
 const Peer* find_peer(const std::vector<Peer>& peers, const std::string& name);
-/// One of them leads. Without a quorum a configuration is a local copy, and names nobody.
-bool names_leader(const std::vector<Peer>& peers);
-int voters_in(const std::vector<Peer>& peers);
-/// More than half of them: with these nothing is lost that was ever committed.
-constexpr bool is_majority(int count, int voters) { return count > voters / 2; }
-/// The voters of `set` besides `name` that answer unsealed.
-int other_living_voters(const ServerSet& set,
-                        const std::vector<Peer>& peers,
-                        const std::string& name);
-/// They are a majority of all voters.
-bool others_hold_quorum(const ServerSet& set,
-                        const std::vector<Peer>& peers,
-                        const std::string& name);
+/// The same of a configuration that may not have been read.
+const Peer* find_peer(const std::optional<RaftView>& raft, const std::string& name);
+
+/// It has a vote, or autopilot is about to give it one.
+inline bool is_vote_due(const Peer& peer) { return peer.voter || peer.wished == true; }
 
 /// Pod there and Ready, server initialized and unsealed. Nothing: it is up.
 std::optional<Trouble> not_up(const ServerSet& set, int ordinal);
@@ -94,11 +86,6 @@ Trouble leader_trouble(const LedSet& set);
 /// The server is up, a voter in the leader's configuration, and replicates. Nothing: it is
 /// back for the quorum, even if it cannot lead: a change that cures it must be able to go on.
 std::optional<Trouble> not_back(const LedSet& set, int ordinal);
-/// Voters of the leader's configuration; `replicas` where it was not read.
-int voters_of(const LedSet& set, int replicas);
-/// Servers besides `except` that are back, of ordinals below `replicas`.
-int servers_back(const LedSet& set, int replicas, int except);
-
 /// The node failed to start or follow a container for reasons of its own: the kubelet or the
 /// runtime restarted, or was too slow. That says nothing of the image. `reason` and `message` are
 /// those of a container that waits or has ended.

@@ -177,14 +177,24 @@ struct Peer {
   bool leader = false;
   /// What autopilot will make of it (node_type); nothing where it did not say, or was not asked.
   std::optional<bool> wished{};
+  std::string address{};          // "host:8201"
+  bool wish_withheld = false;     // the operator may not ask autopilot
+  std::optional<bool> healthy{};  // by autopilot's word, as is the next
+  bool keeps_up = false;          // healthy, and close behind the leader
 
   bool operator==(const Peer&) const = default;
+};
+
+struct AutopilotView {
+  bool healthy = false;  // apart from servers that are meant to have no vote
+  int failure_tolerance = 0;
 };
 
 /// The Raft configuration, read from a server that it names as leader.
 struct RaftView {
   std::string read_from;  // pod
   std::vector<Peer> peers;
+  std::optional<AutopilotView> autopilot{};
 };
 
 struct ServerSet {

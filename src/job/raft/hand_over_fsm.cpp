@@ -3,6 +3,7 @@
 #include "baokeeper/base/raft_timing.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace baokeeper::job {
 
@@ -41,17 +42,8 @@ PeerStep HandOverFsm::demote_next(const PeerSurvey& survey, const Pods& standbys
   if (auto step = measured(survey)) {
     return *step;
   }
-  std::set<std::string> leaving{*next};
-  for (const auto& pod : standbys) {
-    if (wishes_.pending(pod, survey.at)) {
-      leaving.insert(pod);
-    }
-  }
-  if (!keeps_quorum(survey, replication_.live(survey), leaving)) {
-    return wait_for(Reason::QuorumAtRisk,
-                    "server " + *next + " cannot be demoted: too few live voters would be left");
-  }
-  return effect(PeerStep::Kind::Demote, *next);
+  return effect_or_wait(may(replication_.quorum(survey, wishes_), servers::Change::Demote, *next),
+                        Reason::QuorumAtRisk);
 }
 
 PeerStep HandOverFsm::step_down(const PeerSurvey& survey) {
@@ -80,11 +72,8 @@ PeerStep HandOverFsm::step_down(const PeerSurvey& survey) {
   if (auto step = measured(survey)) {
     return *step;
   }
-  if (!keeps_quorum(survey, replication_.live(survey), {})) {
-    return wait_for(Reason::QuorumAtRisk,
-                    "too few voters follow server " + survey.leader + " for an election");
-  }
-  return effect(PeerStep::Kind::StepDown, survey.leader);
+  return effect_or_wait(may(replication_.quorum(survey), servers::Change::StepDown, survey.leader),
+                        Reason::QuorumAtRisk);
 }
 
 std::optional<PeerStep> HandOverFsm::measured(const PeerSurvey& survey) {
@@ -101,11 +90,9 @@ std::optional<PeerStep> HandOverFsm::measured(const PeerSurvey& survey) {
   if (everybody) {
     return replication_.lacks(survey, to_);
   }
-  const auto live = replication_.live(survey);
-  const auto heirs = survey.voters_of(to_);
-  const auto ready = static_cast<std::size_t>(
-      std::ranges::count_if(heirs, [&](const auto& pod) { return live.contains(pod); }));
-  if (ready < std::min(least_, to_.size() / 2 + 1)) {
+  const auto ready = std::ranges::count_if(
+      survey.voters_of(to_), [&](const auto& pod) { return replication_.reaches(survey, pod); });
+  if (std::cmp_less(ready, std::min(least_, servers::majority_of(to_.size())))) {
     return wait_for(Reason::QuorumAtRisk,
                     "only " + std::to_string(ready) + " of the " + std::to_string(to_.size()) +
                         " servers that take over follow server " + survey.leader);

@@ -51,19 +51,8 @@ std::optional<PeerStep> JoinFsm::take_vote(const PeerSurvey& survey, const std::
   if (auto step = replication_.prove(survey)) {
     return step;
   }
-  std::set<std::string> leaving{pod};
-  for (const auto& other : joining_) {
-    if (demotions_.pending(other, survey.at)) {
-      leaving.insert(other);
-    }
-  }
-  if (!keeps_quorum(survey, replication_.live(survey), leaving)) {
-    return wait_for(Reason::AlreadyVoter,
-                    "server " + pod +
-                        " votes before it was promoted, and cannot be demoted: too few live "
-                        "voters would be left");
-  }
-  return effect(PeerStep::Kind::Demote, pod);
+  return effect_or_wait(may(replication_.quorum(survey, demotions_), servers::Change::Demote, pod),
+                        Reason::AlreadyVoter);
 }
 
 /// For one that the configuration lacks.
@@ -109,19 +98,17 @@ std::optional<PeerStep> JoinFsm::clear_entry(const PeerSurvey& survey, const std
     return wait_for(Reason::NotJoined,
                     "server " + pod + " is in the Raft configuration, but has no data yet");
   }
-  return effect(PeerStep::Kind::RemovePeer, pod);
+  return effect_or_wait(may(replication_.quorum(survey), servers::Change::RemovePeer, pod),
+                        Reason::NotJoined);
 }
 
 /// Nothing once autopilot wants it to stay without a vote.
 std::optional<PeerStep> JoinFsm::unwanted(const PeerSurvey& survey, const std::string& pod) const {
-  if (!survey.wanted) {
-    return std::nullopt;
-  }
-  const auto found = survey.wanted->find(pod);
-  if (found == survey.wanted->end() || found->second.empty()) {
+  const std::optional<bool> wished = survey.peer(pod)->wished;
+  if (!wished) {
     return wait_for(Reason::NotJoined, "autopilot does not know server " + pod + " yet");
   }
-  if (found->second == "voter") {
+  if (*wished) {
     return wait_for(
         Reason::AlreadyVoter,
         "autopilot is about to give server " + pod + " a vote, which will be taken back");

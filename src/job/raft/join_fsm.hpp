@@ -15,7 +15,6 @@ class JoinFsm final : public PeerFsm {
   JoinFsm(Pods joining, std::uint64_t threshold)
       : joining_(std::move(joining)), replication_(threshold) {}
 
-  bool asks_autopilot() const override { return true; }
   PeerStep next(const PeerSurvey& survey) override;
   void answered(const PeerStep& step,
                 const Result<Done>& answer,

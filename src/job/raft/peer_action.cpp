@@ -10,6 +10,7 @@
 
 #include "baokeeper/async/deadline.hpp"
 #include "baokeeper/bao/commit.hpp"
+#include "baokeeper/servers/raft.hpp"
 #include "baokeeper/snapshot/head.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
@@ -76,14 +77,6 @@ std::unique_ptr<PeerFsm> make_fsm(const PeerInputs& inputs) {
     return std::make_unique<RemoveFsm>(inputs.remove, threshold);
   }
   return std::make_unique<RepairFsm>(inputs.blue, inputs.green, threshold, inputs.timeout / 4);
-}
-
-std::map<std::string, std::string> wanted_of(const bao::AutopilotState& state) {
-  std::map<std::string, std::string> wanted;
-  for (const auto& server : state.servers) {
-    wanted[server.id] = server.wanted;
-  }
-  return wanted;
 }
 
 const char* verb_of(PeerStep::Kind kind) {
@@ -181,8 +174,8 @@ async::Task<std::optional<PeerSurvey>> PeerAction::survey() {
       co_return std::nullopt;
     }
   }
-  auto asking = client_.raft_configuration(at(seen.leader), token_);
-  auto peers = co_await async::with_deadline(clock_, until(kCall), std::move(asking));
+  const servers::Leader leader{seen.leader, at(seen.leader), token_};
+  auto peers = co_await servers::read_raft(clock_, client_, leader, until(kCall) - clock_.now());
   if (!peers.ok() && lacks_right(peers.error())) {
     if (token_is_new_) {
       finish(Outcome::Failed,
@@ -193,32 +186,13 @@ async::Task<std::optional<PeerSurvey>> PeerAction::survey() {
     co_return std::nullopt;
   }
   if (!peers.ok()) {
-    co_await wait(Reason::ServerError,
+    co_await wait(peers.is(ErrorKind::NoLeader) ? Reason::NobodyLeads : Reason::ServerError,
                   "server " + seen.leader +
                       " did not return the Raft configuration: " + peers.error().message);
     co_return std::nullopt;
   }
   token_is_new_ = false;
-  const auto* leading = peers->leader();
-  if (leading == nullptr || leading->node_id != seen.leader) {
-    co_await wait(Reason::NobodyLeads,
-                  "server " + seen.leader + " does not lead in its own Raft configuration");
-    co_return std::nullopt;
-  }
-  seen.peers = std::move(peers->servers);
-  if (fsm_->asks_autopilot()) {
-    auto asking_autopilot = client_.autopilot_state(at(seen.leader), token_);
-    const auto state =
-        co_await async::with_deadline(clock_, until(kCall), std::move(asking_autopilot));
-    if (!state.ok() && state.error().kind != ErrorKind::NotFound) {
-      co_await wait(Reason::ServerError,
-                    "the state of autopilot cannot be read: " + state.error().message);
-      co_return std::nullopt;
-    }
-    if (state.ok()) {  // else it is switched off
-      seen.wanted = wanted_of(*state);
-    }
-  }
+  seen.peers = std::move(peers->peers);
   seen.at = clock_.now() - began_;
   co_return std::move(look.survey);
 }
@@ -317,14 +291,14 @@ async::Task<Result<Done>> PeerAction::send(PeerStep step,
                                            std::string leader_address,
                                            std::string leader) {
   using Kind = PeerStep::Kind;
-  auto call = step.kind == Kind::Join         ? client_.join(at(step.pod),
-                                                             {.leader_address = std::move(leader_address),
-                                                              .leader_ca = inputs_.ca_pem,
-                                                              .non_voter = true})
-              : step.kind == Kind::Promote    ? client_.promote(at(leader), token_, step.pod)
-              : step.kind == Kind::Demote     ? client_.demote(at(leader), token_, step.pod)
-              : step.kind == Kind::RemovePeer ? client_.remove_peer(at(leader), token_, step.pod)
-                                              : client_.step_down(at(leader), token_);
+  auto call =
+      step.kind == Kind::Join ? client_.join(at(step.pod),
+                                             {.leader_address = std::move(leader_address),
+                                              .leader_ca = inputs_.ca_pem,
+                                              .non_voter = true})
+      : step.kind == Kind::Promote
+          ? client_.promote(at(leader), token_, step.pod)
+          : servers::send_change(client_, {leader, at(leader), token_}, step.permit.value());
   const auto answer = co_await async::with_deadline(clock_, until(kCall), std::move(call));
   telemetry::log(telemetry::Level::Info,
                  std::string("Sent ") + verb_of(step.kind),

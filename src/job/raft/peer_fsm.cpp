@@ -17,6 +17,20 @@ PeerStep effect(PeerStep::Kind kind, std::string pod) {
   return {.kind = kind, .pod = std::move(pod), .message = {}};
 }
 
+PeerStep effect_or_wait(servers::Verdict verdict, Reason reason) {
+  if (!verdict.permit) {
+    verdict.message.pop_back();
+    return wait_for(reason, std::move(verdict.message));
+  }
+  const servers::Change change = verdict.permit->change();
+  PeerStep step = effect(change == servers::Change::StepDown ? PeerStep::Kind::StepDown
+                         : change == servers::Change::Demote ? PeerStep::Kind::Demote
+                                                             : PeerStep::Kind::RemovePeer,
+                         verdict.permit->server());
+  step.permit = std::move(verdict.permit);
+  return step;
+}
+
 void Wishes::sent(const std::string& pod, const Result<Done>& answer, std::chrono::nanoseconds at) {
   const bool maybe_taken = answer.ok() || answer.error().kind == ErrorKind::Unknown ||
                            answer.error().kind == ErrorKind::Timeout;
@@ -41,14 +55,16 @@ bool Replication::reaches(const PeerSurvey& survey, const std::string& pod) cons
   return survey.follows(pod, mark_.value_or(0), threshold_);
 }
 
-std::set<std::string> Replication::live(const PeerSurvey& survey) const {
-  std::set<std::string> found;
-  for (const auto& entry : survey.peers) {
-    if (reaches(survey, entry.node_id)) {
-      found.insert(entry.node_id);
+servers::Quorum Replication::quorum(const PeerSurvey& survey, const Wishes& demotions) const {
+  servers::Quorum quorum = servers::quorum_of({}, survey.peers);
+  for (servers::RaftMember& member : quorum.members) {
+    member.runs = member.caught_up =
+        reaches(survey, member.name) ? servers::Known::Yes : servers::Known::Unknown;
+    if (demotions.pending(member.name, survey.at)) {
+      member.will_vote = servers::Known::No;
     }
   }
-  return found;
+  return quorum;
 }
 
 std::optional<PeerStep> Replication::behind(const PeerSurvey& survey, const Pods& pods) const {

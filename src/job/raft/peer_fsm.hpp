@@ -4,9 +4,8 @@
 // by another process, goes on where the configuration is.
 //
 // OpenBao answers promote, demote and remove-peer with success when it has at best noted the wish,
-// and it does not protect the quorum. So nothing is sent unless a majority of live voters is left,
-// in whatever order the noted wishes take effect (keeps_quorum). A voter counts as live only when
-// its own index has passed a commit that was made a moment ago.
+// and it does not protect the quorum. So each needs a permit (servers/quorum.hpp). A voter counts
+// there only when its own index has passed a commit that was made a moment ago.
 #pragma once
 
 #include "peer_survey.hpp"
@@ -38,19 +37,20 @@ struct PeerStep {
   std::string pod;
   Outcome outcome = Outcome::Failed;
   Reason reason = Reason::None;
-  std::string message;  // a sentence without its end
+  std::string message;                      // a sentence without its end
+  std::optional<servers::Permit> permit{};  // Demote, RemovePeer, StepDown
 };
 
 PeerStep wait_for(Reason reason, std::string message);
 PeerStep failed(Reason reason, std::string message);
 PeerStep effect(PeerStep::Kind kind, std::string pod);
+/// The effect that `verdict` permits, or a wait for `reason` with the words of the gate.
+PeerStep effect_or_wait(servers::Verdict verdict, Reason reason);
 
 class PeerFsm {
  public:
   virtual ~PeerFsm() = default;
 
-  /// Whether surveys have to show what autopilot wants.
-  virtual bool asks_autopilot() const { return false; }
   /// REQUIRES: survey.leader is not empty
   virtual PeerStep next(const PeerSurvey& survey) = 0;
   /// How the server that leads took `step`, which was an effect, at the time `at`.
@@ -87,8 +87,8 @@ class Replication {
   std::optional<PeerStep> prove(const PeerSurvey& survey);
   /// Whether `pod` has received it. REQUIRES: prove() gave nothing for this survey
   bool reaches(const PeerSurvey& survey, const std::string& pod) const;
-  /// Those of the configuration that have.
-  std::set<std::string> live(const PeerSurvey& survey) const;
+  /// What the gate judges. Autopilot shows `demotions` only at its next update.
+  servers::Quorum quorum(const PeerSurvey& survey, const Wishes& demotions = {}) const;
   /// Nothing when all of `pods` have it; else what is waited for, with its reason.
   std::optional<PeerStep> lacks(const PeerSurvey& survey, const Pods& pods) const;
   /// As lacks(), from the survey alone: for before the commit.

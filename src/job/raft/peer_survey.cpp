@@ -22,9 +22,12 @@ bool is_of_this_cluster(const PeerSurvey& survey, const PeerView& view) {
 
 }  // namespace
 
-const bao::RaftServer* PeerSurvey::peer(const std::string& id) const {
-  const auto found = std::ranges::find(peers, id, &bao::RaftServer::node_id);
-  return found == peers.end() ? nullptr : &*found;
+const servers::Peer* PeerSurvey::peer(const std::string& id) const {
+  return baokeeper::servers::find_peer(peers, id);
+}
+
+bool PeerSurvey::keeps_vote(const std::string& id) const {
+  return votes(id) && peer(id)->wished != false;
 }
 
 bool PeerSurvey::votes(const std::string& id) const {
@@ -79,43 +82,13 @@ bool PeerSurvey::follows(const std::string& pod,
 
 std::string PeerSurvey::stranger(const Pods& these, const Pods& those) const {
   for (const auto& entry : peers) {
-    const bool known = std::ranges::count(these, entry.node_id) > 0 ||
-                       std::ranges::count(those, entry.node_id) > 0;
+    const bool known =
+        std::ranges::count(these, entry.name) > 0 || std::ranges::count(those, entry.name) > 0;
     if (entry.voter && !known) {
-      return entry.node_id;
+      return entry.name;
     }
   }
   return {};
-}
-
-bool keeps_quorum(const PeerSurvey& survey,
-                  const std::set<std::string>& live,
-                  const std::set<std::string>& leaving) {
-  std::size_t voters = 0;
-  std::size_t live_voters = 0;
-  std::size_t gone = 0;
-  std::size_t live_gone = 0;
-  for (const auto& entry : survey.peers) {
-    if (!entry.voter) {
-      continue;
-    }
-    const bool lives = live.contains(entry.node_id);
-    const bool leaves = leaving.contains(entry.node_id);
-    ++voters;
-    live_voters += lives ? 1 : 0;
-    gone += leaves ? 1 : 0;
-    live_gone += lives && leaves ? 1 : 0;
-  }
-  if (gone == voters) {
-    return false;
-  }
-  // The worst order: the live ones first.
-  for (std::size_t left = 0; left <= gone; ++left) {
-    if (live_voters - std::min(left, live_gone) < (voters - left) / 2 + 1) {
-      return false;
-    }
-  }
-  return true;
 }
 
 std::string named(const Pods& pods) {

@@ -5,12 +5,12 @@
 
 #include "baokeeper/bao/client.hpp"
 #include "baokeeper/job/result.hpp"
+#include "baokeeper/servers/quorum.hpp"
 
 #include <chrono>
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -36,14 +36,13 @@ struct PeerSurvey {
   std::map<std::string, PeerView> servers;  // of both colours
   std::string leader;                       // has just said twice that it leads; one of `servers`
   std::string leader_address;               // "https://host:8200", for servers that join
-  std::vector<bao::RaftServer> peers;       // the configuration, as this leader gave it
-  /// What autopilot will make of each at a tick: "voter" or "non-voter". Nothing where it was not
-  /// asked or is switched off.
-  std::optional<std::map<std::string, std::string>> wanted;
+  std::vector<baokeeper::servers::Peer> peers;  // the configuration, as this leader gave it
 
   /// Null when the configuration lacks it.
-  const bao::RaftServer* peer(const std::string& id) const;
+  const baokeeper::servers::Peer* peer(const std::string& id) const;
   bool votes(const std::string& id) const;
+  /// It votes and has not been demoted. A leader that has been votes on until it steps down.
+  bool keeps_vote(const std::string& id) const;
   /// Those of `pods` that vote; those that are in the configuration.
   Pods voters_of(const Pods& pods) const;
   Pods peers_of(const Pods& pods) const;
@@ -56,12 +55,6 @@ struct PeerSurvey {
   /// Voters that are neither of these nor those; the first of them, "" without one.
   std::string stranger(const Pods& these, const Pods& those) const;
 };
-
-/// Whether a majority of the voters is live at every moment, whichever of `leaving` have lost their
-/// vote by then, in whatever order. `live`: ids that follow.
-bool keeps_quorum(const PeerSurvey& survey,
-                  const std::set<std::string>& live,
-                  const std::set<std::string>& leaving);
 
 /// "server c-0", "servers c-0 and c-1", "servers c-0, c-1 and c-2"
 std::string named(const Pods& pods);

@@ -10,7 +10,7 @@ PeerStep PromoteFsm::next(const PeerSurvey& survey) {
   for (const auto& pod : rising_) {
     if (survey.peer(pod) == nullptr) {
       missing.push_back(pod);
-    } else if (!survey.votes(pod)) {
+    } else if (!survey.keeps_vote(pod)) {
       voteless.push_back(pod);
     }
   }
@@ -42,7 +42,7 @@ PeerStep PromoteFsm::next(const PeerSurvey& survey) {
     return *step;
   }
   // A live server that gets a vote never takes a quorum away where there is one.
-  if (!keeps_quorum(survey, replication_.live(survey), {})) {
+  if (!has_quorum(replication_.quorum(survey))) {
     return wait_for(Reason::QuorumAtRisk, "too few voters follow server " + survey.leader);
   }
   return effect(PeerStep::Kind::Promote, *next);

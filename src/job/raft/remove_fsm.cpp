@@ -31,27 +31,15 @@ PeerStep RemoveFsm::next(const PeerSurvey& survey) {
     }
   }
   const auto& pod = listed.front();
-  if (survey.votes(pod)) {
-    if (auto step = risk(survey, pod)) {
-      return *step;
-    }
+  if (auto step = survey.votes(pod) ? replication_.prove(survey) : std::nullopt) {
+    return *step;
   }
-  return effect(PeerStep::Kind::RemovePeer, pod);
-}
-
-std::optional<PeerStep> RemoveFsm::risk(const PeerSurvey& survey, const std::string& pod) {
-  if (auto step = replication_.prove(survey)) {
-    return step;
-  }
-  if (keeps_quorum(survey, replication_.live(survey), {pod})) {
-    at_risk_since_.reset();
-    return std::nullopt;
-  }
-  at_risk_since_ = at_risk_since_.value_or(survey.at);
-  auto sentence = "server " + pod + " cannot be removed: too few live voters would be left";
-  return survey.at - *at_risk_since_ < kRiskPatience
-             ? wait_for(Reason::QuorumAtRisk, std::move(sentence))
-             : failed(Reason::QuorumAtRisk, std::move(sentence));
+  PeerStep step = effect_or_wait(may(replication_.quorum(survey), servers::Change::RemovePeer, pod),
+                                 Reason::QuorumAtRisk);
+  at_risk_since_ = step.permit ? std::nullopt : std::optional(at_risk_since_.value_or(survey.at));
+  return survey.at - at_risk_since_.value_or(survey.at) < kRiskPatience
+             ? step
+             : failed(Reason::QuorumAtRisk, std::move(step.message));
 }
 
 void RemoveFsm::answered(const PeerStep& step,

@@ -18,8 +18,6 @@ class RemoveFsm final : public PeerFsm {
                 std::chrono::nanoseconds at) override;
 
  private:
-  std::optional<PeerStep> risk(const PeerSurvey& survey, const std::string& pod);
-
   Pods leaving_;
   Replication replication_;
   Wishes wishes_;

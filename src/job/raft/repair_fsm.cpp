@@ -25,7 +25,7 @@ RepairFsm::RepairFsm(Pods blue,
       green_(green),
       replication_(threshold),
       patience_(patience),
-      hand_over_(std::move(green), std::move(blue), blue_.size() / 2 + 1, threshold) {}
+      hand_over_(std::move(green), std::move(blue), quorum(), threshold) {}
 
 PeerStep RepairFsm::next(const PeerSurvey& survey) {
   if (auto step = refusal(survey)) {
@@ -72,7 +72,7 @@ std::optional<PeerStep> RepairFsm::refusal(const PeerSurvey& survey) const {
 /// Nothing once every Blue peer votes, or enough do and the others have had their time.
 std::optional<PeerStep> RepairFsm::promote(const PeerSurvey& survey) {
   Pods voteless = survey.peers_of(blue_);
-  std::erase_if(voteless, [&](const auto& pod) { return survey.votes(pod); });
+  std::erase_if(voteless, [&](const auto& pod) { return survey.keeps_vote(pod); });
   if (voteless.empty()) {
     return std::nullopt;
   }

@@ -21,7 +21,7 @@ class RepairFsm final : public PeerFsm {
  private:
   std::optional<PeerStep> refusal(const PeerSurvey& survey) const;
   std::optional<PeerStep> promote(const PeerSurvey& survey);
-  std::size_t quorum() const { return blue_.size() / 2 + 1; }
+  std::size_t quorum() const { return servers::majority_of(blue_.size()); }
 
   Pods blue_;
   Pods green_;

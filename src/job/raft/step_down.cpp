@@ -4,6 +4,7 @@
 
 #include "baokeeper/async/deadline.hpp"
 #include "baokeeper/async/task_group.hpp"
+#include "baokeeper/servers/raft.hpp"
 
 #include <algorithm>
 
@@ -111,7 +112,10 @@ async::Task<void> StepDown::read_leader() {
 }
 
 async::Task<void> StepDown::send() {
-  auto call = client_.step_down(target(), token_);
+  auto call = servers::send_change(
+      client_,
+      {inputs_.pod, target(), token_},
+      servers::vouch<servers::Ground::Ordered>(servers::Change::StepDown, inputs_.pod));
   const auto until = std::min(deadline_, clock_.now() + kStepDownCall);
   const auto answer = co_await async::with_deadline(clock_, until, std::move(call));
   fsm_->stepped_down(answer);

@@ -37,55 +37,36 @@ Trouble Mesh::leader_trouble() const {
 }
 
 const servers::Peer* Mesh::peer(Node node) const {
-  return seen_.raft ? servers::find_peer(seen_.raft->peers, name(node)) : nullptr;
+  return servers::find_peer(seen_.raft, name(node));
 }
 
-bool Mesh::any_listed(Side side) const {
+int Mesh::count_peers(Side side, bool (*matches)(const servers::Peer&)) const {
+  int count = 0;
   for (int ordinal = 0; ordinal < replicas(side); ++ordinal) {
-    if (peer({side, ordinal}) != nullptr) {
-      return true;
-    }
+    const auto* found = peer({side, ordinal});
+    count += found != nullptr && (matches == nullptr || matches(*found)) ? 1 : 0;
   }
-  return false;
+  return count;
 }
 
-bool Mesh::all_listed(Side side) const {
-  for (int ordinal = 0; ordinal < replicas(side); ++ordinal) {
-    if (peer({side, ordinal}) == nullptr) {
-      return false;
-    }
-  }
-  return seen_.raft.has_value();
-}
+bool Mesh::any_listed(Side side) const { return count_peers(side) > 0; }
+
+bool Mesh::all_listed(Side side) const { return seen_.raft && count_peers(side) == replicas(side); }
 
 bool Mesh::any_voter(Side side) const {
-  for (int ordinal = 0; ordinal < replicas(side); ++ordinal) {
-    const auto* found = peer({side, ordinal});
-    if (found != nullptr && found->voter) {
-      return true;
-    }
-  }
-  return false;
+  return count_peers(side, [](const servers::Peer& one) { return one.voter; }) > 0;
 }
 
-bool Mesh::any_vote_due(Side side) const {
-  for (int ordinal = 0; ordinal < replicas(side); ++ordinal) {
-    const auto* found = peer({side, ordinal});
-    if (found != nullptr && (found->voter || found->wished == true)) {
-      return true;
-    }
-  }
-  return false;
+bool Mesh::any_vote_due(Side side) const { return count_peers(side, servers::is_vote_due) > 0; }
+
+bool Mesh::any_demoted(Side side) const {
+  const auto matches = [](const servers::Peer& one) { return one.keeps_up && one.wished == false; };
+  return count_peers(side, matches) > 0;
 }
 
 bool Mesh::all_vote(Side side) const {
-  for (int ordinal = 0; ordinal < replicas(side); ++ordinal) {
-    const auto* found = peer({side, ordinal});
-    if (found == nullptr || !found->voter || found->wished != true) {
-      return false;
-    }
-  }
-  return seen_.raft.has_value();
+  const auto keeps_vote = [](const servers::Peer& one) { return one.voter && one.wished == true; };
+  return seen_.raft && count_peers(side, keeps_vote) == replicas(side);
 }
 
 bool Mesh::votes_exactly(Side side) const { return vote_trouble(side).empty(); }
@@ -185,6 +166,10 @@ int Mesh::caught_up(Side side) const {
   return count;
 }
 
+bool Mesh::could_stand_alone(Side side) const {
+  return caught_up(side) >= servers::majority_of(replicas(side));
+}
+
 std::optional<Node> Mesh::single() const {
   for (int ordinal = 0; replaces_one_volume(status_) && ordinal < replicas(Side::Blue); ++ordinal) {
     if (name({Side::Blue, ordinal}) == status_.replacement->server) {
@@ -205,8 +190,7 @@ std::optional<Trouble> Mesh::blue_trouble() const {
       return trouble;
     }
   }
-  return 2 * caught_up(Side::Blue) > replicas(Side::Blue) ? std::nullopt
-                                                          : any_not_caught_up(Side::Blue);
+  return could_stand_alone(Side::Blue) ? std::nullopt : any_not_caught_up(Side::Blue);
 }
 
 std::optional<Node> Mesh::lacking_commit(Side side) const {

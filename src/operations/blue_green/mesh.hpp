@@ -5,6 +5,8 @@
 
 #include "observation.hpp"
 
+#include "baokeeper/servers/quorum.hpp"
+
 #include <optional>
 #include <string>
 
@@ -42,6 +44,8 @@ class Mesh {
   bool any_listed(Side side) const;
   bool all_listed(Side side) const;
   bool any_voter(Side side) const;
+  /// One of them is healthy, and has no vote or is about to lose it.
+  bool any_demoted(Side side) const;
   /// One of them votes, or autopilot is about to let it.
   bool any_vote_due(Side side) const;
   bool all_vote(Side side) const;
@@ -63,6 +67,8 @@ class Mesh {
   /// Its node does not respond, or no node takes its pod.
   bool is_lost(Node node) const;
   int caught_up(Side side) const;
+  /// Enough of its servers have caught up for a quorum of their own.
+  bool could_stand_alone(Side side) const;
   /// Why Blue is not sound enough to give Green votes. An upgrade needs all its servers. A
   /// replacement of all volumes needs a majority, because it is the way off a dead node.
   std::optional<Trouble> blue_trouble() const;
@@ -76,6 +82,8 @@ class Mesh {
   std::optional<Trouble> failed_setup(Side side) const;
 
  private:
+  int count_peers(Side side, bool (*matches)(const servers::Peer&) = nullptr) const;
+
   const api::BlueGreenStatus& status_;
   const Observation& seen_;
 };

@@ -42,12 +42,11 @@ Needs needs_of(const api::Cluster& cluster, const Record& record, WallTime now) 
   }
   const BlueGreenStatus& status = *record.blue_green;
   if (!is_active(status)) {
-    needs.servers = needs.wishes = volumes_are_due(status, now);
+    needs.servers = volumes_are_due(status, now);
     return needs;
   }
   needs.servers = true;
   needs.checks = status.phase == BlueGreenPhase::Preflight && !replaces_volumes(status);
-  needs.wishes = status.phase >= BlueGreenPhase::JoiningMesh || replaces_volumes(status);
   needs.versions = needs.checks || (is_one_way(status) && status.way_back == api::WayBack::Open);
   needs.secrets = may_begin_snapshot(cluster, record);
   return needs;

@@ -8,7 +8,6 @@ namespace baokeeper::operations::blue_green {
 
 struct Needs {
   bool servers = false;      // who is up and who leads, and the leader's Raft configuration
-  bool wishes = false;       // what autopilot will make of each server's vote
   bool versions = false;     // which versions have led
   bool checks = false;       // what only the checks of Preflight read
   bool lock_holder = false;  // whether another holder of the lock is still there

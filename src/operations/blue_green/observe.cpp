@@ -138,14 +138,6 @@ ServerSet colour_view(const kube::Store& store,
   return set;
 }
 
-/// True where `raft` was read from the one active server, and names it and nobody else.
-bool is_leaders_own(const RaftView& raft, const Observation& seen) {
-  const auto leader = servers::leader_of({&seen.blue, &seen.green}, raft);
-  return leader && std::count_if(raft.peers.begin(), raft.peers.end(), [](const auto& peer) {
-                     return peer.leader;
-                   }) == 1;
-}
-
 void read_snapshot(const kube::Store& store,
                    const api::Cluster& cluster,
                    const Record& record,
@@ -206,7 +198,7 @@ Observation observe(const kube::Store& store,
   if (colours.green) {
     seen.green = colour_view(store, cluster, *colours.green, answers.green, memory);
   }
-  if (answers.raft && is_leaders_own(*answers.raft, seen)) {
+  if (answers.raft && servers::leader_of({&seen.blue, &seen.green}, answers.raft)) {
     seen.raft = answers.raft;
   }
   seen.versions_led = answers.versions_led;

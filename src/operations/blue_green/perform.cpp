@@ -1,5 +1,6 @@
 #include "perform.hpp"
 
+#include "../removal.hpp"
 #include "../snapshot/make_snapshot_job.hpp"
 #include "decisions/preflight.hpp"
 #include "perform_parts.hpp"
@@ -88,13 +89,18 @@ async::Task<Outcome> perform(const Services& services,
                             : fill_log(services, cluster, *leader, step.entries, memory);
     co_return co_await std::move(acting);
   }
+  const auto quorum = servers::quorum_of({&seen.blue, &seen.green}, seen.raft);
   switch (step.act) {
     case Act::DeleteClaim:
-      co_return co_await delete_claim(services, cluster, *record.blue_green->replacement);
+      co_return co_await delete_claim(services, cluster, *record.blue_green->replacement, quorum);
     case Act::DeletePod: {
-      servers::PodView pod =
-          (step.side == Side::Blue ? seen.blue : seen.green).pods.at(step.ordinal);
-      co_return co_await delete_pod(services, std::move(pod), step.permanent);
+      const auto& pod = (step.side == Side::Blue ? seen.blue : seen.green).pods.at(step.ordinal);
+      const kube::Ref ref{kube::kPods, {pod.ns, pod.name}};
+      kube::DeleteOptions options;
+      options.uid = pod.uid;
+      options.grace_seconds = step.permanent ? std::optional(0) : std::nullopt;
+      const auto verdict = may(quorum, servers::Change::Restart, pod.name);
+      co_return co_await take_down(services, cluster, verdict, ref, std::move(options));
     }
     case Act::LookAgain:
       co_return co_await look_again(services, *cluster, record, memory);

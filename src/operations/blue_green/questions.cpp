@@ -10,6 +10,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/async/deadline.hpp"
 #include "baokeeper/async/task_group.hpp"
+#include "baokeeper/servers/raft.hpp"
 #include "baokeeper/servers/read.hpp"
 
 #include <algorithm>
@@ -84,36 +85,28 @@ async::Task<void> ask_first(const Sources& sources,
   co_await group.join();
 }
 
-/// What the leader says; nothing where it did not in time.
-struct Words {
-  std::optional<Result<bao::RaftConfiguration>> configuration;
-  std::optional<Result<bao::AutopilotState>> autopilot;
-  std::optional<Result<bao::VersionHistory>> history;
-};
-
-template <class T>
-async::Task<void> ask_in_time(const Sources& sources,
-                              async::Task<Result<T>> question,
-                              std::optional<Result<T>>& into) {
-  const async::TimePoint deadline = sources.clock.now() + servers::kPatience;
-  into = co_await async::with_deadline<T>(sources.clock, deadline, std::move(question));
+async::Task<void> ask_versions(const Sources& sources, servers::Leader leader, Answers& answers) {
+  const auto history = co_await async::with_deadline<bao::VersionHistory>(
+      sources.clock,
+      sources.clock.now() + servers::kPatience,
+      sources.bao.version_history(leader.at, leader.token));
+  if (history) {
+    answers.versions_led = history->versions;
+  }
 }
 
 async::Task<void> ask_words(const Sources& sources,
                             async::TaskGroup& group,
-                            bao::Endpoint at,
-                            bao::Token token,
+                            servers::Leader leader,
                             Needs needs,
-                            Words& words) {
-  group.spawn("ask for the Raft configuration",
-              ask_in_time(sources, sources.bao.raft_configuration(at, token), words.configuration));
-  if (needs.wishes) {
-    group.spawn("ask autopilot",
-                ask_in_time(sources, sources.bao.autopilot_state(at, token), words.autopilot));
-  }
+                            Answers& answers) {
   if (needs.versions) {
-    group.spawn("ask which versions have led",
-                ask_in_time(sources, sources.bao.version_history(at, token), words.history));
+    group.spawn("ask which versions have led", ask_versions(sources, leader, answers));
+  }
+  auto raft = co_await servers::read_raft(sources.clock, sources.bao, leader, servers::kPatience);
+  if (raft) {
+    answers.autopilot = needs.checks ? raft->autopilot : std::nullopt;
+    answers.raft = std::move(raft).value();
   }
   co_await group.join();
 }
@@ -135,16 +128,10 @@ async::Task<std::optional<bao::Token>> ask_leader(const Sources& sources,
   if (!token) {
     co_return std::nullopt;
   }
-  Words words;
+  const servers::Leader asked{leader.pod, leader.at, token.value()};
   async::TaskGroup group(sources.context);
-  co_await group.close_after(ask_words(sources, group, leader.at, token.value(), needs, words));
-  if (words.configuration && words.configuration->ok()) {
-    answers.raft = servers::raft_view(leader.pod, words.configuration->value(), words.autopilot);
-  }
-  if (words.history && words.history->ok()) {
-    answers.versions_led = (*words.history)->versions;
-  }
-  if (!words.configuration || !words.configuration->ok()) {
+  co_await group.close_after(ask_words(sources, group, asked, needs, answers));
+  if (!answers.raft) {
     memory.token.reset();  // revoked, perhaps: the next turn logs in again
   }
   co_return token.value();
@@ -229,7 +216,7 @@ async::Task<Answers> ask_membership(const Sources& sources,
                                     Endpoints servers,
                                     Memory& memory) {
   Needs needs;
-  needs.servers = needs.wishes = true;
+  needs.servers = true;
   co_return co_await ask_needs(
       sources, std::move(cluster), std::move(record), needs, std::move(servers), memory);
 }

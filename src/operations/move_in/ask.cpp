@@ -12,6 +12,7 @@
 #include "baokeeper/resources/old_servers.hpp"
 #include "baokeeper/resources/reachability.hpp"
 #include "baokeeper/servers/inventory.hpp"
+#include "baokeeper/servers/raft.hpp"
 #include "baokeeper/servers/read.hpp"
 
 #include <fmt/format.h>
@@ -125,9 +126,8 @@ async::Task<void> ask_leader(async::Clock& clock,
                              bao::Token token,
                              bool ours,
                              Observation& seen) {
-  const async::TimePoint deadline = clock.now() + servers::kPatience;
-  auto configuration = co_await async::with_deadline<bao::RaftConfiguration>(
-      clock, deadline, bao.raft_configuration(at, token));
+  const servers::Leader leader{{}, std::move(at), std::move(token)};
+  auto configuration = co_await servers::read_raft(clock, bao, leader, servers::kPatience);
   if (!configuration) {
     const bool refused =
         configuration.is(ErrorKind::Forbidden) || configuration.is(ErrorKind::Unauthorized);
@@ -141,17 +141,10 @@ async::Task<void> ask_leader(async::Clock& clock,
     }
     co_return;
   }
-  // Without a quorum a server shows a copy of its own, which names nobody.
-  const auto* leading = configuration->leader();
-  const auto ids = our_ids(seen);
-  const bool mistaken = !seen.ours.pods.empty() && leading != nullptr &&
-                        (std::ranges::count(ids, leading->node_id) > 0) != ours;
-  if (leading == nullptr || mistaken) {
-    co_return;
+  const bool names_ours = std::ranges::count(our_ids(seen), configuration->read_from) > 0;
+  if (seen.ours.pods.empty() || names_ours == ours) {
+    seen.raft = std::move(configuration).value();
   }
-  seen.raft = std::move(configuration).value();
-  seen.autopilot = answer_of(co_await async::with_deadline<bao::AutopilotState>(
-      clock, deadline, bao.autopilot_state(std::move(at), std::move(token))));
 }
 
 async::Task<void> ask_before(bao::Client& bao,
@@ -224,16 +217,8 @@ Endpoints endpoints_of(const Services& services,
   const auto from = api::move_from(cluster);
   for (std::size_t index = 0; from && !memory.secrets_trouble && index < from->addresses.size();
        ++index) {
-    const auto address = api::parse_server_address(from->addresses[index]);
-    if (address) {
-      bao::Endpoint at;
-      at.address = address->host;
-      at.port = address->port;
-      at.tls = address->tls;
-      at.server_name = text_at(cluster.spec, schema::kSpec.moveFrom.tlsServerName);
-      at.ca_pem = memory.old_ca;
-      at.cluster = cluster.key.text() + " (old)";
-      found.old.emplace(static_cast<int>(index), std::move(at));
+    if (auto at = servers::old_endpoint_of(cluster, from->addresses[index], memory.old_ca)) {
+      found.old.emplace(static_cast<int>(index), std::move(*at));
     }
   }
   return found;

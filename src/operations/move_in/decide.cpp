@@ -57,8 +57,7 @@ std::optional<Step> decide_behind(const Observation& seen) {
       return wait(trouble->reason, trouble->message);
     }
     const std::string id = seen.ours.pod_name(ordinal);
-    const auto healthy = [&](const auto& server) { return server.id == id && server.healthy; };
-    if (!seen.autopilot || std::ranges::none_of(seen.autopilot->servers, healthy)) {
+    if (const auto* peer = peer_of(seen, id); peer == nullptr || peer->healthy != true) {
       return wait("GreenNotSynced",
                   fmt::format("The leader does not call {0} healthy yet. If this lasts, {0} does "
                               "not reach the old servers by the names that Raft has for them, on "

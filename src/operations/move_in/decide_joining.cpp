@@ -199,20 +199,14 @@ std::optional<Step> decide_lost_volume(const MoveInStatus& status, const Observa
   if (!leader || data_has_our_seal(status, seen)) {
     return std::nullopt;
   }
-  const bool awaits_votes = status.phase >= BlueGreenPhase::Promoting && !leader->ours;
-  for (const auto& [ordinal, pod] : seen.ours.pods) {
-    const auto server = seen.ours.servers.find(ordinal);
-    const bool is_empty =
-        server != seen.ours.servers.end() && server->second.answered && !server->second.initialized;
-    const bool is_held = awaits_votes && pod.waits_for_name;
-    if (is_held || (is_empty && status.own_seal_since)) {
+  for (const auto& [ordinal, server] : seen.ours.servers) {
+    if (server.answered && !server.initialized && status.own_seal_since) {
       return wait(kVolumeLost,
-                  fmt::format("{} has lost its volume, and cannot join {}. The old servers have "
-                              "all data. Set spec.upgrade.requests.rollback to a new value, then "
-                              "begin again with requests.retry.",
-                              pod.name,
-                              is_held ? "while the votes move"
-                                      : "the old servers, because it has its own seal by now"));
+                  fmt::format("{} has lost its volume, and cannot join the old servers, because it "
+                              "has its own seal by now. The old servers have all data. Set "
+                              "spec.upgrade.requests.rollback to a new value, then begin again "
+                              "with requests.retry.",
+                              seen.ours.pod_name(ordinal)));
     }
   }
   return std::nullopt;

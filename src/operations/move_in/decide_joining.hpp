@@ -37,8 +37,7 @@ inline constexpr Reason kVolumeLost = "MoveVolumeLost";
 std::optional<Step> decide_versions(const api::MoveInStatus& status, const Observation& seen);
 
 /// A server joins only servers with its own kind of seal. So one that loses its volume between the
-/// restart with its own seal and the first new leader never gets the data again. Nor does one that
-/// loses it while the votes move, because an empty server must not start where it may have a vote.
+/// restart with its own seal and the first new leader never gets the data again.
 std::optional<Step> decide_lost_volume(const api::MoveInStatus& status, const Observation& seen);
 
 }  // namespace baokeeper::operations::move_in

@@ -62,10 +62,9 @@ void answer(Record& record, const Observation& seen, const Step& step) {
 }
 
 void note_leader(MoveInStatus& status, const Observation& seen) {
-  const auto* leader = seen.raft ? seen.raft->leader() : nullptr;
-  if (leader != nullptr && status.leader != leader->node_id) {
+  if (seen.raft && status.leader != seen.raft->read_from) {
     status.elections += status.leader.empty() ? 0 : 1;
-    status.leader = leader->node_id;
+    status.leader = seen.raft->read_from;
   }
   if (data_has_our_seal(status, seen)) {
     status.way_back = api::WayBack::Closed;

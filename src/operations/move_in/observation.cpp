@@ -81,11 +81,11 @@ std::vector<std::string> our_ids(const Observation& seen) {
   return ids;
 }
 
-std::vector<bao::RaftServer> old_peers(const Observation& seen) {
-  std::vector<bao::RaftServer> peers;
+std::vector<servers::Peer> old_peers(const Observation& seen) {
+  std::vector<servers::Peer> peers;
   const auto ours = our_ids(seen);
-  for (const auto& peer : seen.raft ? seen.raft->servers : std::vector<bao::RaftServer>()) {
-    if (std::ranges::count(ours, peer.node_id) == 0) {
+  for (const auto& peer : seen.raft ? seen.raft->peers : std::vector<servers::Peer>()) {
+    if (std::ranges::count(ours, peer.name) == 0) {
       peers.push_back(peer);
     }
   }
@@ -97,7 +97,7 @@ std::vector<api::OldServer> matched(const Observation& seen) {
   const auto peers = old_peers(seen);
   for (const OldView& old : seen.old) {
     const auto dialled = api::parse_server_address(old.address);
-    std::vector<const bao::RaftServer*> fitting;
+    std::vector<const baokeeper::servers::Peer*> fitting;
     for (const auto& peer : peers) {
       if (dialled && is_same_host(parse_peer_address(peer.address).host, dialled->host)) {
         fitting.push_back(&peer);
@@ -109,32 +109,26 @@ std::vector<api::OldServer> matched(const Observation& seen) {
       });
     }
     const auto* found = fitting.size() == 1 ? fitting.front() : nullptr;
-    servers.push_back({found == nullptr ? std::string() : found->node_id,
+    servers.push_back({found == nullptr ? std::string() : found->name,
                        old.address,
                        found == nullptr ? std::string() : found->address});
   }
   return servers;
 }
 
-const bao::RaftServer* peer_of(const Observation& seen, const std::string& id) {
-  return seen.raft ? seen.raft->find(id) : nullptr;
+const servers::Peer* peer_of(const Observation& seen, const std::string& id) {
+  return servers::find_peer(seen.raft, id);
 }
 
 bool any_listed(const Observation& seen, bool ours) {
-  return seen.raft && std::ranges::any_of(seen.raft->servers, [&](const auto& peer) {
-           return is_ours(seen, peer.node_id) == ours;
+  return seen.raft && std::ranges::any_of(seen.raft->peers, [&](const auto& peer) {
+           return is_ours(seen, peer.name) == ours;
          });
 }
 
 bool is_vote_due(const Observation& seen, const std::string& id) {
   const auto* peer = peer_of(seen, id);
-  if (peer == nullptr) {
-    return false;
-  }
-  const auto wished = [&](const bao::AutopilotServer& server) {
-    return server.id == id && server.wanted == "voter";
-  };
-  return peer->voter || (seen.autopilot && std::ranges::any_of(seen.autopilot->servers, wished));
+  return peer != nullptr && is_vote_due(*peer);
 }
 
 bool all_ours_vote(const Observation& seen) {
@@ -145,8 +139,8 @@ bool all_ours_vote(const Observation& seen) {
 }
 
 bool any_votes(const Observation& seen, bool ours) {
-  return seen.raft && std::ranges::any_of(seen.raft->servers, [&](const auto& peer) {
-           return peer.voter && is_ours(seen, peer.node_id) == ours;
+  return seen.raft && std::ranges::any_of(seen.raft->peers, [&](const auto& peer) {
+           return peer.voter && is_ours(seen, peer.name) == ours;
          });
 }
 

@@ -75,9 +75,8 @@ struct Observation {
   std::optional<Trouble> secrets;  // a Secret that spec.moveFrom names cannot be used
   std::optional<Trouble> token;    // the server that leads refuses it
   ServerSet ours;
-  std::vector<OldView> old;                    // in the order of spec
-  std::optional<bao::RaftConfiguration> raft;  // read from the one server that leads
-  std::optional<bao::AutopilotState> autopilot;
+  std::vector<OldView> old;               // in the order of spec
+  std::optional<servers::RaftView> raft;  // read from the one server that leads
   BeforeMove before;
   KeysView keys;              // of people who open the old servers by hand
   bool keys_refused = false;  // these, as they are now
@@ -104,10 +103,10 @@ int size_of(const Observation& seen);
 /// Names of our pods, which are their ids in Raft.
 std::vector<std::string> our_ids(const Observation& seen);
 /// Peers that are none of ours.
-std::vector<bao::RaftServer> old_peers(const Observation& seen);
+std::vector<servers::Peer> old_peers(const Observation& seen);
 
 /// What Raft says of a server by its id. Null: not listed.
-const bao::RaftServer* peer_of(const Observation& seen, const std::string& id);
+const servers::Peer* peer_of(const Observation& seen, const std::string& id);
 /// Whether Raft lists any of our servers, or any other.
 bool any_listed(const Observation& seen, bool ours);
 bool any_votes(const Observation& seen, bool ours);

@@ -70,18 +70,14 @@ job::PeerInputs inputs_of(const Record& record,
 /// It has no data yet, and does not end when it is asked to.
 async::Task<Outcome> restart_server(const Services& services,
                                     std::shared_ptr<const api::Cluster> cluster,
-                                    ServerSet ours,
-                                    int ordinal) {
-  const auto pod = ours.pods.find(ordinal);
-  if (pod == ours.pods.end()) {
-    co_return Outcome{};
-  }
+                                    servers::PodView pod,
+                                    servers::Quorum quorum) {
+  const kube::Ref ref{kube::kPods, {cluster->key.namespace_, pod.name}};
   kube::DeleteOptions options;
-  options.uid = pod->second.uid;
+  options.uid = pod.uid;
   options.grace_seconds = 1;
-  const auto gone = co_await remove_if_there(
-      services, {kube::kPods, {cluster->key.namespace_, pod->second.name}}, std::move(options));
-  co_return gone ? Outcome{} : outcome_of(gone.error());
+  const auto verdict = may(std::move(quorum), servers::Change::Restart, pod.name);
+  co_return co_await take_down(services, cluster, verdict, ref, std::move(options));
 }
 
 async::Task<Outcome> move_peers(const Services& services, job::PeerInputs inputs) {
@@ -103,6 +99,7 @@ async::Task<Outcome> perform(const Services& services,
                              Observation seen,
                              Endpoints servers,
                              Memory& memory) {
+  const auto quorum = servers::quorum_of({&seen.ours}, seen.raft);
   switch (step.act) {
     case Act::MakeCommit:
       co_return co_await make_commit(services, std::move(seen), std::move(servers), memory);
@@ -111,17 +108,16 @@ async::Task<Outcome> perform(const Services& services,
       co_return co_await move_peers(services, std::move(inputs));
     }
     case Act::DeleteWorkload:
-      co_return co_await remove_workload(services, *cluster, {});
+      co_return co_await remove_workload(services, *cluster, {}, quorum);
     case Act::DeleteVolumes: {
       const int replicas = seen.ours.claims.empty() ? 0 : seen.ours.claims.rbegin()->first + 1;
-      co_return co_await remove_volumes(services, *cluster, {}, replicas);
+      co_return co_await remove_volumes(services, *cluster, {}, replicas, quorum);
     }
     case Act::OpenServers:
       co_return co_await open_servers(
           services, std::move(cluster), std::move(seen), std::move(servers.ours), memory);
     case Act::RestartServer:
-      co_return co_await restart_server(
-          services, std::move(cluster), std::move(seen.ours), step.ordinal);
+      co_return co_await restart_server(services, cluster, seen.ours.pods.at(step.ordinal), quorum);
     case Act::AcquireLock:  // the turn takes it
     case Act::ReleaseLock:
       break;

@@ -221,19 +221,19 @@ Finding check_names(const Observation& seen) {
     return {Unknown, "The Raft configuration is not known."};
   }
   const auto ours = our_ids(seen);
-  for (const auto& peer : seen.raft->servers) {
-    if (std::ranges::count(ours, peer.node_id) > 0) {
+  for (const auto& peer : seen.raft->peers) {
+    if (std::ranges::count(ours, peer.name) > 0) {
       return {Refused,
               fmt::format("The old servers have one that is called {} in Raft, as a new one would "
                           "be. Give this OpenBaoCluster another name.",
-                          peer.node_id)};
+                          peer.name)};
     }
   }
   const auto servers = matched(seen);
   for (const auto& server : servers) {
     if (server.id.empty()) {
       std::vector<std::string> listed;
-      for (const auto& peer : seen.raft->servers) {
+      for (const auto& peer : seen.raft->peers) {
         listed.push_back(peer.address);
       }
       return {Refused,
@@ -243,12 +243,12 @@ Finding check_names(const Observation& seen) {
                           fmt::join(listed, ", "))};
     }
   }
-  for (const auto& peer : seen.raft->servers) {
-    if (std::ranges::find(servers, peer.node_id, &api::OldServer::id) == servers.end()) {
+  for (const auto& peer : seen.raft->peers) {
+    if (std::ranges::find(servers, peer.name, &api::OldServer::id) == servers.end()) {
       return {Refused,
               fmt::format("Raft lists {} at {}, and spec.moveFrom.addresses does not name it. Add "
                           "its API address, or take it out of Raft.",
-                          peer.node_id,
+                          peer.name,
                           peer.address)};
     }
   }
@@ -283,15 +283,15 @@ Finding check_free(const Observation& seen) {
 }
 
 Finding check_autopilot(const Observation& seen) {
-  if (!seen.autopilot) {
+  if (!seen.raft || !seen.raft->autopilot) {
     return {Unknown, "The state of autopilot could not be read from the server that leads."};
   }
-  for (const auto& server : seen.autopilot->servers) {
-    if (!server.healthy) {
+  for (const auto& peer : seen.raft->peers) {
+    if (peer.healthy == false) {
       return {Refused,
               fmt::format(
                   "The old leader calls {} unhealthy. Bring it back first, or take it out of Raft.",
-                  server.id)};
+                  peer.name)};
     }
   }
   return {};

@@ -10,6 +10,7 @@
 #include "observe.hpp"
 
 #include "baokeeper/servers/judge.hpp"
+#include "baokeeper/servers/quorum.hpp"
 #include "baokeeper/servers/read.hpp"
 
 #include <fmt/format.h>
@@ -79,16 +80,9 @@ async::Task<void> RecoveryTurn::ask(servers::ServerSet set, bool serves) {
 }
 
 async::Task<void> RecoveryTurn::count_voters(bao::Endpoint leader) {
-  auto token = co_await servers::token_for(services_, cluster_, leader, memory_);
-  Result<bao::RaftConfiguration> raft = bao::RaftConfiguration{};
-  if (token) {
-    raft = co_await services_.bao.raft_configuration(std::move(leader), std::move(token).value());
-  } else {
-    raft = token.error();
-  }
+  const auto raft = co_await servers::raft_now(services_, cluster_, std::move(leader), memory_);
   if (raft) {
-    seen_.voters =
-        static_cast<int>(std::ranges::count(raft->servers, true, &bao::RaftServer::voter));
+    seen_.voters = static_cast<int>(std::ranges::count(raft->peers, true, &servers::Peer::voter));
   } else if (is_transient(raft.error().kind)) {
     seen_.voters = 0;
   }
@@ -157,6 +151,9 @@ async::Task<Outcome> RecoveryTurn::delete_targets() {
     if (target.ref.resource == kube::kPods) {
       options.grace_seconds = 0;
     }
+    options.permit =
+        servers::vouch<servers::Ground::Disposed>(servers::Change::Retire, target.ref.key.name)
+            .server();
     const auto gone = co_await remove_if_there(services_, target.ref, std::move(options));
     if (!gone && !gone.is(ErrorKind::Conflict)) {
       co_return outcome_of(gone.error());

@@ -12,6 +12,7 @@
 #include "baokeeper/resources/isolation.hpp"
 #include "baokeeper/resources/rehearsal.hpp"
 #include "baokeeper/resources/secret_reader.hpp"
+#include "baokeeper/servers/quorum.hpp"
 #include "baokeeper/servers/read.hpp"
 
 namespace baokeeper::operations::rehearsal {
@@ -121,6 +122,8 @@ async::Task<Outcome> create_examiner(const Services& services,
 async::Task<Outcome> restart_copy(const Services& services, servers::PodView pod) {
   kube::DeleteOptions options;
   options.uid = pod.uid;
+  options.permit =
+      servers::vouch<servers::Ground::Unused>(servers::Change::Restart, pod.name).server();
   kube::Ref ref{kube::kPods, {pod.ns, pod.name}};
   co_return outcome_of(co_await remove_if_there(services, std::move(ref), std::move(options)));
 }

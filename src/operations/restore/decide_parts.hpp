@@ -64,9 +64,11 @@ Step report(Reason reason, std::string message);
 /// The restored data is there, and a server's setup fails on it. `why`: servers/judge.hpp.
 Step report_cannot_lead(const std::string& why);
 Step refuse(const api::FieldProblem& problem);
-/// Its pod is deleted, and the StatefulSet makes another one.
-Step restart(const Server& server, Reason reason, std::string why);
-
+/// Its pod is deleted, and the StatefulSet makes another one; or what the gate waits for.
+Step restart(const Observation& seen,
+             const Server& server,
+             const servers::Outages& outages,
+             std::string why);
 /// Servers that serve and say that they lead.
 std::ptrdiff_t leaders(const Observation& seen);
 /// The servers have got the data of another cluster: until all are restarted together. Nothing:

@@ -5,6 +5,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/servers/judge.hpp"
+#include "baokeeper/servers/read.hpp"
 
 #include <fmt/format.h>
 
@@ -20,24 +21,25 @@ Step decide_sealed(const Observation& seen, const Server& server, bool restarts)
                                             [](const Server& other) { return other.is_there(); });
   if (restarts && leaders(seen) == 1 && others_are_there && server.sealed_for >= kSealedPatience) {
     return restart(
+        seen,
         server,
-        "Restarting",
+        {},
         fmt::format("{} stays sealed after the restore, so it is restarted.", server.name));
   }
   return report("VoterHealthUnavailable", fmt::format("{} is sealed.", server.name));
 }
 
-/// Only after the hold is over, because the workload pass promotes and lets servers join. A resumed
-/// restore keeps its hold to the end, so it leaves the votes to the cluster's condition Ready.
+/// Only after the hold is over, because the workload pass promotes and lets servers join.
 Step decide_membership(const Observation& seen) {
   for (const auto& server : seen.servers) {
-    if (!server.in_raft) {
+    const servers::Peer* peer = servers::find_peer(seen.peers, server.name);
+    if (peer == nullptr && !seen.peers.empty()) {
       return report("MembershipChanged",
                     fmt::format("{0} is not in Raft. If that lasts, delete PersistentVolumeClaim "
                                 "data-{0} and the pod: the server joins the others again.",
                                 server.name));
     }
-    if (server.voter == false) {
+    if (peer != nullptr && !peer->voter) {
       return report("VoterHealthUnavailable",
                     fmt::format("{0} does not vote, because the snapshot lists it as a non-voter. "
                                 "The operator promotes it. If the cluster's condition Degraded "
@@ -56,11 +58,31 @@ std::ptrdiff_t leaders(const Observation& seen) {
   });
 }
 
-Step restart(const Server& server, Reason reason, std::string why) {
+Step restart(const Observation& seen,
+             const Server& server,
+             const servers::Outages& outages,
+             std::string why) {
+  constexpr std::chrono::seconds kTimeToAnswer{30};
+  servers::ServerSet set{.name = server.name.substr(0, server.name.rfind('-'))};
+  for (const Server& one : seen.servers) {
+    const int ordinal = servers::ordinal_of(one.name, set.name).value_or(0);
+    set.pods[ordinal] = one;
+    set.servers[ordinal] = one;
+  }
+  servers::Quorum quorum = servers::quorum_of({&set}, seen.peers);
+  quorum.wanted = static_cast<int>(seen.servers.size());
+  if (seen.login == Login::Missing || (seen.peers.empty() && seen.login_failing >= kTimeToAnswer)) {
+    assume_votes(quorum, {&set});
+  }
+  quorum.member(server.name).can_unseal = servers::known(!seen.seal_fails);
+  servers::Verdict verdict = may(quorum, servers::Change::Restart, server.name, outages);
+  if (!verdict.permit) {
+    return report("WaitingForPod", fmt::format("{} is next. {}", server.name, verdict.message));
+  }
   Step made = act(Act::RestartServer, Change::Report);
-  made.reason = std::move(reason);
+  made.reason = "Restarting";
   made.message = std::move(why);
-  made.pod = server.name;
+  made.permit = std::move(verdict.permit);
   made.pod_uid = server.uid;
   return made;
 }

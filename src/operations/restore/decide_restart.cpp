@@ -103,23 +103,16 @@ std::optional<Step> restart_next(const api::Restore& restore, const Observation&
   if (next == nullptr) {
     return std::nullopt;
   }
+  using enum servers::Ground;
   return restart(
+      seen,
       *next,
-      "Restarting",
+      together ? servers::Outages{OtherData} : servers::Outages{TooFewServers, NoService},
       fmt::format(
           "{} of {} servers were restarted; {} is next.", done, seen.servers.size(), next->name));
 }
 
 Step decide_resume(const api::Restore& restore, const Observation& seen) {
-  const auto empty = std::ranges::find(seen.servers, true, &Server::waits_for_name);
-  if (empty != seen.servers.end()) {
-    return report("RecoveryBlocked",
-                  fmt::format("{} has lost its volume, and cannot join while the restore holds the "
-                              "cluster. Use Abandon instead of Resume, and set spec.paused to "
-                              "false. When the cluster is Ready, restart its servers with a new "
-                              "spec.runtime.restartAt.",
-                              empty->name));
-  }
   if (auto next = restart_next(restore, seen)) {
     return *next;
   }

@@ -118,13 +118,15 @@ bool took_the_snapshot(const api::Restore& restore, const Server& server) {
 
 /// OpenBao seals itself whenever it cannot set up the restored data, as when an audit file does
 /// not open at the first try, and never unseals again. So the key is blamed only after a restart.
-Step decide_sealed(const api::Restore& restore, const Server& server) {
+Step decide_sealed(const api::Restore& restore, const Observation& seen) {
+  const Server& server = seen.servers.front();
   const bool is_first = took_the_snapshot(restore, server);
   if (server.sealed_for < (is_first ? kSealedPatience : kSealedForGood)) {
     return report("VoterHealthUnavailable", fmt::format("{} is sealed.", server.name));
   }
-  return is_first ? restart(server,
-                            "Restarting",
+  return is_first ? restart(seen,
+                            server,
+                            {servers::Ground::TooFewServers},
                             fmt::format("{} stays sealed after the restore, so it is restarted.",
                                         server.name))
                   : target_of_another_seal(restore, true);
@@ -140,7 +142,7 @@ Step decide_restored_server(const api::Restore& restore, const Observation& seen
     return report_silent(server);
   }
   if (server.sealed) {
-    return decide_sealed(restore, server);
+    return decide_sealed(restore, seen);
   }
   if (const auto why = servers::why_it_cannot_lead(server, server);
       !server.setup_error.empty() && !why.empty()) {
@@ -231,8 +233,9 @@ Step decide_arrival(const api::Restore& restore, const Observation& seen) {
   // snapshot's, and the two refuse each other ("tls: unrecognized name") for up to a day. A restart
   // reads them.
   if (!restore.disposable() && took_the_snapshot(restore, seen.servers.front())) {
-    return restart(seen.servers.front(),
-                   "Restarting",
+    return restart(seen,
+                   seen.servers.front(),
+                   {servers::Ground::TooFewServers},
                    fmt::format("{} serves the restored data, and is restarted once, so that other "
                                "servers can join it.",
                                seen.servers.front().name));

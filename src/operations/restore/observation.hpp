@@ -30,8 +30,6 @@ struct Server : servers::PodView, servers::ServerView {
   std::string stateful_set_uid;
   std::chrono::seconds sealed_for{0};   // as far as this process has seen
   std::chrono::seconds serving_for{0};  // likewise
-  std::optional<bool> voter;            // in the leader's Raft configuration, where it was read
-  bool in_raft = true;                  // false: that configuration does not have it
 
   bool is_there() const { return running && !deleting && answered; }
   bool is_lost() const { return servers::lacks_node(*this) && !answered; }
@@ -112,6 +110,8 @@ struct Observation {
   std::string cannot_lead{};  // why the server that got the snapshot does not lead; may be empty
   // Asked only after the end of the Job.
   std::vector<Server> servers;            // those that there should be, by ordinal
+  std::vector<servers::Peer> peers;       // empty: the leader has not listed them
+  bool seal_fails = false;                // tested only before a restart
   Login login = Login::Unasked;           //
   std::string login_error;                // a sentence without secrets
   std::chrono::seconds login_failing{0};  // as far as this process has seen

@@ -1,6 +1,7 @@
 #include "observe.hpp"
 
 #include "../job/pod_trouble.hpp"
+#include "../membership.hpp"
 #include "isolation.hpp"
 #include "reader/reader.hpp"
 #include "volume_history.hpp"
@@ -12,6 +13,7 @@
 #include "baokeeper/resources/restore_job.hpp"
 #include "baokeeper/servers/circumstances.hpp"
 #include "baokeeper/servers/judge.hpp"
+#include "baokeeper/servers/quorum.hpp"
 #include "baokeeper/servers/read.hpp"
 
 #include <algorithm>
@@ -70,15 +72,6 @@ std::chrono::seconds since(std::optional<async::TimePoint> when, async::TimePoin
               : std::chrono::seconds{0};
 }
 
-/// How far the leader has come; 0 where none answers.
-std::uint64_t front_of(const Membership& answers) {
-  std::uint64_t front = 0;
-  for (const auto& [ordinal, server] : answers.servers) {
-    front = server.answered && server.active ? std::max(front, server.applied_index) : front;
-  }
-  return front;
-}
-
 bool follows(const Server& server,
              const Membership& answers,
              Memory& memory,
@@ -91,9 +84,10 @@ bool follows(const Server& server,
   const auto serving = memory.serving_since.try_emplace(start, now).first->second;
   auto& commits = memory.access.commits;
   const bool can_commit = answers.login && answers.login->ok && answers.raft;
-  const std::uint64_t front = front_of(answers);
-  if (!can_commit && front != 0 && now - serving >= kServingProof) {
-    commits.try_emplace(start, front);  // somebody else's commit will do
+  const auto leader = only_leader(answers.servers);
+  if (!can_commit && leader && now - serving >= kServingProof) {
+    commits.try_emplace(
+        start, answers.servers.at(*leader).applied_index);  // somebody else's commit will do
   }
   const auto commit = commits.find(start);
   return commit != commits.end() && server.applied_index >= commit->second;
@@ -120,7 +114,7 @@ std::string server_away(const kube::Store& store, const api::Cluster& cluster) {
       away = api::pod_name(cluster, ordinal);
     }
   }
-  return servers::is_majority(ready, replicas) ? away : std::string();
+  return ready >= servers::majority_of(replicas) ? away : std::string();
 }
 
 void observe_restarts(const kube::Store& store, const api::Cluster& cluster, Observation& seen) {
@@ -310,11 +304,6 @@ void observe_servers(const kube::Store& store,
       static_cast<servers::ServerView&>(server) = answer->second;
     }
     server.stateful_set_uid = set == nullptr ? std::string() : std::string(set->uid());
-    if (answers.raft) {
-      const auto* peer = servers::find_peer(answers.raft->peers, server.name);
-      server.voter = peer != nullptr && peer->voter;
-      server.in_raft = peer != nullptr;
-    }
     server.following = pod != pods.end() && follows(server, answers, memory, now);
     if (const auto serving = memory.serving_since.find(server.start());
         serving != memory.serving_since.end()) {
@@ -326,6 +315,7 @@ void observe_servers(const kube::Store& store,
         sealed == memory.sealed_since.end() ? std::chrono::seconds{0} : since(sealed->second, now);
     seen.servers.push_back(std::move(server));
   }
+  seen.peers = answers.raft.value_or(servers::RaftView()).peers;
   seen.login = login_of(answers);
   seen.login_error = answers.login && !answers.login->ok ? answers.login->error
                                                          : "it may not read the Raft configuration";

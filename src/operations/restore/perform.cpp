@@ -2,6 +2,7 @@
 
 #include "../job/make_once.hpp"
 #include "../job/meet_quota.hpp"
+#include "../removal.hpp"
 #include "decide.hpp"
 #include "isolation.hpp"
 #include "perform_target.hpp"
@@ -191,11 +192,12 @@ async::Task<Outcome> delete_job(const Services& services, RestorePtr restore, st
   co_return gone;
 }
 
-async::Task<Outcome> restart_server(const Services& services, RestorePtr restore, Step step) {
-  kube::Ref ref{kube::kPods, {restore->key.namespace_, step.pod}};
+async::Task<Outcome> restart_server(const Services& services, ClusterPtr cluster, Step step) {
+  const servers::Verdict verdict{step.permit};
+  const kube::Ref ref{kube::kPods, {cluster->key.namespace_, step.permit.value().server()}};
   kube::DeleteOptions options;
   options.uid = step.pod_uid;
-  auto gone = co_await remove(services, std::move(ref), std::move(options));
+  auto gone = co_await take_down(services, cluster, verdict, ref, std::move(options));
   // Of another UID it has been restarted already.
   co_return gone.kind == Outcome::Kind::Failed ? Outcome{} : gone;
 }
@@ -270,7 +272,7 @@ async::Task<Outcome> perform(const Services& services,
       break;
     }
     case Act::RestartServer:
-      outcome = co_await restart_server(services, std::move(restore), std::move(step));
+      outcome = co_await restart_server(services, std::move(cluster), std::move(step));
       break;
   }
   co_return outcome;

@@ -7,6 +7,7 @@
 #include "baokeeper/api/one_secret/copy.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/resources/restore_target.hpp"
+#include "baokeeper/servers/quorum.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
 namespace baokeeper::operations::restore {
@@ -26,6 +27,8 @@ async::Task<Outcome> read_taken(const Services& services, kube::Ref ref) {
 
 async::Task<Outcome> remove(const Services& services, kube::Ref ref, std::string uid) {
   kube::DeleteOptions options;
+  options.permit =
+      servers::vouch<servers::Ground::Disposed>(servers::Change::Retire, ref.key.name).server();
   options.propagation = "Background";
   options.uid = std::move(uid);
   const auto gone = co_await remove_if_there(services, std::move(ref), std::move(options));

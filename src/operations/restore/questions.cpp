@@ -86,34 +86,18 @@ async::Task<void> measure_followers(const servers::Sources& sources,
                                     servers::Endpoints servers,
                                     const Membership& answers,
                                     Memory& memory) {
-  if (!answers.raft) {
-    co_return;
-  }
-  std::vector<std::string> unmeasured;
-  bao::Endpoint leader;
-  bool led = false;
-  for (const auto& [ordinal, pod] :
-       servers::pods_of(store, cluster->key, api::stateful_set_name(*cluster))) {
-    const auto answer = answers.servers.find(ordinal);
-    if (answer == answers.servers.end() || !answer->second.answered || answer->second.sealed) {
-      continue;
-    }
-    if (!memory.access.commits.contains(pod.start())) {
-      unmeasured.push_back(pod.start());
-    }
-    if (answer->second.active && servers.contains(ordinal)) {
-      leader = servers.at(ordinal);
-      led = true;
-    }
-  }
-  if (!led || unmeasured.empty()) {
-    co_return;
-  }
-  const auto index =
-      co_await servers::commit_now(sources, std::move(cluster), std::move(leader), memory.access);
-  if (index) {
-    for (const auto& start : unmeasured) {
-      memory.access.commits[start] = *index;
+  servers::ServerSet set;
+  set.pods = servers::pods_of(store, cluster->key, api::stateful_set_name(*cluster));
+  std::erase_if(set.pods, [&answers, &memory](const auto& entry) {
+    const auto answer = answers.servers.find(entry.first);
+    return answer == answers.servers.end() || !answer->second.answered || answer->second.sealed ||
+           memory.access.commits.contains(entry.second.start());
+  });
+  const auto leader = only_leader(answers.servers);
+  if (answers.raft && leader && !set.pods.empty()) {
+    const auto index = co_await commit_now(sources, cluster, servers.at(*leader), memory.access);
+    if (index) {
+      memory.access.note_commit(set, *index);
     }
   }
 }

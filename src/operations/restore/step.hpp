@@ -5,6 +5,7 @@
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/base/enum_names.hpp"
 #include "baokeeper/base/reason.hpp"
+#include "baokeeper/servers/quorum.hpp"
 
 #include <optional>
 #include <string>
@@ -27,7 +28,7 @@ BOOST_DEFINE_ENUM_CLASS(
     GrantAccess,   // the note on the data PVCs; account, Role and binding of the Job
     CreateJob,
     DeleteJob,      // with its pods
-    RestartServer,  // delete `pod`, if it still is the one with `pod_uid`
+    RestartServer,  // delete the pod of `permit`, if it still is the one with `pod_uid`
     Unhold,
     PauseAndUnhold,  // in one write: nothing may begin to manage the cluster in between
     ReleaseLock,
@@ -68,8 +69,8 @@ struct Step {
   Reason reason;
   std::string message;  // a sentence
   std::optional<WallTime> until;
-  bool by_force = false;  // TakeLock: from whoever holds it
-  std::string pod;        // RestartServer
+  bool by_force = false;                    // TakeLock: from whoever holds it
+  std::optional<servers::Permit> permit{};  // RestartServer
   std::string pod_uid;
   std::optional<api::ExecutionResult> result;  // Observe
   std::vector<api::RestartedPod> pods;         // BeginRestart, BeginResume

@@ -12,6 +12,7 @@
 
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/raft/standby.hpp"
+#include "baokeeper/api/seal.hpp"
 #include "baokeeper/status/workload_status.hpp"
 
 #include <algorithm>
@@ -95,6 +96,7 @@ class RestoreTurn final : public Turn {
 
  private:
   async::Task<void> look_at_servers();
+  async::Task<void> test_seal();
   async::Task<Result<Done>> look_at_cluster();
   bool has_only_begun();
 
@@ -121,6 +123,15 @@ async::Task<void> RestoreTurn::look_at_servers() {
   observe_servers(services_.store, *cluster_, answers, memory_, services_.clock.now(), seen_);
 }
 
+async::Task<void> RestoreTurn::test_seal() {
+  const auto leader = std::ranges::find(seen_.servers, true, &Server::active);
+  if (leader != seen_.servers.end()) {
+    const bao::Endpoint at = servers::endpoint_of(*cluster_, *leader, memory_.access.ca_pem);
+    const auto error = co_await servers::test_seal(services_.clock, services_.bao, at);
+    seen_.seal_fails = !error.value_or("").empty();
+  }
+}
+
 async::Task<Result<Done>> RestoreTurn::look() {
   seen_ = observe(services_.store, *restore_, cluster_.get(), memory_, services_.clock.wall_now());
   if (seen_.cluster && cluster_) {
@@ -137,6 +148,10 @@ async::Task<Result<Done>> RestoreTurn::look() {
     co_await look_at_servers();
   }
   step_ = decide(*restore_, seen_);
+  if (step_.act == Act::RestartServer && !api::has_static_seal(*cluster_)) {
+    co_await test_seal();
+    step_ = decide(*restore_, seen_);
+  }
   if (judges_isolation(*restore_, step_, seen_)) {
     auto asked = co_await ask_isolation(services_.api, restore_, seen_);
     CO_RETURN_IF_ERROR(asked);

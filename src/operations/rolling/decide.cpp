@@ -143,7 +143,7 @@ Step decide(const Record& record, const Observation& seen) {
     return decide_lock(record, seen);
   }
   if (!upgrade.step_down_pod.empty()) {
-    return decide_step_down(record, seen);
+    return through_gate(decide_step_down(record, seen), record, seen);
   }
   if (auto step = decide_retarget(record, seen)) {
     return *step;
@@ -155,7 +155,8 @@ Step decide(const Record& record, const Observation& seen) {
     return note(Note::AcknowledgeRetry, -1, "There is no failed upgrade to try again.");
   }
   const auto phase = upgrade.phase.value_or(UpgradePhase::Preflight);
-  return end_phase_if_overdue(decide_phase(phase, record, seen), row_of(phase), record, seen);
+  Step step = through_gate(decide_phase(phase, record, seen), record, seen);
+  return end_phase_if_overdue(std::move(step), row_of(phase), record, seen);
 }
 
 lock::Claim claim_of(const Record& record, const Observation& seen) {

@@ -4,9 +4,8 @@
 //
 // Guarantees, whatever the record and the observation say: no template changes before the lock is
 // held, nor before the snapshot that spec asks for is stored and was found right; a server is taken
-// down only while all others are Ready, unsealed, voters and following (or, where a minority of the
-// new version leads, while those that are hold the quorum); no step-down of a server that does not
-// lead, and none within 12 s of another.
+// down only with a permit, and when all others are back (unless a minority of the new version
+// leads); no step-down within 12 s of another.
 #pragma once
 
 #include "../record.hpp"

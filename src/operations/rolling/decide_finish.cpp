@@ -126,7 +126,7 @@ Step clean_up(const Record& record, const Observation& seen) {
   const bool late = seen.now >= upgrade.failure->at + kCleanUpTime;
   for (int ordinal = 0; !late && ordinal < upgrade.replicas; ++ordinal) {
     if (upgrade.current_pod == seen.pod_name(ordinal) && is_taken_back(upgrade, ordinal)) {
-      Step step = take_back(record, seen, ordinal);
+      Step step = through_gate(take_back(record, seen, ordinal), record, seen);
       if (step.kind == Step::Kind::Wait) {
         step.until = upgrade.failure->at + kCleanUpTime;
       }

@@ -64,4 +64,8 @@ Step clean_up(const Record& record, const Observation& seen);
 /// take over, so that courtesy only prolongs the danger.
 bool must_hurry(const Record& record, const Observation& seen);
 
+/// `step` with its permit if it takes a server down or lets one step down, or else what it waits
+/// for.
+Step through_gate(Step step, const Record& record, const Observation& seen);
+
 }  // namespace baokeeper::operations::upgrade

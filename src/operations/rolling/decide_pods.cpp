@@ -47,7 +47,7 @@ std::optional<Trouble> not_ready_to_take_over(const Record& record,
   return trouble || !has_target ? trouble : cannot_lead(seen, ordinal);
 }
 
-/// May `target` be taken down? Nothing: yes.
+/// One server at a time: `target` has its turn when all others are back. Nothing: they are.
 std::optional<Step> guard(const Record& record, const Observation& seen, int target) {
   const int replicas = record.upgrade->replicas;
   if (replicas <= 1) {
@@ -82,17 +82,6 @@ std::optional<Step> guard(const Record& record, const Observation& seen, int tar
       return act_on(Act::DeletePod, ordinal, trouble->message);
     }
     return wait(trouble->reason, trouble->message);
-  }
-  const bool target_is_up = !not_up(seen, target);
-  if (target_is_up && !leader_of(seen)) {
-    const Trouble trouble = leader_trouble(seen);
-    return wait(trouble.reason, trouble.message);
-  }
-  // In a hurry servers may be missing; then the rest must do without the target.
-  if (servers_back(seen, replicas, target) <= voters_of(seen, replicas) / 2) {
-    return wait("QuorumLost",
-                fmt::format("Without {} too few servers would be left for the quorum.",
-                            seen.pod_name(target)));
   }
   return std::nullopt;
 }
@@ -176,10 +165,6 @@ Step begin_pod(const Record& record, const Observation& seen, int target) {
     return *held;
   }
   const auto pod = seen.pods.find(target);
-  if (pod != seen.pods.end() && pod->second.ready && seen.seal_failure &&
-      !servers::may_restart(*seen.seal_failure, seen, pod->second)) {
-    return wait("SealNotAnswering", std::string(servers::kWaitsForSeal));
-  }
   if (pod != seen.pods.end() && pod->second.lost_since) {
     return wait("PodNotReady",
                 fmt::format("{} cannot get {} while its node {} does not respond.",
@@ -307,6 +292,43 @@ bool is_updated(const Record& record, const Observation& seen, int ordinal) {
          may_stand_for(pod->second.image, record.upgrade->target_image);
 }
 
+Step through_gate(Step step, const Record& record, const Observation& seen) {
+  using servers::Change;
+  using servers::Ground;
+  const auto is = [&step](Act act) { return step.kind == Step::Kind::Act && step.act == act; };
+  const bool steps_down = is(Act::StepDown) || is(Act::CreateStepDownJob) ||
+                          (step.kind == Step::Kind::Note && step.note == Note::BeginStepDown);
+  const bool restarts = is(Act::DeletePod) || is(Act::PatchPodInPlace) || is(Act::MendImage) ||
+                        (is(Act::LowerPartition) && !is_updated(record, seen, step.ordinal));
+  if (!steps_down && !restarts) {
+    return step;
+  }
+  const api::UpgradeStatus& upgrade = *record.upgrade;
+  const std::string name = seen.pod_name(step.ordinal);
+  servers::Quorum quorum = servers::quorum_of({&seen}, leader_of(seen) ? seen.raft : std::nullopt);
+  const auto pod = seen.pods.find(step.ordinal);
+  if (seen.seal_failure && pod != seen.pods.end() && pod->second.ready) {
+    quorum.member(name).can_unseal =
+        servers::known(may_restart(*seen.seal_failure, seen, pod->second));
+  }
+  quorum.wanted = upgrade.replicas;
+  const auto outages = upgrade.failure ? servers::Outages{Ground::TooFewServers, Ground::NoService}
+                       : upgrade.replicas <= 1 ? servers::Outages{Ground::TooFewServers}
+                                               : servers::Outages{};
+  // A leader steps down only for a restart, so that has to be possible, too.
+  servers::Verdict verdict = may(quorum, Change::Restart, name, outages);
+  if (steps_down && verdict.permit) {
+    verdict = may(quorum, Change::StepDown, name);
+  }
+  for (int ordinal = 0; !verdict.permit && seen.raft && ordinal < upgrade.replicas; ++ordinal) {
+    if (lacks_commit(seen, ordinal)) {
+      return act_on(Act::MakeCommit, ordinal);
+    }
+  }
+  step.permit = std::move(verdict.permit);
+  return step.permit ? step : wait(verdict.reason, verdict.message);
+}
+
 bool must_hurry(const Record& record, const Observation& seen) {
   const auto& upgrade = *record.upgrade;
   const auto leader = leader_of(seen);
@@ -318,8 +340,8 @@ bool must_hurry(const Record& record, const Observation& seen) {
   for (const auto& [ordinal, server] : seen.servers) {
     as_new += server.answered && !is_newer(version, server.version) ? 1 : 0;
   }
-  return strands_standbys(record, seen) ||
-         (is_newer(version, upgrade.from_version) && as_new <= upgrade.replicas / 2);
+  return strands_standbys(record, seen) || (is_newer(version, upgrade.from_version) &&
+                                            as_new < servers::majority_of(upgrade.replicas));
 }
 
 Step decide_pods(const Record& record, const Observation& seen) {
@@ -359,8 +381,7 @@ Step decide_pods(const Record& record, const Observation& seen) {
   // it also keeps a Ready one while another is not, which an upgrade in a hurry does not wait for.
   const bool held_back =
       pod != seen.pods.end() && !pod->second.deleting && must_hurry(record, seen) &&
-      std::ranges::any_of(seen.pods, [](const auto& entry) { return !entry.second.ready; }) &&
-      servers_back(seen, upgrade.replicas, target) > voters_of(seen, upgrade.replicas) / 2;
+      std::ranges::any_of(seen.pods, [](const auto& entry) { return !entry.second.ready; });
   if (pod != seen.pods.end() && (is_broken(seen, target) || held_back) &&
       !contains(upgrade.replaced_pods, target)) {
     return act_on(Act::DeletePod, target, fmt::format("{}{}", name, words_of(pod->second)));

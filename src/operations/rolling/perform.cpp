@@ -2,6 +2,7 @@
 
 #include "../job/make_once.hpp"
 #include "../known_cluster.hpp"
+#include "../removal.hpp"
 #include "../snapshot/make_snapshot_job.hpp"
 #include "../upgrade/commit.hpp"
 
@@ -10,6 +11,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/resources/executor.hpp"
 #include "baokeeper/resources/pod_image.hpp"
+#include "baokeeper/servers/raft.hpp"
 
 namespace baokeeper::operations::upgrade {
 namespace {
@@ -72,13 +74,6 @@ async::Task<Outcome> delete_pull_pods(const Services& services, api::Cluster clu
   co_return Outcome{};
 }
 
-/// The server says itself, now, that it leads.
-async::Task<bool> leads_now(const Services& services, bao::Endpoint at) {
-  const auto health = co_await services.bao.health(at);
-  const auto leader = co_await services.bao.leader(std::move(at));
-  co_return health && health->active() && leader && leader->is_self;
-}
-
 async::Task<Outcome> create_step_down_job(const Services& services,
                                           api::Cluster cluster,
                                           Record record,
@@ -92,8 +87,8 @@ async::Task<Outcome> create_step_down_job(const Services& services,
   if (at == servers.end()) {
     co_return refused("The server does not answer.");
   }
-  const bool leads = co_await leads_now(services, at->second);
-  if (!leads) {
+  const auto answer = co_await servers::ask_server(services.clock, services.bao, at->second);
+  if (!answer.active) {
     co_return refused("The server does not lead any more.");
   }
   const resources::Attempt attempt{record.upgrade->operation_id, record.upgrade->attempt};
@@ -111,22 +106,23 @@ async::Task<Outcome> create_step_down_job(const Services& services,
 async::Task<Outcome> step_down(const Services& services,
                                std::shared_ptr<const api::Cluster> cluster,
                                int ordinal,
+                               servers::Permit permit,
                                Endpoints servers,
                                Memory& memory) {
   const auto at = servers.find(ordinal);
   if (at == servers.end()) {
     co_return failed("The server does not answer.");
   }
-  const bool leads = co_await leads_now(services, at->second);
-  if (!leads) {
+  const auto answer = co_await servers::ask_server(services.clock, services.bao, at->second);
+  if (!answer.active) {
     co_return failed("The server does not lead any more.");
   }
   const auto token = co_await servers::token_for(services, std::move(cluster), at->second, memory);
   if (!token) {
     co_return outcome_of(token.error());
   }
-  const auto done = co_await services.bao.step_down(at->second, token.value());
-  co_return done ? Outcome{} : outcome_of(done.error());
+  const servers::Leader leader{permit.server(), at->second, token.value()};
+  co_return outcome_of(co_await servers::send_change(services.bao, leader, std::move(permit)));
 }
 
 async::Task<Outcome> delete_step_down_job(const Services& services,
@@ -146,7 +142,8 @@ async::Task<Outcome> delete_step_down_job(const Services& services,
 async::Task<Outcome> patch_pod(const Services& services,
                                api::Cluster cluster,
                                Step step,
-                               PodView pod) {
+                               PodView pod,
+                               servers::Permit permit) {
   const kube::Ref ref{kube::kPods, {cluster.key.namespace_, pod.name}};
   // Always with its revision: an apply takes away what an earlier one of ours had and it lacks.
   auto body = resources::with_server_image(
@@ -158,18 +155,8 @@ async::Task<Outcome> patch_pod(const Services& services,
     co_return outcome_of(written.error());
   }
   services.store.write_through(kube::kPods, written.value(), 0);
+  announce_outage(services, cluster, permit);
   co_return Outcome{};
-}
-
-async::Task<Outcome> delete_pod(const Services& services,
-                                api::Cluster cluster,
-                                int ordinal,
-                                std::string uid) {
-  kube::Ref ref{kube::kPods, {cluster.key.namespace_, api::pod_name(cluster, ordinal)}};
-  kube::DeleteOptions options;
-  options.uid = std::move(uid);
-  auto gone = co_await remove(services, std::move(ref), std::move(options));
-  co_return gone;
 }
 
 /// What the API server says itself of everything that a phase may wait for, into the store.
@@ -188,11 +175,6 @@ async::Task<Outcome> look_again(const Services& services,
   }
   memory.looked_again = services.clock.wall_now();  // whoever may not read waits for nothing
   co_return Outcome{};
-}
-
-std::string uid_at(const Observation& seen, int ordinal) {
-  const auto pod = seen.pods.find(ordinal);
-  return pod == seen.pods.end() ? std::string() : pod->second.uid;
 }
 
 }  // namespace
@@ -224,19 +206,31 @@ async::Task<Outcome> perform(const Services& services,
     case Act::DeleteStepDownJob:
       co_return co_await delete_step_down_job(services, *cluster, record);
     case Act::StepDown:
-      co_return co_await step_down(services, cluster, step.ordinal, servers, memory);
+      co_return co_await step_down(
+          services, cluster, step.ordinal, step.permit.value(), servers, memory);
     case Act::MendImage:
     case Act::PatchPodInPlace:
-      co_return co_await patch_pod(services, *cluster, step, seen.pods.at(step.ordinal));
-    case Act::DeletePod:
-      co_return co_await delete_pod(services, *cluster, step.ordinal, uid_at(seen, step.ordinal));
+      co_return co_await patch_pod(
+          services, *cluster, step, seen.pods.at(step.ordinal), step.permit.value());
+    case Act::DeletePod: {
+      const PodView& pod = seen.pods.at(step.ordinal);
+      const kube::Ref ref{kube::kPods, {cluster->key.namespace_, pod.name}};
+      kube::DeleteOptions options;
+      options.uid = pod.uid;
+      const servers::Verdict verdict{step.permit};
+      co_return co_await take_down(services, cluster, verdict, ref, std::move(options));
+    }
+    case Act::LowerPartition:
+      if (step.permit) {
+        announce_outage(services, *cluster, *step.permit);
+      }
+      break;
     case Act::LookAgain:
       co_return co_await look_again(services, *cluster, record, memory);
     case Act::MakeCommit:
       co_return co_await make_commit(services, cluster, seen, servers, memory);
     case Act::AcquireLock:  // the turn takes it
     case Act::AcceptRelease:
-    case Act::LowerPartition:
     case Act::ReleaseLock:
       break;
   }

@@ -8,6 +8,7 @@
 #include "baokeeper/base/enum_names.hpp"
 #include "baokeeper/base/error.hpp"
 #include "baokeeper/base/reason.hpp"
+#include "baokeeper/servers/quorum.hpp"
 
 #include <optional>
 #include <string>
@@ -72,6 +73,8 @@ struct Step {
   std::vector<api::UpgradeCheck> checks;  // of a run of the pre-flight
   std::optional<api::UpgradeMode> mode;   // Advance to Pods
   std::string announce;                   // an Event before the step: a door closes, or we hurry
+
+  std::optional<servers::Permit> permit{};  // of what takes a server down: through_gate()
 
   bool operator==(const Step&) const = default;
 };

@@ -108,40 +108,6 @@ async::Task<void> ask_sites(const Services& services,
   }
 }
 
-async::Task<void> read_raft(const Services& services,
-                            std::shared_ptr<const api::Cluster> cluster,
-                            bao::Endpoint leader,
-                            Memory& memory,
-                            Observation& seen) {
-  const auto token = co_await servers::token_for(services, std::move(cluster), leader, memory);
-  const async::TimePoint deadline = services.clock.now() + servers::kPatience;
-  Result<bao::RaftConfiguration> raft = bao::RaftConfiguration{};
-  if (token) {
-    raft = co_await async::with_deadline<bao::RaftConfiguration>(
-        services.clock, deadline, services.bao.raft_configuration(leader, *token));
-  } else {
-    raft = token.error();
-  }
-  if (!raft) {
-    // A token from before a restore is refused once, and the next login works.
-    const bool had_token = token.ok() && raft.is(ErrorKind::Forbidden);
-    if (had_token) {
-      memory.token.reset();
-    }
-    seen.login_trouble = is_transient(raft.error().kind) ? "" : raft.error().message;
-    co_return;
-  }
-  if (raft->leader() == nullptr) {
-    co_return;  // a copy of its own, which proves nothing
-  }
-  seen.raft = std::move(raft).value();
-  auto state = co_await async::with_deadline<bao::AutopilotState>(
-      services.clock, deadline, services.bao.autopilot_state(std::move(leader), *token));
-  if (state) {
-    seen.autopilot = std::move(state).value();
-  }
-}
-
 /// The lowest index of those that answer; nothing where none does.
 async::Task<std::optional<std::uint64_t>> lowest_index(const Services& services,
                                                        std::vector<bao::Endpoint> ours) {
@@ -284,7 +250,9 @@ async::Task<Observation> observe(const Services& services,
   }
   const auto leader = places.find(seen.our_leader.empty() ? seen.peer_leader : seen.our_leader);
   if (seen.initialized && leader != places.end()) {
-    co_await read_raft(services, cluster, leader->second, memory, seen);
+    const auto raft = co_await servers::raft_now(services, cluster, leader->second, memory);
+    seen.raft = raft ? std::optional(*raft) : std::nullopt;
+    seen.login_trouble = raft || is_transient(raft.error().kind) ? "" : raft.error().message;
   }
   co_return seen;
 }

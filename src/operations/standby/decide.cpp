@@ -37,24 +37,22 @@ Step refuse(Record record, const Observation& seen, const std::string& why) {
                why + " Nothing has changed, and the request is dropped.");
 }
 
-bool any_votes(const std::vector<bao::RaftServer>& entries) {
-  return std::ranges::any_of(entries, &bao::RaftServer::voter);
+bool any_votes(const std::vector<servers::Peer>& entries) {
+  return std::ranges::any_of(entries, &servers::Peer::voter);
 }
 
 /// Autopilot gives a vote to a server that joined at the same moment as another, and to all of
 /// them after the restore of a snapshot from before they joined.
 bool is_vote_due(const Observation& seen) {
   const auto ids = seen.our_ids();
-  const auto wished = [&ids](const bao::AutopilotServer& server) {
-    return server.wanted == "voter" && std::ranges::count(ids, server.id) > 0;
-  };
-  return any_votes(seen.listed(seen.domain)) ||
-         (seen.autopilot && std::ranges::any_of(seen.autopilot->servers, wished));
+  return std::ranges::any_of(seen.listed(seen.domain), [&ids](const servers::Peer& peer) {
+    return peer.voter || (is_vote_due(peer) && std::ranges::count(ids, peer.name) > 0);
+  });
 }
 
 bool all_ours_listed(const Observation& seen, bool as_voters) {
   return std::ranges::all_of(seen.our_ids(), [&](const std::string& id) {
-    const auto* entry = seen.raft ? seen.raft->find(id) : nullptr;
+    const auto* entry = servers::find_peer(seen.raft, id);
     return entry != nullptr && (entry->voter || !as_voters);
   });
 }
@@ -197,33 +195,7 @@ Step decide_taking_over(Record record, const api::PeerSite& peer, const Observat
                    seen.our_leader + " leads, and only the servers here vote.");
   }
   if (!seen.deleting && !seen.switch_request.empty()) {
-    const bool all_vote = all_ours_listed(seen, true);
-    for (const auto& [ordinal, pod] : seen.ours.pods) {
-      if (!(all_vote && we_lead) && pod.waits_for_name) {
-        return wait(
-            std::move(record),
-            "StandbyBlocked",
-            fmt::format("{} has lost its volume, and cannot join while the votes move. Take "
-                        "the switch-over back, and ask again when this cluster is Ready: "
-                        "kubectl annotate openbaocluster {} -n {} openbao.org/switch-over-",
-                        pod.name,
-                        seen.cluster,
-                        seen.namespace_));
-      }
-    }
-    return move_peers(std::move(record), all_vote ? "demote" : "promote");
-  }
-  // Autopilot may never take the vote of a server that is away, and this one cannot start with it.
-  for (const auto& [ordinal, pod] : seen.ours.pods) {
-    const auto* entry = seen.raft->find(pod.name);
-    if (!we_lead && pod.waits_for_name && entry != nullptr && entry->voter) {
-      Step step = go_on(std::move(record),
-                        "ServerRemoved",
-                        pod.name + " has lost its volume, and was removed from Raft.");
-      step.act = Act::RemovePeer;
-      step.subject = pod.name;
-      return step;
-    }
+    return move_peers(std::move(record), all_ours_listed(seen, true) ? "demote" : "promote");
   }
   return we_lead || is_vote_due(seen)
              ? move_peers(std::move(record), "repair-consensus")
@@ -258,7 +230,7 @@ bool has_outsider(const Observation& seen) {
   return std::ranges::any_of(seen.ours.servers, [&seen](const auto& entry) {
     const ServerView& server = entry.second;
     return entry.first < seen.replicas && server.answered && !server.sealed && seen.raft &&
-           seen.raft->find(seen.ours.pod_name(entry.first)) == nullptr;
+           servers::find_peer(seen.raft, seen.ours.pod_name(entry.first)) == nullptr;
   });
 }
 

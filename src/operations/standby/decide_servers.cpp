@@ -36,14 +36,13 @@ bool had_time(const Observation& seen, const PodView& pod) {
 /// Autopilot removes none while there is a standby.
 std::optional<Step> clear_away(Record record, const Observation& seen) {
   const auto ids = seen.our_ids();
-  for (const bao::RaftServer& entry : seen.listed(seen.domain)) {
+  for (const servers::Peer& entry : seen.listed(seen.domain)) {
     const bool runs = std::ranges::any_of(
-        seen.ours.pods, [&entry](const auto& pod) { return pod.second.name == entry.node_id; });
-    if (!entry.voter && !runs && std::ranges::count(ids, entry.node_id) == 0) {
-      Step step =
-          go_on(std::move(record), "ServerRemoved", entry.node_id + " was removed from Raft.");
+        seen.ours.pods, [&entry](const auto& pod) { return pod.second.name == entry.name; });
+    if (!entry.voter && !runs && std::ranges::count(ids, entry.name) == 0) {
+      Step step = go_on(std::move(record), "ServerRemoved", entry.name + " was removed from Raft.");
       step.act = Act::RemovePeer;
-      step.subject = entry.node_id;
+      step.subject = entry.name;
       return step;
     }
   }
@@ -79,7 +78,7 @@ std::optional<Step> mend(Record record, const Observation& seen) {
         !had_time(seen, pod)) {
       continue;
     }
-    const bool listed = seen.raft && seen.raft->find(pod.name) != nullptr;
+    const bool listed = servers::find_peer(seen.raft, pod.name) != nullptr;
     if (!server->second.initialized && listed && (!pod.found_no_data || pod.restarts > 0)) {
       return on_server(std::move(record),
                        Act::ReplaceVolume,
@@ -105,11 +104,11 @@ std::vector<std::string> peer_ids(const Observation& seen) {
   if (!seen.peer) {
     return ids;
   }
-  for (const bao::RaftServer& entry : seen.listed(seen.peer->domain())) {
-    const auto server = seen.theirs.find(entry.node_id);
+  for (const servers::Peer& entry : seen.listed(seen.peer->domain())) {
+    const auto server = seen.theirs.find(entry.name);
     const bool answers = server != seen.theirs.end() && server->second.answered;
-    if (entry.voter || (answers && !entry.node_id.starts_with(seen.peer->name + "-read"))) {
-      ids.push_back(entry.node_id);
+    if (entry.voter || (answers && !entry.name.starts_with(seen.peer->name + "-read"))) {
+      ids.push_back(entry.name);
     }
   }
   return ids;
@@ -160,7 +159,7 @@ std::string why_no_switch(const Observation& seen) {
   if (seen.switch_blocker) {
     return seen.switch_blocker->message();
   }
-  if (seen.peer_leader.empty() || !seen.raft || !seen.autopilot || !seen.caught_up_at) {
+  if (seen.peer_leader.empty() || !seen.raft || !seen.raft->autopilot || !seen.caught_up_at) {
     return "The primary's leader does not answer, or this cluster has not joined it yet. A "
            "switch-over needs both sites.";
   }
@@ -180,8 +179,7 @@ std::string why_no_switch(const Observation& seen) {
     if (!same_version(seen.ours.servers.at(ordinal).version, version)) {
       return fmt::format("{} does not run version {}, as the primary does.", id, version);
     }
-    const auto is_healthy = [&id](const auto& server) { return server.id == id && server.healthy; };
-    if (std::ranges::none_of(seen.autopilot->servers, is_healthy)) {
+    if (const auto* peer = servers::find_peer(seen.raft, id); !peer || peer->healthy != true) {
       return fmt::format(
           "The leader does not call {} healthy: it has to reach the primary on port 8201.", id);
     }

@@ -21,10 +21,10 @@ void note_peer_servers(api::StandbyStatus& status, const Observation& seen) {
   std::vector<api::PeerServer> servers = status.peer_servers;
   if (seen.raft && seen.peer) {
     servers.clear();
-    for (const bao::RaftServer& entry : seen.listed(seen.peer->domain())) {
+    for (const servers::Peer& entry : seen.listed(seen.peer->domain())) {
       const auto before =
-          std::ranges::find(status.peer_servers, entry.node_id, &api::PeerServer::name);
-      servers.push_back(before == status.peer_servers.end() ? api::PeerServer{entry.node_id, {}}
+          std::ranges::find(status.peer_servers, entry.name, &api::PeerServer::name);
+      servers.push_back(before == status.peer_servers.end() ? api::PeerServer{entry.name, {}}
                                                             : *before);
     }
     std::ranges::sort(servers, {}, &api::PeerServer::name);
@@ -72,10 +72,10 @@ std::vector<std::string> Observation::our_ids() const {
   return ids;
 }
 
-std::vector<bao::RaftServer> Observation::listed(const std::string& of_domain) const {
-  std::vector<bao::RaftServer> found = raft ? raft->servers : std::vector<bao::RaftServer>();
-  std::erase_if(found, [&of_domain](const bao::RaftServer& entry) {
-    return servers::host_in_raft(entry.address) != entry.node_id + "." + of_domain;
+std::vector<servers::Peer> Observation::listed(const std::string& of_domain) const {
+  std::vector<servers::Peer> found = raft ? raft->peers : std::vector<servers::Peer>();
+  std::erase_if(found, [&of_domain](const servers::Peer& entry) {
+    return servers::host_in_raft(entry.address) != entry.name + "." + of_domain;
   });
   return found;
 }

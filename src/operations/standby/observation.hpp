@@ -46,9 +46,8 @@ struct Observation {
   std::map<std::string, ServerView> theirs;  // by pod
   std::string peer_leader;
   std::string peer_trouble;  // why the peer cannot be asked at all, or its Service does not answer
-  std::optional<bao::RaftConfiguration> raft;  // from the leader, after the servers have answered
-  std::optional<bao::AutopilotState> autopilot;
-  std::string login_trouble;  // why OpenBao refuses the operator
+  std::optional<servers::RaftView> raft;  // from the leader, after the servers have answered
+  std::string login_trouble;              // why OpenBao refuses the operator
   /// While we follow: the last time at which every server that answers had all of the leader's
   /// writes, and how long before the end of the measurement that was.
   std::optional<WallTime> caught_up_at;
@@ -57,7 +56,7 @@ struct Observation {
   /// The names of our voters-to-be, which are their ids in Raft.
   std::vector<std::string> our_ids() const;
   /// Raft's entries whose host is in `of_domain`.
-  std::vector<bao::RaftServer> listed(const std::string& of_domain) const;
+  std::vector<servers::Peer> listed(const std::string& of_domain) const;
 };
 
 enum class Act {

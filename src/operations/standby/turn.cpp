@@ -4,10 +4,12 @@
 #include "../job/make_once.hpp"
 #include "../known_cluster.hpp"
 #include "../phased/progress.hpp"
+#include "../removal.hpp"
 #include "decide.hpp"
 #include "next_status.hpp"
 
 #include "baokeeper/job/peer_action.hpp"
+#include "baokeeper/servers/raft.hpp"
 
 namespace baokeeper::operations::standby {
 namespace {
@@ -30,6 +32,7 @@ class StandbyTurn final : public ClusterTurn {
 
  private:
   async::Task<Outcome> move_peers();
+  servers::Verdict ask_gate(servers::Change change, const std::string& server) const;
   async::Task<Outcome> remove_peer();
   async::Task<Outcome> replace_server();
 
@@ -71,7 +74,7 @@ async::Task<Outcome> StandbyTurn::move_peers() {
   inputs.green = seen_.our_ids();
   if (step_.subject == "join") {  // here it only takes votes back
     std::erase_if(inputs.green, [this](const std::string& id) {
-      return !seen_.raft || seen_.raft->find(id) == nullptr;
+      return servers::find_peer(seen_.raft, id) == nullptr;
     });
   }
   auto places = endpoints_of(*cluster_, seen_, memory_);
@@ -89,11 +92,24 @@ async::Task<Outcome> StandbyTurn::move_peers() {
                                                             : Outcome{};
 }
 
+servers::Verdict StandbyTurn::ask_gate(servers::Change change, const std::string& server) const {
+  servers::Quorum quorum = servers::quorum_of({&seen_.ours}, seen_.raft);
+  if (!seen_.raft) {  // it is joining, and has no login yet
+    assume_votes(quorum, {});
+    quorum.member(seen_.peer_leader).leads = true;
+  }
+  return may(std::move(quorum), change, server);
+}
+
 async::Task<Outcome> StandbyTurn::remove_peer() {
   auto places = endpoints_of(*cluster_, seen_, memory_);
-  const auto removed = co_await services_.bao.remove_peer(
-      places[seen_.peer_leader], memory_.token.value_or(bao::Token()), step_.subject);
-  co_return outcome_of(removed);
+  const auto verdict = ask_gate(servers::Change::RemovePeer, step_.subject);
+  if (!verdict.permit) {
+    co_return failed(verdict.message);
+  }
+  const servers::Leader leader{
+      seen_.peer_leader, places[seen_.peer_leader], memory_.token.value_or(bao::Token())};
+  co_return outcome_of(co_await servers::send_change(services_.bao, leader, *verdict.permit));
 }
 
 async::Task<Outcome> StandbyTurn::replace_server() {
@@ -106,12 +122,15 @@ async::Task<Outcome> StandbyTurn::replace_server() {
   if (const auto pod = seen_.ours.pods.find(step_.ordinal); pod != seen_.ours.pods.end()) {
     objects.emplace_back(kube::Ref{kube::kPods, {ns, pod->second.name}}, pod->second.uid);
   }
+  const auto verdict = ask_gate(
+      step_.act == Act::ReplaceVolume ? servers::Change::EmptyVolume : servers::Change::Restart,
+      seen_.ours.pod_name(step_.ordinal));
   for (const auto& [ref, uid] : objects) {
     kube::DeleteOptions options;
     options.uid = uid;
-    const auto gone = co_await remove_if_there(services_, ref, std::move(options));
-    if (!gone) {
-      co_return outcome_of(gone.error());
+    auto gone = co_await take_down(services_, cluster_, verdict, ref, std::move(options));
+    if (!gone.done()) {
+      co_return gone;
     }
     // The next decision must not take this server for one that runs.
     const auto read = co_await services_.api.get(ref);

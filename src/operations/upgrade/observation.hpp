@@ -26,6 +26,7 @@ namespace baokeeper::operations::upgrade {
 
 using api::WallTime;
 using operations::LoginView;
+using servers::AutopilotView;
 using servers::ClaimView;
 using servers::MountView;
 using servers::PodView;
@@ -61,11 +62,6 @@ struct RevisionDifference {
   std::string after;
   TemplateDifference kind = TemplateDifference::Unknown;
   std::string text;
-};
-
-struct AutopilotView {
-  bool healthy = false;
-  int failure_tolerance = 0;
 };
 
 /// A Job or a short pod of this attempt.

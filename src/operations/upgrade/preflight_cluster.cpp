@@ -1,8 +1,11 @@
 // Checks on the cluster as it runs.
 #include "preflight_checks.hpp"
 
+#include "baokeeper/servers/quorum.hpp"
+
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <set>
 
 namespace baokeeper::operations::upgrade {
@@ -139,7 +142,9 @@ Finding check_quorum(const Checked& seen) {
   for (int ordinal = 0; ordinal < replicas; ++ordinal) {
     up += not_up(seen, ordinal) ? 0 : 1;
   }
-  if (up > voters_of(seen, replicas) / 2) {
+  const auto voters =
+      seen.raft ? std::ranges::count(seen.raft->peers, true, &servers::Peer::voter) : replicas;
+  if (up >= servers::majority_of(voters)) {
     return {};
   }
   return {Refused, "Too few servers are up to hold the quorum."};

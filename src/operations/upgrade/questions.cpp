@@ -158,6 +158,7 @@ async::Task<Answers> ask(const Sources& sources,
   const auto token = co_await ask_leader(sources, cluster, *leader, servers, members, memory);
   answers.login = std::move(members.login);
   answers.raft = std::move(members.raft);
+  answers.autopilot = answers.raft ? answers.raft->autopilot : std::nullopt;
   answers.raft_withheld = members.raft_withheld;
   answers.versions_led = std::move(members.versions_led);
   if (!token) {
@@ -194,16 +195,6 @@ async::Task<void> ask_before_start(const Sources& sources,
                                    bao::Endpoint leader,
                                    bao::Token token,
                                    BeforeStart& answers) {
-  const auto state = co_await sources.bao.autopilot_state(leader, token);
-  if (state) {
-    // Autopilot calls a cluster unhealthy for a server without a vote, too.
-    const auto is_sick = [](const bao::AutopilotServer& server) { return !server.healthy; };
-    const bool voters_well = std::ranges::any_of(state->servers, is_sick) &&
-                             std::ranges::none_of(state->servers, [&](const auto& server) {
-                               return is_sick(server) && server.wanted != "non-voter";
-                             });
-    answers.autopilot = AutopilotView{state->healthy || voters_well, state->failure_tolerance};
-  }
   const auto seal = co_await sources.bao.seal_status(leader);
   if (seal) {
     answers.seal_type = seal->type;

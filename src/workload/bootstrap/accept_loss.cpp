@@ -12,7 +12,6 @@
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/resources/unowned.hpp"
 #include "baokeeper/servers/read.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 #include <openssl/rand.h>
@@ -107,7 +106,7 @@ async::Task<void> begin_anew(Pass& pass) {
   pass.take(std::move(written).value());
   pass.workload = std::move(fresh);
   pass.memory.bootstrap.root_token_gone = false;
-  telemetry::audit("DataLossAccepted", pass.cluster.key.namespace_, pass.cluster.key.name);
+  pass.audit("DataLossAccepted");
   pass.event(true,
              "DataLossAccepted",
              "Initialize",
@@ -130,7 +129,7 @@ async::Task<void> restart_for_self_init(Pass& pass) {
   if (pass.timed_out("AwaitsRequests", idle ? pod->second.uid : "", kTroublePatience)) {
     PodView first = pod->second;
     std::string why = first.name + " restarts to initialize itself.";
-    co_await restart_pod(pass, api::Action::Repair, std::move(first), std::move(why));
+    co_await try_restart(pass, api::Action::Repair, std::move(first), std::move(why));
   }
 }
 

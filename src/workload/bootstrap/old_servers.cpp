@@ -3,13 +3,17 @@
 #include "../health/active_server.hpp"
 #include "../login/create_login.hpp"
 #include "../secrets.hpp"
+#include "../standby/peer_site.hpp"
 #include "complete_initialization.hpp"
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/resources/old_servers.hpp"
+#include "baokeeper/servers/ask.hpp"
 
 #include <fmt/format.h>
+
+#include <algorithm>
 
 namespace baokeeper::workload {
 namespace {
@@ -63,6 +67,26 @@ async::Task<bool> name_old_servers(Pass& pass, resources::Inputs& inputs) {
                              authority.value_or(std::string()),
                              text_at(pass.cluster.spec, schema::kSpec.moveFrom.tlsServerName));
   co_return true;
+}
+
+async::Task<Result<servers::Leader>> leader_of_move(Pass& pass) {
+  const auto from = api::move_from(pass.cluster);
+  const auto move = api::move_in_status(pass.cluster).value_or(api::MoveInStatus());
+  const auto old = std::ranges::find(move.old_servers, move.leader, &api::OldServer::id);
+  const auto& ca = pass.memory.bootstrap.old_authority;
+  std::optional<bao::Endpoint> at = leader_endpoint(pass);
+  if (!at && old != move.old_servers.end()) {
+    at = servers::old_endpoint_of(
+        pass.cluster, old->address, ca ? std::make_shared<const std::string>(*ca + "\n") : nullptr);
+  }
+  std::optional<bao::Token> token;
+  if (from && at) {
+    token = co_await read_value(pass, from->token_secret, "token");
+  }
+  if (!token) {
+    co_return make_error(ErrorKind::NoLeader, "no server, old or new, is known to lead");
+  }
+  co_return servers::Leader{move.leader, *at, std::move(*token)};
 }
 
 async::Task<void> receive_data(Pass& pass) {

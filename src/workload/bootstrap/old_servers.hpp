@@ -7,11 +7,15 @@
 #include "../pass.hpp"
 
 #include "baokeeper/resources/inputs.hpp"
+#include "baokeeper/servers/raft.hpp"
 
 namespace baokeeper::workload {
 
 /// Fills in whom new servers join. False: that is not known now, which is noted.
 async::Task<bool> name_old_servers(Pass& pass, resources::Inputs& inputs);
+
+/// The server that leads by the move's status, old or new, with the token of spec.moveFrom.
+async::Task<Result<servers::Leader>> leader_of_move(Pass& pass);
 
 /// In the place of an initialisation. Once one of our servers leads with the data, gives the
 /// operator its own login there, and then calls the cluster initialised.

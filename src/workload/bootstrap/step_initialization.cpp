@@ -38,7 +38,7 @@ namespace {
 using InitializationDecisionKind = InitializationDecision::Kind;
 
 void audit(const Pass& pass, std::string_view event, std::vector<telemetry::Field> fields) {
-  telemetry::audit(event, pass.cluster.key.namespace_, pass.cluster.key.name, std::move(fields));
+  pass.audit(event, std::move(fields));
 }
 
 async::Task<void> complete(Pass& pass, bool self) {
@@ -288,7 +288,7 @@ async::Task<void> start_over(Pass& pass, InitializationDecision why) {
                               std::move(why.reason),
                               std::move(why.message),
                               {}};
-  co_await replace_volume(pass, std::move(decision));
+  co_await replace_unused_volume(pass, std::move(decision));
 }
 
 /// A cluster of this name lived before: whoever may read its keys has them. Without its root token

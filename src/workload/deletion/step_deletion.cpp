@@ -16,8 +16,8 @@
 #include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/api/restore_from/recovery_login.hpp"
 #include "baokeeper/api/seal.hpp"
+#include "baokeeper/servers/quorum.hpp"
 #include "baokeeper/servers/read.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -59,7 +59,7 @@ async::Task<bool> bring_key_back(Pass& pass) {
     co_return false;
   }
   if (made) {
-    telemetry::audit("UnsealKeyRestored", pass.cluster.key.namespace_, pass.cluster.key.name);
+    pass.audit("UnsealKeyRestored");
   }
   co_return true;
 }
@@ -86,6 +86,8 @@ async::Task<bool> retain_secrets(Pass& pass) {
 async::Task<bool> remove(Pass& pass, kube::Ref ref, std::string uid) {
   const std::string what = ref.text() + " could not be deleted";
   kube::DeleteOptions options;
+  options.permit =
+      servers::vouch<servers::Ground::Disposed>(servers::Change::Retire, ref.key.name).server();
   options.uid = std::move(uid);
   options.propagation = "Background";
   const auto gone = co_await pass.services.api.remove(std::move(ref), std::move(options));
@@ -147,10 +149,7 @@ async::Task<bool> delete_claims(Pass& pass, Whose whose) {
     if (!claim || claim->second.deleting || (whose == Whose::Own && another)) {
       continue;
     }
-    telemetry::audit("VolumeDeleted",
-                     pass.cluster.key.namespace_,
-                     pass.cluster.key.name,
-                     {{"claim", claim->second.name}});
+    pass.audit("VolumeDeleted", {{"claim", claim->second.name}});
     const bool done = co_await remove(
         pass, pass.ref(kube::kPersistentVolumeClaims, claim->second.name), claim->second.uid);
     if (!done) {
@@ -248,8 +247,7 @@ async::Task<bool> delete_secrets(Pass& pass, Whose whose) {
         (whose == Whose::Own && another)) {
       continue;
     }
-    telemetry::audit(
-        "SecretDeleted", pass.cluster.key.namespace_, pass.cluster.key.name, {{"secret", name}});
+    pass.audit("SecretDeleted", {{"secret", name}});
     kube::Ref ref = pass.ref(kube::kSecrets, name);
     std::string uid(kube::uid_of(read.object));
     const bool done = co_await remove(pass, std::move(ref), std::move(uid));
@@ -330,7 +328,7 @@ async::Task<Next> step_deletion(Pass& pass) {
     done = !pass.error;
   }
   if (done && pass.may_write()) {
-    telemetry::audit("ClusterDeleted", pass.cluster.key.namespace_, pass.cluster.key.name);
+    pass.audit("ClusterDeleted");
     co_await drop_finalizer(pass);
   }
   co_return Next::Continue;

@@ -16,6 +16,7 @@
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/sentences.hpp"
 #include "baokeeper/servers/judge.hpp"
+#include "baokeeper/servers/quorum.hpp"
 
 #include <fmt/format.h>
 
@@ -220,8 +221,7 @@ bool majority_answers(const Observation& seen) {
   const auto takes_part = [&seen](const auto& entry) {
     return entry.first < wanted_pods(seen) && entry.second.answered && !entry.second.sealed;
   };
-  return servers::is_majority(static_cast<int>(std::ranges::count_if(seen.servers, takes_part)),
-                              wanted_pods(seen));
+  return std::ranges::count_if(seen.servers, takes_part) >= servers::majority_of(wanted_pods(seen));
 }
 
 /// A leader that hangs closes its port when it is told to end, and keeps sending heartbeats.

@@ -18,9 +18,6 @@ struct ServerMemory {
   std::optional<async::TimePoint> uninitialized_since;
   std::optional<WallTime> silent_since;
   std::optional<async::TimePoint> ready_since;  // as far as a restart under way has seen
-  std::uint64_t index_before = 0;  // its applied index at a slow pass; 0 = not noted yet
-  async::TimePoint index_at{};
-  std::optional<bool> outsider;  // not in the leader's Raft configuration; nothing = not judged yet
 };
 
 /// Of a leader whose pod does not report whether it serves.

@@ -2,7 +2,7 @@
 // (base/lost_pod.hpp). Where it could not, because nobody leads or the pod was not Ready before,
 // two witnesses count: another pod hears nothing of it, and neither does the operator. Nodes are
 // not watched. One is read only while its server is neither Ready nor answers.
-#include "../raft/step_down.hpp"
+#include "../raft/ask_gate.hpp"
 #include "../steps.hpp"
 #include "active_server.hpp"
 #include "decide_trouble.hpp"
@@ -165,15 +165,6 @@ void report_blocked_checks(Pass& pass, const Observation& seen) {
   }
 }
 
-/// Only its kubelet is away, so Raft keeps it as leader while Kubernetes sends it no client.
-bool leads_outside_services(const Observation& seen, const PodView& leader) {
-  const auto others = std::ranges::count_if(seen.pods, [&seen](const auto& entry) {
-    return entry.second.ready && has_answered(seen, entry.second);
-  });
-  return leader.lost_since && seen.stateful_set &&
-         servers::is_majority(static_cast<int>(others), seen.stateful_set->replicas);
-}
-
 }  // namespace
 
 async::Task<Next> step_lost_nodes(Pass& pass) {
@@ -185,7 +176,8 @@ async::Task<Next> step_lost_nodes(Pass& pass) {
   report_unstarted(pass, seen);
   report_blocked_checks(pass, seen);
   auto leader = pass.lost_pods.empty() ? std::nullopt : active_pod(seen);
-  if (leader && leads_outside_services(seen, *leader) && !pass.held &&
+  // If only its kubelet is away, Raft keeps it as leader while Kubernetes sends it no client.
+  if (leader && leader->lost_since && !pass.held &&
       !api::is_blocked(api::Action::Repair, pass.cluster)) {
     co_await step_down(pass, std::move(*leader), kNodeNotResponding);
   }

@@ -40,8 +40,7 @@ int leaders_expected(const api::Cluster& cluster) { return api::has_no_votes(clu
 /// Something about the servers is unknown or on its way.
 bool unsettled(const Pass& pass, const Observation& seen) {
   const int replicas = api::serving_colour(pass.cluster).replicas;
-  if (pass.full || pass.raft.compares_indexes || !pass.workload.initialized ||
-      static_cast<int>(seen.pods.size()) != replicas) {
+  if (pass.full || !pass.workload.initialized || static_cast<int>(seen.pods.size()) != replicas) {
     return true;
   }
   int labelled = labelled_active(seen.green.pods);
@@ -81,33 +80,6 @@ bool needs_setup(const Pass& pass, const Observation& seen) {
       seen.stateful_set && seen.stateful_set->replicas > api::serving_colour(pass.cluster).replicas;
   return shrinks || rollout_pending(seen) || pass.memory.timers.is_running(Reason("QuorumLost")) ||
          pass.memory.timers.is_running(kNoLeaderElected);
-}
-
-/// `kept`: of those of the pod's kind; a member of the cluster's memory.
-async::Task<void> ask(Pass& pass, PodView pod, ServerMemories& kept, bool about_setup) {
-  ServerMemory& before = kept[pod.ordinal];
-  if (before.start != pod.start()) {
-    before = ServerMemory{};
-    before.start = pod.start();
-    pass.memory.health.waits = 0;
-  }
-  about_setup = about_setup || before.view.lacks_setup;
-  async::Clock& clock = pass.services.clock;
-  const WallTime asked_at = clock.wall_now();
-  auto answer = co_await servers::ask_server(clock, pass.services.bao, pass.endpoint(pod));
-  if (about_setup) {
-    answer = co_await servers::ask_about_setup(
-        clock, pass.services.bao, pass.endpoint(pod), std::move(answer));
-  }
-  ServerMemory& server = kept[pod.ordinal];
-  if (!answer.answered || answer.initialized) {
-    server.uninitialized_since.reset();
-  } else if (!server.uninitialized_since) {
-    server.uninitialized_since = clock.now();
-  }
-  server.silent_since =
-      answer.answered ? std::nullopt : std::optional(server.silent_since.value_or(asked_at));
-  server.view = with_memory(std::move(answer), server.view, clock.wall_now());
 }
 
 /// Questions are close together right after a start, and rare when nothing comes of them.
@@ -223,6 +195,32 @@ bool may_open(Pass& pass, const std::map<int, PodView>& pods, int ordinal, WallT
 
 }  // namespace
 
+async::Task<void> ask_again(Pass& pass, PodView pod, ServerMemories& kept, bool about_setup) {
+  ServerMemory& before = kept[pod.ordinal];
+  if (before.start != pod.start()) {
+    before = ServerMemory{};
+    before.start = pod.start();
+    pass.memory.health.waits = 0;
+  }
+  about_setup = about_setup || before.view.lacks_setup;
+  async::Clock& clock = pass.services.clock;
+  const WallTime asked_at = clock.wall_now();
+  auto answer = co_await servers::ask_server(clock, pass.services.bao, pass.endpoint(pod));
+  if (about_setup) {
+    answer = co_await servers::ask_about_setup(
+        clock, pass.services.bao, pass.endpoint(pod), std::move(answer));
+  }
+  ServerMemory& server = kept[pod.ordinal];
+  if (!answer.answered || answer.initialized) {
+    server.uninitialized_since.reset();
+  } else if (!server.uninitialized_since) {
+    server.uninitialized_since = clock.now();
+  }
+  server.silent_since =
+      answer.answered ? std::nullopt : std::optional(server.silent_since.value_or(asked_at));
+  server.view = with_memory(std::move(answer), server.view, clock.wall_now());
+}
+
 async::Task<Next> step_servers(Pass& pass) {
   const bool tls_unknown = pass.cluster.tls_enabled() && !pass.memory.tls.certificates.ca_pem;
   const Observation& seen = pass.observe();
@@ -240,7 +238,7 @@ async::Task<Next> step_servers(Pass& pass) {
     for (const auto& [ordinal, pod] : seen.pods) {
       const bool starts_later = seen.named.contains(pod.name + std::string(kLaterMark));
       if (servers::may_answer(pod) && !starts_later) {
-        co_await ask(pass, pod, pass.memory.health.servers, about_setup);
+        co_await ask_again(pass, pod, pass.memory.health.servers, about_setup);
         const ServerView& view = pass.memory.health.servers[ordinal].view;
         // Its readiness arrives by watch; only what no watch tells is worth asking again soon.
         waiting = waiting || (!pod.lost_since && (!view.answered || !view.initialized));
@@ -253,7 +251,7 @@ async::Task<Next> step_servers(Pass& pass) {
       (labelled_active(seen.green.pods) > 0 || green_led || active_pods(pass.observe()).empty())) {
     for (const auto& [ordinal, pod] : seen.green.pods) {
       if (servers::may_answer(pod)) {
-        co_await ask(pass, pod, pass.memory.health.green_servers, false);
+        co_await ask_again(pass, pod, pass.memory.health.green_servers, false);
       }
     }
   }

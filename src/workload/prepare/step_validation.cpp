@@ -212,7 +212,12 @@ void note_restore(Pass& pass) {
   if (returns && (state == State::Orphaned || state == State::Unknown)) {
     pass.facts.restoring = {};  // a person is to check the data, and needs servers for that
   }
-  pass.held = pass.facts.restoring.state != State::None;
+  // Once a person has chosen to go on with the data, its restarts may need a vote or a volume back.
+  const bool resumed = std::ranges::any_of(restores, [&pass](const api::Restore& restore) {
+    return restore.status.restart &&
+           restore.uid == pass.cluster.annotation(api::kRestoreHoldAnnotation);
+  });
+  pass.held = pass.facts.restoring.state != State::None && !resumed;
   if (api::follows_peer(pass.cluster)) {
     pass.workload.autopilot_hash.clear();  // the peer sends its own meanwhile
   }

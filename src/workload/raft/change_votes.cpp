@@ -1,5 +1,6 @@
 #include "change_votes.hpp"
 
+#include "following.hpp"
 #include "read_peers.hpp"
 #include "read_votes.hpp"
 
@@ -8,7 +9,6 @@
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/restore_target.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 
@@ -54,8 +54,7 @@ async::Task<bool> are_roles_current(Pass& pass) {
 
 void report_vote_change(Pass& pass, const VoteChange& change) {
   const Reason reason = change.promote ? Reason("ServerPromoted") : Reason("ServerDemoted");
-  telemetry::audit(
-      reason, pass.cluster.key.namespace_, pass.cluster.key.name, {{"peer", change.name}});
+  pass.audit(reason, {{"peer", change.name}});
   pass.event(
       false,
       reason,
@@ -74,8 +73,7 @@ bool keeps_votes(const api::Cluster& cluster) {
 }
 
 async::Task<VoteObstacle> change_votes(Pass& pass,
-                                       PodView leader,
-                                       bao::Token token,
+                                       servers::Leader leader,
                                        std::vector<Vote> votes) {
   if (may_be_switch_over(pass, votes)) {
     co_return VoteObstacle::SwitchOver;
@@ -83,11 +81,12 @@ async::Task<VoteObstacle> change_votes(Pass& pass,
   if (decide_votes(votes).empty()) {
     co_return VoteObstacle::None;  // not even if every server that answers has caught up
   }
-  const auto measured = co_await confirm_caught_up(pass, leader, token, std::move(votes));
+  const bool measured = co_await measure_servers(pass, leader);
   if (!measured) {
-    co_return measured.is(ErrorKind::Forbidden) ? VoteObstacle::Forbidden : VoteObstacle::None;
+    co_return VoteObstacle::None;
   }
-  const std::vector<VoteChange> changes = decide_votes(*measured);
+  votes = votes_in(pass.observe(), true);
+  const std::vector<VoteChange> changes = decide_votes(votes);
   if (changes.empty()) {
     co_return VoteObstacle::None;
   }
@@ -95,11 +94,14 @@ async::Task<VoteObstacle> change_votes(Pass& pass,
   if (!current) {
     co_return VoteObstacle::None;
   }
-  const bao::Endpoint at = pass.endpoint(leader);
   for (const VoteChange& change : changes) {
     bao::Client& client = pass.services.bao;
-    auto sending = change.promote ? client.promote(at, token, change.name)
-                                  : client.demote(at, token, change.name);
+    const auto permit = may_demote(quorum_in(pass.observe()), votes, change.name).permit;
+    if (!change.promote && !permit) {
+      continue;
+    }
+    auto sending = change.promote ? client.promote(leader.at, leader.token, change.name)
+                                  : send_change(client, leader, *permit);
     const auto sent = co_await std::move(sending);
     if (sent.is(ErrorKind::Forbidden)) {
       co_return VoteObstacle::Forbidden;

@@ -5,6 +5,8 @@
 #include "../pass.hpp"
 #include "decide_votes.hpp"
 
+#include "baokeeper/servers/raft.hpp"
+
 #include <vector>
 
 namespace baokeeper::workload {
@@ -13,9 +15,6 @@ namespace baokeeper::workload {
 bool keeps_votes(const api::Cluster& cluster);
 
 /// One round of changes. Autopilot carries them out at its next tick, so the caller reads again.
-async::Task<VoteObstacle> change_votes(Pass& pass,
-                                       PodView leader,
-                                       bao::Token token,
-                                       std::vector<Vote> votes);
+async::Task<VoteObstacle> change_votes(Pass& pass, servers::Leader leader, std::vector<Vote> votes);
 
 }  // namespace baokeeper::workload

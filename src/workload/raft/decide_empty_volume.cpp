@@ -1,49 +1,34 @@
 #include "decide_empty_volume.hpp"
 
-#include "baokeeper/api/blue_green.hpp"
-#include "baokeeper/servers/judge.hpp"
+#include "decide_quorum.hpp"
 
-#include <fmt/format.h>
+#include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 
 #include <algorithm>
 
 namespace baokeeper::workload {
 
-EmptyVolumeDecision decide_empty_volume(const Observation& seen, int ordinal) {
-  using Kind = EmptyVolumeDecision::Kind;
-  const auto pod = seen.pods.find(ordinal);
-  if (pod == seen.pods.end() || !pod->second.waits_for_name || pod->second.deleting ||
-      seen.named.contains(pod->second.name) ||
-      (seen.cluster.initialized() && ordinal >= api::serving_colour(seen.cluster).replicas)) {
-    return {};
+EmptyVolume decide_empty_volume(const Observation& seen, const ServerSet& set, const PodView& pod) {
+  using enum api::BlueGreenPhase;
+  const api::Cluster& cluster = seen.cluster;
+  const bool is_green = &set == &seen.green;
+  // Until they get votes, new servers are named in any case (decide_members.hpp).
+  const bool is_new = is_green ? votes_as_ever(cluster)
+                               : api::has_no_votes(cluster) ||
+                                     (!cluster.initialized() && !api::are_votes_moving(cluster));
+  if (!pod.waits_for_name || pod.deleting || seen.named.contains(pod.name) || is_new) {
+    return EmptyVolume::Nothing;
   }
-  const std::string& name = pod->second.name;
-  if (seen.peers.empty()) {
-    return {Kind::ReadPeers, {}, {}};
-  }
-  if (!servers::names_leader(seen.peers)) {
-    return {Kind::Report,
-            "JoinWaitsForLeader",
-            fmt::format("The volume of {} is empty. The server starts once a leader has removed "
-                        "its old entry from Raft.",
-                        name)};
-  }
-  const servers::Peer* old_entry = servers::find_peer(seen.peers, name);
-  if (old_entry == nullptr) {
-    return {Kind::Admit, {}, {}};
-  }
-  // Green still votes in a rollback, and while one server's volume is replaced.
-  const int others = servers::other_living_voters(seen, seen.peers, name) +
-                     servers::other_living_voters(seen.green, seen.peers, name);
-  // No quorum counts an entry without a vote, such as that of a server whose volume is replaced.
-  if (old_entry->voter && !servers::is_majority(others, servers::voters_in(seen.peers))) {
-    return {Kind::Report,
-            "VoterWithoutData",
-            fmt::format("The volume of {} is empty, and the other servers have no quorum without "
-                        "it. Bring them back first; then this one joins by itself.",
-                        name)};
-  }
-  return {Kind::RemovePeer, {}, {}};
+  const auto colours = api::blue_green_colours(cluster);
+  const auto phase = colours ? colours->phase.value_or(Idle) : Idle;
+  const auto move = api::move_in_status(cluster);
+  const bool leaves =
+      is_green ? phase == RollingBack || phase == RollbackCleanup || phase == RemovingGreen
+               : phase == Cleanup || (move && move->phase >= RollingBack) ||
+                     pod.ordinal >= api::serving_colour(cluster).replicas;
+  return leaves ? EmptyVolume::Leaves : EmptyVolume::Joins;
 }
 
 std::vector<std::string> green_with_data(const Observation& seen) {

@@ -1,7 +1,7 @@
 // A server that waits in front of an empty volume: what has to happen before it may start. Pure.
-// Its old peer leaves Raft first, by its exact id and only while the others hold the quorum without
-// it; then it comes in as a new one. Where all wait, everything is lost, and only a person's word
-// starts a new cluster in the place of the old.
+// This is the one repair for it, of either colour and whatever else goes on: its old peer leaves
+// Raft, and then it comes in as a new one. Where all wait, everything is lost, and only a person's
+// word starts a new cluster in the place of the old.
 //
 // In order: the init container ends once with the word EmptyVolume as its message, and waits from
 // its next start on. The operator removes the old peer from Raft by its id and reads the leader's
@@ -16,21 +16,14 @@
 
 namespace baokeeper::workload {
 
-struct EmptyVolumeDecision {
-  enum class Kind {
-    Nothing,     // it does not wait, or was named and will see it
-    ReadPeers,   // the leader's Raft configuration decides
-    RemovePeer,  // the old one of that name
-    Admit,       // no old peer (any more): name it in <c>-members
-    Report,      // not now; `reason`, `message`
-  };
-  Kind kind = Kind::Nothing;
-  Reason reason;
-  std::string message;
+enum class EmptyVolume {
+  Nothing,  // it does not wait, or is named and will see it
+  Joins,    // once its old peer has left Raft
+  Leaves,   // the same, but a shrink or an operation is about to remove it, so it never starts
 };
 
-/// REQUIRES: the cluster is initialised.
-EmptyVolumeDecision decide_empty_volume(const Observation& seen, int ordinal);
+/// `pod` is of `set`, which is one of the two colours of `seen`.
+EmptyVolume decide_empty_volume(const Observation& seen, const ServerSet& set, const PodView& pod);
 
 /// Every server that the StatefulSet runs waits in front of an empty volume, and none of them is
 /// new.

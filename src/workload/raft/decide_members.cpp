@@ -6,6 +6,7 @@
 #include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/base/members.hpp"
+#include "baokeeper/servers/read.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -22,14 +23,6 @@ void add_range(std::set<std::string>& names, const api::Cluster& cluster, int fr
   for (int ordinal = from; ordinal < to; ++ordinal) {
     names.insert(api::pod_name(cluster, ordinal));
   }
-}
-
-/// The pod of that name, Ready; or null.
-const PodView* ready_pod(const Observation& seen, const std::string& name) {
-  const auto found = std::find_if(seen.pods.begin(), seen.pods.end(), [&](const auto& entry) {
-    return entry.second.name == name && entry.second.ready;
-  });
-  return found == seen.pods.end() ? nullptr : &found->second;
 }
 
 /// All of them at first, so that one write serves all; none once they have data. `servers`: how
@@ -66,6 +59,16 @@ void add_green(std::set<std::string>& names, const api::Cluster& cluster) {
 }
 
 }  // namespace
+
+const PodView* ready_pod(const Observation& seen, const std::string& name) {
+  for (const ServerSet* set : {static_cast<const ServerSet*>(&seen), &seen.green}) {
+    const auto pod = set->pods.find(servers::ordinal_of(name, set->name).value_or(-1));
+    if (pod != set->pods.end() && pod->second.ready) {
+      return &pod->second;
+    }
+  }
+  return nullptr;
+}
 
 std::string decide_members(const Observation& seen,
                            const std::set<std::string>& admitted,

@@ -19,6 +19,9 @@
 
 namespace baokeeper::workload {
 
+/// The pod of that name and of either colour, if it is Ready; or null.
+const PodView* ready_pod(const Observation& seen, const std::string& name);
+
 /// The names, with a blank between two. `admitted`: pods whose old peer is known to be gone;
 /// `replicas`: how many servers are about to run.
 std::string decide_members(const Observation& seen,

@@ -50,13 +50,6 @@ MembershipDecision decide_join(const Observation& seen,
     return {MembershipDecisionKind::ReadPeers, ordinal, {}, {}, {}};
   }
   const servers::Peer* peer = servers::find_peer(seen.peers, name);
-  if (!servers::names_leader(seen.peers)) {
-    return {MembershipDecisionKind::Report,
-            ordinal,
-            "JoinWaitsForLeader",
-            fmt::format("{} cannot join: the cluster has no leader.", name),
-            {}};
-  }
   if (peer == nullptr) {
     return {MembershipDecisionKind::Report,
             ordinal,
@@ -73,15 +66,6 @@ MembershipDecision decide_join(const Observation& seen,
             fmt::format("{} is joining.", name),
             kVoterPatience - uninitialized_for};
   }
-  if (peer->voter && !servers::others_hold_quorum(seen, seen.peers, name)) {
-    return {MembershipDecisionKind::Report,
-            ordinal,
-            "VoterWithoutData",
-            fmt::format("{0} votes in Raft but has lost its data. It gets an empty volume once the "
-                        "other servers have a quorum without it: bring them back first.",
-                        name),
-            {}};
-  }
   return {
       MembershipDecisionKind::ReplaceVolume,
       ordinal,
@@ -90,48 +74,6 @@ MembershipDecision decide_join(const Observation& seen,
           "{} stopped while it was joining, and cannot join with its volume, which holds no data.",
           name),
       {}};
-}
-
-std::vector<int> find_behind(const Observation& seen) {
-  std::uint64_t leader_index = 0;
-  for (const auto& [ordinal, server] : seen.servers) {
-    if (server.answered && server.active) {
-      leader_index = server.applied_index;
-    }
-  }
-  std::vector<int> found;
-  for (const auto& [ordinal, server] : seen.servers) {
-    if (server.answered && !server.active && !server.sealed &&
-        server.applied_index < leader_index) {
-      found.push_back(ordinal);
-    }
-  }
-  return found;
-}
-
-std::vector<int> find_standing_still(const Observation& seen,
-                                     const std::map<int, std::uint64_t>& before) {
-  std::vector<int> found = find_behind(seen);
-  std::erase_if(found, [&](int ordinal) {
-    const auto noted = before.find(ordinal);
-    return noted == before.end() || noted->second != seen.servers.at(ordinal).applied_index;
-  });
-  return found;
-}
-
-std::vector<int> find_outsiders(const Observation& seen) {
-  std::vector<int> found;
-  if (!servers::names_leader(seen.peers)) {
-    return found;
-  }
-  for (const auto& [ordinal, server] : seen.servers) {
-    const auto pod = seen.pods.find(ordinal);
-    if (server.answered && server.initialized && !server.sealed && pod != seen.pods.end() &&
-        servers::find_peer(seen.peers, pod->second.name) == nullptr) {
-      found.push_back(ordinal);
-    }
-  }
-  return found;
 }
 
 bool opened_after_failure(const Observation& seen) {

@@ -4,7 +4,7 @@
 //
 // Proof for a server that cannot join: the leader lists it, and the server itself has said all the
 // time, for kJoinPatience, that it is not initialised, and its pod is not Ready. Where the leader
-// lists it as a voter, that takes kVoterPatience, and the others must hold the quorum without it.
+// lists it as a voter, that takes kVoterPatience, and the gate asks for more.
 // Proof for server 0 of a cluster that was never initialised: its init container found the data
 // directory empty, and nobody can have used the server since.
 #pragma once
@@ -48,18 +48,6 @@ inline constexpr std::chrono::seconds kVoterPatience{60};
 MembershipDecision decide_join(const Observation& seen,
                                int ordinal,
                                std::chrono::seconds uninitialized_for);
-
-/// Ordinals of unsealed servers whose applied index is behind the leader's.
-std::vector<int> find_behind(const Observation& seen);
-
-/// Ordinals of servers whose applied index is where it was in `before` and behind the leader's. A
-/// server that was removed from Raft is one of them, and so may be one that has trouble to follow.
-std::vector<int> find_standing_still(const Observation& seen,
-                                     const std::map<int, std::uint64_t>& before);
-
-/// Ordinals of unsealed servers that the leader's Raft configuration does not list. REQUIRES: the
-/// configuration was read from the leader.
-std::vector<int> find_outsiders(const Observation& seen);
 
 /// Server 0 answers as if it had initialised itself, and its container failed before: OpenBao 2.4.0
 /// to 2.5.2 open a volume again on which the self-initialisation failed, without the requests that

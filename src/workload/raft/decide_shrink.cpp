@@ -1,6 +1,7 @@
 #include "decide_shrink.hpp"
 
 #include "../rollout/decide_rollout.hpp"
+#include "decide_quorum.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/key_rotation.hpp"
@@ -35,13 +36,6 @@ class Servers {
     const auto server = seen_.servers.find(ordinal);
     return server != seen_.servers.end() && server->second.answered && server->second.initialized &&
            !server->second.sealed;
-  }
-  /// A server that has just started is up some seconds before it gets the leader's writes.
-  bool acknowledges(int ordinal) const {
-    const auto pod = seen_.pods.find(ordinal);
-    return is_up(ordinal) && pod != seen_.pods.end() && !pod->second.deleting &&
-           peer(ordinal) != nullptr &&
-           (peer(ordinal)->leader || seen_.servers.at(ordinal).following);
   }
   bool is_leaving(int ordinal) const {
     const auto pod = seen_.pods.find(ordinal);
@@ -98,19 +92,6 @@ bool one_that_stays_is_down(const Observation& seen, const Servers& servers) {
   return false;
 }
 
-/// The voters besides `id` that acknowledge writes are a majority of those left without it.
-bool holds_without(const Observation& seen, const Servers& servers, const std::string& id) {
-  std::size_t voters = 0, up = 0;
-  for (const auto& peer : seen.peers) {
-    voters += peer.voter && peer.name != id ? 1 : 0;
-    for (const auto& [ordinal, pod] : seen.pods) {
-      const bool same = peer.voter && peer.name != id && pod.name == peer.name;
-      up += same && servers.acknowledges(ordinal) ? 1 : 0;
-    }
-  }
-  return up >= voters / 2 + 1;
-}
-
 /// A voter that no pod stands for does not come back by itself. "" where there is none.
 std::string advice_for_voter_without_pod(const Observation& seen) {
   for (const auto& peer : seen.peers) {
@@ -152,9 +133,15 @@ ShrinkDecision remove_next(const Observation& seen, const Servers& servers, int 
     return {Kind::Wait, next, std::move(why)};
   }
   // Where the quorum needs that one, a surplus server that does not follow goes before it.
-  bool holds = holds_without(seen, servers, servers.name(next));
+  const auto holds_without = [&seen, &servers](int ordinal) {
+    servers::Quorum quorum = quorum_in(seen);
+    quorum.member(servers.name(ordinal)) = {
+        .name = {}, .votes = servers::Known::No, .will_vote = servers::Known::No};
+    return has_quorum(quorum);
+  };
+  bool holds = holds_without(next);
   for (int other = highest; !holds && other >= servers.wanted(); --other) {
-    holds = servers.peer(other) != nullptr && holds_without(seen, servers, servers.name(other));
+    holds = servers.peer(other) != nullptr && holds_without(other);
     next = holds ? other : next;
   }
   if (!holds) {
@@ -214,9 +201,6 @@ ShrinkDecision decide_shrink(const Observation& seen) {
   }
   if (seen.peers.empty()) {
     return {Kind::ReadPeers, 0, {}};
-  }
-  if (!servers::names_leader(seen.peers)) {
-    return {Kind::Wait, 0, "The operator removes a server only while another one leads."};
   }
   const Servers servers(seen);
   for (const auto& [ordinal, pod] : seen.pods) {

@@ -23,20 +23,7 @@ bool is_changing(const Vote& vote) {
   return vote.in_raft && !vote.leads && vote.votes == vote.barred && (vote.votes || vote.caught_up);
 }
 
-/// Whether the voters of which `counts` is true would have a quorum among themselves.
-bool have_quorum(const std::vector<Vote>& votes, const auto& counts) {
-  int voters = 0;
-  int caught_up = 0;
-  for (const Vote& vote : votes) {
-    if (vote.votes && counts(vote)) {
-      ++voters;
-      caught_up += vote.caught_up || vote.leads ? 1 : 0;
-    }
-  }
-  return servers::is_majority(caught_up, voters);
-}
-
-/// The voter that can be demoted now; null if none can.
+/// The voter that is demoted next; null if none is.
 const Vote* next_to_demote(const std::vector<Vote>& votes) {
   const Vote* next = nullptr;
   for (const Vote& vote : votes) {
@@ -44,13 +31,7 @@ const Vote* next_to_demote(const std::vector<Vote>& votes) {
       next = &vote;
     }
   }
-  if (next == nullptr || std::ranges::any_of(votes, is_changing)) {
-    return nullptr;
-  }
-  const auto stays = [next](const Vote& vote) { return &vote != next; };
-  const auto is_ours = [](const Vote& vote) { return vote.role != VoteRole::NonVoter; };
-  const bool holds = have_quorum(votes, stays) && (!next->caught_up || have_quorum(votes, is_ours));
-  return holds ? next : nullptr;
+  return std::ranges::any_of(votes, is_changing) ? nullptr : next;
 }
 
 std::vector<std::string> names_where(const std::vector<Vote>& votes, const auto& matches) {
@@ -78,6 +59,18 @@ std::string vote_commands(const std::vector<Vote>& votes) {
 
 bool Vote::is_wrong() const {
   return role == Role::Voter ? !votes || barred : role == Role::NonVoter && (votes || !barred);
+}
+
+servers::Verdict may_demote(servers::Quorum quorum,
+                            const std::vector<Vote>& votes,
+                            const std::string& name) {
+  const bool helps = quorum.member(name).caught_up == servers::Known::Yes;
+  for (const Vote& vote : votes) {
+    if (helps && vote.role == VoteRole::NonVoter) {
+      quorum.member(vote.name).will_vote = servers::Known::No;  // they all go in the end
+    }
+  }
+  return may(std::move(quorum), servers::Change::Demote, name);
 }
 
 std::vector<VoteChange> decide_votes(const std::vector<Vote>& votes) {

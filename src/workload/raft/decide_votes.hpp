@@ -4,14 +4,15 @@
 // OpenBao keeps a list of non-voters in its data, and autopilot makes the Raft configuration follow
 // it: it demotes whoever is listed, except the leader, and promotes everybody else. A snapshot
 // brings back the list of its time. Only `promote` and `demote` change it; remove-peer and a new
-// join do not. Neither call protects the quorum, so these rules do:
+// join do not. Neither call protects the quorum:
 //
 // - A server gets a vote only when it has caught up. One that still votes keeps its vote at once.
 // - A voter is demoted only after the promotions, one at a time, those that are down first, and
-//   only if the quorum holds both without it and with the cluster's own servers alone.
+//   only if the gate finds a quorum among the cluster's own servers, too.
 #pragma once
 
 #include "baokeeper/api/problem.hpp"
+#include "baokeeper/servers/quorum.hpp"
 
 #include <set>
 #include <string>
@@ -47,7 +48,12 @@ struct VoteChange {
   bool operator==(const VoteChange&) const = default;
 };
 
-/// What may be sent now. Empty: nothing is wrong, or it has to wait.
+/// Whether `name` may be demoted, in a `quorum` of which `votes` are the members.
+servers::Verdict may_demote(servers::Quorum quorum,
+                            const std::vector<Vote>& votes,
+                            const std::string& name);
+
+/// What is sent next. Empty: nothing is wrong, or it has to wait.
 std::vector<VoteChange> decide_votes(const std::vector<Vote>& votes);
 
 std::set<std::string> wrong_votes(const std::vector<Vote>& votes);

@@ -1,6 +1,7 @@
 #include "following.hpp"
 
 #include "../health/active_server.hpp"
+#include "read_peers.hpp"
 #include "read_votes.hpp"
 
 #include "baokeeper/servers/ask.hpp"
@@ -11,36 +12,34 @@ namespace {
 /// A replaced server receives no data for ten seconds after its start. This is twice that.
 constexpr std::chrono::seconds kTimeToFollow{30};
 
-struct Commit {
-  std::uint64_t index = 0;  // whoever reaches it, follows; 0: not known now
-  bool no_login = false;    // nothing was written: the operator may not, and waiting will not help
-};
-
-/// A commit through the leader, or where the operator may make none how far the leader has come.
-async::Task<Commit> make_commit(Pass& pass, PodView leader) {
-  const bao::Endpoint at = pass.endpoint(leader);
-  auto token = co_await operator_token(pass, at);
-  Result<std::uint64_t> made;
-  if (token) {
-    made = co_await servers::make_commit(pass.services.bao,
-                                         std::make_shared<const api::Cluster>(pass.cluster),
-                                         at,
-                                         std::move(token).value());
-  } else {
-    made = token.error();
-  }
-  if (made) {
-    co_return Commit{*made, false};
-  }
-  if (!is_lasting(made.error())) {
-    co_return Commit{};
-  }
-  const auto status = co_await pass.services.bao.leader(at);
-  co_return Commit{status ? status->applied_index : 0, true};
+async::Task<Result<std::uint64_t>> commit_at(Pass& pass, Result<servers::Leader> leader) {
+  CO_RETURN_IF_ERROR(leader);
+  auto cluster = std::make_shared<const api::Cluster>(pass.cluster);
+  co_return co_await servers::make_commit(pass.services.bao, cluster, leader->at, leader->token);
 }
 
-/// One whose audit device fails is not Ready, and replicates all the same.
-bool may_follow(const PodView& pod) { return pod.ready || !pod.not_serving.empty(); }
+/// One whose audit device fails, or whose cache is stale, is not Ready and replicates all the same.
+bool may_follow(const PodView& pod) {
+  return pod.ready || pod.stale_cache || !pod.not_serving.empty();
+}
+
+async::Task<void> await_commit(Pass& pass,
+                               PodView pod,
+                               std::map<int, ServerMemory>& kept,
+                               std::uint64_t index,
+                               async::TimePoint deadline) {
+  while (true) {
+    co_await ask_again(pass, pod, kept, false);
+    ServerView& view = kept[pod.ordinal].view;
+    view.commit_after_start = index;
+    if (!view.answered || view.sealed || view.applied_index >= index ||
+        pass.services.clock.now() >= deadline) {
+      view.following = view.applied_index >= index;
+      co_return;
+    }
+    co_await pass.services.clock.sleep_for(std::chrono::milliseconds{100});
+  }
+}
 
 bool awaits_commit(const Observation& seen, int ordinal, const ServerMemory& server) {
   const auto pod = seen.pods.find(ordinal);
@@ -70,16 +69,42 @@ async::Task<void> confirm_following(Pass& pass) {
   if (!commit_needed) {
     co_return;
   }
-  const Commit commit = co_await make_commit(pass, *leader);
+  auto reached = co_await reach_leader(pass);
+  const auto commit = co_await commit_at(pass, std::move(reached));
+  const bool blind = !commit && is_lasting(commit.error());
   for (auto& [ordinal, server] : pass.memory.health.servers) {
     // Without a commit of ours only time tells that replication has come back.
     const bool long_ready = server.ready_since && now - *server.ready_since >= kTimeToFollow;
-    if (commit.index != 0 && awaits_commit(seen, ordinal, server) &&
-        (!commit.no_login || long_ready)) {
-      server.view.commit_after_start = commit.index;
+    if (awaits_commit(seen, ordinal, server) && (commit || (blind && long_ready))) {
+      server.view.commit_after_start =
+          commit ? *commit
+                 : servers::leader_of({&seen, &seen.green}, {}).value().view().applied_index;
     }
   }
-  pass.memory.rollout.blind_restarts = commit.no_login;
+  pass.memory.rollout.blind_restarts = blind;
+}
+
+async::Task<bool> measure_servers(Pass& pass, Result<servers::Leader> leader) {
+  constexpr std::chrono::seconds kTimeToApply{3};  // a slower one would hold every write up
+  const auto commit = co_await commit_at(pass, std::move(leader));
+  if (!commit) {
+    if (is_lasting(commit.error())) {
+      co_await confirm_following(pass);
+    }
+    co_return is_lasting(commit.error());
+  }
+  const async::TimePoint deadline = pass.services.clock.now() + kTimeToApply;
+  const Observation& seen = pass.observe();
+  HealthMemory& memory = pass.memory.health;
+  for (const ServerSet* set : {static_cast<const ServerSet*>(&seen), &seen.green}) {
+    for (const auto& [ordinal, pod] : set->pods) {
+      if (servers::may_answer(pod)) {
+        co_await await_commit(
+            pass, pod, set == &seen ? memory.servers : memory.green_servers, *commit, deadline);
+      }
+    }
+  }
+  co_return true;
 }
 
 }  // namespace baokeeper::workload

@@ -1,41 +1,55 @@
 #include "read_peers.hpp"
 
+#include "../bootstrap/old_servers.hpp"
 #include "../health/active_server.hpp"
+#include "../login/shared_login.hpp"
+#include "../standby/peer_site.hpp"
 
 #include "baokeeper/api/move_in.hpp"
 
 namespace baokeeper::workload {
 
-async::Task<std::string> read_peers(Pass& pass) {
-  pass.memory.raft.peers.clear();
-  const Observation& seen = pass.observe();
-  const auto active = active_pod(seen);
-  if (!active) {
-    co_return "no server says that it is active";
+async::Task<Result<servers::Leader>> reach_leader(Pass& pass) {
+  if (api::awaits_move(pass.cluster)) {
+    co_return co_await leader_of_move(pass);
   }
-  auto token = co_await operator_token(pass, pass.endpoint(*active));
+  const auto at = leader_endpoint(pass);
+  if (!at) {
+    co_return make_error(ErrorKind::NoLeader, "no server says that it is active");
+  }
+  const auto active = active_pod(pass.observe());
+  servers::Leader leader{
+      active ? active->name : api::standby_status(pass.cluster).value().peer_leader, *at, {}};
+  // Wrong votes may last for days, and step_votes keeps a login for so long.
+  if (active && pass.memory.login.shared && !pass.memory.raft.votes.problem.reason.empty()) {
+    if (const auto kept = co_await shared_login(pass, *at, 0)) {
+      leader.token = kept->token;
+      co_return leader;
+    }
+  }
+  const auto token = co_await operator_token(pass, *at);
   if (!token) {
-    co_return "the operator cannot log in: " + token.error().message;
+    co_return make_error(token.error().kind,
+                         "the operator cannot log in: " + token.error().message);
   }
-  bao::Endpoint at = pass.endpoint(*active);
-  const auto configuration =
-      co_await pass.services.bao.raft_configuration(std::move(at), std::move(token).value());
-  if (!configuration) {
-    co_return "the Raft configuration cannot be read: " + configuration.error().message;
-  }
-  if (configuration->leader() == nullptr) {
-    co_return "the Raft configuration names no leader";
-  }
-  for (const auto& server : configuration->servers) {
-    pass.memory.raft.peers.push_back({server.node_id, server.voter, server.leader});
-  }
-  co_return std::string();
+  leader.token = *token;
+  co_return leader;
 }
 
-bool votes_as_ever(const api::Cluster& cluster) {
-  const auto status = api::blue_green_colours(cluster);
-  return !api::are_votes_moving(cluster) &&
-         (!status || (status->phase && *status->phase < api::BlueGreenPhase::Promoting));
+async::Task<Result<Done>> read_peers(Pass& pass, Result<servers::Leader> leader) {
+  pass.memory.raft.peers.clear();
+  CO_RETURN_IF_ERROR(leader);
+  auto raft = co_await read_raft(
+      pass.services.clock, pass.services.bao, std::move(leader).value(), servers::kRaftPatience);
+  CO_RETURN_IF_ERROR(raft);
+  pass.memory.raft.peers = std::move(raft->peers);
+  co_return Done{};
+}
+
+async::Task<std::string> read_peers(Pass& pass) {
+  auto leader = co_await reach_leader(pass);
+  const auto read = co_await read_peers(pass, std::move(leader));
+  co_return read ? std::string() : read.error().message;
 }
 
 }  // namespace baokeeper::workload

@@ -1,20 +1,22 @@
-// The leader's Raft configuration for decisions about who belongs to it, and whether that is the
-// workload's to decide at all.
+// The leader's Raft configuration for decisions about who belongs to it, wherever that leader is:
+// here, at the peer of a standby, or among the old servers of a move.
 #pragma once
 
 #include "../pass.hpp"
+#include "decide_quorum.hpp"
+
+#include "baokeeper/servers/raft.hpp"
 
 #include <string>
 
 namespace baokeeper::workload {
 
-/// Keeps it in memory for the next Observation. Otherwise why it is not known, for people.
-async::Task<std::string> read_peers(Pass& pass);
+/// Logs in there. NoLeader where none is known.
+async::Task<Result<servers::Leader>> reach_leader(Pass& pass);
 
-/// While the servers of a blue-green upgrade only listen, one of those that serve is helped as
-/// ever. From the first promotion on who votes, and who is in the configuration at all, is the
-/// upgrade's: a server that it removed is no loss, and one that it demoted must not come back as a
-/// voter.
-bool votes_as_ever(const api::Cluster& cluster);
+/// Keeps it in memory for the next Observation.
+async::Task<Result<Done>> read_peers(Pass& pass, Result<servers::Leader> leader);
+/// The same with a login of its own. It returns why they are not known, for people.
+async::Task<std::string> read_peers(Pass& pass);
 
 }  // namespace baokeeper::workload

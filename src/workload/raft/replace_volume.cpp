@@ -1,29 +1,19 @@
 #include "replace_volume.hpp"
 
-#include "../read_again.hpp"
+#include "../restore_from/own_restore.hpp"
 
 #include "baokeeper/api/names.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 
 namespace baokeeper::workload {
 namespace {
 
-async::Task<bool> remove_exactly(Pass& pass, kube::Ref ref, std::string uid) {
-  const std::string what = ref.text() + " could not be deleted";
-  kube::DeleteOptions options;
-  options.uid = std::move(uid);
-  const auto gone = co_await pass.services.api.remove(std::move(ref), std::move(options));
-  if (!gone && !gone.is(ErrorKind::NotFound)) {
-    pass.failed(gone.error(), what);
-    co_return false;
-  }
-  co_return true;
-}
-
 /// The claim, with what people are told of it. False: not done, or another claim by now.
-async::Task<bool> remove_claim(Pass& pass, ClaimView claim, MembershipDecision decision) {
+async::Task<bool> remove_claim(Pass& pass,
+                               servers::Permit permit,
+                               ClaimView claim,
+                               MembershipDecision decision) {
   // Live: another claim under this name is another story.
   kube::Ref ref = pass.ref(kube::kPersistentVolumeClaims, claim.name);
   const auto live = co_await pass.services.api.get(ref);
@@ -31,23 +21,19 @@ async::Task<bool> remove_claim(Pass& pass, ClaimView claim, MembershipDecision d
     pass.outdated = true;
     co_return false;
   }
-  telemetry::audit("VolumeReplaced",
-                   pass.cluster.key.namespace_,
-                   pass.cluster.key.name,
-                   {{"claim", claim.name}, {"reason", decision.reason}});
+  pass.audit("VolumeReplaced", {{"claim", claim.name}, {"reason", decision.reason}});
   pass.event(true,
              "VolumeReplaced",
              "Repair",
              fmt::format("{} PersistentVolumeClaim {} is replaced by an empty one.",
                          decision.message,
                          claim.name));
-  const bool gone = co_await remove_exactly(pass, std::move(ref), claim.uid);
-  co_return gone;
+  co_return co_await remove_by_uid(pass, std::move(ref), claim.uid, permit);
 }
 
 }  // namespace
 
-async::Task<void> replace_volume(Pass& pass, MembershipDecision decision) {
+async::Task<void> replace_volume(Pass& pass, servers::Permit permit, MembershipDecision decision) {
   const Observation& seen = pass.observe();
   const auto pod = seen.pods.find(decision.ordinal);
   const auto claim = seen.claims.find(decision.ordinal);
@@ -60,28 +46,29 @@ async::Task<void> replace_volume(Pass& pass, MembershipDecision decision) {
   bool claim_goes = claim->second.deleting;
   const Reason reason = decision.reason;
   if (!claim_goes) {
-    claim_goes = co_await remove_claim(pass, claim->second, std::move(decision));
+    claim_goes = co_await remove_claim(pass, permit, claim->second, std::move(decision));
   }
   if (claim_goes && !holder.deleting) {
-    telemetry::audit("PodDeleted",
-                     pass.cluster.key.namespace_,
-                     pass.cluster.key.name,
-                     {{"pod", holder.name}, {"reason", reason}});
-    co_await remove_exactly(pass, pass.ref(kube::kPods, holder.name), holder.uid);
+    pass.audit("PodDeleted", {{"pod", holder.name}, {"reason", reason}});
+    co_await remove_by_uid(pass, pass.ref(kube::kPods, holder.name), holder.uid, permit);
   }
 }
 
-async::Task<void> remove_volume(Pass& pass, ClaimView claim, Reason reason) {
-  telemetry::audit("VolumeDeleted",
-                   pass.cluster.key.namespace_,
-                   pass.cluster.key.name,
-                   {{"claim", claim.name}, {"reason", reason}});
-  kube::Ref ref = pass.ref(kube::kPersistentVolumeClaims, claim.name);
-  kube::Ref again = ref;
-  const bool gone = co_await remove_exactly(pass, std::move(ref), claim.uid);
-  if (gone) {
-    co_await read_again(pass, std::move(again));  // what follows waits for its end
-  }
+async::Task<void> replace_unused_volume(Pass& pass, MembershipDecision decision) {
+  using enum servers::Ground;
+  return replace_volume(
+      pass,
+      servers::vouch<Unused>(servers::Change::EmptyVolume, api::pod_name(pass.cluster, 0)),
+      std::move(decision));
+}
+
+async::Task<void> remove_volume(Pass& pass,
+                                servers::Permit permit,
+                                ClaimView claim,
+                                Reason reason) {
+  pass.audit("VolumeDeleted", {{"claim", claim.name}, {"reason", reason}});
+  co_await remove_by_uid(
+      pass, pass.ref(kube::kPersistentVolumeClaims, claim.name), claim.uid, permit);
 }
 
 }  // namespace baokeeper::workload

@@ -3,14 +3,16 @@
 #include "../bootstrap/accept_loss.hpp"
 #include "../health/decide_trouble.hpp"
 #include "../steps.hpp"
+#include "ask_gate.hpp"
 #include "decide_empty_volume.hpp"
+#include "decide_members.hpp"
 #include "read_peers.hpp"
-#include "remove_peer.hpp"
 
-#include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/volumes/replacement.hpp"
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/sentences.hpp"
 
 #include <fmt/format.h>
 
@@ -18,8 +20,6 @@
 
 namespace baokeeper::workload {
 namespace {
-
-using EmptyVolumeKind = EmptyVolumeDecision::Kind;
 
 /// The kubelet reads the ConfigMap anew for a pod that changes; else the server would wait for it
 /// up to a minute longer.
@@ -51,84 +51,40 @@ bool awaits_its_turn(const Observation& seen, const PodView& pod) {
          seen.now - *started > kTimeToAnswer;
 }
 
-/// A rollback ends only when every server of Blue votes, so one that lost its volume has to join.
-/// The same goes for the last phases of a replacement of one volume.
-bool goes_back_to_blue(const api::Cluster& cluster) {
-  const auto colours = api::blue_green_colours(cluster);
-  return colours && colours->phase >= api::BlueGreenPhase::RollingBack;
-}
-
-/// Nobody joins while a run moves votes to Green, and the run may be waiting for this very server.
-void report_kept_out(Pass& pass, const Observation& seen) {
-  const auto colours = api::blue_green_colours(pass.cluster);
-  if (!colours || colours->phase >= api::BlueGreenPhase::Cleanup) {
-    return;
-  }
-  for (const auto& [ordinal, pod] : seen.pods) {
-    if (pod.waits_for_name && !seen.named.contains(pod.name)) {
-      pass.problem("VoterWithoutData",
-                   fmt::format("The volume of {} is empty, and it cannot join while votes move.{}",
-                               pod.name,
-                               rollback_advice(seen)));
+async::Task<void> repair_empty_volume(Pass& pass, std::string name, bool joins) {
+  const std::string unread = co_await read_peers(pass);
+  PeerRemoval removal{
+      unread.empty(), false, as_sentence("The operator cannot see Raft: " + unread)};
+  if (unread.empty() && servers::find_peer(pass.observe().peers, name) != nullptr) {
+    removal = co_await remove_peer(pass, name, "EmptyVolume");
+    if (removal.gone) {
+      pass.event(
+          !api::is_replacing(pass.cluster),
+          "EmptyVolume",
+          "Repair",
+          fmt::format("{} lost its volume. Its old entry has left Raft{}.",
+                      name,
+                      joins ? "; it joins as a new server and gets all data from the others" : ""));
     }
   }
-}
-
-void admit(Pass& pass, const std::string& name) {
-  pass.memory.raft.admitted.insert(name);
-  pass.outdated = true;  // the ConfigMap says it, then the pod is told
-}
-
-/// The old peer goes by its exact id, and its absence is read back from the leader.
-async::Task<void> remove_old_peer(Pass& pass, std::string name) {
-  const PeerRemoval removal = co_await remove_peer(pass, name, "EmptyVolume");
-  if (!removal.gone) {
-    pass.problem("JoinWaitsForLeader",
-                 fmt::format("The volume of {} is empty, and its old entry is still in Raft{}{}.",
+  pass.memory.raft.peers.clear();
+  if (removal.gone && joins) {
+    pass.memory.raft.admitted.insert(name);
+    pass.outdated = true;  // the ConfigMap says it, then the pod is told
+  }
+  if (removal.gone || !joins) {
+    co_return;
+  }
+  const Reason reason = unread.empty() && !removal.refused ? Reason("VoterWithoutData")
+                                                           : Reason("JoinWaitsForLeader");
+  if (removal.refused || pass.debounce(reason, name + reason, kTroublePatience, "EmptyVolume")) {
+    pass.problem(reason,
+                 fmt::format("The volume of {} is empty. The server joins by itself once its old "
+                             "entry has left Raft. {}",
                              name,
-                             removal.why.empty() ? "" : ": ",
                              removal.why));
-    pass.poll_after(removal.refused ? std::chrono::seconds{60} : std::chrono::seconds{2});
-    co_return;
   }
-  pass.event(
-      !api::is_replacing(pass.cluster),
-      "EmptyVolume",
-      "Repair",
-      fmt::format("{} lost its volume. Its old entry has left Raft; it joins as a new server "
-                  "and gets all data from the others.",
-                  name));
-  admit(pass, name);
-}
-
-async::Task<void> let_in(Pass& pass, int ordinal) {
-  EmptyVolumeDecision decision = decide_empty_volume(pass.observe(), ordinal);
-  std::string unknown;
-  if (decision.kind == EmptyVolumeKind::ReadPeers) {
-    unknown = co_await read_peers(pass);
-    decision = decide_empty_volume(pass.observe(), ordinal);
-  }
-  if (decision.kind == EmptyVolumeKind::Nothing) {
-    co_return;
-  }
-  std::string name = pass.observe().pods.at(ordinal).name;
-  if (decision.kind == EmptyVolumeKind::Admit) {
-    admit(pass, name);
-  } else if (decision.kind == EmptyVolumeKind::RemovePeer) {
-    co_await remove_old_peer(pass, std::move(name));
-  } else {
-    const bool unread = decision.kind == EmptyVolumeKind::ReadPeers;
-    const Reason reason = unread ? "JoinWaitsForLeader" : decision.reason;
-    if (pass.debounce(reason, name + reason, kTroublePatience, "EmptyVolume")) {
-      pass.problem(reason,
-                   unread ? fmt::format("The volume of {} is empty, and the operator cannot see "
-                                        "whether the server may start on it: {}.",
-                                        name,
-                                        unknown)
-                          : decision.message);
-    }
-    pass.poll_after(std::chrono::seconds{5});
-  }
+  pass.poll_after(std::chrono::seconds{removal.refused ? 60 : 2});
 }
 
 }  // namespace
@@ -155,32 +111,26 @@ async::Task<Next> step_named(Pass& pass) {
 
 async::Task<Next> step_empty_volumes(Pass& pass) {
   const Observation& seen = pass.observe();
-  std::erase_if(pass.memory.raft.admitted, [&](const std::string& name) {
-    return std::any_of(seen.pods.begin(), seen.pods.end(), [&](const auto& entry) {
-      return entry.second.name == name && entry.second.ready;
-    });
-  });
-  const bool lost = is_everything_lost(seen);
-  co_await ask_about_loss(pass, lost);
+  std::erase_if(pass.memory.raft.admitted,
+                [&](const std::string& name) { return ready_pod(seen, name) != nullptr; });
+  const bool lost = !api::follows_peer(pass.cluster) && is_everything_lost(seen);
+  if (!api::follows_peer(pass.cluster)) {
+    co_await ask_about_loss(pass, lost);
+  }
   if (const auto& from = pass.workload.restore_from;
       !from.stage.empty() && from.made_with.empty()) {
     pass.requeue_after(async::Duration::zero());  // the loss was accepted, and a snapshot comes
     co_return Next::Stop;
   }
-  if (lost || !pass.workload.initialized) {
-    co_return Next::Continue;
-  }
-  if (!votes_as_ever(pass.cluster) && !goes_back_to_blue(pass.cluster)) {
-    report_kept_out(pass, pass.observe());
-    co_return Next::Continue;
-  }
-  pass.memory.raft.peers.clear();
-  for (const auto& [ordinal, pod] : seen.pods) {
-    if (pod.waits_for_name && !pass.outdated && !pass.error) {  // one at a time
-      co_await let_in(pass, ordinal);
+  for (const ServerSet* set : {static_cast<const ServerSet*>(&seen), &seen.green}) {
+    for (const auto& [ordinal, pod] : set->pods) {
+      const EmptyVolume next = decide_empty_volume(seen, *set, pod);
+      if (next != EmptyVolume::Nothing && !lost && !pass.outdated &&
+          !pass.error) {  // one at a time
+        co_await repair_empty_volume(pass, pod.name, next == EmptyVolume::Joins);
+      }
     }
   }
-  pass.memory.raft.peers.clear();
   co_return Next::Continue;
 }
 

@@ -3,8 +3,8 @@
 #include "../health/active_server.hpp"
 #include "../seal/seal_refusal.hpp"
 #include "../steps.hpp"
+#include "ask_gate.hpp"
 #include "decide_membership.hpp"
-#include "outsiders.hpp"
 #include "read_peers.hpp"
 #include "replace_volume.hpp"
 
@@ -14,7 +14,6 @@
 #include "baokeeper/async/deadline.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 
@@ -64,9 +63,19 @@ async::Task<void> look_at_joins(Pass& pass) {
                                unknown));
       pass.poll_after(std::chrono::seconds{5});
     } else if (decision.kind == MembershipDecisionKind::ReplaceVolume) {
-      const bool proven = co_await still_uninitialized(pass, pass.observe().pods.at(ordinal));
-      if (proven) {
-        co_await replace_volume(pass, std::move(decision));
+      const PodView pod = pass.observe().pods.at(ordinal);
+      const GateAnswer gate = co_await ask_gate(pass, servers::Change::EmptyVolume, pod);
+      if (!gate.permit) {
+        pass.problem(
+            "VoterWithoutData",
+            fmt::format("{0} has no data, and cannot join with its volume. {1} If the other "
+                        "servers are Ready and this lasts, delete PersistentVolumeClaim "
+                        "data-{0} and pod {0}.",
+                        pod.name,
+                        gate.message));
+        pass.poll_after(std::chrono::seconds{5});
+      } else if (co_await still_uninitialized(pass, pod)) {
+        co_await replace_volume(pass, *gate.permit, std::move(decision));
       }
       co_return;  // one at a time
     }
@@ -118,7 +127,7 @@ async::Task<bool> look_at_refusal(Pass& pass) {
         "InitializationFailed",
         fmt::format("Nobody has keys to {}, which holds no data.", server.name),
         {}};
-    co_await replace_volume(pass, std::move(decision));
+    co_await replace_unused_volume(pass, std::move(decision));
   }
   co_return true;
 }
@@ -176,11 +185,8 @@ async::Task<void> look_at_self_init(Pass& pass) {
     co_return;
   }
   pass.take(std::move(written).value());
-  telemetry::audit("InitFailed",
-                   pass.cluster.key.namespace_,
-                   pass.cluster.key.name,
-                   {{"error", decision.reason}});
-  co_await replace_volume(pass, std::move(decision));
+  pass.audit("InitFailed", {{"error", decision.reason}});
+  co_await replace_unused_volume(pass, std::move(decision));
 }
 
 }  // namespace
@@ -188,7 +194,6 @@ async::Task<void> look_at_self_init(Pass& pass) {
 async::Task<Next> step_membership(Pass& pass) {
   if (pass.workload.initialized && votes_as_ever(pass.cluster)) {
     co_await look_at_joins(pass);
-    co_await look_for_outsiders(pass);
   } else if (pass.cluster.self_init() && !api::reaches_old_servers(pass.cluster) &&
              !pass.workload.returning) {
     co_await look_at_self_init(pass);

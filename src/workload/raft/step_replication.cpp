@@ -7,7 +7,6 @@
 #include "../rollout/decide_rollout.hpp"
 #include "../steps.hpp"
 #include "change_votes.hpp"
-#include "decide_membership.hpp"
 #include "read_votes.hpp"
 
 #include "baokeeper/api/backup.hpp"
@@ -35,8 +34,9 @@ bool is_replication_watched(const Pass& pass, const Observation& seen) {
 
 void note_servers_behind(Pass& pass, const Observation& seen, const PodView& leader) {
   const auto front = seen.servers.find(leader.ordinal);
-  for (const int ordinal : find_behind(seen)) {
-    if (front != seen.servers.end() && ordinal < wanted_voters(seen)) {
+  for (const auto& [ordinal, server] : seen.servers) {
+    if (front != seen.servers.end() && ordinal < wanted_voters(seen) && server.answered &&
+        !server.sealed && server.applied_index < front->second.applied_index) {
       pass.memory.raft.behind.try_emplace(seen.pods.at(ordinal).start(),
                                           front->second.applied_index);
     }

@@ -3,12 +3,11 @@
 #include "../read_again.hpp"
 #include "../rollout/restart_pod.hpp"
 #include "../steps.hpp"
+#include "ask_gate.hpp"
 #include "decide_shrink.hpp"
 #include "following.hpp"
 #include "read_peers.hpp"
-#include "remove_peer.hpp"
 #include "replace_volume.hpp"
-#include "step_down.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/labels.hpp"
@@ -51,9 +50,8 @@ async::Task<Next> leave_raft(Pass& pass, std::string name) {
   if (!removal.gone) {
     pass.poll_after(removal.refused ? std::chrono::seconds{60} : std::chrono::seconds{2});
     if (pass.debounce("ShrinkBlocked", name, kShrinkPatience)) {
-      pass.problem(
-          "ShrinkBlocked",
-          fmt::format("{} is to be removed, and is still in Raft: {}.", name, removal.why));
+      pass.problem("ShrinkBlocked",
+                   fmt::format("{} is to be removed, and is still in Raft. {}", name, removal.why));
     }
     co_return Next::Continue;
   }
@@ -103,10 +101,12 @@ async::Task<Next> perform(Pass& pass, ShrinkDecision decision) {
     pass.raft.scale_to = decision.ordinal;
     co_return Next::Again;
   } else if (decision.kind == Kind::RemoveVolume && claim != seen.claims.end()) {
-    co_await remove_volume(pass, claim->second, "Shrink");
+    if (const auto verdict = may(quorum_in(seen), servers::Change::Retire, name); verdict.permit) {
+      co_await remove_volume(pass, *verdict.permit, claim->second, "Shrink");
+    }
     pass.poll_after(std::chrono::seconds{1});
   } else if (decision.kind == Kind::Replace) {
-    co_await restart_pod(pass,
+    co_await try_restart(pass,
                          api::Action::Shrink,
                          pod->second,
                          fmt::format("{} was removed from Raft, and spec.replicas asks for it "

@@ -13,13 +13,12 @@
 #include "../rollout/decide_rollout.hpp"
 #include "../steps.hpp"
 #include "change_votes.hpp"
-#include "outsiders.hpp"
+#include "read_peers.hpp"
 #include "read_votes.hpp"
 
 #include "baokeeper/api/conditions.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/restore.hpp"
-#include "baokeeper/async/deadline.hpp"
 #include "baokeeper/base/hash.hpp"
 
 #include <fmt/format.h>
@@ -31,7 +30,7 @@ namespace baokeeper::workload {
 namespace {
 
 constexpr Reason kCheckingVotes = "CheckingVotes";
-constexpr std::chrono::seconds kVotesTimeout{10};
+constexpr Reason kNotInCluster = "ServerNotInCluster";
 /// Autopilot waits for serverStabilizationTime, and a new server has to copy the data first.
 constexpr std::chrono::minutes kTimeToGetVote{5};
 
@@ -50,13 +49,14 @@ bool is_upgrading(const api::Cluster& cluster) {
                              [&](api::State state) { return api::is_in(state, cluster); });
 }
 
-/// True once when the checks before an upgrade or a replacement take long. They fail if a server
-/// lacks its vote for two minutes, which is before the next resync.
+/// True once when the checks before an upgrade or a replacement take long, or a rolling upgrade
+/// waits long for one thing. If that is a vote, they would fail before the next resync.
 bool checks_take_long(Pass& pass) {
   constexpr std::chrono::seconds kUsualChecks{15};
   const bool checks = api::is_in(api::State::RollingChecks, pass.cluster) ||
                       api::is_in(api::State::BlueGreenChecks, pass.cluster);
-  return pass.timed_out("Checks", checks ? "running" : "", kUsualChecks) &&
+  const std::string awaited(text_at(pass.cluster.status, schema::kStatus.upgrade.waitingFor));
+  return pass.timed_out("Checks", checks ? "running" : awaited, kUsualChecks) &&
          pass.memory.timers.first_attempt("Checks");
 }
 
@@ -142,31 +142,28 @@ async::Task<void> check_votes(Pass& pass, PodView leader, std::uint64_t index) {
   VoteMemory& memory = pass.memory.raft.votes;
   const std::uint64_t basis = vote_basis(pass, pass.observe());
   const auto login = co_await shared_login(pass, pass.endpoint(leader), index);
-  Result<std::vector<Vote>> votes = std::vector<Vote>();
-  if (login) {
-    async::Clock& clock = pass.services.clock;
-    auto reading = read_votes(pass, leader, login->token);
-    votes = co_await async::with_deadline<std::vector<Vote>>(
-        clock, clock.now() + kVotesTimeout, std::move(reading));
-  } else {
-    votes = login.error();
-  }
+  const servers::Leader asked{
+      leader.name, pass.endpoint(leader), login ? login->token : bao::Token()};
+  const auto read =
+      co_await read_peers(pass, login ? Result<servers::Leader>(asked) : login.error());
   // A step before this one may have logged in, and so have moved the index.
   memory.index = std::max(index, pass.login.index_before.value_or(0));
-  if (!votes) {
-    note_unreadable_votes(pass, votes.error(), basis);
+  if (!read) {
+    note_unreadable_votes(pass, read.error(), basis);
     co_return;
   }
+  const std::vector<Vote> votes = votes_in(pass.observe(), false);
   pass.memory.timers.reset("VotesUnread");
   memory.was_read = true;
   memory.unreadable.clear();
-  VoteObstacle obstacle = co_await change_votes(pass, leader, login->token, *votes);
+  VoteObstacle obstacle = co_await change_votes(pass, asked, votes);
+  pass.memory.raft.peers.clear();
   // Nothing is sent while the server is down, which does not mean that it would be allowed now.
   if (obstacle == VoteObstacle::None && memory.problem.needs_person &&
-      decide_votes(*votes).empty() && wrong_votes(*votes) == memory.wrong) {
+      decide_votes(votes).empty() && wrong_votes(votes) == memory.wrong) {
     obstacle = VoteObstacle::Forbidden;
   }
-  note_read_votes(pass, *votes, obstacle);
+  note_read_votes(pass, votes, obstacle);
   const bool restoring = api::is_in(api::State::Restoring, pass.cluster);
   memory.basis = memory.wrong.empty() && !restoring ? basis : 0;
   if (memory.problem.reason.empty() && !restoring) {
@@ -181,8 +178,12 @@ async::Task<void> check_votes(Pass& pass, PodView leader, std::uint64_t index) {
 void report_wrong_votes(Pass& pass) {
   const VoteMemory& memory = pass.memory.raft.votes;
   const api::Problem& problem = memory.problem;
+  const bool only_outsiders =
+      !memory.outsiders.empty() && memory.outsiders.size() == memory.wrong.size();
   const bool lasts =
-      pass.debounce(problem.reason.empty() ? Reason("VotersMissing") : problem.reason,
+      pass.debounce(only_outsiders           ? kNotInCluster
+                    : problem.reason.empty() ? Reason("VotersMissing")
+                                             : problem.reason,
                     problem.reason.empty() ? ""
                     : memory.only_joining  ? "joining"
                                            : "wrong",
@@ -190,11 +191,16 @@ void report_wrong_votes(Pass& pass) {
                     "Votes");
   if (lasts) {
     for (const std::string& name : memory.outsiders) {
-      report_outsider(pass, name);
+      pass.problem(
+          kNotInCluster,
+          fmt::format("{0} runs, but it was removed from Raft, so it answers reads with old "
+                      "data. Delete PersistentVolumeClaim data-{0} and pod {0}: the server "
+                      "comes back empty and joins again.",
+                      name));
     }
+  } else if (!memory.was_read) {
+    pass.problems.unknown(kNotInCluster);
   }
-  const bool only_outsiders =
-      !memory.outsiders.empty() && memory.outsiders.size() == memory.wrong.size();
   if (problem.needs_person || (lasts && !only_outsiders)) {
     const std::string doubt =
         memory.unreadable.empty()
@@ -235,7 +241,8 @@ async::Task<Next> step_votes(Pass& pass) {
     const bool retries = pass.asked && !memory.unreadable.empty();  // there may be a login now
     const bool awaited = checks_take_long(pass) || pass.rollout.waits_for_vote;
     if (awaited || !memory.problem.reason.empty() || pass.memory.timers.is_running("VotesUnread") ||
-        (in_doubt && (memory.restored || is_otherwise_settled(pass, seen))) ||
+        (in_doubt && (memory.restored || pass.problems.is_reported(kNotInCluster) ||
+                      is_otherwise_settled(pass, seen))) ||
         (pass.full && !first && (index != memory.index || pass.login.index_before || retries))) {
       co_await check_votes(pass, *leader, index);
     }

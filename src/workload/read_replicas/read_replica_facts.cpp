@@ -10,7 +10,7 @@ namespace baokeeper::workload {
 namespace {
 
 std::string why_stopped(const Pass& pass) {
-  if (pass.held) {
+  if (pass.facts.restoring.state != status::Restoring::State::None) {
     return "while a restore replaces the data";
   }
   if (api::follows_peer(pass.cluster)) {
@@ -47,7 +47,7 @@ ReadReplicas see_read_replicas(const Pass& pass) {
   seen.now = pass.services.clock.wall_now();
   seen.wanted = api::follows_peer(pass.cluster) ? 0 : api::read_replicas(pass.cluster);
   seen.stopped_for = why_stopped(pass);
-  seen.restoring = pass.held;
+  seen.restoring = pass.facts.restoring.state != status::Restoring::State::None;
   seen.frozen = is_frozen(pass.cluster);
   const auto voters =
       servers::read_set(pass.services.store, pass.cluster, api::serving_revision(pass.cluster));

@@ -3,8 +3,8 @@
 #include "../health/active_server.hpp"
 #include "../health/decide_trouble.hpp"
 #include "../objects/live_set.hpp"
+#include "../raft/ask_gate.hpp"
 #include "../raft/read_peers.hpp"
-#include "../raft/remove_peer.hpp"
 #include "../raft/replace_volume.hpp"
 #include "../read_again.hpp"
 #include "../rollout/restart_pod.hpp"
@@ -86,7 +86,7 @@ async::Task<void> remove_entry(Pass& pass, std::string name) {
   pass.memory.raft.peers.clear();
   if (!removal.gone) {
     pass.facts.read_replicas.work =
-        fmt::format("{} has ended, and is still in Raft: {}.", name, removal.why);
+        fmt::format("{} has ended, and is still in Raft. {}", name, removal.why);
     pass.memory.read_replicas.in_doubt = true;
     co_return;
   }
@@ -123,6 +123,12 @@ async::Task<void> perform(Pass& pass, ReadReplicas seen, ReadReplicaStep step, b
     co_await scale(pass, std::move(seen), std::move(step), may_render);
   } else if (step.kind == ReadKind::RemoveVolume) {
     const ClaimView claim = seen.claims.at(step.ordinal);
+    const PodView named{.name = seen.pod_name(step.ordinal)};
+    const GateAnswer gate = co_await ask_gate(pass, servers::Change::EmptyVolume, named);
+    if (!gate.permit) {
+      pass.facts.read_replicas.work = gate.message;
+      co_return;
+    }
     if (!step.why.empty()) {
       pass.event(
           true,
@@ -132,13 +138,13 @@ async::Task<void> perform(Pass& pass, ReadReplicas seen, ReadReplicaStep step, b
               "{} PersistentVolumeClaim {} is replaced by an empty one.", step.why, claim.name));
     }
     pass.memory.read_replicas.in_doubt = true;  // its entry in Raft is next
-    co_await remove_volume(pass, claim, "ReadReplica");
+    co_await remove_volume(pass, *gate.permit, claim, "ReadReplica");
   } else if (step.kind == ReadKind::RemovePeer) {
     pass.memory.read_replicas.in_doubt = true;  // there may be more
     co_await remove_entry(pass, seen.pod_name(step.ordinal));
   } else if (step.kind == ReadKind::Restart) {
     const PodView pod = seen.pods.at(step.ordinal);
-    co_await restart_pod(pass, api::Action::Repair, pod, std::move(step.why));
+    co_await try_restart(pass, api::Action::Repair, pod, std::move(step.why));
     co_await read_again(pass, pass.ref(kube::kPods, pod.name));  // the next one waits for it
   } else {
     co_await remove_read_replicas(pass);

@@ -36,17 +36,6 @@ status::Restoring restore_facts(const api::Cluster& cluster,
                     api::kRestoreAcknowledgeAnnotation,
                     hold)};
   }
-  const auto* released = api::find(found->status.conditions, "RecoveryReleased");
-  if (released != nullptr && released->reason == "RecoveryBlocked") {
-    return {State::Unknown,
-            fmt::format("{0} To abandon it: kubectl -n {1} annotate --overwrite openbaorestore {2} "
-                        "{3}={4}/Abandon",
-                        released->message,
-                        cluster.key.namespace_,
-                        found->key.name,
-                        api::kRestoreAcknowledgeAnnotation,
-                        hold)};
-  }
   return {State::Running,
           fmt::format("OpenBaoRestore {} replaces the data; nothing else touches the cluster.",
                       found->key.name)};

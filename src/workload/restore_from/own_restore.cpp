@@ -33,8 +33,12 @@ bool is_wanted(const Pass& pass, const api::Restore& restore) {
          wish->second == kube::annotation_of(wanted.body, resources::kRestoreWishAnnotation);
 }
 
-async::Task<bool> remove_by_uid(Pass& pass, kube::Ref ref, std::string uid) {
+async::Task<bool> remove_by_uid(Pass& pass,
+                                kube::Ref ref,
+                                std::string uid,
+                                std::optional<servers::Permit> permit) {
   kube::DeleteOptions options;
+  options.permit = permit ? permit->server() : "";
   options.uid = std::move(uid);
   options.propagation = "Background";
   const auto gone = co_await pass.services.api.remove(ref, std::move(options));

@@ -5,6 +5,7 @@
 #include "../pass.hpp"
 
 #include "baokeeper/api/restore.hpp"
+#include "baokeeper/servers/quorum.hpp"
 
 #include <optional>
 #include <string>
@@ -19,7 +20,10 @@ std::optional<api::Restore> own_restore(const Pass& pass);
 bool is_wanted(const Pass& pass, const api::Restore& restore);
 
 /// Deletes exactly this object. One that is gone is a success; a failure is noted.
-async::Task<bool> remove_by_uid(Pass& pass, kube::Ref ref, std::string uid);
+async::Task<bool> remove_by_uid(Pass& pass,
+                                kube::Ref ref,
+                                std::string uid,
+                                std::optional<servers::Permit> permit = {});
 
 void note_field_removed(Pass& pass);
 /// The Event for a cluster that is initialized now, with the snapshot's data.

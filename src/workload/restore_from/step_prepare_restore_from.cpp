@@ -19,7 +19,6 @@
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/base/hash.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 
@@ -145,13 +144,13 @@ async::Task<bool> discard_volume(Pass& pass) {
     co_return false;
   }
   const std::string name = ref.key.name;
-  const bool deleted =
-      co_await remove_by_uid(pass, std::move(ref), std::string(kube::uid_of(*claim)));
+  const bool deleted = co_await remove_by_uid(
+      pass,
+      std::move(ref),
+      std::string(kube::uid_of(*claim)),
+      servers::vouch<servers::Ground::Unused>(servers::Change::Retire, name));
   if (deleted) {
-    telemetry::audit("VolumeDeleted",
-                     pass.cluster.key.namespace_,
-                     pass.cluster.key.name,
-                     {{"claim", name}, {"reason", "RestoreFromStartsOver"}});
+    pass.audit("VolumeDeleted", {{"claim", name}, {"reason", "RestoreFromStartsOver"}});
     pass.event(false,
                "RestoreFromStartsOver",
                "Initialize",
@@ -178,7 +177,11 @@ async::Task<bool> discard_server(Pass& pass) {
   }
   for (const auto& [ordinal, pod] : seen.pods) {
     if (!pod.deleting) {  // Velero brings pods back without their owner
-      co_await remove_by_uid(pass, pass.ref(kube::kPods, pod.name), pod.uid);
+      co_await remove_by_uid(
+          pass,
+          pass.ref(kube::kPods, pod.name),
+          pod.uid,
+          servers::vouch<servers::Ground::Unused>(servers::Change::Retire, pod.name));
     }
   }
   if (!seen.pods.empty()) {

@@ -19,7 +19,6 @@
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/base/manual.hpp"
 #include "baokeeper/resources/restore_from.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 
@@ -63,9 +62,9 @@ std::string way_out(const Pass& pass, const api::Restore& restore) {
   if (const std::string& key_id = restore.status.missing_seal_key_id; !key_id.empty()) {
     const std::string& readable = restore.status.readable_snapshot_key;
     return fmt::format(
-        "Snapshot {0} needs another seal key: {1}. The key in Secret {2} is named {3}. Take that "
-        "Secret from a recovery kit with key {1}; a kit from before a rotation lacks the new key. "
-        "For an earlier key, see {4}. {6} {5}",
+        "Snapshot {0} needs another seal key: {1}. The key in Secret {2} is named {3}. If {1} is "
+        "an earlier key, the kit has it in Secret {7}: see {4}. Otherwise take Secret {2} from a "
+        "newer recovery kit. {6} {5}",
         restore.status.snapshot_key,
         key_id,
         secret,
@@ -79,7 +78,8 @@ std::string way_out(const Pass& pass, const api::Restore& restore) {
                            "snapshot that opens: "
                            "set spec.restoreFrom.snapshot to " +
                                readable,
-        api::kEarlierSealAdvice);
+        api::kEarlierSealAdvice,
+        api::former_keys_name(pass.cluster.key.name));
   }
   return fmt::format(
       "Snapshot {} needs another seal key. {}",
@@ -168,11 +168,12 @@ async::Task<void> ask_for_snapshot(Pass& pass, std::optional<api::Restore> resto
 /// would refuse the others (operations/restore/decide_restart.cpp). A second restart does no harm.
 async::Task<void> accept_data(Pass& pass) {
   const PodView pod = pass.observe().pods.at(0);
-  telemetry::audit("PodDeleted",
-                   pass.cluster.key.namespace_,
-                   pass.cluster.key.name,
-                   {{"pod", pod.name}, {"reason", "RestoredFromBucket"}});
-  const bool restarts = co_await remove_by_uid(pass, pass.ref(kube::kPods, pod.name), pod.uid);
+  pass.audit("PodDeleted", {{"pod", pod.name}, {"reason", "RestoredFromBucket"}});
+  const bool restarts = co_await remove_by_uid(
+      pass,
+      pass.ref(kube::kPods, pod.name),
+      pod.uid,
+      servers::vouch<servers::Ground::Unused>(servers::Change::Restart, pod.name));
   if (restarts) {
     pass.memory.health.servers.clear();
     pass.workload.restore_from.stage = api::kStageRestored;

@@ -8,7 +8,7 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
-#include "baokeeper/telemetry/log.hpp"
+#include "baokeeper/servers/quorum.hpp"
 
 #include <optional>
 #include <string>
@@ -61,15 +61,14 @@ async::Task<void> adopt_restored_set(Pass& pass, kube::Object set) {
 async::Task<void> delete_restored_pod(Pass& pass, kube::Object pod) {
   const std::string name = kube::key_of(pod).name;
   kube::DeleteOptions options;
+  options.permit =
+      servers::vouch<servers::Ground::Disposed>(servers::Change::Retire, name).server();
   options.uid = kube::uid_of(pod);
   options.resource_version = kube::resource_version_of(pod);
   const auto gone =
       co_await pass.services.api.remove(pass.ref(kube::kPods, name), std::move(options));
   if (gone) {
-    telemetry::audit("PodDeleted",
-                     pass.cluster.key.namespace_,
-                     pass.cluster.key.name,
-                     {{"pod", name}, {"reason", "RestoredWithoutStatefulSet"}});
+    pass.audit("PodDeleted", {{"pod", name}, {"reason", "RestoredWithoutStatefulSet"}});
   } else if (!gone.is(ErrorKind::NotFound)) {
     pass.failed(gone.error(), "The restored pod " + name + " could not be deleted");
   }

@@ -1,6 +1,7 @@
 #include "decide_rollout.hpp"
 
 #include "../health/decide_trouble.hpp"
+#include "../raft/decide_quorum.hpp"
 #include "template_doubt.hpp"
 
 #include "baokeeper/api/key_rotation.hpp"
@@ -58,25 +59,28 @@ bool fails_with_leader(const Observation& seen, const PodView& pod) {
   return runs_without_serving(seen, pod) && !leader_serves(seen);
 }
 
-/// When all servers start at once, they elect a leader some seconds before their pods are Ready.
-bool votes_before_ready(const Observation& seen, const PodView& pod) {
+/// It is not Ready, and the quorum cannot do without it. Or it is one of several that have just
+/// started: they follow a leader some seconds before they are Ready, and go one at a time then.
+bool is_needed(const Observation& seen, const PodView& pod) {
+  const auto is_unready = [](const auto& entry) { return !entry.second.ready; };
   const auto server = seen.servers.find(pod.ordinal);
-  const auto leads = [](const auto& entry) { return entry.second.answered && entry.second.active; };
-  const auto is_ready = [](const auto& entry) { return entry.second.ready; };
-  const int replicas = seen.stateful_set->replicas;
-  const auto ready = std::ranges::count_if(seen.pods, is_ready);
-  const bool starts_with_another =
-      ready < replicas - 1 && seen.now - pod.created_at < kTimeToBecomeReady;
-  return replicas > 2 && !fails_with_leader(seen, pod) && server != seen.servers.end() &&
-         server->second.answered && !servers::cannot_lead(seen, pod.ordinal) &&
-         std::ranges::any_of(seen.servers, leads) && (2 * ready <= replicas || starts_with_another);
+  if (seen.pods.size() > 2 && std::ranges::count_if(seen.pods, is_unready) > 1 &&
+      seen.now - pod.created_at < kTimeToBecomeReady && leader_serves(seen) &&
+      server != seen.servers.end() && server->second.answered &&
+      !servers::cannot_lead(seen, pod.ordinal)) {
+    return true;
+  }
+  servers::Quorum quorum = quorum_in(seen, true);
+  quorum.votes = servers::Quorum::Votes::Read;  // only to choose a pod: the gate reads them later
+  return is_hopeless(quorum, servers::Change::Restart, pod.name, outages_for(seen, pod))
+      .has_value();
 }
 
 /// Whether a restart costs nothing. One question without an answer does not show that: the server
 /// of a Ready pod may be the one that the quorum depends on. So may one with a stale cache.
 bool serves_nobody(const Observation& seen, const PodView& pod) {
   const auto server = seen.servers.find(pod.ordinal);
-  return (!pod.ready && !pod.stale_cache && !votes_before_ready(seen, pod) &&
+  return (!pod.ready && !pod.stale_cache && !is_needed(seen, pod) &&
           !votes_without_serving(seen, pod)) ||
          (server != seen.servers.end() && server->second.answered && server->second.sealed);
 }
@@ -166,7 +170,7 @@ const PodView* left_behind(const Observation& seen) {
   for (auto pod = seen.pods.rbegin(); pod != seen.pods.rend(); ++pod) {
     if (!set.on_delete && pod->first >= set.partition && !pod->second.deleting &&
         !pod->second.ready && pod->second.revision != set.update_revision &&
-        !votes_before_ready(seen, pod->second)) {
+        !is_needed(seen, pod->second)) {
       return &pod->second;
     }
   }
@@ -236,6 +240,13 @@ RolloutDecision decide_settled(const Observation& seen) {
 }
 
 }  // namespace
+
+servers::Outages outages_for(const Observation& seen, const PodView& pod) {
+  using enum servers::Ground;
+  const bool may_be_cured = (!pod.ready && !pod.stale_cache) || nobody_can_lead(seen);
+  return may_be_cured ? servers::Outages{TooFewServers, NoService}
+                      : servers::Outages{TooFewServers};
+}
 
 bool is_paced(const api::Cluster& cluster) {
   if (const auto returning = api::returning(cluster.status)) {

@@ -11,6 +11,7 @@
 #pragma once
 
 #include "baokeeper/base/reason.hpp"
+#include "baokeeper/servers/quorum.hpp"
 #include "baokeeper/workload/observation.hpp"
 
 #include <string>
@@ -37,6 +38,9 @@ struct RolloutDecision {
 
   bool operator==(const RolloutDecision&) const = default;
 };
+
+/// The outages that a changed template is worth for `pod`.
+servers::Outages outages_for(const Observation& seen, const PodView& pod);
 
 /// Whether a changed template is held back from the pods: there is, or may be, a cluster that a
 /// restart can hurt. Before sys/init was sent a corrected spec has to reach server 0 by itself, or

@@ -1,21 +1,36 @@
 #include "restart_pod.hpp"
 
-#include "../seal/seal_health.hpp"
+#include "../raft/ask_gate.hpp"
 
+#include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/base/server_report.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 namespace baokeeper::workload {
 
-async::Task<void> restart_pod(Pass& pass, api::Action action, PodView pod, std::string why) {
+void note_restart(Pass& pass, const servers::Permit& permit, const PodView& pod, std::string why) {
+  pass.event(false, "RestartingServer", "Restart", std::move(why));
+  if (std::string words = permit.outage(); !words.empty()) {
+    pass.event(false, servers::kOutage, "Restart", std::move(words));
+  }
+  if (!api::is_read_replica(pass.cluster, pod.name)) {
+    pass.memory.raft.taken_down = pod.start();
+    pass.memory.raft.taken_down_at = pass.services.clock.now();
+  }
+}
+
+async::Task<void> try_restart(Pass& pass, api::Action action, PodView pod, std::string why) {
   if (api::is_blocked(action, pass.cluster)) {
     co_return;
   }
-  const bool waits = co_await restart_waits_for_seal(pass, pod);
-  if (waits) {
-    co_return;
+  const GateAnswer gate = co_await ask_gate(pass, servers::Change::Restart, pod);
+  if (gate.permit) {
+    co_await restart_pod(pass, *gate.permit, std::move(pod), std::move(why));
   }
+}
+
+async::Task<void> restart_pod(Pass& pass, servers::Permit permit, PodView pod, std::string why) {
   kube::DeleteOptions options;
+  options.permit = permit.server();
   options.uid = pod.uid;
   options.resource_version = pod.resource_version;
   const auto gone =
@@ -24,18 +39,14 @@ async::Task<void> restart_pod(Pass& pass, api::Action action, PodView pod, std::
     pass.failed(gone.error(), "Pod " + pod.name + " could not be deleted");
     co_return;
   }
-  telemetry::audit("PodDeleted",
-                   pass.cluster.key.namespace_,
-                   pass.cluster.key.name,
-                   {{"pod", pod.name}, {"reason", "RestartingServer"}});
-  pass.event(false, "RestartingServer", "Restart", std::move(why));
+  pass.audit("PodDeleted", {{"pod", pod.name}, {"reason", "RestartingServer"}});
+  note_restart(pass, permit, pod, std::move(why));
 }
 
-async::Task<void> restart_container(Pass& pass, PodView pod, std::string why) {
-  const bool waits = co_await restart_waits_for_seal(pass, pod);
-  if (waits || api::is_blocked(api::Action::Repair, pass.cluster)) {
-    co_return;
-  }
+async::Task<void> restart_container(Pass& pass,
+                                    servers::Permit permit,
+                                    PodView pod,
+                                    std::string why) {
   kube::Object body;
   kube::make_at(body, {"metadata"})["resourceVersion"] = pod.resource_version;
   kube::make_at(body, {"metadata", "annotations"})[kRestartAnnotation] =
@@ -46,7 +57,7 @@ async::Task<void> restart_container(Pass& pass, PodView pod, std::string why) {
     pass.failed(asked.error(), "Pod " + pod.name + " could not be asked to restart");
     co_return;
   }
-  pass.event(false, "RestartingServer", "Restart", std::move(why));
+  note_restart(pass, permit, pod, std::move(why));
 }
 
 }  // namespace baokeeper::workload

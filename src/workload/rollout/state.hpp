@@ -22,7 +22,6 @@ struct HandOverMemory {
 /// Kept between passes.
 struct RolloutMemory {
   HandOverMemory restart_hand_over;
-  std::string awaited_voter;    // the server whose vote the next restart was last seen to need
   bool blind_restarts = false;  // the operator cannot log in to see who follows
   std::map<std::string, async::TimePoint> cache_restarts;  // by pod: the last one for a stale cache
   Debounce stale_timers;  // by pod: how long its cache has been stale
@@ -31,7 +30,7 @@ struct RolloutMemory {
 /// For later steps of the same pass.
 struct RolloutResult {
   std::string restart_waits;     // what a restart of servers waits for
-  bool waits_for_vote = false;   // and that is a server's vote, which step_votes may have to give
+  bool waits_for_vote = false;   // the gate waits for a vote, which step_votes may have to give
   std::optional<int> partition;  // the rollout's decision, for the next rendering
   bool on_delete = false;        // the same: pods that are deleted get the newest template
 };

@@ -2,12 +2,10 @@
 // decide_rollout.hpp.
 #include "../health/active_server.hpp"
 #include "../objects/live_set.hpp"
+#include "../raft/ask_gate.hpp"
 #include "../raft/decide_shrink.hpp"
 #include "../raft/following.hpp"
-#include "../raft/step_down.hpp"
-#include "../seal/seal_health.hpp"
 #include "../steps.hpp"
-#include "await_votes.hpp"
 #include "decide_rollout.hpp"
 #include "restart_pod.hpp"
 #include "template_doubt.hpp"
@@ -15,7 +13,6 @@
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
-#include "baokeeper/servers/seal_failure.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
@@ -147,22 +144,17 @@ async::Task<Next> step_rollout(Pass& pass) {
     pass.facts.restarting += " The next one waits until the surplus servers have left.";
     co_return Next::Continue;
   }
-  if (const PodView* next = next_to_restart(seen, decision)) {
-    const bool waits = co_await restart_waits_for_seal(pass, *next);
-    if (waits) {
-      decision = {
-          RolloutDecisionKind::Wait, 0, 0, "SealNotAnswering", std::string(servers::kWaitsForSeal)};
-    }
-  }
   if (decision.kind == RolloutDecisionKind::HandOver &&
       leads_again(pass, seen, decision.partition)) {
     decision = nobody_else_leads(seen, decision.partition);
   }
   const PodView* next = next_to_restart(seen, decision);
-  std::optional<PodView> candidate = next == nullptr ? std::nullopt : std::optional(*next);
-  std::string for_votes = co_await await_votes(pass, std::move(candidate));
-  if (!for_votes.empty()) {
-    decision = {RolloutDecisionKind::Wait, 0, 0, "ServerNotBack", std::move(for_votes)};
+  GateAnswer gate;
+  if (next != nullptr) {
+    gate = co_await ask_gate(pass, servers::Change::Restart, *next, outages_for(seen, *next));
+    if (!gate.permit) {
+      decision = {RolloutDecisionKind::Wait, 0, 0, gate.reason, gate.message};
+    }
   }
   if (decision.kind == RolloutDecisionKind::Wait && restart_goes_first(seen)) {
     decision.message +=
@@ -196,18 +188,9 @@ async::Task<Next> step_rollout(Pass& pass) {
   }
   note_waiting(pass, decision.kind == RolloutDecisionKind::Wait ? decision.message : std::string());
   if (decision.kind == RolloutDecisionKind::Lower) {
-    const StatefulSetView& set = *seen.stateful_set;
     // A partition that was raised for another reason falls without restarting anybody.
-    const auto pod = seen.pods.find(decision.partition);
-    const bool restarts = pod == seen.pods.end() || pod->second.revision != set.update_revision;
-    if (restarts && decision.partition < set.replicas &&
-        decision.partition + 1 == std::min(set.partition, set.replicas)) {
-      pass.event(false,
-                 "RestartingServer",
-                 "Restart",
-                 fmt::format("{}-{} restarts with the changed template.",
-                             api::stateful_set_name(pass.cluster),
-                             decision.partition));
+    if (gate.permit) {
+      note_restart(pass, *gate.permit, *next, next->name + " restarts with the changed template.");
     }
     // Rendering writes it, so that the StatefulSet has one writer.
     pass.rollout.partition = decision.partition;
@@ -217,8 +200,7 @@ async::Task<Next> step_rollout(Pass& pass) {
     pass.rollout.on_delete = true;
     co_return Next::Again;
   } else if (decision.kind == RolloutDecisionKind::Delete) {
-    co_await restart_pod(
-        pass, api::Action::Restart, seen.pods.at(decision.ordinal), decision.message);
+    co_await restart_pod(pass, gate.permit.value(), *next, decision.message);
     pass.requeue_after(std::chrono::seconds{1});
   } else if (decision.kind == RolloutDecisionKind::Wait) {
     pass.facts.restarting = fmt::format("{} {}", progress_of(pass, seen), decision.message);
@@ -227,7 +209,8 @@ async::Task<Next> step_rollout(Pass& pass) {
       pass.facts.restarting +=
           " The operator has no login to OpenBao that works, so it waits 30 s after each restart.";
     }
-    const bool soon = decision.reason == "ServerNotBack" || decision.reason == "LeaderUnknown";
+    const bool soon = decision.reason == "ServerNotBack" || decision.reason == "LeaderUnknown" ||
+                      (!gate.permit && next != nullptr && gate.reason != "SealNotAnswering");
     pass.poll_after(pass.facts.restart_blocked && !pass.memory.rollout.blind_restarts ? kRarely
                     : soon ? std::chrono::seconds{1}
                            : std::chrono::seconds{5});

@@ -1,24 +1,22 @@
-// Restarts servers whose caches are older than their data, one in a pass. Effects of
-// decide_stale_cache.hpp. It also runs during an upgrade or a move, which would wait for ever for a
-// pod that is not Ready; for the same reason they take no other server down meanwhile.
-#include "../health/active_server.hpp"
+// Restarts servers that caught up by a snapshot, one in a pass. OpenBao replaces the data of such a
+// standby and keeps its caches, so it answers with old secrets, policies and mounts until it
+// restarts or leads. Its pod reports that and is not Ready, but it still votes. This step also runs
+// during an upgrade or a move, which would wait for ever for a pod that is not Ready.
 #include "../objects/live_set.hpp"
-#include "../raft/read_peers.hpp"
+#include "../raft/ask_gate.hpp"
 #include "../steps.hpp"
-#include "decide_stale_cache.hpp"
 #include "restart_pod.hpp"
 
-#include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/restore.hpp"
-#include "baokeeper/servers/ask.hpp"
+#include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/server_report.hpp"
 #include "baokeeper/servers/read.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <utility>
 
 namespace baokeeper::workload {
 namespace {
@@ -32,81 +30,49 @@ constexpr std::chrono::seconds kStaleCachePatience{90};
 constexpr std::chrono::seconds kPatienceWithTwo{10};
 /// An operation that has just decided to take another server down has done so by then.
 constexpr std::chrono::seconds kTimeToBeNoticed{5};
-/// A follower applies a commit with the leader's next message.
-constexpr std::chrono::milliseconds kTimeToApply{300};
+/// By then a server that was told to restart has ended, or never will: the time that the request
+/// counts, and as much again both for the node's clock and for the server's shutdown.
+constexpr std::chrono::seconds kTimeToEnd = 3 * kRestartLasts;
+/// Until then the kubelet delays a container that ends again, and calls that CrashLoopBackOff.
+constexpr std::chrono::minutes kBackOffEnds{10};
 
-/// It has another image, or the partition has let it through, and Kubernetes has yet to act.
-bool is_about_to_restart(const ServerSet& set, const PodView& pod) {
-  const auto& made = set.stateful_set;
-  const bool let_through = made && !made->on_delete && pod.ordinal >= made->partition &&
-                           pod.revision != made->update_revision;
-  return let_through || (pod.running && !pod.runs_spec_image);
+/// Whether only its container has to end. The pod then keeps its address, and the leader reaches it
+/// ten seconds sooner. A pod that was asked for that in vain is deleted.
+bool restarts_in_place(const PodView& stale, WallTime now) {
+  const auto started = parse_rfc3339(stale.started_at);
+  const bool starts_at_once = stale.restarts == 0 || (started && now - *started > kBackOffEnds);
+  return starts_at_once && !stale.stale_report.empty() && !stale.asked_to_restart;
 }
 
-/// Who votes, as far as status tells.
-StaleCaches list_servers(const Pass& pass) {
+bool is_restarting_in_place(const PodView& pod, WallTime now) {
+  return pod.asked_to_restart && std::chrono::abs(now - *pod.asked_to_restart) < kTimeToEnd;
+}
+
+std::string stale_cache_message(const PodView& pod) {
+  return fmt::format(
+      "{0} caught up by a snapshot from the leader and would answer with old data from its cache, "
+      "so it is not Ready. It still replicates. The operator restarts it when the quorum holds "
+      "without it, and at most once in five minutes. With two voters the quorum never does: run "
+      "bao operator step-down so that it leads, or delete pod {0} when writes may stop for 15 "
+      "seconds.",
+      pod.name);
+}
+
+/// Those of both colours and of the read replicas that are stale, or were so in the last pass.
+std::vector<PodView> stale_pods(const Pass& pass) {
   const Observation& seen = pass.observe();
-  const bool moves_in = (api::awaits_move(pass.cluster) && !api::are_votes_moving(pass.cluster)) ||
-                        api::has_no_votes(pass.cluster);
-  const bool green_votes = !votes_as_ever(pass.cluster);
-  StaleCaches found;
-  found.now = seen.now;
-  found.servers.reserve(seen.pods.size() + seen.green.pods.size());
-  const auto add = [&found](const ServerSet& set, bool votes) {
-    for (const auto& [ordinal, pod] : set.pods) {
-      found.servers.push_back({pod, {}, votes});
-      found.servers.back().pod.deleting =
-          pod.deleting || is_about_to_restart(set, pod) || is_restarting_in_place(pod, found.now);
-    }
-    found.voters += votes && set.stateful_set ? set.stateful_set->replicas : 0;
-  };
-  add(seen, !moves_in);
-  add(seen.green, green_votes);
-  if (at(pass.cluster.spec, schema::kSpec.readReplicas).is_object()) {
-    add(servers::read_replica_set(pass.services.store, pass.cluster), false);
-  }
-  return found;
-}
-
-async::Task<void> learn_voters(Pass& pass, StaleCaches& seen) {
-  co_await read_peers(pass);
-  const std::vector<servers::Peer> peers = std::exchange(pass.memory.raft.peers, {});
-  if (peers.empty()) {
-    co_return;
-  }
-  seen.knows_voters = true;
-  seen.voters = servers::voters_in(peers);
-  for (RaftServer& server : seen.servers) {
-    const servers::Peer* peer = servers::find_peer(peers, server.pod.name);
-    server.votes = peer != nullptr && peer->voter;
-  }
-}
-
-/// False: the operator has a login, and the leader does not commit.
-async::Task<bool> ask_voters(Pass& pass, PodView leader, StaleCaches& seen) {
-  if (seen.knows_voters) {
-    auto token = co_await operator_token(pass, pass.endpoint(leader));
-    if (!token) {
-      co_return false;
-    }
-    const auto commit =
-        co_await servers::make_commit(pass.services.bao,
-                                      std::make_shared<const api::Cluster>(pass.cluster),
-                                      pass.endpoint(leader),
-                                      std::move(token).value());
-    if (!commit && !commit.is(ErrorKind::Forbidden)) {
-      co_return false;
-    }
-    seen.commit = commit ? std::optional(*commit) : std::nullopt;
-    co_await pass.services.clock.sleep_for(kTimeToApply);
-  }
-  for (RaftServer& server : seen.servers) {
-    if (server.votes && servers::may_answer(server.pod)) {
-      server.answer = co_await servers::ask_server(
-          pass.services.clock, pass.services.bao, pass.endpoint(server.pod));
+  const bool has_readers = at(pass.cluster.spec, schema::kSpec.readReplicas).is_object();
+  const ServerSet readers =
+      has_readers ? servers::read_replica_set(pass.services.store, pass.cluster) : ServerSet();
+  std::vector<PodView> pods;
+  for (const ServerSet* set : {static_cast<const ServerSet*>(&seen), &seen.green, &readers}) {
+    for (const auto& [ordinal, pod] : set->pods) {
+      if (pod.stale_cache || pass.memory.rollout.stale_timers.is_running(pod.name)) {
+        pods.push_back(pod);
+      }
     }
   }
-  co_return true;
+  return pods;
 }
 
 bool restarted_within(const Pass& pass, const PodView& pod, async::Duration time) {
@@ -115,20 +81,21 @@ bool restarted_within(const Pass& pass, const PodView& pod, async::Duration time
          pass.services.clock.now() - last->second < time;
 }
 
-bool is_stale(const RaftServer& server) { return server.pod.stale_cache && !server.pod.deleting; }
+bool is_stale(const PodView& pod, WallTime now) {
+  return pod.stale_cache && !pod.deleting && !is_restarting_in_place(pod, now);
+}
 
 /// Whether some server has been stale for so long that every operation has noticed it. One that
 /// was seen during a restore needs no time, because no operation takes a server down then.
-bool is_noticed(Pass& pass, const StaleCaches& seen) {
+bool is_noticed(Pass& pass, const std::vector<PodView>& pods, WallTime now) {
   const bool restoring = api::is_in(api::State::Restoring, pass.cluster);
   bool noticed = false;
-  for (const RaftServer& server : seen.servers) {
-    const auto timer =
-        pass.memory.rollout.stale_timers.update(server.pod.name,
-                                                is_stale(server) ? server.pod.uid : "",
-                                                kTimeToBeNoticed,
-                                                pass.services.clock.now(),
-                                                restoring);
+  for (const PodView& pod : pods) {
+    const auto timer = pass.memory.rollout.stale_timers.update(pod.name,
+                                                               is_stale(pod, now) ? pod.uid : "",
+                                                               kTimeToBeNoticed,
+                                                               pass.services.clock.now(),
+                                                               restoring);
     noticed = noticed || timer.fired;
     if (timer.remaining > async::Duration::zero()) {
       pass.requeue_after(timer.remaining);
@@ -137,75 +104,55 @@ bool is_noticed(Pass& pass, const StaleCaches& seen) {
   return noticed;
 }
 
-/// The pod that may restart now.
-async::Task<std::optional<PodView>> choose_stale_pod(Pass& pass, StaleCaches seen) {
-  const auto is_due = [&pass](const RaftServer& server) {
-    return is_stale(server) && (server.pod.asked_to_restart ||
-                                !restarted_within(pass, server.pod, kBetweenCacheRestarts));
-  };
-  // A server that was just told to restart still answers for a moment, and the watch may not show
-  // yet that it was told.
-  for (RaftServer& server : seen.servers) {
-    server.pod.deleting = server.pod.deleting || (server.pod.stale_cache &&
-                                                  restarted_within(pass, server.pod, kTimeToEnd));
+/// True: it was permitted.
+async::Task<bool> restart_stale(Pass& pass, PodView pod) {
+  const GateAnswer gate = co_await ask_gate(pass, servers::Change::Restart, pod);
+  if (!gate.permit) {
+    co_return false;
   }
-  const auto leader = active_pod(pass.observe());
-  // The leader of servers that move in, or of a standby, is not one of ours.
-  const bool led = leader || api::awaits_data(pass.cluster) || api::has_no_votes(pass.cluster);
-  if (std::ranges::none_of(seen.servers, is_due) || !led) {
-    co_return std::nullopt;
+  std::string why = fmt::format(
+      "{} restarts, because it caught up by a snapshot and has old data in its cache.", pod.name);
+  if (restarts_in_place(pod, pass.observe().now)) {
+    co_await restart_container(pass, *gate.permit, pod, std::move(why));
+  } else {
+    co_await restart_pod(pass, *gate.permit, pod, std::move(why));
   }
-  co_await learn_voters(pass, seen);
-  const auto next = std::ranges::find_if(seen.servers, [&](const RaftServer& server) {
-    return is_due(server) && may_spare(seen, server);
-  });
-  if (next == seen.servers.end()) {
-    co_return std::nullopt;
+  if (!pass.error) {
+    pass.memory.rollout.cache_restarts[pod.name] = pass.services.clock.now();
   }
-  if (next->votes && leader) {
-    const bool asked = co_await ask_voters(pass, *leader, seen);
-    if (!asked) {
-      co_return std::nullopt;
-    }
-  }
-  co_return can_spare(seen, *next) ? std::optional(next->pod) : std::nullopt;
+  co_return true;
 }
 
 }  // namespace
 
 async::Task<Next> step_stale_cache(Pass& pass) {
-  StaleCaches seen = list_servers(pass);
-  const auto stale = std::ranges::find_if(seen.servers, is_stale);
-  const bool waits = stale != seen.servers.end() && !pass.held &&
-                     !api::is_blocked(api::Action::Repair, pass.cluster);
-  const bool one_of_two = waits && stale->votes && seen.voters == 2;
+  const Observation& seen = pass.observe();
+  const WallTime now = seen.now;
+  const std::vector<PodView> pods = stale_pods(pass);
+  const auto stale = std::ranges::find_if(pods, [now](auto& pod) { return is_stale(pod, now); });
+  const bool waits =
+      stale != pods.end() && !pass.held && !api::is_blocked(api::Action::Repair, pass.cluster);
+  const bool one_of_two = waits && seen.pods.size() == 2 && !api::has_no_votes(pass.cluster) &&
+                          servers::ordinal_of(stale->name, seen.name);
   if (pass.debounce(kStaleCache,
-                    waits ? stale->pod.uid : "",
+                    waits ? stale->uid : "",
                     one_of_two ? kPatienceWithTwo : kStaleCachePatience)) {
-    pass.problem(kStaleCache, stale_cache_message(stale->pod));
+    pass.problem(kStaleCache, stale_cache_message(*stale));
   }
-  if (std::ranges::any_of(seen.servers, [&seen](const RaftServer& server) {
-        return is_restarting_in_place(server.pod, seen.now);
-      })) {
+  const bool is_due = is_noticed(pass, pods, now) && waits;
+  if (is_due ||
+      std::ranges::any_of(pods, [now](auto& pod) { return is_restarting_in_place(pod, now); })) {
     pass.poll_after(std::chrono::seconds{2});
   }
-  if (!is_noticed(pass, seen) || !waits) {
-    co_return Next::Continue;
-  }
-  pass.poll_after(std::chrono::seconds{2});
-  const auto pod = co_await choose_stale_pod(pass, std::move(seen));
-  if (!pod || !prerequisites_met(pass)) {
-    co_return Next::Continue;
-  }
-  std::string why = fmt::format(
-      "{} restarts, because it caught up by a snapshot and has old data in its cache.", pod->name);
-  if (restarts_in_place(*pod, pass.observe().now)) {
-    co_await restart_container(pass, *pod, std::move(why));
-  } else {
-    co_await restart_pod(pass, api::Action::Repair, *pod, std::move(why));
-  }
-  if (!pass.error) {
-    pass.memory.rollout.cache_restarts[pod->name] = pass.services.clock.now();
+  for (const PodView& pod : pods) {
+    const bool may_go =
+        is_due && is_stale(pod, now) && prerequisites_met(pass) &&
+        !restarted_within(pass, pod, pod.asked_to_restart ? kTimeToEnd : kBetweenCacheRestarts);
+    if (may_go) {
+      if (co_await restart_stale(pass, pod)) {
+        break;
+      }
+    }
   }
   co_return Next::Continue;
 }

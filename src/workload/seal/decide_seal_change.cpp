@@ -286,32 +286,6 @@ bool is_half_moved(const Observation& seen,
   return seal_cannot_decrypt(refusal) && (noted || data_has_new_seal(seen));
 }
 
-MembershipDecision decide_half_moved(const Observation& seen, const PodView& pod) {
-  using Kind = MembershipDecision::Kind;
-  const std::string cause = fmt::format(
-      "The data has moved to the new seal, but {} missed a part of the move, and no key opens its "
-      "volume.",
-      pod.name);
-  if (servers::names_leader(seen.peers) &&
-      servers::others_hold_quorum(seen, seen.peers, pod.name)) {
-    return {Kind::ReplaceVolume,
-            pod.ordinal,
-            "SealHalfMoved",
-            cause + " The other servers have all data.",
-            {}};
-  }
-  return {Kind::Report,
-          pod.ordinal,
-          "SealHalfMoved",
-          fmt::format("{} The operator replaces PersistentVolumeClaim {} once it sees that the "
-                      "other servers have a quorum without it. To do it yourself, check that they "
-                      "are Ready, then delete that claim and pod {}.",
-                      cause,
-                      api::volume_claim_name(seen.cluster, pod.ordinal),
-                      pod.name),
-          std::chrono::seconds{5}};
-}
-
 bool all_serve_with_newest(const Observation& seen) {
   if (!seen.stateful_set || !seen.stateful_set->status_is_current || rollout_pending(seen) ||
       static_cast<int>(seen.pods.size()) != seen.stateful_set->replicas || !active_pod(seen)) {

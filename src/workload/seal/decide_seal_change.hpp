@@ -60,9 +60,6 @@ bool is_half_moved(const Observation& seen,
                    const status::WorkloadStatus& status,
                    std::string_view refusal);
 
-/// Such a server gets an empty volume, but only if `seen.peers` shows a quorum without it.
-MembershipDecision decide_half_moved(const Observation& seen, const PodView& pod);
-
 /// Every server runs with the newest template and serves.
 bool all_serve_with_newest(const Observation& seen);
 

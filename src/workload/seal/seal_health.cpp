@@ -23,7 +23,6 @@ namespace baokeeper::workload {
 namespace {
 
 constexpr Reason kSealNotAnswering = "SealNotAnswering";
-constexpr std::chrono::seconds kSealTestTimeout{8};
 constexpr std::chrono::seconds kBetweenSealTests{75};
 constexpr std::chrono::seconds kBetweenFailedSealTests{10};
 
@@ -49,20 +48,10 @@ std::string seal_access_hash(const api::Cluster& cluster) {
 /// Notes the outcome in memory, unless the test shows nothing about the seal.
 async::Task<void> test_leaders_seal(Pass& pass, PodView leader) {
   async::Clock& clock = pass.services.clock;
-  bao::Client& bao = pass.services.bao;
-  const auto tested = co_await async::with_deadline<Done>(
-      clock, clock.now() + kSealTestTimeout, bao.test_seal(pass.endpoint(leader)));
+  const auto error = co_await servers::test_seal(clock, pass.services.bao, pass.endpoint(leader));
   SealMemory& memory = pass.memory.seal;
-  if (tested) {
-    memory.test_error = "";
-  } else if (tested.is(ErrorKind::ServerError) || tested.is(ErrorKind::Timeout)) {
-    // The test passes the audit devices, too, and they may be what fails.
-    const auto serves = co_await async::with_deadline<Done>(
-        clock, clock.now() + servers::kPatience, bao.serves(pass.endpoint(leader)));
-    if (serves && memory.test_error.value_or("").empty()) {
-      memory.test_error = tested.is(ErrorKind::Timeout) ? "no answer in time"
-                                                        : without_secrets(tested.error().message);
-    }
+  if (error && (error->empty() || memory.test_error.value_or("").empty())) {
+    memory.test_error = error;  // the words of a KMS may differ with every try
   }
   const bool works = memory.test_error == "";
   memory.next_test = clock.now() + (works ? kBetweenSealTests : kBetweenFailedSealTests);

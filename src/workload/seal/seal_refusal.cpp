@@ -81,7 +81,7 @@ async::Task<void> end_seal_refusal(Pass& pass) {
   const Observation& seen = pass.observe();
   for (const auto& [ordinal, pod] : seen.pods) {
     if (ordinal > 0 && !pod.deleting) {
-      co_await restart_pod(pass,
+      co_await try_restart(pass,
                            api::Action::Repair,
                            pod,
                            fmt::format("{} was started with what the seal refused.", pod.name));

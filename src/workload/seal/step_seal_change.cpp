@@ -5,7 +5,7 @@
 // operator keeps, or by people who have one.
 #include "../health/active_server.hpp"
 #include "../health/decide_trouble.hpp"
-#include "../raft/read_peers.hpp"
+#include "../raft/ask_gate.hpp"
 #include "../raft/replace_volume.hpp"
 #include "../return/decide_return.hpp"
 #include "../secrets.hpp"
@@ -19,7 +19,6 @@
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_location.hpp"
 #include "baokeeper/resources/accepted.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 
@@ -106,10 +105,7 @@ async::Task<void> begin_change(Pass& pass) {
     from = api::describe_seal(from, api::seal_key_location(former));
     to = api::describe_seal(to, api::seal_key_location(pass.cluster));
   }
-  telemetry::audit("SealChangeBegun",
-                   pass.cluster.key.namespace_,
-                   pass.cluster.key.name,
-                   {{"from", from}, {"to", to}});
+  pass.audit("SealChangeBegun", {{"from", from}, {"to", to}});
   pass.event(false,
              "SealChangeBegun",
              "Reconcile",
@@ -279,17 +275,30 @@ bool keeps_refusing(Pass& pass, const PodView& pod, bool refuses) {
 }
 
 async::Task<void> help_half_moved(Pass& pass, PodView pod) {
-  using Kind = MembershipDecision::Kind;
-  const std::string unknown = co_await read_peers(pass);
-  MembershipDecision decision = decide_half_moved(pass.observe(), pod);
-  pass.memory.raft.peers.clear();
-  if (decision.kind == Kind::ReplaceVolume) {
-    co_await replace_volume(pass, std::move(decision));
+  const GateAnswer gate = co_await ask_gate(pass, servers::Change::EmptyVolume, pod, {}, true);
+  const std::string cause = fmt::format(
+      "The data has moved to the new seal, but {} missed a part of the move, and no key opens its "
+      "volume.",
+      pod.name);
+  if (gate.permit) {
+    MembershipDecision decision{MembershipDecision::Kind::ReplaceVolume,
+                                pod.ordinal,
+                                "SealHalfMoved",
+                                cause + " The other servers have all data.",
+                                {}};
+    co_await replace_volume(pass, *gate.permit, std::move(decision));
     co_return;
   }
-  const std::string why = unknown.empty() ? "" : " The operator cannot see them: " + unknown + ".";
-  pass.problem(decision.reason, decision.message + why);
-  pass.poll_after(decision.again);
+  pass.problem(
+      "SealHalfMoved",
+      fmt::format("{} The operator replaces PersistentVolumeClaim {} once it sees that the other "
+                  "servers have a quorum without it. To do it yourself, check that they are Ready, "
+                  "then delete that claim and pod {}. {}",
+                  cause,
+                  api::volume_claim_name(pass.cluster, pod.ordinal),
+                  pod.name,
+                  gate.message));
+  pass.poll_after(std::chrono::seconds{5});
 }
 
 async::Task<void> open_server(Pass& pass, PodView pod) {

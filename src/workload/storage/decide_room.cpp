@@ -2,6 +2,7 @@
 
 #include "../health/active_server.hpp"
 #include "../health/decide_trouble.hpp"
+#include "../raft/decide_quorum.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/operation.hpp"
@@ -14,8 +15,6 @@
 
 namespace baokeeper::workload {
 namespace {
-
-// Entries that a busy cluster commits while its servers are asked.
 
 constexpr std::string_view kMakeRoom =
     "Raise spec.storage.size; where audit logs are on the volume, move old ones away. Where much "
@@ -32,19 +31,6 @@ bool fails_clients(const Observation& seen, const PodView& pod) {
 
 std::string away_from(const Observation& seen, const PodView& pod) {
   return fmt::format("kubectl -n {} delete pod {}", seen.cluster.key.namespace_, pod.name);
-}
-
-/// Could lead in the leader's place: Ready (which a server that was away is only when it follows
-/// again), caught up by its own index, and with room.
-bool is_successor(const Observation& seen, const PodView& leader, const PodView& pod) {
-  const auto server = seen.servers.find(pod.ordinal);
-  const auto* peer = servers::find_peer(seen.peers, pod.name);
-  const VolumeRoom room = room_of(seen, pod.ordinal);
-  return pod.ordinal != leader.ordinal && pod.ready && peer != nullptr && peer->voter &&
-         server != seen.servers.end() && server->second.answered && !server->second.sealed &&
-         server->second.applied_index + servers::kMaxLag >=
-             seen.servers.at(leader.ordinal).applied_index &&
-         room != VolumeRoom::Full && room != VolumeRoom::NearlyFull;
 }
 
 /// The leader answers every request with an error.
@@ -104,18 +90,12 @@ HandOverDecision decide_hand_over(const Observation& seen) {
   if (seen.stateful_set && seen.stateful_set->replicas <= 1) {
     return {false, "There is no other server that could lead."};
   }
-  if (!servers::names_leader(seen.peers)) {
-    return {false, "The leader's Raft configuration could not be read."};
-  }
-  // Raft chooses who leads next, and a volume without a free block takes no more part in a quorum.
-  std::size_t voters = 0, successors = 0;
-  for (const auto& peer : seen.peers) {
-    voters += peer.voter ? 1 : 0;
-  }
+  // Raft chooses who leads next, so one that is short of room must not be needed either.
+  servers::Quorum quorum = quorum_in(seen, true);
   for (const auto& [ordinal, pod] : seen.pods) {
-    successors += is_successor(seen, leader, pod) ? 1 : 0;
+    quorum.member(pod.name).stays &= pod.ready && room_of(seen, ordinal) < VolumeRoom::NearlyFull;
   }
-  if (successors < voters / 2 + 1) {
+  if (is_hopeless(quorum, servers::Change::StepDown, leader.name)) {
     return {
         false,
         fmt::format("{} goes on leading, because too few of the other servers are Ready, caught "

@@ -31,7 +31,6 @@ struct HandOverDecision {
   std::string why_not;  // a sentence; "" where nothing is to be done, too
 };
 
-/// REQUIRES: the servers and the leader's Raft configuration were just asked.
 HandOverDecision decide_hand_over(const Observation& seen);
 
 /// What a person has to know, a leader that cannot serve first; nothing where every volume has room

@@ -1,8 +1,7 @@
 // Room on data volumes, and whether the leader serves at all. Pods tell by an annotation when their
 // volume gets full; those that were made before they could are asked on the slow pass.
 #include "../health/active_server.hpp"
-#include "../raft/read_peers.hpp"
-#include "../raft/step_down.hpp"
+#include "../raft/ask_gate.hpp"
 #include "../steps.hpp"
 #include "decide_room.hpp"
 
@@ -102,29 +101,21 @@ async::Task<std::string> hand_over(Pass& pass, PodView leader) {
   if (!is_step_down_due(pass)) {
     co_return std::string();
   }
-  const std::string unread = co_await read_peers(pass);
-  HandOverDecision decision = decide_hand_over(pass.observe());
-  pass.memory.raft.peers.clear();
+  const HandOverDecision decision = decide_hand_over(pass.observe());
   if (!decision.now) {
     pass.requeue_after(kDuringTrouble);
-    co_return unread.empty() ? decision.why_not
-                             : fmt::format("{} goes on leading, because {}.", leader.name, unread);
+    co_return decision.why_not;
   }
-  auto token = co_await operator_token(pass, pass.endpoint(leader));
-  const bool settled = co_await leads_long_enough(pass, leader);
-  if (!token || !settled) {
+  if (!co_await leads_long_enough(pass, leader)) {
     pass.requeue_after(std::chrono::seconds{2});
     co_return std::string();
   }
   // Where Raft chose one without room, or nobody else, it is not asked all the time.
   const auto pause = std::min<async::Duration>(
-      kBetweenStepDowns * (1 << std::min(pass.memory.storage.hand_overs++, 5U)), kLongestPause);
-  const auto done =
-      co_await send_step_down(pass, leader, std::move(token).value(), "VolumeFull", pause);
-  if (done.is(ErrorKind::Cancelled)) {
-    co_return std::string();
-  }
-  if (done) {
+      kBetweenStepDowns * (1 << std::min(pass.memory.storage.hand_overs, 5U)), kLongestPause);
+  const HandOver outcome = co_await step_down(pass, leader, "VolumeFull", pause);
+  if (outcome == HandOver::Asked) {
+    ++pass.memory.storage.hand_overs;
     pass.event(true,
                "LeadershipHandedOver",
                "HandOver",
@@ -134,7 +125,11 @@ async::Task<std::string> hand_over(Pass& pass, PodView leader) {
                            leader.name));
     co_return std::string();
   }
-  co_return fmt::format("{} did not step down: {}.", leader.name, done.error().message);
+  co_return fmt::format("{} goes on leading, because {}.",
+                        leader.name,
+                        outcome == HandOver::Refused
+                            ? "the operator cannot log in or lacks the right"
+                            : "no other server can take over");
 }
 
 }  // namespace

@@ -15,7 +15,6 @@
 #include "baokeeper/base/sentences.hpp"
 #include "baokeeper/servers/edited_volumes.hpp"
 #include "baokeeper/servers/read.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 
@@ -150,15 +149,14 @@ async::Task<void> make_anew(Pass& pass, ClaimView claim) {
     }
   }
   kube::DeleteOptions options;
+  options.permit =
+      servers::vouch<servers::Ground::Unused>(servers::Change::EmptyVolume, claim.name).server();
   options.uid = claim.uid;
   options.resource_version = claim.resource_version;  // it may have got a volume meanwhile
   const bool gone = co_await remove(
       pass, pass.ref(kube::kPersistentVolumeClaims, claim.name), std::move(options));
   if (gone) {
-    telemetry::audit("VolumeDeleted",
-                     pass.cluster.key.namespace_,
-                     pass.cluster.key.name,
-                     {{"claim", claim.name}, {"reason", "NeverBound"}});
+    pass.audit("VolumeDeleted", {{"claim", claim.name}, {"reason", "NeverBound"}});
     pass.event(false,
                "PVCMadeAnew",
                "Repair",
@@ -211,7 +209,7 @@ async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, s
     } else if (decision.kind == StorageDecisionKind::MakeAnew && of_voters) {
       co_await make_anew(pass, std::move(changing));  // read replicas begin anew in their own step
     } else if (decision.kind == StorageDecisionKind::Remount && prerequisites_met(pass)) {
-      co_await restart_pod(pass, api::Action::Repair, pod->second, std::move(decision.message));
+      co_await try_restart(pass, api::Action::Repair, pod->second, std::move(decision.message));
     } else if (decision.kind == StorageDecisionKind::Report) {
       bool outdated = false;
       if (claim.deleting) {

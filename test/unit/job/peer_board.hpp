@@ -49,7 +49,7 @@ inline PeerSurvey board(const std::string& text, std::chrono::nanoseconds at = {
     }
     survey.servers[id] = view;
     if (!outside) {
-      survey.peers.push_back({.node_id = id, .leader = survey.leader == id, .voter = !non_voter});
+      survey.peers.push_back({id, !non_voter, survey.leader == id, !non_voter});
     }
   }
   return survey;

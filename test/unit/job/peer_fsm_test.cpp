@@ -91,18 +91,14 @@ TEST_F(PeerJoin, NeverOfALeader) {
 }
 
 TEST_F(PeerJoin, WaitsForAutopilotsOpinion) {
-  const auto look = [&](std::map<std::string, std::string> wanted) {
+  const auto look = [&](std::optional<bool> wished) {
     auto survey = board("c-0* c-1 c-2 g-0- g-1- g-2-");
-    survey.wanted = std::move(wanted);
+    survey.peers.at(4).wished = wished;
     return text_of(fsm.next(survey));
   };
-  const auto* voter = "voter";
-  const auto* non_voter = "non-voter";
-  EXPECT_EQ(look({{"c-0", voter}}), "Wait NotJoined");
-  EXPECT_EQ(look({{"g-0", non_voter}, {"g-1", ""}, {"g-2", non_voter}}), "Wait NotJoined");
-  EXPECT_EQ(look({{"g-0", non_voter}, {"g-1", voter}, {"g-2", non_voter}}), "Wait AlreadyVoter");
-  EXPECT_EQ(look({{"g-0", non_voter}, {"g-1", non_voter}, {"g-2", non_voter}}),
-            "Finish NothingToDo");
+  EXPECT_EQ(look(std::nullopt), "Wait NotJoined");
+  EXPECT_EQ(look(true), "Wait AlreadyVoter");
+  EXPECT_EQ(look(false), "Finish NothingToDo");
 }
 
 TEST_F(PeerJoin, NamesDataThatKeepsAServerOut) {
@@ -431,28 +427,6 @@ TEST_F(PeerRepair, NeverWithFewerVotersThanAQuorumOfBlue) {
   talk.pass(seconds{60});
   EXPECT_EQ(talk.see("c-0* c-1-! c-2-! g-0 g-1 g-2"), "Wait NotSynced");
   EXPECT_EQ(talk.see("c-0* c-1! c-2! g-0 g-1 g-2"), "Wait QuorumAtRisk");
-}
-
-TEST(PeerQuorum, CountsEveryOrderInWhichVotesMayGo) {
-  const auto keeps = [](const std::string& text, const std::set<std::string>& leaving) {
-    const auto survey = board(text);
-    std::set<std::string> live;
-    for (const auto& [pod, view] : survey.servers) {
-      if (view.answers) {
-        live.insert(pod);
-      }
-    }
-    return keeps_quorum(survey, live, leaving);
-  };
-  EXPECT_TRUE(keeps("c-0* c-1 c-2 g-0 g-1 g-2", {"c-1", "c-2"}));
-  EXPECT_TRUE(keeps("c-0* c-1! c-2 g-0 g-1 g-2", {"c-1", "c-2"}));
-  // The live one may go first: 3 of 5.
-  EXPECT_TRUE(keeps("c-0* c-1! c-2! g-0 g-1 g-2", {"c-1"}));
-  EXPECT_FALSE(keeps("c-0* c-1! c-2 g-0! g-1", {"c-2"}));
-  EXPECT_FALSE(keeps("c-0* c-1 c-2!", {"c-1"}));
-  EXPECT_TRUE(keeps("c-0* c-1 c-2!", {"c-2"}));
-  EXPECT_TRUE(keeps("c-0* c-1 c-2-!", {"c-1"}));  // non-voters do not count
-  EXPECT_FALSE(keeps("c-0*", {"c-0"}));
 }
 
 }  // namespace peer_fsm_test

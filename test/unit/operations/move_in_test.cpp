@@ -25,7 +25,7 @@ class Move : public testing::Test {
     seen.wish.version = "2.6.2";
     seen.wish.seal = "transit";
     seen.raft.emplace();
-    seen.autopilot.emplace();
+    seen.raft->autopilot = servers::AutopilotView{true, 1};
     for (int number = 0; number < 3; ++number) {
       const std::string host = "old-" + std::to_string(number) + ".internal";
       seen.from->addresses.push_back("https://" + host + ".there.svc:8200");
@@ -42,7 +42,7 @@ class Move : public testing::Test {
       seen.ours.servers[ordinal] = server(false);
       add_peer(pod.name, pod.name + ".c.ns.svc:8201", false);
     }
-    seen.raft->servers.front().leader = true;
+    seen.raft->peers.front().leader = true;
     seen.before.seal = bao::SealStatus{.type = "transit"};
     seen.before.audit.emplace();
     seen.before.plugins.emplace();
@@ -66,8 +66,7 @@ class Move : public testing::Test {
   }
 
   void add_peer(const std::string& id, const std::string& address, bool voter) {
-    seen.raft->servers.push_back({id, address, false, voter});
-    seen.autopilot->servers.push_back({id, true, "", voter ? "voter" : "non-voter", 500});
+    seen.raft->peers.push_back({id, voter, false, voter, address, false, true, true});
   }
 
   void in(BlueGreenPhase phase) {
@@ -81,9 +80,9 @@ class Move : public testing::Test {
 
   /// Ours lead and vote, the old ones do not.
   void hand_over() {
-    for (auto& peer : seen.raft->servers) {
-      peer.voter = peer.node_id.starts_with("c-");
-      peer.leader = peer.node_id == "c-1";
+    for (auto& peer : seen.raft->peers) {
+      peer.wished = peer.voter = peer.name.starts_with("c-");
+      peer.leader = peer.name == "c-1";
     }
     seen.old[0].server.active = false;
     seen.ours.servers[1].active = true;
@@ -93,8 +92,7 @@ class Move : public testing::Test {
   void nothing_of_ours() {
     seen.ours.pods.clear();
     seen.ours.servers.clear();
-    std::erase_if(seen.raft->servers,
-                  [](const auto& peer) { return peer.node_id.starts_with("c-"); });
+    std::erase_if(seen.raft->peers, [](const auto& peer) { return peer.name.starts_with("c-"); });
   }
 
   Step step() const { return decide(record, seen); }
@@ -128,7 +126,8 @@ TEST_F(Move, PromotesNobodyWhoIsBehind) {
   seen.old[0].server.applied_index = 5000;
   EXPECT_EQ(step().note, Note::Unsynced);
   seen.old[0].server.applied_index = 500;
-  seen.autopilot->servers.back().healthy = false;  // it does not reach the old ones
+  seen.raft->peers.back().healthy = seen.raft->peers.back().keeps_up =
+      false;  // it does not reach the old ones
   EXPECT_EQ(step().note, Note::Unsynced);
 }
 
@@ -138,7 +137,7 @@ TEST_F(Move, HandsNothingOverWhileAnOldVoterIsAway) {
   EXPECT_EQ(step().reason, "OldServersAway");
   in(BlueGreenPhase::DemotingBlue);
   EXPECT_EQ(step().reason, "OldServersAway");
-  std::erase_if(seen.raft->servers, [](const auto& peer) { return peer.node_id == "id-2"; });
+  std::erase_if(seen.raft->peers, [](const auto& peer) { return peer.name == "id-2"; });
   EXPECT_EQ(step().kind, Step::Kind::Act);
 }
 
@@ -203,7 +202,7 @@ TEST_F(Move, RestartsOnlyAServerThatStaysOutsideAndHasNoData) {
   seen.ours.pods[1].created_at = seen.now - std::chrono::minutes(3);
   seen.seen_for[1] = std::chrono::minutes(3);
   EXPECT_EQ(step().kind, Step::Kind::Wait) << "a large snapshot may be on its way";
-  std::erase_if(seen.raft->servers, [](const auto& peer) { return peer.node_id == "c-1"; });
+  std::erase_if(seen.raft->peers, [](const auto& peer) { return peer.name == "c-1"; });
   EXPECT_EQ(step().act, Act::RestartServer);
   EXPECT_EQ(step().ordinal, 1);
   server.initialized = true;
@@ -220,7 +219,7 @@ TEST_F(Move, OpensNewServersWithThePeoplesKeysTwice) {
   EXPECT_EQ(step().act, Act::OpenServers);
   seen.keys_taken[1] = KeysTaken::Stuck;
   EXPECT_EQ(step().kind, Step::Kind::Wait);  // it is in, and slow
-  std::erase_if(seen.raft->servers, [](const auto& peer) { return peer.node_id == "c-1"; });
+  std::erase_if(seen.raft->peers, [](const auto& peer) { return peer.name == "c-1"; });
   EXPECT_EQ(step().act, Act::RestartServer);
   EXPECT_EQ(step().ordinal, 1);
   seen.keys_taken.clear();
@@ -259,8 +258,7 @@ TEST_F(Move, AnswersARequestThatComesTooEarlyOrTooLate) {
 TEST_F(Move, DeletesNothingOfOursThatIsInRaftOrCountsAsData) {
   in(BlueGreenPhase::RollbackCleanup);
   EXPECT_EQ(step().action, "remove-peers");
-  std::erase_if(seen.raft->servers,
-                [](const auto& peer) { return peer.node_id.starts_with("c-"); });
+  std::erase_if(seen.raft->peers, [](const auto& peer) { return peer.name.starts_with("c-"); });
   EXPECT_EQ(step().note, Note::BeginRemoval);
   record.move_in->removing = true;
   seen.ours.stateful_set.emplace();
@@ -310,8 +308,8 @@ TEST_F(Move, ChecksFindEachDifference) {
          now.keys.count = 2;
        }},
       {"SealsDiffer", [](Observation& now) { now.wish.seal = "static"; }},
-      {"OldServersUnnamed", [](Observation& now) { now.raft->servers[1].address = "else:8201"; }},
-      {"OldServersUnnamed", [](Observation& now) { now.raft->servers[1].node_id = "c-1"; }},
+      {"OldServersUnnamed", [](Observation& now) { now.raft->peers[1].address = "else:8201"; }},
+      {"OldServersUnnamed", [](Observation& now) { now.raft->peers[1].name = "c-1"; }},
       {"GreenNameTaken", [](Observation& now) { now.ours.claims[0].name = "data-c-0"; }},
       {"AuditDevicesDiffer",
        [](Observation& now) {
@@ -326,7 +324,8 @@ TEST_F(Move, ChecksFindEachDifference) {
        [](Observation& now) { now.before.mounts->review_with_pod = {"auth/kubernetes/"}; }},
       {"MountUnreachable",
        [](Observation& now) { now.before.mounts->unread = {"auth/oidc/config"}; }},
-      {"ClusterNotReady", [](Observation& now) { now.autopilot->servers[0].healthy = false; }},
+      {"ClusterNotReady",
+       [](Observation& now) { now.raft->peers[0].healthy = now.raft->autopilot->healthy = false; }},
   };
   for (const Difference& difference : differences) {
     Observation other = seen;

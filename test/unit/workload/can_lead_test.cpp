@@ -1,9 +1,6 @@
 // Restarts and servers that vote although they cannot lead, or are not Ready.
 #include "../../../src/workload/rollout/decide_rollout.hpp"
-#include "../../../src/workload/rollout/decide_stale_cache.hpp"
 #include "observations.hpp"
-
-#include "baokeeper/base/duration.hpp"
 
 #include <gtest/gtest.h>
 
@@ -47,48 +44,6 @@ TEST(CanLead, ARestartDoesNotTakeAStaleServerForOneThatIsDown) {
   seen.pods.at(1).ready = seen.pods.at(2).ready = false;
   seen.pods.at(2).stale_cache = true;
   EXPECT_EQ(decide_rollout(seen).kind, RolloutDecision::Kind::Wait) << "c-0 would be alone";
-}
-
-/// `count` voters at index 100, of which c-0 leads and the last has a stale cache.
-StaleCaches voters(int count) {
-  StaleCaches seen;
-  seen.voters = count;
-  seen.knows_voters = true;
-  seen.commit = 100;
-  seen.now = *parse_rfc3339("2026-11-23T04:00:00Z");
-  for (int ordinal = 0; ordinal < count; ++ordinal) {
-    seen.servers.push_back({make_pod(ordinal), make_server(ordinal == 0)});
-    seen.servers.back().answer.applied_index = 100;
-  }
-  seen.servers.back().pod.ready = false;
-  seen.servers.back().pod.stale_cache = true;
-  return seen;
-}
-
-bool spares_last(const StaleCaches& seen) { return can_spare(seen, seen.servers.back()); }
-
-TEST(StaleCache, TheOthersHaveToBeAMajorityThatReplicates) {
-  EXPECT_FALSE(spares_last(voters(2)));
-  StaleCaches seen = voters(3);
-  EXPECT_TRUE(spares_last(seen));
-  seen.servers.at(1).answer.applied_index = 99;
-  EXPECT_FALSE(spares_last(seen));
-  seen.servers.back().votes = false;
-  EXPECT_TRUE(spares_last(seen)) << "a read replica";
-  seen = voters(5);
-  seen.servers.at(1).pod.deleting = true;
-  EXPECT_TRUE(spares_last(seen));
-  seen.servers.at(2).votes = false;
-  EXPECT_FALSE(spares_last(seen));
-}
-
-TEST(StaleCache, WithoutALoginEveryOtherServerHasToBeBackForAWhile) {
-  StaleCaches seen = voters(5);
-  seen.knows_voters = false;
-  seen.commit.reset();
-  EXPECT_TRUE(spares_last(seen));
-  seen.servers.at(1).pod.started_at = "2026-11-23T03:59:45Z";
-  EXPECT_FALSE(spares_last(seen));
 }
 
 }  // namespace can_lead_test

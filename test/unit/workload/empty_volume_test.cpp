@@ -1,12 +1,11 @@
 #include "../../../src/workload/raft/decide_empty_volume.hpp"
+#include "../../../src/workload/raft/decide_quorum.hpp"
 #include "observations.hpp"
 
 #include <gtest/gtest.h>
 
 namespace baokeeper::workload {
 namespace empty_volume_test {
-
-using Kind = EmptyVolumeDecision::Kind;
 
 /// Server 2 lost its volume; Raft still lists it as a voter.
 Observation wiped() {
@@ -17,33 +16,41 @@ Observation wiped() {
   return seen;
 }
 
-TEST(EmptyVolume, TheOldPeerGoesFirst) {
+EmptyVolume of_last(const Observation& seen) {
+  return decide_empty_volume(seen, seen, seen.pods.at(2));
+}
+
+/// Whether the gate lets its old peer go, which has to happen first.
+bool old_peer_may_go(const Observation& seen) {
+  return may(quorum_in(seen), servers::Change::RemovePeer, "c-2").permit.has_value();
+}
+
+TEST(EmptyVolume, ItJoinsUnlessItIsAboutToBeRemoved) {
   Observation seen = wiped();
-  EXPECT_EQ(decide_empty_volume(seen, 2).kind, Kind::RemovePeer);
-  seen.peers.pop_back();
-  EXPECT_EQ(decide_empty_volume(seen, 2).kind, Kind::Admit);
+  EXPECT_EQ(of_last(seen), EmptyVolume::Joins);
+  seen.cluster.spec["replicas"] = 2;
+  EXPECT_EQ(of_last(seen), EmptyVolume::Leaves);
   seen.named = {"c-2"};
-  EXPECT_EQ(decide_empty_volume(seen, 2).kind, Kind::Nothing) << "it will see its name";
+  EXPECT_EQ(of_last(seen), EmptyVolume::Nothing) << "it will see its name";
 }
 
 TEST(EmptyVolume, OnlyTheLeaderKnowsWhoIsAPeer) {
   Observation seen = wiped();
-  for (auto& peer : seen.peers) {
-    peer.leader = false;
-  }
-  EXPECT_EQ(decide_empty_volume(seen, 2).reason, "JoinWaitsForLeader");
+  EXPECT_TRUE(old_peer_may_go(seen));
+  seen.peers.front().leader = false;
+  EXPECT_FALSE(old_peer_may_go(seen));
   seen.peers.clear();
-  EXPECT_EQ(decide_empty_volume(seen, 2).kind, Kind::ReadPeers);
+  EXPECT_FALSE(old_peer_may_go(seen));
 }
 
 TEST(EmptyVolume, NoPeerGoesWithoutAQuorumOfTheOthers) {
   Observation seen = wiped();
   seen.servers.at(1).sealed = true;
-  EXPECT_EQ(decide_empty_volume(seen, 2).reason, "VoterWithoutData");
+  EXPECT_FALSE(old_peer_may_go(seen));
 }
 
 TEST(EmptyVolume, AServerWithDataIsLeftAlone) {
-  EXPECT_EQ(decide_empty_volume(healthy(), 2).kind, Kind::Nothing);
+  EXPECT_EQ(of_last(healthy()), EmptyVolume::Nothing);
 }
 
 TEST(Loss, IsOnlyCertainWhenEveryServerSaysSo) {

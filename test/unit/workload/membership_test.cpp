@@ -1,34 +1,11 @@
 #include "../../../src/workload/raft/decide_membership.hpp"
+#include "../../../src/workload/raft/decide_quorum.hpp"
 #include "observations.hpp"
 
 #include <gtest/gtest.h>
 
 namespace baokeeper::workload {
 namespace membership_test {
-
-TEST(Outsiders, OnlyOneThatStandsStillBehindTheLeaderIsSuspected) {
-  Observation seen = healthy();
-  seen.servers.at(0).applied_index = 100;
-  seen.servers.at(1).applied_index = 100;
-  seen.servers.at(2).applied_index = 80;
-  EXPECT_EQ(find_standing_still(seen, {{0, 80}, {1, 80}, {2, 80}}), std::vector<int>{2});
-  EXPECT_TRUE(find_standing_still(seen, {{0, 80}, {1, 80}, {2, 79}}).empty()) << "it moves";
-  EXPECT_TRUE(find_standing_still(seen, {}).empty()) << "nothing to compare with";
-  seen.servers.at(0).applied_index = 80;
-  EXPECT_TRUE(find_standing_still(seen, {{2, 80}}).empty()) << "nobody moves";
-}
-
-TEST(Outsiders, AreRunningServersThatTheConfigurationDoesNotList) {
-  Observation seen = healthy();
-  EXPECT_TRUE(find_outsiders(seen).empty());
-  seen.peers.pop_back();
-  EXPECT_EQ(find_outsiders(seen), std::vector<int>{2});
-  seen.servers.at(2).initialized = false;
-  EXPECT_TRUE(find_outsiders(seen).empty()) << "an empty one joins";
-  seen = healthy();
-  seen.peers.clear();
-  EXPECT_TRUE(find_outsiders(seen).empty()) << "not read";
-}
 
 using MembershipDecisionKind = MembershipDecision::Kind;
 using std::chrono::seconds;
@@ -57,23 +34,29 @@ TEST(Join, NoVolumeGoesWhileItsPodIsReady) {
   EXPECT_EQ(decide_join(seen, 2, seconds{600}).kind, MembershipDecisionKind::Settled);
 }
 
-TEST(Join, AVoterGetsAFreshVolumeOnlyWhileTheOthersHoldTheQuorum) {
+bool volume_may_go(const Observation& seen) {
+  return may(quorum_in(seen), servers::Change::EmptyVolume, "c-2").permit.has_value();
+}
+
+TEST(Join, AVoterGetsAFreshVolumeOnlyOnEvidenceFromItsPodAndFromTheOthers) {
   Observation seen = stuck();
   seen.peers.at(2).voter = true;
   EXPECT_EQ(decide_join(seen, 2, seconds{30}).kind, MembershipDecisionKind::Wait);
   EXPECT_EQ(decide_join(seen, 2, kVoterPatience).kind, MembershipDecisionKind::ReplaceVolume);
+  EXPECT_FALSE(volume_may_go(seen)) << "its pod has found files";
+  seen.pods.at(2).found_no_data = true;
+  EXPECT_TRUE(volume_may_go(seen));
   seen.servers.at(1).sealed = true;
-  EXPECT_EQ(decide_join(seen, 2, seconds{600}).reason, "VoterWithoutData");
+  EXPECT_FALSE(volume_may_go(seen));
   seen.servers.erase(1);
-  EXPECT_EQ(decide_join(seen, 2, seconds{600}).reason, "VoterWithoutData");
+  EXPECT_FALSE(volume_may_go(seen));
 }
 
 TEST(Join, NothingIsReplacedWithoutALeaderToConfirmIt) {
   Observation seen = stuck();
-  for (auto& peer : seen.peers) {
-    peer.leader = false;
-  }
-  EXPECT_EQ(decide_join(seen, 2, seconds{600}).kind, MembershipDecisionKind::Report);
+  seen.pods.at(2).found_no_data = true;
+  seen.peers.front().leader = false;
+  EXPECT_FALSE(volume_may_go(seen));
   seen.peers.clear();
   EXPECT_EQ(decide_join(seen, 2, seconds{600}).kind, MembershipDecisionKind::ReadPeers);
 }

@@ -28,7 +28,7 @@ inline PodView make_pod(int ordinal, std::string revision = "r1") {
   pod.ip = "10.0.0.1" + std::to_string(ordinal);
   pod.revision = std::move(revision);
   pod.ready = true;
-  pod.running = true;
+  pod.running = pod.runs_spec_image = true;
   pod.started_at = "2026-11-23T03:00:00Z";
   return pod;
 }
@@ -64,7 +64,7 @@ inline Observation healthy() {
     claim.bound = true;
     claim.owner_uid = "u1";
     seen.claims.emplace(ordinal, claim);
-    seen.peers.push_back({"c-" + std::to_string(ordinal), true, ordinal == 0});
+    seen.peers.push_back({"c-" + std::to_string(ordinal), true, ordinal == 0, true});
   }
   return seen;
 }

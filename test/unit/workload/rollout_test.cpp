@@ -280,6 +280,7 @@ TEST(Rollout, BeforeTheClusterLivesATemplateNeedsNoGuard) {
   seen.cluster = make_cluster(false);
   seen.now = WallTime{std::chrono::seconds{1'800'000'000}};
   EXPECT_FALSE(is_paced(seen.cluster));
+  seen.peers.clear();
   seen.stateful_set->update_revision = "r2";
   seen.pods.at(0).ready = false;
   EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::Delete);
@@ -381,9 +382,9 @@ TEST(OtherConfiguration, AServingPodRestartsUnderTheGuard) {
 TEST(OtherConfiguration, ABrokenPodIsReplacedWhateverTheOthersDo) {
   Observation seen = with_other_configuration(1);
   seen.pods.at(1).ready = false;
-  seen.pods.at(2).ready = false;
+  seen.pods.at(2).ready = seen.pods.at(2).running = false;
   EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::Wait) << "it may vote for the leader";
-  seen.servers.at(1).answered = false;
+  seen.servers.at(1).answered = seen.pods.at(1).running = false;
   EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::Delete);
   EXPECT_EQ(decide_rollout(seen).ordinal, 1);
   seen.pods.at(1).created_at = seen.now;

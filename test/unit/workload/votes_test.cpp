@@ -36,8 +36,20 @@ std::vector<Vote> votes_of(const std::string& text) {
 /// "+a-1 -b-0 " for a promotion and a demotion.
 std::string changes(const std::string& text) {
   std::string all;
-  for (const VoteChange& change : decide_votes(votes_of(text))) {
-    all += (change.promote ? "+" : "-") + change.name + " ";
+  const auto votes = votes_of(text);
+  servers::Quorum quorum{.votes = servers::Quorum::Votes::Read, .members = {}};
+  for (const Vote& vote : votes) {
+    quorum.members.push_back({.name = vote.name,
+                              .leads = vote.leads,
+                              .votes = servers::known(vote.votes),
+                              .will_vote = servers::known(!vote.barred),
+                              .runs = servers::known(vote.caught_up),
+                              .caught_up = servers::known(vote.caught_up)});
+  }
+  for (const VoteChange& change : decide_votes(votes)) {
+    if (change.promote || may_demote(quorum, votes, change.name).permit) {
+      all += (change.promote ? "+" : "-") + change.name + " ";
+    }
   }
   return all;
 }

@@ -89,15 +89,7 @@ Step decide_rolling_back(const Record& record, const Observation& seen) {
     return advance(status.phase == BlueGreenPhase::DemotingGreen ? BlueGreenPhase::RemovingGreen
                                                                  : BlueGreenPhase::RollbackCleanup);
   }
-  for (const Side side : {Side::Blue, Side::Green}) {
-    if (const auto node = mesh.lacking_commit(side); node && mesh.leader()) {
-      Step step = act(Act::MakeCommit);
-      step.side = node->side;
-      step.ordinal = node->ordinal;
-      return step;
-    }
-  }
-  return begin_job(record, seen);
+  return missing_commit(mesh).value_or(begin_job(record, seen));
 }
 
 Step decide_rollback_cleanup(const Record& record, const Observation& seen) {
@@ -108,14 +100,16 @@ Step decide_rollback_cleanup(const Record& record, const Observation& seen) {
     const Trouble trouble = mesh.leader_trouble();
     return wait(trouble.reason, trouble.message);
   }
-  if (leader->side == Side::Green || mesh.any_voter(Side::Green)) {
+  const bool removes = status.removing == Side::Green;  // the workload pass mends later demotions
+  if (leader->side == Side::Green || mesh.any_voter(Side::Green) ||
+      (!removes && mesh.any_demoted(Side::Blue))) {
     return advance(status.phase == BlueGreenPhase::RemovingGreen ? BlueGreenPhase::DemotingGreen
                                                                  : BlueGreenPhase::RollingBack);
   }
   if (mesh.any_listed(Side::Green)) {
     return begin_job(record, seen);
   }
-  if (!mesh.votes_exactly(Side::Blue)) {
+  if (!removes && !mesh.votes_exactly(Side::Blue)) {
     return wait("VotersNotSettled", mesh.vote_trouble(Side::Blue));
   }
   return remove_green(status, seen);

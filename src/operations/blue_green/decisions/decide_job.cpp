@@ -61,8 +61,7 @@ std::optional<Trouble> demote_trouble(const Mesh& mesh) {
   // Once Green leads, its majority is enough. The Job checks the quorum before each demotion.
   const auto leader = mesh.leader();
   const bool has_majority =
-      leader && leader->side == Side::Green &&
-      servers::is_majority(mesh.caught_up(Side::Green), mesh.replicas(Side::Green));
+      leader && leader->side == Side::Green && mesh.could_stand_alone(Side::Green);
   for (int ordinal = 0; ordinal < mesh.replicas(Side::Green); ++ordinal) {
     const Node node{Side::Green, ordinal};
     if (auto trouble = mesh.not_caught_up(node); trouble && !(has_majority && mesh.is_lost(node))) {
@@ -92,12 +91,11 @@ std::optional<Trouble> repair_trouble(const Mesh& mesh) {
   if (!mesh.leader()) {
     return mesh.leader_trouble();
   }
-  const int needed = mesh.replicas(Side::Blue) / 2 + 1;
-  if (mesh.caught_up(Side::Blue) < needed) {
+  if (!mesh.could_stand_alone(Side::Blue)) {
     return Trouble{"QuorumLost",
                    fmt::format("Only {} Blue servers are up and follow; {} are needed.",
                                mesh.caught_up(Side::Blue),
-                               needed),
+                               servers::majority_of(mesh.replicas(Side::Blue))),
                    -1};
   }
   return std::nullopt;
@@ -177,7 +175,7 @@ bool is_job_done(const BlueGreenStatus& status, const Observation& seen) {
     case BlueGreenPhase::DemotingBlue:
       if (const auto single = mesh.single()) {
         const auto* peer = mesh.peer(*single);
-        return *leader != *single && (peer == nullptr || (!peer->voter && peer->wished != true));
+        return *leader != *single && (peer == nullptr || !is_vote_due(*peer));
       }
       return leader->side == Side::Green && mesh.votes_exactly(Side::Green);
     case BlueGreenPhase::Cleanup:

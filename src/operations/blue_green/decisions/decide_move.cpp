@@ -70,13 +70,7 @@ Step decide_demoting(const Record& record, const Observation& seen) {
   if (mesh.leader() && !mesh.all_vote(Side::Green)) {
     return advance(BlueGreenPhase::Promoting);  // somebody took a vote away
   }
-  if (const auto node = mesh.lacking_commit(Side::Green); node && mesh.leader()) {
-    Step step = act(Act::MakeCommit);
-    step.side = node->side;
-    step.ordinal = node->ordinal;
-    return step;
-  }
-  return begin_job(record, seen);
+  return missing_commit(mesh).value_or(begin_job(record, seen));
 }
 
 Step decide_cleanup(const Record& record, const Observation& seen) {

@@ -136,7 +136,12 @@ async::Task<Outcome> fill_log(const Services& services,
 
 async::Task<Outcome> delete_claim(const Services& services,
                                   std::shared_ptr<const api::Cluster> cluster,
-                                  api::Replacement replacement) {
+                                  api::Replacement replacement,
+                                  servers::Quorum quorum) {
+  const auto verdict = may(std::move(quorum), servers::Change::EmptyVolume, replacement.server);
+  if (!verdict.permit) {
+    co_return failed(verdict.message);
+  }
   kube::Ref ref{kube::kPersistentVolumeClaims,
                 {cluster->key.namespace_, "data-" + replacement.server}};
   // The audit volume would tie the new pod to the old node. It goes first, because only the old
@@ -149,7 +154,7 @@ async::Task<Outcome> delete_claim(const Services& services,
     if (data && kube::uid_of(*data) == replacement.old_volume_uid && !kube::is_deleting(*data)) {
       kube::Ref logs = ref;
       logs.key.name = std::string(api::kAuditClaimTemplate) + "-" + replacement.server;
-      auto deleted = co_await delete_volume(services, *cluster, std::move(logs));
+      auto deleted = co_await delete_volume(services, *cluster, std::move(logs), *verdict.permit);
       if (!deleted.done()) {
         co_return deleted;
       }
@@ -158,19 +163,7 @@ async::Task<Outcome> delete_claim(const Services& services,
   kube::DeleteOptions options;
   options.uid = replacement.old_volume_uid;
   audit(*cluster, "VolumeDeleted", {{"object", ref.text()}});
-  const auto gone = co_await remove_if_there(services, std::move(ref), std::move(options));
-  co_return outcome_of(gone);
-}
-
-async::Task<Outcome> delete_pod(const Services& services, servers::PodView pod, bool at_once) {
-  kube::DeleteOptions options;
-  options.uid = pod.uid;
-  if (at_once) {
-    options.grace_seconds = 0;
-  }
-  kube::Ref ref{kube::kPods, {pod.ns, pod.name}};
-  const auto gone = co_await remove_if_there(services, std::move(ref), std::move(options));
-  co_return outcome_of(gone);
+  co_return co_await take_down(services, cluster, verdict, std::move(ref), std::move(options));
 }
 
 }  // namespace baokeeper::operations::blue_green

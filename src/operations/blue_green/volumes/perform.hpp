@@ -5,6 +5,8 @@
 
 #include "../perform.hpp"
 
+#include "baokeeper/servers/quorum.hpp"
+
 namespace baokeeper::operations::blue_green {
 
 /// Runs the action of status.job in the operator, with its own token, where Jobs have no role to
@@ -25,7 +27,6 @@ async::Task<Outcome> fill_log(const Services& services,
 /// Deletes the object of this name and UID, if it is still there.
 async::Task<Outcome> delete_claim(const Services& services,
                                   std::shared_ptr<const api::Cluster> cluster,
-                                  api::Replacement replacement);
-async::Task<Outcome> delete_pod(const Services& services, servers::PodView pod, bool at_once);
-
+                                  api::Replacement replacement,
+                                  servers::Quorum quorum);
 }  // namespace baokeeper::operations::blue_green

@@ -25,30 +25,15 @@ TEST_F(BlueGreenNeeds, AreNoneWhereNothingWasBegunOrNobodyKnowsThePhase) {
   EXPECT_FALSE(needs().servers);
   record.blue_green.emplace();
   record.blue_green->unknown_phase = "FromTheFuture";
-  EXPECT_FALSE(needs().servers || needs().wishes || needs().versions || needs().checks);
+  EXPECT_FALSE(needs().servers || needs().versions || needs().checks);
 }
 
 TEST_F(BlueGreenNeeds, ChecksAreThoseOfPreflight) {
   const Needs first = needs_in(BlueGreenPhase::Preflight);
   EXPECT_TRUE(first.servers && first.versions && first.checks);
-  EXPECT_FALSE(first.wishes);
   const Needs later = needs_in(BlueGreenPhase::DeployingGreen);
   EXPECT_TRUE(later.servers && later.versions);
-  EXPECT_FALSE(later.checks || later.wishes);
-}
-
-TEST_F(BlueGreenNeeds, AutopilotIsAskedFromTheMomentThatVotesCount) {
-  EXPECT_FALSE(needs_in(BlueGreenPhase::DeployingGreen).wishes);
-  EXPECT_TRUE(needs_in(BlueGreenPhase::JoiningMesh).wishes);
-  for (const auto phase : {BlueGreenPhase::Syncing,
-                           BlueGreenPhase::Promoting,
-                           BlueGreenPhase::DemotingBlue,
-                           BlueGreenPhase::Cleanup,
-                           BlueGreenPhase::RollingBack,
-                           BlueGreenPhase::RollbackCleanup}) {
-    EXPECT_TRUE(needs_in(phase).wishes) << api::to_string(phase);
-    EXPECT_FALSE(needs().checks);
-  }
+  EXPECT_FALSE(later.checks);
 }
 
 TEST_F(BlueGreenNeeds, VersionsAreAskedOnlyWhileTheyCanCloseTheWayBack) {
@@ -72,7 +57,7 @@ TEST_F(BlueGreenNeeds, AfterwardsServersAreAskedWhereVolumesAreDue) {
   record.blue_green->retired[0].delete_after.reset();
   EXPECT_FALSE(needs().servers);
   record.blue_green->retired[0].delete_after = kNow;
-  EXPECT_TRUE(needs().servers && needs().wishes);
+  EXPECT_TRUE(needs().servers);
   EXPECT_FALSE(needs().checks || needs().versions || needs().secrets);
 }
 

@@ -34,9 +34,11 @@ inline Server server(int ordinal, bool active = false) {
   made.running = made.answered = made.following = true;
   made.sealed = false;
   made.active = active;
-  made.voter = true;
+  made.initialized = made.runs_spec_image = true;
   return made;
 }
+
+inline std::string pod_of(const Step& step) { return step.permit ? step.permit->server() : ""; }
 
 class RestoreDecision : public testing::Test {
  protected:
@@ -50,6 +52,8 @@ class RestoreDecision : public testing::Test {
     seen.cluster = ClusterView{};
     seen.cluster->uid = words::kClusterUid;
     seen.servers = {server(0, true), server(1), server(2)};
+    seen.peers = {
+        {"c-0", true, true, true}, {"c-1", true, false, true}, {"c-2", true, false, true}};
     seen.login = Login::Works;
   }
 
@@ -86,7 +90,7 @@ class RestoreDecision : public testing::Test {
         break;
       case Act::RestartServer:
         for (auto& each : seen.servers) {
-          each.uid = each.name == step.pod ? "new" : each.uid;
+          each.uid = each.name == pod_of(step) ? "new" : each.uid;
         }
         break;
       default:

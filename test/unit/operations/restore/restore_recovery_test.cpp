@@ -22,7 +22,7 @@ TEST_F(RestoreRecovery, NotRestoredEndsAsFailedWhenTheServersAreWell) {
   seen.servers[1].sealed_for = kSealedPatience;
   const Step step = go();
   EXPECT_EQ(step.act, Act::RestartServer) << "a standby that took a snapshot stays sealed";
-  EXPECT_EQ(step.pod, "c-1");
+  EXPECT_EQ(pod_of(step), "c-1");
   EXPECT_EQ(step.pod_uid, "old-1");
   seen.servers[1].sealed = false;
   expect_failed("RestoreNotRestored");
@@ -55,11 +55,11 @@ TEST_F(RestoreRecovery, EveryServerHasToFollowAndVote) {
   seen.servers[1].following = false;
   EXPECT_EQ(decided().reason, "VoterHealthUnavailable");
   seen.servers[1].following = true;
-  seen.servers[1].voter = false;
+  seen.peers[1].wished = seen.peers[1].voter = false;
   EXPECT_EQ(decided().reason, "VoterHealthUnavailable");
   EXPECT_TRUE(decided().message.ends_with("bao operator raft promote " + seen.servers[1].name))
       << "a new volume would not bring the vote back";
-  seen.servers[1].in_raft = false;
+  seen.peers.erase(seen.peers.begin() + 1);
   EXPECT_EQ(go().reason, "MembershipChanged");
   EXPECT_EQ(reason_of(api::condition::kRecoveryReleased), "MembershipChanged");
   EXPECT_FALSE(passes("MembershipChanged")) << "a person has to look";
@@ -127,9 +127,9 @@ TEST_F(DataOfAnotherCluster, RestartsAllTogetherAndTheLeaderLast) {
   for (int count = 0; count < 3; ++count) {
     const Step step = go();
     ASSERT_EQ(step.act, Act::RestartServer) << "none waits for another one";
-    order.push_back(step.pod);
+    order.push_back(pod_of(step));
     for (auto& each : seen.servers) {
-      if (each.name == step.pod) {
+      if (each.name == pod_of(step)) {
         each.answered = each.following = each.active = false;
         each.cluster_id.clear();
       }
@@ -216,10 +216,10 @@ TEST_F(RestoreRecovery, ResumeRestartsOneServerAtATimeAndTheLeaderLast) {
   for (int count = 0; count < 3; ++count) {
     const Step step = go();
     ASSERT_EQ(step.act, Act::RestartServer);
-    order.push_back(step.pod);
+    order.push_back(pod_of(step));
     auto& restarted = *std::find_if(seen.servers.begin(),
                                     seen.servers.end(),
-                                    [&](const Server& each) { return each.name == step.pod; });
+                                    [&](const Server& each) { return each.name == pod_of(step); });
     restarted.deleting = true;
     EXPECT_EQ(decided().reason, "WaitingForPod");
     restarted.deleting = false;
@@ -257,7 +257,7 @@ TEST_F(RestoreRecovery, ResumeGivesARestartedServerTimeToUnseal) {
   be_unknown();
   acknowledge("Resume");
   go();
-  ASSERT_EQ(go().pod, "c-1");
+  ASSERT_EQ(pod_of(go()), "c-1");
   for (auto& each : seen.servers) {
     each.active = each.following = false;
   }
@@ -272,7 +272,7 @@ TEST_F(RestoreRecovery, ResumeWaitsForAnElectionButNotForEver) {
   be_unknown();
   acknowledge("Resume");
   go();
-  ASSERT_EQ(go().pod, "c-1");
+  ASSERT_EQ(pod_of(go()), "c-1");
   for (auto& each : seen.servers) {
     each.active = each.following = false;
   }

@@ -56,6 +56,7 @@ class RestoreTarget : public RestoreDecision {
     one.cluster_id = id;
     one.version = "2.6.2";
     seen.servers = {one};
+    seen.peers.clear();
   }
   void bring_up() {
     make();

@@ -118,7 +118,8 @@ Observation observe(const World& world,
   server.uid = world.restarted ? "u-new" : "u-old";
   server.running = server.answered = server.active = server.following = true;
   server.sealed = false;
-  server.voter = true;
+  server.initialized = server.runs_spec_image = true;
+  seen.peers = {{"c-0", true, true, true}};
   seen.servers = {server};
   seen.login = Login::Works;
   return seen;

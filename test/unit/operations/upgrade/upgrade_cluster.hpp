@@ -56,7 +56,7 @@ inline Observation healthy(int replicas = 3, int leader = 0) {
     server.commit_after_start = 90;
     seen.servers.emplace(ordinal, server);
     seen.claims.emplace(ordinal, ClaimView{.bound = true});
-    seen.raft->peers.push_back({seen.pod_name(ordinal), true, ordinal == leader});
+    seen.raft->peers.push_back({seen.pod_name(ordinal), true, ordinal == leader, true});
   }
   seen.autopilot = AutopilotView{true, (replicas - 1) / 2};
   seen.versions_led = {"2.6.2"};

@@ -284,7 +284,7 @@ class ModelUpgrade {
     if (leads && !one_in_100(faults_.lost_answer)) {
       seen.raft = RaftView{seen.pod_name(world_.leader), {}};
       for (int o = 0; o < world_.size(); ++o) {
-        seen.raft->peers.push_back({seen.pod_name(o), true, o == world_.leader});
+        seen.raft->peers.push_back({seen.pod_name(o), true, o == world_.leader, true});
       }
       seen.autopilot = AutopilotView{true, (world_.size() - 1) / 2};
       seen.versions_led = std::vector<std::string>(world_.led.begin(), world_.led.end());

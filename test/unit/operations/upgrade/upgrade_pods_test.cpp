@@ -294,7 +294,7 @@ TEST(Walk, AMinorityOfTheNewVersionThatLeadsMakesItHurry) {
   EXPECT_EQ(step.act, Act::PatchPodInPlace) << "one server with trouble of its own";
   EXPECT_FALSE(step.announce.empty());
   seen.servers.at(2).sealed = true;
-  EXPECT_EQ(decide(record, seen).reason, "QuorumLost") << "never below quorum";
+  EXPECT_EQ(decide(record, seen).reason, "NotFollowing") << "never below quorum";
   lead(seen, 0);
   seen.servers.at(2).sealed = false;
   EXPECT_EQ(decide(record, seen).reason, "HealthCheckFailed") << "polite with an old leader";
