@@ -205,8 +205,6 @@ bool Advice::follow_reason(const std::string& reason) {
   } else if (reason == "StandbyBlocked" && message.find("baokeeper recover") != std::string::npos &&
              !desk_.is_true(condition::kQuorumRecovery)) {
     desk_.perform(fmt::format("recover {} {}", desk_.name(), desk_.new_token()));
-  } else if (reason == "StandbyBlocked" && message.ends_with("openbao.org/switch-over-")) {
-    annotate(api::kSwitchOverAnnotation, "null");
   } else if (reason == "RecoveryBlocked" && !desk_.restores().empty()) {
     for (const auto& restore : desk_.restores()) {
       desk_.perform("delete OpenBaoRestore " + kube::key_of(*restore).name);

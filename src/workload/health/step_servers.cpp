@@ -46,7 +46,9 @@ bool unsettled(const Pass& pass, const Observation& seen) {
   int labelled = labelled_active(seen.green.pods);
   for (const auto& [ordinal, pod] : seen.pods) {
     const auto server = seen.servers.find(ordinal);
-    const bool known = server != seen.servers.end() && server->second.answered;
+    // A server that takes a snapshot is sealed for a moment, and its pod may not notice.
+    const bool known =
+        server != seen.servers.end() && server->second.answered && !server->second.sealed;
     labelled += pod.labelled_active ? 1 : 0;
     if (!pod.ready || !known || pod.labelled_active != server->second.active ||
         server->second.lacks_setup || !pod.silent_peers.empty()) {

@@ -32,12 +32,13 @@ std::string gets_snapshot(Stage& stage, std::istringstream& arguments) {
   return {};
 }
 
-/// answered-by [quota|proxy|mesh|router POD...]: that answers every request to these servers, and
-/// to no others. Their own probes come from another address, and pass.
+/// answered-by [quota|proxy|seal|mesh|router POD...]: that answers every request to these servers,
+/// and to no others. Their own probes come from another address, and pass.
 std::string answered_by(Stage& stage, std::istringstream& arguments) {
   static const std::map<std::string, std::pair<int, std::string>> answers = {
       {"quota", {429, R"({"errors":["request path: rate limit quota exceeded"]})"}},
       {"proxy", {200, "{}"}},
+      {"seal", {503, R"({"initialized":true,"sealed":true,"standby":true})"}},
       {"mesh", {403, "RBAC: access denied"}},
       {"router", {404, "default backend - 404"}}};
   std::string who;
