@@ -84,7 +84,10 @@ std::optional<Trouble> not_up(const ServerSet& set, int ordinal) {
   }
   const ServerView* server = answer_of(set, ordinal);
   if (server == nullptr) {
-    return Trouble{"HealthCheckFailed", fmt::format("{} does not answer.", name), ordinal};
+    const std::string why = set.servers.contains(ordinal) ? set.servers.at(ordinal).error : "";
+    return Trouble{"HealthCheckFailed",
+                   as_sentence(name + " does not answer" + (why.empty() ? "" : ": " + why)),
+                   ordinal};
   }
   if (!server->initialized || server->sealed) {
     return Trouble{

@@ -49,13 +49,17 @@ bool is_upgrading(const api::Cluster& cluster) {
                              [&](api::State state) { return api::is_in(state, cluster); });
 }
 
-/// True once when the checks before an upgrade or a replacement take long, or a rolling upgrade
-/// waits long for one thing. If that is a vote, they would fail before the next resync.
+/// True once when the checks before an upgrade or a replacement take long, or a rolling upgrade or
+/// a restart waits long for one thing. The votes may be the cause, and the next resync too late.
 bool checks_take_long(Pass& pass) {
   constexpr std::chrono::seconds kUsualChecks{15};
   const bool checks = api::is_in(api::State::RollingChecks, pass.cluster) ||
                       api::is_in(api::State::BlueGreenChecks, pass.cluster);
-  const std::string awaited(text_at(pass.cluster.status, schema::kStatus.upgrade.waitingFor));
+  std::string awaited(text_at(pass.cluster.status, schema::kStatus.upgrade.waitingFor));
+  awaited += pass.rollout.restart_waits;
+  for (const auto& [ordinal, pod] : pass.observe().pods) {
+    awaited += awaited.empty() || !pod.ready ? "" : pod.name;  // only a Ready one is missed in Raft
+  }
   return pass.timed_out("Checks", checks ? "running" : awaited, kUsualChecks) &&
          pass.memory.timers.first_attempt("Checks");
 }

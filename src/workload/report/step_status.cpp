@@ -89,7 +89,8 @@ constexpr async::Duration kBlockedPatience = std::chrono::minutes{5};
 
 /// After what is wrong with the pods, which is why it stands still more often than not.
 void note_blocked_restart(Pass& pass) {
-  if (pass.debounce("RestartBlocked", pass.rollout.restart_waits, kBlockedPatience)) {
+  const std::string& waits = pass.rollout.restart_waits;  // details after a sentence may change
+  if (pass.debounce("RestartBlocked", waits.substr(0, waits.find(". ")), kBlockedPatience)) {
     pass.problem(
         "RestartBlocked",
         fmt::format(

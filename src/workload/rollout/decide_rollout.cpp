@@ -118,8 +118,11 @@ std::optional<RolloutDecision> reason_to_wait(const Observation& seen, int next)
     const bool awaits_cure = (ordinal < next && votes_without_serving(seen, pod)) ||
                              (is_down && fails_with_leader(seen, pod));
     if (!is_back(seen, pod, in_quorum) && !awaits_cure) {
+      const auto silent = pod.ready ? servers::not_up(seen, ordinal) : std::nullopt;
       return wait("ServerNotBack",
-                  fmt::format("The next one waits until {} follows the leader again.", pod.name));
+                  fmt::format("The next one waits until {} follows the leader again.{}",
+                              pod.name,
+                              silent ? " " + silent->message : ""));
     }
   }
   int active = 0;
