@@ -4,7 +4,6 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/resources/unowned.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 #include <openssl/rand.h>
@@ -132,10 +131,7 @@ async::Task<bool> drop_secret(Pass& pass, kube::Object secret, Reason reason) {
   const auto gone =
       co_await pass.services.api.remove(pass.ref(kube::kSecrets, name), std::move(options));
   if (!gone.is(ErrorKind::Cancelled)) {  // also without an answer: it may be gone
-    telemetry::audit("SecretDeleted",
-                     pass.cluster.key.namespace_,
-                     pass.cluster.key.name,
-                     {{"secret", name}, {"reason", reason}});
+    pass.audit("SecretDeleted", {{"secret", name}, {"reason", reason}});
   }
   if (!gone && !gone.is(ErrorKind::NotFound)) {
     pass.failed(gone.error(), "Secret " + name + " could not be deleted");

@@ -10,7 +10,6 @@
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/seal.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 
@@ -21,10 +20,7 @@ namespace baokeeper::workload {
 void tell_completion(Pass& pass) {
   const bool self = pass.workload.self_initialized;
   pass.memory.bootstrap.completion_untold = false;
-  telemetry::audit("InitCompleted",
-                   pass.cluster.key.namespace_,
-                   pass.cluster.key.name,
-                   {{"self_init_enabled", self ? "true" : "false"}});
+  pass.audit("InitCompleted", {{"self_init_enabled", self ? "true" : "false"}});
   if (pass.workload.restore_from.stage == api::kStageRestored) {
     tell_restored(pass);
     return;

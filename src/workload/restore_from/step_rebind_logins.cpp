@@ -20,7 +20,6 @@
 #include "baokeeper/api/restore_from/recovery_login.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/resources/self_init.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 
@@ -235,7 +234,7 @@ async::Task<Next> step_rebind_logins(Pass& pass) {
     co_await finish_restore_from(pass);
   }
   if (rebound && !pass.error) {
-    telemetry::audit("LoginsRebound", pass.cluster.key.namespace_, pass.cluster.key.name);
+    pass.audit("LoginsRebound");
     pass.event(
         false,
         "LoginsRebound",

@@ -11,7 +11,6 @@
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/base/version.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 
@@ -69,10 +68,7 @@ async::Task<void> begin_return(Pass& pass, Remains remains) {
   if (!written) {
     co_return;
   }
-  telemetry::audit("ClusterReturned",
-                   pass.cluster.key.namespace_,
-                   pass.cluster.key.name,
-                   {{"version", decision.release.version}});
+  pass.audit("ClusterReturned", {{"version", decision.release.version}});
   if (!same_version(decision.release.version, wanted.version) && !api::green_colour(pass.cluster)) {
     const bool behind = is_newer(decision.release.version, wanted.version);
     pass.event(behind,

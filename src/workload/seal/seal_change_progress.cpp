@@ -8,7 +8,6 @@
 #include "baokeeper/api/restore_from/backup_after_seal.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_location.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 
@@ -76,8 +75,7 @@ async::Task<void> note_seal_change(Pass& pass) {
     }
   }
   change.reset();
-  telemetry::audit(
-      "SealChangeCompleted", pass.cluster.key.namespace_, pass.cluster.key.name, {{"seal", name}});
+  pass.audit("SealChangeCompleted", {{"seal", name}});
   pass.event(false,
              "SealChangeCompleted",
              "Reconcile",

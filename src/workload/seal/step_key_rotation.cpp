@@ -14,7 +14,6 @@
 #include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/resources/server_config.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 
@@ -25,7 +24,7 @@ using Stage = api::KeyRotation::Stage;
 constexpr const char* kRotationWaits = "KeyRotationWaits";
 
 void audit_rotation(const Pass& pass, std::string_view event, const std::string& key_id) {
-  telemetry::audit(event, pass.cluster.key.namespace_, pass.cluster.key.name, {{"key_id", key_id}});
+  pass.audit(event, {{"key_id", key_id}});
 }
 
 async::Task<SecretRead> read_next_key(Pass& pass) {

@@ -22,7 +22,6 @@
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_change.hpp"
 #include "baokeeper/base/hash.hpp"
-#include "baokeeper/telemetry/log.hpp"
 
 #include <fmt/format.h>
 
@@ -317,7 +316,7 @@ async::Task<void> keep_static_key(Pass& pass) {
     use_key_id(pass, pass.memory.seal.key_id);
     co_await make_secrets(pass);
     if (pass.seal.ready) {
-      telemetry::audit("UnsealKeyRestored", pass.cluster.key.namespace_, pass.cluster.key.name);
+      pass.audit("UnsealKeyRestored");
       pass.event(true,
                  "UnsealKeyRestored",
                  "Repair",
