@@ -46,7 +46,7 @@ std::string cut(std::string text, std::size_t limit) {
 }
 
 std::string budget_name(const EventNote& note) {
-  return note.regarding.text() + " " + note.regarding_uid;
+  return fmt::format("{} {} {}", note.regarding.text(), note.regarding_uid, note.reason.text());
 }
 
 Ref event_ref(const EventNote& note, const std::string& name) {

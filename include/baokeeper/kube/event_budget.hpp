@@ -1,5 +1,5 @@
-// How many Events one object may have: a token bucket each, so that a cluster in trouble cannot
-// crowd out the others, nor fill etcd. Numbers: client-go's spam filter, 25 at once and one more
+// How many Events of one reason an object may have: a token bucket each, so that they cannot
+// crowd out others, nor fill etcd. Numbers: client-go's spam filter, 25 at once and one more
 // every five minutes.
 #pragma once
 

@@ -189,6 +189,18 @@ TEST_F(EventRecorderTest, ABusyObjectDoesNotCrowdOutTheOthers) {
   EXPECT_EQ(api.asked.size(), 28u) << "one more every five minutes";
 }
 
+TEST_F(EventRecorderTest, RoutineEventsDoNotCrowdOutAnotherReason) {
+  answer(100);
+  for (int i = 0; i < 40; ++i) {
+    recorder.record(note("number " + std::to_string(i)));
+  }
+  EventNote removed = note("x");
+  removed.reason = "ServerRemoved";
+  recorder.record(removed);
+  settle();
+  EXPECT_EQ(text_at(api.bodies.back(), {"reason"}), "ServerRemoved");
+}
+
 TEST_F(EventRecorderTest, MemoryIsBoundedWhileTheApiFails) {
   refuse(ErrorKind::Unreachable, 1000);
   for (int i = 0; i < 5000; ++i) {
