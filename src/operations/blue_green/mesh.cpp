@@ -75,16 +75,24 @@ std::string Mesh::vote_trouble(Side side) const {
   if (!seen_.raft) {
     return "The Raft configuration could not be read from the leader.";
   }
+  // The way back needs only a majority of Blue. The workload pass reports the others afterwards.
+  const bool goes_back = (status_.phase == api::BlueGreenPhase::RollingBack ||
+                          status_.phase == api::BlueGreenPhase::RollbackCleanup) &&
+                         could_stand_alone(side);
   std::set<std::string> excused;
+  std::string missing;
   for (int ordinal = 0; ordinal < replicas(side); ++ordinal) {
+    const bool is_listed = peer({side, ordinal}) != nullptr;
     const bool may_be_away =
         replaces_volumes(status_) ||
         (status_.phase >= api::BlueGreenPhase::RollingBack && is_lost({side, ordinal}));
-    if (side == Side::Blue && may_be_away && not_up({side, ordinal})) {
+    if (side == Side::Blue &&
+        ((may_be_away && not_up({side, ordinal})) || (goes_back && !is_listed))) {
       excused.insert(name({side, ordinal}));
+    } else if (!is_listed) {
+      missing = name({side, ordinal});
     }
   }
-  int ours = static_cast<int>(excused.size());
   for (const auto& found : seen_.raft->peers) {
     if (excused.contains(found.name)) {
       continue;
@@ -93,7 +101,6 @@ std::string Mesh::vote_trouble(Side side) const {
     for (int ordinal = 0; ordinal < replicas(side); ++ordinal) {
       wanted = wanted || found.name == name({side, ordinal});
     }
-    ours += wanted ? 1 : 0;
     if (found.voter != wanted) {
       return fmt::format("{} {} in the Raft configuration.",
                          found.name,
@@ -106,10 +113,10 @@ std::string Mesh::vote_trouble(Side side) const {
       return fmt::format("Autopilot is about to change the vote of {}.", found.name);
     }
   }
-  return ours == replicas(side)
-             ? std::string()
-             : fmt::format(
-                   "Only {} of {} servers are in the Raft configuration.", ours, replicas(side));
+  return missing.empty() ? ""
+                         : missing +
+                               " is not in the Raft configuration. A server that was removed joins "
+                               "again only with an empty volume.";
 }
 
 std::optional<Trouble> Mesh::not_up(Node node) const {
