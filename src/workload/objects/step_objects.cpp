@@ -219,6 +219,9 @@ async::Task<Next> step_objects(Pass& pass) {
   }
   pass.memory.objects.members = inputs.members;
   note_running_pods(seen, inputs);
+  // The disruption budget would count a Ready pod that has no vote.
+  const VoteMemory& votes = pass.memory.raft.votes;
+  inputs.holds_drains |= !votes.outsiders.empty() || votes.problem.needs_person;
   inputs.traffic = traffic.label;
   inputs.partition = partition_to_keep(pass, live, seen);
   const bool unreserved = !api::is_blocked(api::Action::Recreate, pass.cluster);
