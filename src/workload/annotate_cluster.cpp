@@ -8,10 +8,8 @@ async::Task<bool> annotate_cluster(Pass& pass, std::string name, std::string val
   metadata["uid"] = pass.cluster.uid;
   metadata["resourceVersion"] = pass.cluster.resource_version;
   kube::make_at(metadata, {"annotations"})[name] = value;
-  kube::Ref ref = pass.ref(kube::kOpenBaoClusters, pass.cluster.key.name);
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
-  const auto written =
-      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+  const auto written = co_await pass.patch(pass.ref(kube::kOpenBaoClusters, pass.cluster.key.name),
+                                           std::move(patch));
   if (!written) {
     pass.failed(written.error(), "The annotation " + name + " could not be set");
     co_return false;

@@ -102,6 +102,11 @@ struct Pass {
   kube::Ref ref(const kube::Resource& resource, std::string name) const {
     return {resource, {cluster.key.namespace_, std::move(name)}};
   }
+  /// A merge patch by the workload's field manager.
+  async::Task<Result<kube::Object>> patch(kube::Ref ref, kube::Object body) const {
+    return services.api.merge_patch(
+        std::move(ref), std::move(body), {std::string(status::kWorkloadManager), {}, false, false});
+  }
   /// Both clients refuse the writes of an operator that does not lead. Ask this only before you
   /// tell people of a write that is still to come.
   bool may_write() const { return services.may_write(); }

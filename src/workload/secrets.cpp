@@ -111,10 +111,7 @@ async::Task<bool> keep_secret(Pass& pass, kube::Object secret) {
   }
   kube::Object patch;
   patch["metadata"] = std::move(metadata);
-  kube::Ref ref = pass.ref(kube::kSecrets, name);
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
-  const auto written =
-      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+  const auto written = co_await pass.patch(pass.ref(kube::kSecrets, name), std::move(patch));
   if (!written && !written.is(ErrorKind::NotFound)) {
     pass.failed(written.error(),
                 "Secret " + name + " could not be protected from deletion by others");

@@ -83,9 +83,7 @@ async::Task<Result<Done>> write_subjects(Pass& pass, Accounts before, Accounts w
   kube::Object patch;
   kube::make_at(patch, {"metadata"})["resourceVersion"] = kube::resource_version_of(*binding);
   patch["subjects"] = std::move(subjects);
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
-  const auto written =
-      co_await pass.services.api.merge_patch(ref, std::move(patch), std::move(options));
+  const auto written = co_await pass.patch(ref, std::move(patch));
   CO_RETURN_IF_ERROR(written);
   co_return Done{};
 }

@@ -284,10 +284,8 @@ async::Task<void> drop_finalizer(Pass& pass) {
   metadata["uid"] = pass.cluster.uid;
   metadata["resourceVersion"] = pass.cluster.resource_version;
   metadata["finalizers"] = std::move(kept);
-  kube::Ref ref = pass.ref(kube::kOpenBaoClusters, pass.cluster.key.name);
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
-  const auto written =
-      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+  const auto written = co_await pass.patch(pass.ref(kube::kOpenBaoClusters, pass.cluster.key.name),
+                                           std::move(patch));
   if (!written && !written.is(ErrorKind::NotFound)) {
     pass.failed(written.error(), "The finalizer could not be removed");
   }

@@ -56,10 +56,7 @@ async::Task<void> set_active_label(Pass& pass, PodView pod, std::string leader) 
   metadata["uid"] = pod.uid;
   metadata["resourceVersion"] = pod.resource_version;  // what the server wrote since then stays
   kube::make_at(metadata, {"labels"})[api::kActiveLabel] = leads ? "true" : "false";
-  kube::Ref ref = pass.ref(kube::kPods, pod.name);
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
-  const auto written =
-      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+  const auto written = co_await pass.patch(pass.ref(kube::kPods, pod.name), std::move(patch));
   if (!written) {
     if (!written.is(ErrorKind::NotFound)) {
       pass.failed(written.error(),

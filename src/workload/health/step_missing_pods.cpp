@@ -33,10 +33,8 @@ async::Task<Next> step_missing_pods(Pass& pass) {
   metadata["uid"] = seen.stateful_set->uid;
   kube::make_at(metadata, {"annotations"})[api::kPodAwaitedAnnotation] =
       format_rfc3339(pass.services.clock.wall_now());
-  kube::Ref ref = pass.ref(kube::kStatefulSets, api::stateful_set_name(pass.cluster));
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
-  const auto written =
-      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+  const auto written = co_await pass.patch(
+      pass.ref(kube::kStatefulSets, api::stateful_set_name(pass.cluster)), std::move(patch));
   if (written) {
     pass.services.store.write_through(kube::kStatefulSets, written.value(), 0);
   } else if (!written.is(ErrorKind::NotFound)) {

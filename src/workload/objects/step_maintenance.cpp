@@ -33,10 +33,7 @@ async::Task<Next> step_maintenance(Pass& pass) {
     kube::Object& annotations = kube::make_at(metadata, {"annotations"});
     annotations[api::kMaintenanceAnnotation] =
         wanted ? kube::json::value("true") : kube::json::value(nullptr);
-    const auto written = co_await pass.services.api.merge_patch(
-        pass.ref(kube::kPods, name),
-        std::move(patch),
-        kube::WriteOptions{std::string(status::kWorkloadManager), {}, false, false});
+    const auto written = co_await pass.patch(pass.ref(kube::kPods, name), std::move(patch));
     if (written) {
       pass.services.store.write_through(kube::kPods, written.value(), 0);
     } else if (!written.is(ErrorKind::NotFound)) {

@@ -90,9 +90,7 @@ async::Task<void> bring_back(Pass& pass, resources::Desired desired) {
   kube::Object patch;
   kube::make_at(patch, {"metadata"})["labels"] =
       kube::object_at(desired.body, {"metadata", "labels"});
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
-  auto written =
-      co_await pass.services.api.merge_patch(desired.ref, std::move(patch), std::move(options));
+  auto written = co_await pass.patch(desired.ref, std::move(patch));
   if (!written) {
     pass.failed(written.error(), desired.ref.text() + " could not be labelled");
     co_return;

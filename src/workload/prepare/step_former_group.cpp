@@ -136,9 +136,7 @@ async::Task<Result<kube::Object>> take_over(Pass& pass, kube::Ref ref, kube::Obj
   metadata["uid"] = kube::uid_of(live);
   metadata["resourceVersion"] = kube::resource_version_of(live);
   metadata["ownerReferences"] = std::move(owners);
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
-  co_return co_await pass.services.api.merge_patch(
-      std::move(ref), std::move(patch), std::move(options));
+  co_return co_await pass.patch(std::move(ref), std::move(patch));
 }
 
 async::Task<Next> step_former_group(Pass& pass) {

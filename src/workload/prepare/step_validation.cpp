@@ -44,10 +44,8 @@ async::Task<bool> ensure_finalizer(Pass& pass) {
   }
   finalizers.emplace_back(api::kClusterFinalizer);
   metadata["finalizers"] = std::move(finalizers);
-  kube::Ref ref = pass.ref(kube::kOpenBaoClusters, pass.cluster.key.name);
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
-  auto written =
-      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+  auto written = co_await pass.patch(pass.ref(kube::kOpenBaoClusters, pass.cluster.key.name),
+                                     std::move(patch));
   if (!written) {
     pass.failed(written.error(), "The finalizer could not be set");
     co_return false;

@@ -29,10 +29,7 @@ async::Task<void> tell_admitted(Pass& pass, PodView pod) {
   metadata["uid"] = pod.uid;
   kube::make_at(metadata, {"annotations"})[api::kAdmittedAnnotation] =
       format_rfc3339(pass.services.clock.wall_now());
-  kube::Ref ref = pass.ref(kube::kPods, pod.name);
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
-  const auto written =
-      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+  const auto written = co_await pass.patch(pass.ref(kube::kPods, pod.name), std::move(patch));
   if (!written && !written.is(ErrorKind::NotFound)) {
     pass.failed(written.error(), "Pod " + pod.name + " could not be told that it may start");
   }

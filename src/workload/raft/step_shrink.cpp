@@ -30,10 +30,7 @@ async::Task<void> label(Pass& pass, PodView pod, std::string component) {
   kube::Object& metadata = kube::make_at(patch, {"metadata"});
   metadata["uid"] = pod.uid;
   kube::make_at(metadata, {"labels"})[api::kComponentLabel] = component;
-  kube::Ref ref = pass.ref(kube::kPods, pod.name);
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
-  const auto written =
-      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+  const auto written = co_await pass.patch(pass.ref(kube::kPods, pod.name), std::move(patch));
   if (!written && !written.is(ErrorKind::NotFound)) {
     pass.failed(written.error(), "Pod " + pod.name + " could not be labelled");
   }

@@ -18,9 +18,7 @@ async::Task<void> patch_read_set(Pass& pass, StatefulSetView set, kube::Object p
   kube::Object& metadata = kube::make_at(patch, {"metadata"});
   metadata["uid"] = set.uid;
   const kube::Ref ref = pass.ref(kube::kStatefulSets, api::read_set_name(pass.cluster));
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
-  const auto written =
-      co_await pass.services.api.merge_patch(ref, std::move(patch), std::move(options));
+  const auto written = co_await pass.patch(ref, std::move(patch));
   if (written) {
     pass.services.store.write_through(kube::kStatefulSets, written.value(), 0);
   } else {

@@ -48,9 +48,7 @@ async::Task<void> adopt_restored_set(Pass& pass, kube::Object set) {
                                      {"uid", pass.cluster.uid},
                                      {"controller", true}}};
   const std::string name = kube::key_of(set).name;
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
-  const auto written = co_await pass.services.api.merge_patch(
-      pass.ref(kube::kStatefulSets, name), std::move(patch), std::move(options));
+  const auto written = co_await pass.patch(pass.ref(kube::kStatefulSets, name), std::move(patch));
   if (written) {
     pass.services.store.write_through(kube::kStatefulSets, written.value(), 0);
   } else if (!written.is(ErrorKind::NotFound)) {

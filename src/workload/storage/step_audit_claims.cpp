@@ -35,9 +35,8 @@ async::Task<void> grow_audit_claim(Pass& pass, kube::Object claim, std::string s
   kube::Object patch;
   kube::make_at(patch, {"metadata"})["uid"] = kube::uid_of(claim);
   kube::make_at(patch, {"spec", "resources", "requests"})["storage"] = size;
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
-  const auto written = co_await pass.services.api.merge_patch(
-      pass.ref(kube::kPersistentVolumeClaims, name), std::move(patch), std::move(options));
+  const auto written =
+      co_await pass.patch(pass.ref(kube::kPersistentVolumeClaims, name), std::move(patch));
   if (written) {
     pass.services.store.write_through(kube::kPersistentVolumeClaims, *written, 0);
     pass.event(false,

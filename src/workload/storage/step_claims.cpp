@@ -102,10 +102,8 @@ async::Task<void> patch_claims(Pass& pass, std::vector<kube::Object> patches) {
     const bool records = !kube::text_at(metadata, {"annotations", kDataRecordAnnotation}).empty();
     kube::Object patch;
     patch["metadata"] = std::move(metadata);
-    const auto written = co_await pass.services.api.merge_patch(
-        pass.ref(kube::kPersistentVolumeClaims, name),
-        std::move(patch),
-        kube::WriteOptions{std::string(status::kWorkloadManager), {}, false, false});
+    const auto written =
+        co_await pass.patch(pass.ref(kube::kPersistentVolumeClaims, name), std::move(patch));
     if (written) {
       pass.services.store.write_through(kube::kPersistentVolumeClaims, written.value(), 0);
     } else if (!written.is(ErrorKind::NotFound)) {

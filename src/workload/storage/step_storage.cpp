@@ -80,10 +80,8 @@ async::Task<void> resize(Pass& pass, ClaimView claim, StorageDecision wanted, st
   kube::make_at(patch, {"metadata"})["uid"] = claim.uid;
   kube::make_at(patch, {"metadata", "annotations"})[api::kAskedSizeAnnotation] = wanted.size;
   kube::make_at(patch, {"spec", "resources", "requests"})["storage"] = wanted.size;
-  kube::Ref ref = pass.ref(kube::kPersistentVolumeClaims, claim.name);
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
   const auto written =
-      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+      co_await pass.patch(pass.ref(kube::kPersistentVolumeClaims, claim.name), std::move(patch));
   if (written) {
     pass.services.store.write_through(kube::kPersistentVolumeClaims, written.value(), 0);
     pass.event(false,

@@ -128,10 +128,7 @@ async::Task<std::optional<pki::KeyPair>> renew_authority(Pass& pass,
   metadata["uid"] = kube::uid_of(secret);
   metadata["resourceVersion"] = kube::resource_version_of(secret);
   kube::make_at(patch, {"data"})["ca.crt"] = base64_encode(renewed->certificate_pem);
-  kube::Ref ref = pass.ref(kube::kSecrets, name);
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
-  const auto written =
-      co_await pass.services.api.merge_patch(std::move(ref), std::move(patch), std::move(options));
+  const auto written = co_await pass.patch(pass.ref(kube::kSecrets, name), std::move(patch));
   if (!written) {
     pass.failed(written.error(), "The renewed CA could not be written");
     co_return authority;
