@@ -47,8 +47,8 @@ reasons:
     means: The StatefulSet controller has not seen the newest template.
   VolumesDeleted:
     under: [wait]
-    means: The PVC of every server was deleted, so a restart would lose the data.
-    do: Take a backup before any pod ends.
+    means: Too many servers are about to lose their volumes, so a restart or a removal would lose the data or the quorum.
+    do: Take a backup before any pod ends. Then follow VolumeBeingDeleted.
   TemplateFails:
     under: [wait]
     means: A server fails with the changed template.

@@ -48,9 +48,10 @@ reasons:
     means: A PVC that was never bound is recreated from `spec.storage`.
   VolumeBeingDeleted:
     under: [Degraded=True, Event]
-    means: The PVC of a running server was deleted, and goes when the pod ends.
+    means: The PVC of a running server or the files on it were deleted. The server has its data until the pod ends.
     do: >-
-      Take a backup. If most servers are Ready and keep their volumes, delete the pod, which rejoins. Otherwise only a restore helps.
+      Take a backup. If most servers are Ready and keep their volumes, delete the pod, which rejoins. With one or two servers, raise
+      spec.replicas to 3 first.
   VolumeReplaced:
     under: [Event]
     means: The operator replaced an unusable volume with an empty one.

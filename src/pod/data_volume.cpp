@@ -5,6 +5,7 @@
 #include "raft_log/raft_entry.hpp"
 
 #include <algorithm>
+#include <cerrno>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
@@ -34,8 +35,7 @@ std::string annotation_patch(std::string_view name, std::string_view word) {
 Result<Done> tell_operator(VolumeState state, const std::string& account) {
   std::string patch = R"({"metadata":{"annotations":{)" +
                       annotation_patch(kVolumeRoomAnnotation, to_string(state.room)) + "," +
-                      annotation_patch(kRaftLogAnnotation, state.whole_log ? kWholeLog : "") +
-                      "}}}";
+                      annotation_patch(kRaftLogAnnotation, state.log) + "}}}";
   const auto status = patch_own_pod(std::move(patch), account, Countdown(kTellingTime));
   RETURN_IF_ERROR(status);
   return *status == 200
@@ -113,7 +113,13 @@ void DataVolume::look() {
   if (!usage || !knows_own_pod()) {
     return;
   }
-  state_ = {volume_room(usage->total, usage->available, state_.room), has_whole_log(directory_)};
+  const bool has_log = ::access((directory_ + "/raft/raft.db").c_str(), F_OK) == 0;
+  const bool is_lost = had_log_ && !has_log && errno == ENOENT;
+  had_log_ |= has_log;
+  state_ = {volume_room(usage->total, usage->available, state_.room),
+            is_lost                     ? kLostLog
+            : has_whole_log(directory_) ? kWholeLog
+                                        : ""};
   if (teller_ != 0 || told_ == state_ || ++looks_ < pause_) {
     return;
   }

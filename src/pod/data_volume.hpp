@@ -25,7 +25,7 @@ bool has_whole_log(const std::string& directory);
 /// What the operator is told of a volume.
 struct VolumeState {
   VolumeRoom room = VolumeRoom::Unknown;
-  bool whole_log = false;
+  std::string_view log;  // the word for kRaftLogAnnotation
 
   bool operator==(const VolumeState&) const = default;
 };
@@ -50,6 +50,7 @@ class DataVolume {
   VolumeState state_;
   std::optional<VolumeState> told_;  // none: an earlier container's word may still stand there
   VolumeState telling_;
+  bool had_log_ = false;
   pid_t teller_ = 0;
   unsigned pause_ = 0, looks_ = 0;  // looks between two tries, and since the last
 };

@@ -163,6 +163,12 @@ std::optional<Trouble> failed_setup(const ServerSet& set, int ordinal) {
   return trouble && !set.pods.at(ordinal).setup_error.empty() ? trouble : std::nullopt;
 }
 
+bool loses_volume(const ServerSet& set, int ordinal) {
+  return set.pods.contains(ordinal) &&
+         (set.pods.at(ordinal).lost_files ||
+          (set.claims.contains(ordinal) && set.claims.at(ordinal).deleting));
+}
+
 bool lacks_commit(const ServerSet& set, int ordinal) {
   const ServerView* server = answer_of(set, ordinal);
   return server != nullptr && !server->commit_after_start && !not_up(set, ordinal);

@@ -61,6 +61,28 @@ std::optional<Verdict> refuse_unless_quorum(const Quorum& without, std::string_v
                                             : std::optional(too_few_without(without, server));
 }
 
+/// A server that is about to lose its volume takes part now, and would not come back. Where the
+/// others have no quorum, no copy of the data goes. `leaves`: `server` is not one of them.
+std::optional<Verdict> refuse_unless_volumes_stay(const Quorum& quorum,
+                                                  std::string_view server,
+                                                  bool leaves) {
+  int margin = 0;
+  std::string_view loser;
+  for (const RaftMember& one : quorum.members) {
+    if (may_vote(one) && !(leaves && one.name == server)) {
+      margin += one.keeps_volume && one.has_data != No ? 1 : -1;
+      loser = one.keeps_volume ? loser : one.name;
+    }
+  }
+  if (margin > 0 || loser.empty()) {
+    return std::nullopt;
+  }
+  return Verdict{
+      {},
+      "VolumesDeleted",
+      fmt::format("The quorum needs {} while {} is about to lose its volume.", server, loser)};
+}
+
 Verdict votes_unread() { return {{}, "LeaderUnknown", "No leader has said who votes."}; }
 
 std::optional<Verdict> refuse_restart(Quorum quorum, std::string_view server) {
@@ -118,6 +140,14 @@ std::optional<Verdict> refuse_change(Quorum quorum, Change change, std::string_v
         fmt::format(
             "{} {}.", server, target.leads ? "leads" : "is still in the Raft configuration")};
   }
+  // The repair of a server that is down or empty must go on.
+  const bool drops_copy = change == Change::Retire ||
+                          (change != Change::Demote && target.runs == Yes && target.has_data != No);
+  if (auto refusal = drops_copy && target.keeps_volume
+                         ? refuse_unless_volumes_stay(quorum, server, true)
+                         : std::nullopt) {
+    return refusal;
+  }
   if (changes_votes ? target.votes == No : !may_vote(target)) {
     return std::nullopt;
   }
@@ -155,6 +185,12 @@ Verdict may(Quorum quorum, Change change, std::string_view server, const Outages
   if (change != Change::Restart) {
     return refuse_change(std::move(quorum), change, server).value_or(safe);
   }
+  const auto refusal = refuse_restart(quorum, server);
+  const bool takes_volume = refusal && !target.keeps_volume && target.has_data != No;
+  if (auto lasting =
+          takes_volume ? refuse_unless_volumes_stay(quorum, server, false) : std::nullopt) {
+    return *lasting;  // this outage would not end
+  }
   if (target.runs == No) {
     return safe;  // it costs nothing, and may be the cure
   }
@@ -162,7 +198,6 @@ Verdict may(Quorum quorum, Change change, std::string_view server, const Outages
     return {{}, "SealNotAnswering", std::string(kWaitsForSeal)};
   }
   const bool together = std::ranges::count(outages, Ground::OtherData) > 0;
-  const auto refusal = refuse_restart(quorum, server);
   for (const Ground outage : refusal || together ? outages : Outages()) {
     if (is_outage_due(quorum, outage, server)) {
       return {Permit(change, server, outage)};

@@ -239,6 +239,7 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
   const auto room = parse_volume_room(kube::annotation_of(object, kVolumeRoomAnnotation));
   view.room = room == VolumeRoom::Unknown ? view.room : room;
   view.has_whole_log = kube::annotation_of(object, kRaftLogAnnotation) == kWholeLog;
+  view.lost_files = kube::annotation_of(object, kRaftLogAnnotation) == kLostLog;
   for (const auto& entry : kube::array_at(object, {"spec", "containers"})) {
     const auto* container = entry.if_object();
     if (container != nullptr && kube::text_at(*container, {"name"}) == api::kServerContainer) {

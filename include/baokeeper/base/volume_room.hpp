@@ -24,6 +24,7 @@ inline constexpr std::string_view kVolumeRoomAnnotation = "openbao.org/data-volu
 /// that joins then replays it, and needs room for everything that was ever written.
 inline constexpr std::string_view kRaftLogAnnotation = "openbao.org/raft-log";
 inline constexpr std::string_view kWholeLog = "whole";
+inline constexpr std::string_view kLostLog = "gone";  // it was deleted under the running server
 
 /// Where the data volume is in a server's container.
 inline constexpr std::string_view kDataDirectory = "/bao/data";

@@ -32,6 +32,7 @@ struct RaftMember {
   Known caught_up = Known::Unknown;   // it has applied a commit that was made after it started
   Known can_append = Known::Unknown;  // its volume has room
   Known has_data = Known::Unknown;    // No only by the word of its own pod
+  bool keeps_volume = true;           // nothing has been done that takes it when its pod ends
   Known can_unseal = Known::Unknown;  // after a restart
 };
 

@@ -6,6 +6,7 @@
 #include "perform_parts.hpp"
 #include "volumes/perform.hpp"
 
+#include "baokeeper/api/names.hpp"
 #include "baokeeper/base/text.hpp"
 
 #include <fmt/format.h>
@@ -57,6 +58,30 @@ async::Task<Outcome> look_again(const Services& services,
   }
   memory.looked_again = services.clock.wall_now();  // whoever may not read waits for nothing
   co_return Outcome{};
+}
+
+/// What is left of one colour goes: its StatefulSet, then its volumes. The leader's configuration
+/// is read once more for that.
+async::Task<Outcome> remove_colour(const Services& services,
+                                   std::shared_ptr<const api::Cluster> cluster,
+                                   Record record,
+                                   Step step,
+                                   Observation seen,
+                                   Endpoints servers,
+                                   Memory& memory) {
+  if (step.act == Act::DeleteVolumes && step.revision == api::serving_revision(*cluster)) {
+    co_return refused("These servers serve.");
+  }
+  const auto answers =
+      co_await ask_membership(services, cluster, record, std::move(servers), memory);
+  if (step.act == Act::DeleteVolumes) {
+    const auto quorum = servers::quorum_of({&seen.blue, &seen.green}, answers.raft);
+    co_return co_await remove_volumes(services, *cluster, step.revision, step.replicas, quorum);
+  }
+  const auto& status = *record.blue_green;
+  const api::Colour colour = step.side == Side::Blue ? status.blue : status.green;
+  const auto quorum = servers::quorum_of({}, answers.raft);  // no copy of the data goes with it
+  co_return co_await remove_workload(services, *cluster, colour.revision, quorum);
 }
 
 Outcome enter_break_glass() {
@@ -122,9 +147,8 @@ async::Task<Outcome> perform(const Services& services,
     case Act::CreateHookJob:
       co_return co_await create_hook_job(services, *cluster, record, memory);
     case Act::DeleteWorkload:
-      co_return co_await delete_workload(services, *cluster, record, step, servers, memory);
     case Act::DeleteVolumes:
-      co_return co_await delete_volumes(services, *cluster, record, step, servers, memory);
+      co_return co_await remove_colour(services, cluster, record, step, seen, servers, memory);
     case Act::EnterBreakGlass:
       co_return enter_break_glass();
     case Act::AcquireLock:  // the turn takes it

@@ -23,18 +23,4 @@ async::Task<Outcome> create_hook_job(const Services& services,
                                      Record record,
                                      Memory& memory);
 
-// What is left of one colour.
-async::Task<Outcome> delete_workload(const Services& services,
-                                     api::Cluster cluster,
-                                     Record record,
-                                     Step step,
-                                     Endpoints servers,
-                                     Memory& memory);
-async::Task<Outcome> delete_volumes(const Services& services,
-                                    api::Cluster cluster,
-                                    Record record,
-                                    Step step,
-                                    Endpoints servers,
-                                    Memory& memory);
-
 }  // namespace baokeeper::operations::blue_green

@@ -77,6 +77,9 @@ std::string unsound(const Observation& seen, const Servers& servers) {
           "removes no server before it does.",
           servers.name(ordinal));
     }
+    if (servers::loses_volume(seen, ordinal)) {
+      return servers.name(ordinal) + " stays in the cluster, and needs a new volume first.";
+    }
   }
   return {};
 }

@@ -216,10 +216,8 @@ const PodView* stuck_below(const Observation& seen, int next) {
 
 /// Kubernetes keeps a deleted claim only until its pod ends.
 bool all_volumes_go(const Observation& seen) {
-  return !seen.pods.empty() && std::ranges::all_of(seen.pods, [&seen](const auto& pod) {
-    const auto claim = seen.claims.find(pod.first);
-    return claim != seen.claims.end() && claim->second.deleting;
-  });
+  return !seen.pods.empty() && !seen.claims.empty() &&
+         std::ranges::all_of(seen.claims, [](const auto& entry) { return entry.second.deleting; });
 }
 
 /// Every pod has the newest template; some may have been started with another configuration.

@@ -69,14 +69,17 @@ StorageDecision decide_storage(const api::Cluster& cluster,
   const auto wanted = parse_quantity(size);
   const auto requested = parse_quantity(claim.request);
   // The operator itself deletes the claim of a server that leaves.
-  if (claim.deleting && pod != nullptr && pod->ready && !pod->deleting && !pod->labelled_leaving) {
+  if (pod != nullptr && (claim.deleting || pod->lost_files) && pod->ready && !pod->deleting &&
+      !pod->labelled_leaving) {
     return report("VolumeBeingDeleted",
-                  fmt::format("Somebody deleted PersistentVolumeClaim {0}. Its server loses the "
+                  fmt::format("Somebody deleted {2}PersistentVolumeClaim {0}. Its server loses the "
                               "volume when pod {1} ends. Take a backup now. Then delete pod {1}, "
                               "but only if most servers are Ready and keep their volumes: it gets "
-                              "the data back from them.",
+                              "the data back from them.{3}",
                               claim.name,
-                              pod->name));
+                              pod->name,
+                              claim.deleting ? "" : "the files on ",
+                              cluster.replicas() < 3 ? " That takes at least three servers." : ""));
   }
   if (claim.deleting || !wanted || !requested) {
     return {};

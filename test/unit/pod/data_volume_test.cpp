@@ -82,6 +82,17 @@ TEST_F(DataVolumeTest, TellsWhenTheLogBecomesWhole) {
   EXPECT_FALSE(look(volume));
 }
 
+TEST_F(DataVolumeTest, TellsWhenTheLogIsDeletedUnderTheServer) {
+  const auto server = api("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}");
+  DataVolume volume(path(""), path(""));
+  EXPECT_TRUE(look(volume));
+  write_log({1, 2}, 1);
+  EXPECT_FALSE(look(volume)) << "a new server had none yet";
+  std::filesystem::remove_all(path("raft"));
+  EXPECT_TRUE(look(volume));
+  EXPECT_FALSE(look(volume));
+}
+
 TEST_F(DataVolumeTest, IsSilentWithoutAVolumeOrOutsideAPod) {
   DataVolume none(path("missing"), path(""));
   EXPECT_FALSE(none.exists());

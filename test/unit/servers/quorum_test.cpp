@@ -13,7 +13,8 @@ using enum Known;
 
 /// One word a member, named 0, 1 and so on; 0 leads. The first letter is its vote now and the
 /// second its next (y, n, ?). Then: + it follows, ? it is silent, - it is down, b it is behind,
-/// e it is about to end, 0 its pod found no data, f its volume is full, d its node is dead.
+/// e it is about to end, 0 its pod found no data, f its volume is full, d its node is dead,
+/// x it is about to lose its volume.
 Quorum quorum(const std::string& text) {
   const auto fact = [](char letter) { return letter == 'y' ? Yes : letter == 'n' ? No : Unknown; };
   Quorum made{.votes = Quorum::Votes::Read, .members = {}, .wanted = 3, .serves = Yes};
@@ -30,7 +31,8 @@ Quorum quorum(const std::string& text) {
                             .stays = !has('e'),
                             .caught_up = has('?') || has('-') ? Unknown : known(!has('b')),
                             .can_append = known(!has('f')),
-                            .has_data = has('0') ? No : Unknown});
+                            .has_data = has('0') ? No : Unknown,
+                            .keeps_volume = !has('x')});
   }
   return made;
 }
@@ -154,6 +156,29 @@ TEST(Gate, DeletesTheVolumeOfAVoterOnlyOnTheWordOfItsOwnPod) {
   EXPECT_FALSE(permits("yy+ yy- yy+", Change::EmptyVolume));
   EXPECT_FALSE(permits("yy+ yy? yy+", Change::EmptyVolume));
   EXPECT_FALSE(permits("yy+ yy-0 yy?", Change::EmptyVolume)) << "silence is no evidence";
+}
+
+TEST(Gate, GivesUpNoCopyWhileTheOthersAreAboutToLoseTheirs) {
+  EXPECT_FALSE(permits("yy+x yy+ yy+", Change::RemovePeer));
+  EXPECT_FALSE(permits("yy+x", Change::Retire, "another"));
+  EXPECT_TRUE(permits("yy+x yy+ yy+ yy+", Change::RemovePeer));
+  EXPECT_TRUE(permits("yy+ yy+x yy+", Change::RemovePeer));
+  EXPECT_TRUE(permits("yy+x yy-0 yy+x", Change::RemovePeer)) << "the repair that gives it a copy";
+}
+
+TEST(Gate, GrantsNoOutageThatADeletedVolumeWouldMakeLast) {
+  const auto restarts = [](const std::string& text) {
+    Quorum cluster = quorum(text);
+    cluster.wanted = static_cast<int>(cluster.members.size());
+    const Outages any{Ground::TooFewServers, Ground::NoService, Ground::OtherData};
+    return may(cluster, Change::Restart, "1", any).permit.has_value();
+  };
+  EXPECT_FALSE(restarts("yy+ yy+x"));
+  EXPECT_FALSE(restarts("yy+ yy-x"));
+  EXPECT_FALSE(restarts("yy+ yy+x yy-0"));
+  EXPECT_TRUE(restarts("yy+x yy+"));
+  EXPECT_TRUE(restarts("yy+ yy+x yy-"));
+  EXPECT_TRUE(restarts("yy+x yy+x yy+x")) << "it gets the data back from the other two";
 }
 
 TEST(Gate, RetiresOnlyAServerThatTheLeaderDoesNotList) {

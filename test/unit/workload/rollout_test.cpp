@@ -140,6 +140,14 @@ TEST(Rollout, NoRestartTakesTheLastVolumesAlong) {
   EXPECT_NE(decide_rollout(seen).message.find("Take a backup now"), std::string::npos);
 }
 
+TEST(Rollout, AVolumeThatStaysCountsWhileItsPodIsReplaced) {
+  Observation seen = held();
+  seen.claims[0].deleting = false;
+  seen.claims[1].deleting = seen.claims[2].deleting = true;
+  seen.pods.erase(0);
+  EXPECT_NE(decide_rollout(seen).reason, "VolumesDeleted");
+}
+
 TEST(Rollout, AnUnseenTemplateIsNotActedOn) {
   Observation seen = held();
   seen.stateful_set->status_is_current = false;
