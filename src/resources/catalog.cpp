@@ -58,8 +58,9 @@ bool always(const Inputs&) { return true; }
 
 /// Also while servers that are to leave still vote.
 bool budget_wanted(const Inputs& inputs) {
-  return std::max<std::int64_t>(inputs.cluster.replicas(), inputs.replicas) >=
-         kLeastReplicasForBudget;
+  return inputs.holds_last_volume ||
+         std::max<std::int64_t>(inputs.cluster.replicas(), inputs.replicas) >=
+             kLeastReplicasForBudget;
 }
 
 bool public_wanted(const Inputs& inputs) { return inputs.cluster.public_service_wanted(); }

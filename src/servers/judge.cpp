@@ -163,10 +163,15 @@ std::optional<Trouble> failed_setup(const ServerSet& set, int ordinal) {
   return trouble && !set.pods.at(ordinal).setup_error.empty() ? trouble : std::nullopt;
 }
 
-bool loses_volume(const ServerSet& set, int ordinal) {
-  return set.pods.contains(ordinal) &&
-         (set.pods.at(ordinal).lost_files ||
-          (set.claims.contains(ordinal) && set.claims.at(ordinal).deleting));
+std::optional<Trouble> loses_volume(const ServerSet& set, int ordinal) {
+  const bool deleted = set.claims.contains(ordinal) && set.claims.at(ordinal).deleting;
+  if (!set.pods.contains(ordinal) || !(deleted || set.pods.at(ordinal).lost_files)) {
+    return std::nullopt;
+  }
+  return Trouble{"VolumesDeleted",
+                 set.pod_name(ordinal) +
+                     " is about to lose its volume, and gets a new one when you delete its pod.",
+                 ordinal};
 }
 
 bool lacks_commit(const ServerSet& set, int ordinal) {

@@ -97,6 +97,8 @@ struct Inputs {
   std::string login_mount{};
   /// A server is Ready for its readers although the quorum cannot count on it.
   bool holds_drains = false;
+  /// One of too few servers would lose its volume in a drain.
+  bool holds_last_volume = false;
 };
 
 }  // namespace baokeeper::resources

@@ -78,7 +78,7 @@ std::optional<Trouble> cannot_lead(const ServerSet& set, int ordinal);
 std::string why_it_cannot_lead(const PodView& pod, const ServerView& server);
 
 /// Its PVC was deleted, or its files were. It has its data only until its pod ends.
-bool loses_volume(const ServerSet& set, int ordinal);
+std::optional<Trouble> loses_volume(const ServerSet& set, int ordinal);
 
 /// True where the only thing missing is a commit to measure with.
 bool lacks_commit(const ServerSet& set, int ordinal);

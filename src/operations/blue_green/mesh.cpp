@@ -137,9 +137,11 @@ std::optional<Trouble> Mesh::not_caught_up(Node node) const {
   }
   const auto& front = view(lead->side).servers.at(lead->ordinal);
   // Of Blue only the votes are needed, and so it is of Green once one of its servers has led.
-  return node.side == Side::Green && lead->side == Side::Blue && !is_closed(status_, seen_)
-             ? not_following(view(node.side), node.ordinal, front.applied_index, kMaxLag)
-             : not_replicating(view(node.side), node.ordinal, front.applied_index, kMaxLag);
+  if (node.side == Side::Blue || lead->side == Side::Green || is_closed(status_, seen_)) {
+    return not_replicating(view(node.side), node.ordinal, front.applied_index);
+  }
+  const auto loss = loses_volume(view(node.side), node.ordinal);
+  return loss ? loss : not_following(view(node.side), node.ordinal, front.applied_index);
 }
 
 std::optional<Trouble> Mesh::any_not_up(Side side) const {
@@ -197,7 +199,20 @@ std::optional<Trouble> Mesh::blue_trouble() const {
       return trouble;
     }
   }
+  if (auto trouble = leaving ? any_losing_volume(Side::Blue) : std::nullopt) {
+    return trouble;
+  }
   return could_stand_alone(Side::Blue) ? std::nullopt : any_not_caught_up(Side::Blue);
+}
+
+std::optional<Trouble> Mesh::any_losing_volume(Side side) const {
+  for (int ordinal = 0; ordinal < replicas(side); ++ordinal) {
+    const Node node{side, ordinal};
+    if (auto loss = loses_volume(view(side), ordinal); loss && !not_up(node) && node != single()) {
+      return loss;
+    }
+  }
+  return std::nullopt;
 }
 
 std::optional<Node> Mesh::lacking_commit(Side side) const {

@@ -63,6 +63,7 @@ class Mesh {
   std::optional<Trouble> not_caught_up(Node node) const;
   /// The first trouble of any server of `side`.
   std::optional<Trouble> any_not_up(Side side) const;
+  std::optional<Trouble> any_losing_volume(Side side) const;
   std::optional<Trouble> any_not_caught_up(Side side) const;
   /// Its node does not respond, or no node takes its pod.
   bool is_lost(Node node) const;

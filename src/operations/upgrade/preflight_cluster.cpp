@@ -179,6 +179,9 @@ Finding check_claims(const Checked& seen) {
                           name,
                           found->second.deleting ? "being deleted" : "not bound")};
     }
+    if (const auto loss = servers::loses_volume(seen, ordinal)) {
+      return {Refused, loss->message};
+    }
     if (found->second.nearly_full) {
       return {Refused, fmt::format("The volume of {} is nearly full.", name)};
     }

@@ -1,6 +1,7 @@
 #include "live_set.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/read.hpp"
 
 #include <fmt/format.h>
@@ -53,7 +54,8 @@ std::string fingerprint_of(const resources::Inputs& inputs) {
                authority,
                trust,
                login_mount,
-               holds_drains] = inputs;
+               holds_drains,
+               holds_last_volume] = inputs;
   std::string text;
   const auto add = [&text](const auto&... part) { ((text.append(part) += '\0'), ...); };
   add(authority,
@@ -87,7 +89,8 @@ std::string fingerprint_of(const resources::Inputs& inputs) {
                                                                 live != nullptr,
                                                                 serve_acme,
                                                                 read_replicas,
-                                                                holds_drains},
+                                                                holds_drains,
+                                                                holds_last_volume},
                             ",")));
   for (const auto& endpoint : api_server.endpoints) {
     add(endpoint.address, std::to_string(endpoint.port));
@@ -162,6 +165,11 @@ void note_running_pods(const Observation& seen, resources::Inputs& inputs) {
       std::all_of(seen.pods.begin(), seen.pods.end(), [](const auto& entry) {
         return entry.second.labelled_server || entry.second.labelled_leaving;
       });
+  for (const auto& [ordinal, pod] : seen.pods) {
+    inputs.holds_last_volume |= seen.pods.size() < 3 && pod.ready && !pod.labelled_leaving &&
+                                servers::loses_volume(seen, ordinal);
+  }
+  inputs.holds_drains = inputs.holds_last_volume;
   for (const auto* pods : {&seen.pods, &seen.green.pods}) {
     inputs.pods_serve_acme &= std::all_of(
         pods->begin(), pods->end(), [](const auto& entry) { return entry.second.serves_acme; });

@@ -68,7 +68,8 @@ std::string unsound(const Observation& seen, const Servers& servers) {
     const bool sound = pod != seen.pods.end() && pod->second.ready && servers.is_up(ordinal) &&
                        (peer != nullptr && peer->voter) &&
                        (peer->leader || seen.servers.at(ordinal).following);
-    if (const auto trouble = servers::cannot_lead(seen, ordinal)) {
+    const auto loss = sound ? servers::loses_volume(seen, ordinal) : std::nullopt;
+    if (const auto trouble = loss ? loss : servers::cannot_lead(seen, ordinal)) {
       return trouble->message + " It stays in the cluster, so the operator removes no server.";
     }
     if (!sound) {
@@ -76,9 +77,6 @@ std::string unsound(const Observation& seen, const Servers& servers) {
           "{} stays in the cluster, and does not vote and follow the leader yet. The operator "
           "removes no server before it does.",
           servers.name(ordinal));
-    }
-    if (servers::loses_volume(seen, ordinal)) {
-      return servers.name(ordinal) + " stays in the cluster, and needs a new volume first.";
     }
   }
   return {};

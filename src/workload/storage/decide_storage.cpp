@@ -73,13 +73,12 @@ StorageDecision decide_storage(const api::Cluster& cluster,
       !pod->labelled_leaving) {
     return report("VolumeBeingDeleted",
                   fmt::format("Somebody deleted {2}PersistentVolumeClaim {0}. Its server loses the "
-                              "volume when pod {1} ends. Take a backup now. Then delete pod {1}, "
-                              "but only if most servers are Ready and keep their volumes: it gets "
-                              "the data back from them.{3}",
+                              "volume when pod {1} ends. Take a backup now. Then delete pod {1} "
+                              "while all servers are Ready and at least three vote (raise "
+                              "spec.replicas if need be): it gets the data back from the others.",
                               claim.name,
                               pod->name,
-                              claim.deleting ? "" : "the files on ",
-                              cluster.replicas() < 3 ? " That takes at least three servers." : ""));
+                              claim.deleting ? "" : "the files on "));
   }
   if (claim.deleting || !wanted || !requested) {
     return {};

@@ -190,7 +190,10 @@ async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, s
                        (servers::has_edited_volumes(api::wanted_volumes(asking), set) ||
                         (of_voters && replaces_all_volumes(pass.cluster)));
   for (const auto& [ordinal, claim] : set.claims) {
-    const bool replaced = claim.deleting && api::is_replacing(pass.cluster);
+    const bool replaced =
+        claim.deleting && api::is_replacing(pass.cluster) &&
+        set.pod_name(ordinal) ==
+            text_at(pass.cluster.status, schema::kStatus.blueGreen.replacement.server);
     if (replaced || (leaving && !claim.deleting && !claim.never_bound)) {
       continue;
     }

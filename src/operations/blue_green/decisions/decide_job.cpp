@@ -84,7 +84,7 @@ std::optional<Trouble> remove_trouble(const Mesh& mesh, Side side) {
   if (leader->side != stays || !mesh.votes_exactly(stays)) {
     return Trouble{"VotersNotSettled", mesh.vote_trouble(stays), -1};
   }
-  return std::nullopt;
+  return mesh.any_losing_volume(stays);
 }
 
 std::optional<Trouble> repair_trouble(const Mesh& mesh) {
