@@ -11,8 +11,6 @@
 #include "baokeeper/base/version.hpp"
 #include "baokeeper/servers/raft.hpp"
 
-#include <algorithm>
-
 namespace baokeeper::servers {
 namespace {
 

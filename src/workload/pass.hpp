@@ -102,9 +102,13 @@ struct Pass {
   kube::Ref ref(const kube::Resource& resource, std::string name) const {
     return {resource, {cluster.key.namespace_, std::move(name)}};
   }
-  /// A merge patch by the workload's field manager.
+  /// These two write as the workload's field manager.
   async::Task<Result<kube::Object>> patch(kube::Ref ref, kube::Object body) const {
     return services.api.merge_patch(
+        std::move(ref), std::move(body), {std::string(status::kWorkloadManager), {}, false, false});
+  }
+  async::Task<Result<kube::Object>> create(kube::Ref ref, kube::Object body) const {
+    return services.api.create(
         std::move(ref), std::move(body), {std::string(status::kWorkloadManager), {}, false, false});
   }
   /// Both clients refuse the writes of an operator that does not lead. Ask this only before you

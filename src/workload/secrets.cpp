@@ -80,10 +80,7 @@ async::Task<SecretRead> read_secret(Pass& pass, std::string name) {
 async::Task<SecretRead> create_secret(Pass& pass, resources::Desired desired) {
   SecretRead made;
   const std::string what = desired.ref.text() + " could not be created";
-  auto answer = co_await pass.services.api.create(
-      desired.ref,
-      std::move(desired.body),
-      kube::WriteOptions{std::string(status::kWorkloadManager), {}, false, false});
+  auto answer = co_await pass.create(desired.ref, std::move(desired.body));
   if (answer) {
     made.state = SecretRead::State::Ours;
     made.object = std::move(answer).value();

@@ -9,7 +9,6 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/text.hpp"
 
-#include <fmt/format.h>
 #include <openssl/rand.h>
 
 #include <array>

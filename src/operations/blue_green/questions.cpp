@@ -13,8 +13,6 @@
 #include "baokeeper/servers/raft.hpp"
 #include "baokeeper/servers/read.hpp"
 
-#include <algorithm>
-
 namespace baokeeper::operations::blue_green {
 namespace {
 

@@ -48,10 +48,8 @@ async::Task<Result<std::vector<kube::Object>>> list_everywhere(kube::Api& api,
 /// overwritten, because a new one is created and not applied.
 async::Task<Result<kube::Object>> write_copy(Pass& pass, kube::Object copy, kube::Object live) {
   kube::Ref ref{kube::kConfigMaps, kube::key_of(copy)};
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
   if (live.empty()) {
-    co_return co_await pass.services.api.create(
-        std::move(ref), std::move(copy), std::move(options));
+    co_return co_await pass.create(std::move(ref), std::move(copy));
   }
   kube::Object patch;
   kube::make_at(patch, {"metadata"})["uid"] = kube::uid_of(live);
@@ -59,8 +57,7 @@ async::Task<Result<kube::Object>> write_copy(Pass& pass, kube::Object copy, kube
   for (const auto& entry : kube::object_at(live, {"data"})) {
     data.emplace(entry.key(), nullptr);
   }
-  co_return co_await pass.services.api.merge_patch(
-      std::move(ref), std::move(patch), std::move(options));
+  co_return co_await pass.patch(std::move(ref), std::move(patch));
 }
 
 /// One namespace that refuses does not keep the others from theirs. Gives the first failure.

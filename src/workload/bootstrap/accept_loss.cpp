@@ -62,9 +62,7 @@ async::Task<bool> put_token_aside(Pass& pass) {
   metadata["namespace"] = aside.key.namespace_;
   metadata["labels"] = kube::at(read.object, {"metadata", "labels"});
   resources::keep_from_pruning(metadata);
-  kube::WriteOptions options{std::string(status::kWorkloadManager), {}, false, false};
-  const auto made =
-      co_await pass.services.api.create(std::move(aside), std::move(copy), std::move(options));
+  const auto made = co_await pass.create(std::move(aside), std::move(copy));
   if (!made && !made.is(ErrorKind::AlreadyExists)) {
     pass.failed(made.error(), "The old root token could not be put aside");
     co_return false;

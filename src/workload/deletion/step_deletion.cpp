@@ -50,10 +50,7 @@ async::Task<bool> bring_key_back(Pass& pass) {
     co_return recalled;
   }
   resources::Desired desired = known_seal_key(pass);
-  const auto made = co_await pass.services.api.create(
-      desired.ref,
-      std::move(desired.body),
-      kube::WriteOptions{std::string(status::kWorkloadManager), {}, false, false});
+  const auto made = co_await pass.create(desired.ref, std::move(desired.body));
   if (!made && is_transient(made.error().kind)) {
     pass.failed(made.error(), "The seal key could not be retained");
     co_return false;

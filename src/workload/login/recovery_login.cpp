@@ -57,10 +57,7 @@ async::Task<Result<LoginSecret>> own_secret(Pass& pass) {
     co_return made;
   }
   resources::Desired desired = resources::recovery_login_secret(pass.cluster, made);
-  const auto created = co_await pass.services.api.create(
-      desired.ref,
-      std::move(desired.body),
-      kube::WriteOptions{std::string(status::kWorkloadManager), {}, false, false});
+  const auto created = co_await pass.create(desired.ref, std::move(desired.body));
   if (!created &&
       (is_transient(created.error().kind) || is_unknown_outcome(created.error().kind))) {
     co_return created.error();

@@ -110,10 +110,7 @@ async::Task<void> create_restore(Pass& pass, api::RestoreFrom from) {
                  true);
     co_return;
   }
-  const auto made = co_await pass.services.api.create(
-      desired.ref,
-      std::move(desired.body),
-      kube::WriteOptions{std::string(status::kWorkloadManager), {}, false, false});
+  const auto made = co_await pass.create(desired.ref, std::move(desired.body));
   if (made) {
     pass.services.store.write_through(kube::kOpenBaoRestores, made.value(), 0);
   } else if (!made.is(ErrorKind::AlreadyExists)) {
