@@ -206,8 +206,9 @@ ShrinkDecision decide_shrink(const Observation& seen) {
   const Servers servers(seen);
   for (const auto& [ordinal, pod] : seen.pods) {
     // Outside the Services it has no name in DNS, and the next election may need its vote.
-    const bool is_needed = servers.peer(ordinal) != nullptr && servers.peer(ordinal)->voter &&
-                           one_that_stays_is_down(seen, servers);
+    const auto* peer = servers.peer(ordinal);
+    const bool is_needed =
+        peer != nullptr && peer->voter && (peer->leader || one_that_stays_is_down(seen, servers));
     if (pod.labelled_leaving && !pod.deleting && (!servers.goes(ordinal) || is_needed)) {
       return {Kind::Stay, ordinal, {}};
     }

@@ -124,6 +124,15 @@ TEST(Shrink, OneThatIsHalfOutBelowOthersIsMadeAnew) {
   expect(seen, Kind::Replace, 1);
 }
 
+TEST(Shrink, WhoWasElectedOnItsWayOutGetsItsNameBackBeforeItStepsDown) {
+  Observation seen = wanting(1);
+  lead(seen, 2);
+  seen.pods.at(2).labelled_leaving = true;
+  expect(seen, Kind::Stay, 2);  // nobody else could ask for its vote
+  seen.pods.at(2).labelled_leaving = false;
+  expect(seen, Kind::StepDown, 2);
+}
+
 TEST(Shrink, WhoStillVotesReturnsToTheServicesWhileOneThatStaysIsDown) {
   Observation seen = wanting(1);
   lead(seen, 1);
