@@ -150,6 +150,10 @@ async::Task<void> ask_about_loss(Pass& pass, bool lost) {
   }
   word = word.empty() ? random_word() : word;
   const bool copies = !servers::read_replica_set(pass.services.store, pass.cluster).claims.empty();
+  const auto claims =
+      pass.services.store.of_cluster(pass.cluster.key, kube::kPersistentVolumeClaims);
+  const auto is_data = [](const auto* claim) { return claim->name().starts_with("data-"); };
+  const bool kept = std::ranges::count_if(claims, is_data) > std::ssize(pass.observe().claims);
   pass.problem(
       kDataLost,
       fmt::format(
@@ -159,6 +163,8 @@ async::Task<void> ask_about_loss(Pass& pass, bool lost) {
           "annotate --overwrite openbaocluster {} {}={}",
           copies ? "The read replicas may hold the last copy of the data, and an empty cluster "
                    "deletes their volumes: kubectl baokeeper recover goes on from one. "
+          : kept ? "Other servers have left volumes, which may be newer than any snapshot: kubectl "
+                   "baokeeper recover reads them. "
                  : "",
           copies ? "voter" : "server",
           api::standby_advice(pass.cluster),
