@@ -170,7 +170,8 @@ std::optional<Trouble> loses_volume(const ServerSet& set, int ordinal) {
   }
   return Trouble{"VolumesDeleted",
                  set.pod_name(ordinal) +
-                     " is about to lose its volume, and gets a new one when you delete its pod.",
+                     " is about to lose its volume. Delete its pod to give it a new one, but only "
+                     "while the other voters are Ready and a majority.",
                  ordinal};
 }
 
