@@ -23,6 +23,8 @@ bool holds_quorum(const RaftMember& one) {
 
 bool is_missed(const RaftMember& one) { return !takes_part(one) && may_vote(one); }
 
+bool may_keep_data(const RaftMember& one) { return one.keeps_volume && one.has_data != No; }
+
 bool can_take_over(const RaftMember& one) {
   return !one.leads && holds_quorum(one) && one.can_append != No && one.node_lives != No;
 }
@@ -70,17 +72,18 @@ std::optional<Verdict> refuse_unless_volumes_stay(const Quorum& quorum,
   std::string_view loser;
   for (const RaftMember& one : quorum.members) {
     if (may_vote(one) && !(leaves && one.name == server)) {
-      margin += one.keeps_volume && one.has_data != No ? 1 : -1;
+      margin += may_keep_data(one) ? 1 : -1;
       loser = one.keeps_volume ? loser : one.name;
     }
   }
   if (margin > 0 || loser.empty()) {
     return std::nullopt;
   }
-  return Verdict{
-      {},
-      "VolumesDeleted",
-      fmt::format("The quorum needs {} while {} is about to lose its volume.", server, loser)};
+  return Verdict{{},
+                 "VolumesDeleted",
+                 fmt::format("The quorum needs {} while {} is about to lose its volume.",
+                             server,
+                             loser == server ? "it" : loser)};
 }
 
 Verdict votes_unread() { return {{}, "LeaderUnknown", "No leader has said who votes."}; }
@@ -179,11 +182,26 @@ bool has_quorum(const Quorum& quorum) {
          std::ranges::count_if(quorum.members, is_missed);
 }
 
+bool could_stand_alone(Quorum quorum, const std::vector<std::string>& servers) {
+  Quorum alone;
+  for (const std::string& name : servers) {
+    RaftMember& one = alone.members.emplace_back(quorum.member(name));
+    one.stays &= one.listed == Yes;
+    one.votes = one.will_vote = Yes;
+  }
+  return has_quorum(alone);
+}
+
 Verdict may(Quorum quorum, Change change, std::string_view server, const Outages& outages) {
   const RaftMember target = quorum.member(server);
   const Verdict safe{Permit(change, server, Ground::Safe)};
   if (change != Change::Restart) {
     return refuse_change(std::move(quorum), change, server).value_or(safe);
+  }
+  if (target.runs != No && target.has_data != No &&
+      std::ranges::none_of(quorum.members, may_keep_data)) {
+    return {
+        {}, "VolumesDeleted", "No server keeps its volume when its pod ends. Take a backup now."};
   }
   const auto refusal = refuse_restart(quorum, server);
   const bool takes_volume = refusal && !target.keeps_volume && target.has_data != No;

@@ -97,7 +97,7 @@ struct Inputs {
   std::string login_mount{};
   /// A server is Ready for its readers although the quorum cannot count on it.
   bool holds_drains = false;
-  /// One of too few servers would lose its volume in a drain.
+  /// A drain would take a volume that the gate does not let go.
   bool holds_last_volume = false;
 };
 

@@ -122,8 +122,10 @@ Permit vouch(Change change, std::string_view server) {
 
 /// The rule, with nobody taken away.
 bool has_quorum(const Quorum& quorum);
+/// The rule, if exactly these servers voted.
+bool could_stand_alone(Quorum quorum, const std::vector<std::string>& servers);
 
-/// The fewest of so many voters that have a quorum.
+/// The fewest of so many voters that have a quorum. It permits nothing.
 template <std::integral Count>
 constexpr Count majority_of(Count voters) {
   return voters / 2 + 1;

@@ -90,12 +90,11 @@ std::optional<PeerStep> HandOverFsm::measured(const PeerSurvey& survey) {
   if (everybody) {
     return replication_.lacks(survey, to_);
   }
-  const auto ready = std::ranges::count_if(
-      survey.voters_of(to_), [&](const auto& pod) { return replication_.reaches(survey, pod); });
-  if (std::cmp_less(ready, std::min(least_, servers::majority_of(to_.size())))) {
+  servers::Quorum quorum = replication_.quorum(survey);
+  std::erase_if(quorum.members, [](const auto& one) { return one.votes == servers::Known::No; });
+  if (!could_stand_alone(quorum, to_)) {
     return wait_for(Reason::QuorumAtRisk,
-                    "only " + std::to_string(ready) + " of the " + std::to_string(to_.size()) +
-                        " servers that take over follow server " + survey.leader);
+                    "too few of " + named(to_) + " vote and follow server " + survey.leader);
   }
   return std::nullopt;
 }

@@ -115,7 +115,7 @@ std::string Mesh::vote_trouble(Side side) const {
   }
   return missing.empty() ? ""
                          : missing +
-                               " is not in the Raft configuration. A server that was removed joins "
+                               " is not in the Raft configuration. If it was removed, it joins "
                                "again only with an empty volume.";
 }
 
@@ -176,7 +176,13 @@ int Mesh::caught_up(Side side) const {
 }
 
 bool Mesh::could_stand_alone(Side side) const {
-  return caught_up(side) >= servers::majority_of(replicas(side));
+  servers::Quorum quorum = servers::quorum_of({&seen_.blue, &seen_.green}, seen_.raft);
+  std::vector<std::string> names;
+  for (int ordinal = 0; ordinal < replicas(side); ++ordinal) {
+    names.push_back(name({side, ordinal}));
+    quorum.member(names.back()).stays = !not_caught_up({side, ordinal});
+  }
+  return servers::could_stand_alone(quorum, names);
 }
 
 std::optional<Node> Mesh::single() const {

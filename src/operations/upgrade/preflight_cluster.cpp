@@ -138,13 +138,16 @@ Finding check_quorum(const Checked& seen) {
             "One of two servers has no quorum while the other restarts. Set spec.replicas to 3, or "
             "set spec.version back and spec.upgrade.strategy to BlueGreen."};
   }
-  int up = 0;
-  for (int ordinal = 0; ordinal < replicas; ++ordinal) {
-    up += not_up(seen, ordinal) ? 0 : 1;
+  servers::Quorum quorum = servers::quorum_of({&seen}, seen.raft);
+  if (!seen.raft) {
+    assume_votes(quorum, {&seen});
   }
-  const auto voters =
-      seen.raft ? std::ranges::count(seen.raft->peers, true, &servers::Peer::voter) : replicas;
-  if (up >= servers::majority_of(voters)) {
+  for (int ordinal = 0; ordinal < replicas; ++ordinal) {
+    servers::RaftMember& member = quorum.member(seen.pod_name(ordinal));
+    member.stays = !not_up(seen, ordinal);
+    member.caught_up = servers::Known::Yes;  // another check measures that
+  }
+  if (has_quorum(quorum)) {
     return {};
   }
   return {Refused, "Too few servers are up to hold the quorum."};
@@ -173,11 +176,8 @@ Finding check_claims(const Checked& seen) {
     if (found == seen.claims.end()) {
       return {Unknown, fmt::format("The volume of {} was not found.", name)};
     }
-    if (found->second.deleting || !found->second.bound) {
-      return {Refused,
-              fmt::format("The volume of {} is {}.",
-                          name,
-                          found->second.deleting ? "being deleted" : "not bound")};
+    if (!found->second.bound) {
+      return {Refused, fmt::format("The volume of {} is not bound.", name)};
     }
     if (const auto loss = servers::loses_volume(seen, ordinal)) {
       return {Refused, loss->message};

@@ -1,7 +1,8 @@
 #include "live_set.hpp"
 
+#include "../raft/decide_quorum.hpp"
+
 #include "baokeeper/api/names.hpp"
-#include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/read.hpp"
 
 #include <fmt/format.h>
@@ -166,8 +167,10 @@ void note_running_pods(const Observation& seen, resources::Inputs& inputs) {
         return entry.second.labelled_server || entry.second.labelled_leaving;
       });
   for (const auto& [ordinal, pod] : seen.pods) {
-    inputs.holds_last_volume |= seen.pods.size() < 3 && pod.ready && !pod.labelled_leaving &&
-                                servers::loses_volume(seen, ordinal);
+    if (pod.ready && !pod.labelled_leaving && servers::loses_volume(seen, ordinal)) {
+      const auto refusal = is_hopeless(quorum_in(seen, true), servers::Change::Restart, pod.name);
+      inputs.holds_last_volume |= refusal.has_value();
+    }
   }
   inputs.holds_drains = inputs.holds_last_volume;
   for (const auto* pods : {&seen.pods, &seen.green.pods}) {

@@ -214,12 +214,6 @@ const PodView* stuck_below(const Observation& seen, int next) {
   return nullptr;
 }
 
-/// Kubernetes keeps a deleted claim only until its pod ends.
-bool all_volumes_go(const Observation& seen) {
-  return !seen.pods.empty() && !seen.claims.empty() &&
-         std::ranges::all_of(seen.claims, [](const auto& entry) { return entry.second.deleting; });
-}
-
 /// Every pod has the newest template; some may have been started with another configuration.
 RolloutDecision decide_settled(const Observation& seen) {
   const StatefulSetView& set = *seen.stateful_set;
@@ -320,12 +314,6 @@ RolloutDecision decide_rollout(const Observation& seen) {
   const StatefulSetView& set = *seen.stateful_set;
   if (!set.status_is_current || set.update_revision.empty()) {
     return wait("RevisionUnknown", "The StatefulSet controller has not seen the newest template.");
-  }
-  if (seen.cluster.initialized() && all_volumes_go(seen)) {
-    return wait("VolumesDeleted",
-                "Somebody deleted the PersistentVolumeClaim of every server, and a restart would "
-                "lose the data on it. Take a backup now, before any pod ends. A server that loses "
-                "its volume gets the data back only from other servers or from a restore.");
   }
   std::string why;
   if (const PodView* broken = broken_for_good(seen, why)) {

@@ -178,7 +178,19 @@ TEST(Gate, GrantsNoOutageThatADeletedVolumeWouldMakeLast) {
   EXPECT_FALSE(restarts("yy+ yy+x yy-0"));
   EXPECT_TRUE(restarts("yy+x yy+"));
   EXPECT_TRUE(restarts("yy+ yy+x yy-"));
-  EXPECT_TRUE(restarts("yy+x yy+x yy+x")) << "it gets the data back from the other two";
+  EXPECT_TRUE(restarts("yy+x yy+x yy+")) << "it gets the data back from the other two";
+  EXPECT_FALSE(restarts("yy+x yy+x yy+x")) << "no copy would last";
+  EXPECT_FALSE(restarts("yy+x yy?x yy+x"));
+}
+
+TEST(Gate, SaysWhetherSomeServersCouldStandAlone) {
+  const std::vector<std::string> green{"1", "2", "3"};
+  EXPECT_TRUE(could_stand_alone(quorum("yy+ nn+ nn+ nn-"), green));
+  EXPECT_FALSE(could_stand_alone(quorum("yy+ yy+ yy? yyb"), green));
+  Quorum cluster = quorum("yy+ nn+ nn+");
+  EXPECT_TRUE(could_stand_alone(cluster, green));
+  cluster.members[2].listed = No;
+  EXPECT_FALSE(could_stand_alone(cluster, green));
 }
 
 TEST(Gate, RetiresOnlyAServerThatTheLeaderDoesNotList) {

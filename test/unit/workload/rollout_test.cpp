@@ -1,3 +1,4 @@
+#include "../../../src/workload/raft/decide_quorum.hpp"
 #include "../../../src/workload/rollout/decide_rollout.hpp"
 #include "observations.hpp"
 
@@ -132,20 +133,18 @@ TEST(Rollout, WaitsForExactlyOneActiveServer) {
 
 TEST(Rollout, NoRestartTakesTheLastVolumesAlong) {
   Observation seen = held();
+  const auto verdict = [&seen] {
+    return may(quorum_in(seen, true), servers::Change::Restart, seen.pod_name(2));
+  };
   seen.claims[0].deleting = seen.claims[2].deleting = true;
   seen.claims[1].deleting = false;
-  EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::Lower) << "c-1 keeps the data";
+  EXPECT_TRUE(verdict().permit) << "c-1 keeps the data";
   seen.claims[1].deleting = true;
-  EXPECT_EQ(decide_rollout(seen).reason, "VolumesDeleted");
-  EXPECT_NE(decide_rollout(seen).message.find("Take a backup now"), std::string::npos);
-}
-
-TEST(Rollout, AVolumeThatStaysCountsWhileItsPodIsReplaced) {
-  Observation seen = held();
-  seen.claims[0].deleting = false;
-  seen.claims[1].deleting = seen.claims[2].deleting = true;
-  seen.pods.erase(0);
-  EXPECT_NE(decide_rollout(seen).reason, "VolumesDeleted");
+  EXPECT_EQ(verdict().reason, "VolumesDeleted");
+  EXPECT_NE(verdict().message.find("Take a backup now"), std::string::npos);
+  seen.claims[1].deleting = false;
+  seen.pods.erase(1);
+  EXPECT_EQ(verdict().message.find("No server keeps"), std::string::npos) << "its pod is replaced";
 }
 
 TEST(Rollout, AnUnseenTemplateIsNotActedOn) {
