@@ -83,12 +83,15 @@ void announce_outage(const Services& services,
 async::Task<Outcome> take_down(const Services& services,
                                std::shared_ptr<const api::Cluster> cluster,
                                servers::Verdict verdict,
-                               kube::Ref ref,
-                               kube::DeleteOptions options) {
+                               kube::Resource kind,
+                               std::string uid,
+                               std::optional<int> grace_seconds) {
   if (!verdict.permit) {
     co_return failed(std::move(verdict.message));
   }
-  options.permit = verdict.permit->server();
+  const std::string& server = verdict.permit->server();
+  kube::Ref ref{kind, {cluster->key.namespace_, kind == kube::kPods ? server : "data-" + server}};
+  kube::DeleteOptions options{.uid = uid, .grace_seconds = grace_seconds, .permit = server};
   const auto gone = co_await remove_if_there(services, std::move(ref), std::move(options));
   if (gone) {
     announce_outage(services, *cluster, *verdict.permit);

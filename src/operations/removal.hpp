@@ -17,13 +17,14 @@ void announce_outage(const Services& services,
                      const api::Cluster& cluster,
                      const servers::Permit& permit);
 
-/// Deletes the pod or the PVC `ref` of the server that `verdict` permits it for, or fails with what
+/// Deletes the pod or the data PVC of the server that `verdict` permits it for, or fails with what
 /// it waits for.
 async::Task<Outcome> take_down(const Services& services,
                                std::shared_ptr<const api::Cluster> cluster,
                                servers::Verdict verdict,
-                               kube::Ref ref,
-                               kube::DeleteOptions options);
+                               kube::Resource kind,
+                               std::string uid,
+                               std::optional<int> grace_seconds = {});
 
 /// The StatefulSet of `revision` ("" for the one without), with its pods.
 async::Task<Outcome> remove_workload(const Services& services,

@@ -119,12 +119,9 @@ async::Task<Outcome> perform(const Services& services,
       co_return co_await delete_claim(services, cluster, *record.blue_green->replacement, quorum);
     case Act::DeletePod: {
       const auto& pod = (step.side == Side::Blue ? seen.blue : seen.green).pods.at(step.ordinal);
-      const kube::Ref ref{kube::kPods, {pod.ns, pod.name}};
-      kube::DeleteOptions options;
-      options.uid = pod.uid;
-      options.grace_seconds = step.permanent ? std::optional(0) : std::nullopt;
+      const auto grace = step.permanent ? std::optional(0) : std::nullopt;
       const auto verdict = may(quorum, servers::Change::Restart, pod.name);
-      co_return co_await take_down(services, cluster, verdict, ref, std::move(options));
+      co_return co_await take_down(services, cluster, verdict, kube::kPods, pod.uid, grace);
     }
     case Act::LookAgain:
       co_return co_await look_again(services, *cluster, record, memory);

@@ -67,19 +67,6 @@ job::PeerInputs inputs_of(const Record& record,
   return inputs;
 }
 
-/// It has no data yet, and does not end when it is asked to.
-async::Task<Outcome> restart_server(const Services& services,
-                                    std::shared_ptr<const api::Cluster> cluster,
-                                    servers::PodView pod,
-                                    servers::Quorum quorum) {
-  const kube::Ref ref{kube::kPods, {cluster->key.namespace_, pod.name}};
-  kube::DeleteOptions options;
-  options.uid = pod.uid;
-  options.grace_seconds = 1;
-  const auto verdict = may(std::move(quorum), servers::Change::Restart, pod.name);
-  co_return co_await take_down(services, cluster, verdict, ref, std::move(options));
-}
-
 async::Task<Outcome> move_peers(const Services& services, job::PeerInputs inputs) {
   job::PeerAction action(services.context, services.clock, services.bao, std::move(inputs));
   co_await action.run();
@@ -116,8 +103,11 @@ async::Task<Outcome> perform(const Services& services,
     case Act::OpenServers:
       co_return co_await open_servers(
           services, std::move(cluster), std::move(seen), std::move(servers.ours), memory);
-    case Act::RestartServer:
-      co_return co_await restart_server(services, cluster, seen.ours.pods.at(step.ordinal), quorum);
+    case Act::RestartServer: {  // it has no data yet, and does not end when it is asked to
+      const auto& pod = seen.ours.pods.at(step.ordinal);
+      const auto verdict = may(quorum, servers::Change::Restart, pod.name);
+      co_return co_await take_down(services, cluster, verdict, kube::kPods, pod.uid, 1);
+    }
     case Act::AcquireLock:  // the turn takes it
     case Act::ReleaseLock:
       break;

@@ -193,11 +193,8 @@ async::Task<Outcome> delete_job(const Services& services, RestorePtr restore, st
 }
 
 async::Task<Outcome> restart_server(const Services& services, ClusterPtr cluster, Step step) {
-  const servers::Verdict verdict{step.permit};
-  const kube::Ref ref{kube::kPods, {cluster->key.namespace_, step.permit.value().server()}};
-  kube::DeleteOptions options;
-  options.uid = step.pod_uid;
-  auto gone = co_await take_down(services, cluster, verdict, ref, std::move(options));
+  const servers::Verdict verdict{step.permit.value()};
+  auto gone = co_await take_down(services, cluster, verdict, kube::kPods, step.pod_uid);
   // Of another UID it has been restarted already.
   co_return gone.kind == Outcome::Kind::Failed ? Outcome{} : gone;
 }

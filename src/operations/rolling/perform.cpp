@@ -214,11 +214,8 @@ async::Task<Outcome> perform(const Services& services,
           services, *cluster, step, seen.pods.at(step.ordinal), step.permit.value());
     case Act::DeletePod: {
       const PodView& pod = seen.pods.at(step.ordinal);
-      const kube::Ref ref{kube::kPods, {cluster->key.namespace_, pod.name}};
-      kube::DeleteOptions options;
-      options.uid = pod.uid;
       const servers::Verdict verdict{step.permit};
-      co_return co_await take_down(services, cluster, verdict, ref, std::move(options));
+      co_return co_await take_down(services, cluster, verdict, kube::kPods, pod.uid);
     }
     case Act::LowerPartition:
       if (step.permit) {

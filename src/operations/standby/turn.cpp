@@ -126,9 +126,7 @@ async::Task<Outcome> StandbyTurn::replace_server() {
       step_.act == Act::ReplaceVolume ? servers::Change::EmptyVolume : servers::Change::Restart,
       seen_.ours.pod_name(step_.ordinal));
   for (const auto& [ref, uid] : objects) {
-    kube::DeleteOptions options;
-    options.uid = uid;
-    auto gone = co_await take_down(services_, cluster_, verdict, ref, std::move(options));
+    auto gone = co_await take_down(services_, cluster_, verdict, ref.resource, uid);
     if (!gone.done()) {
       co_return gone;
     }

@@ -160,10 +160,9 @@ async::Task<Outcome> delete_claim(const Services& services,
       }
     }
   }
-  kube::DeleteOptions options;
-  options.uid = replacement.old_volume_uid;
   audit(*cluster, "VolumeDeleted", {{"object", ref.text()}});
-  co_return co_await take_down(services, cluster, verdict, std::move(ref), std::move(options));
+  co_return co_await take_down(
+      services, cluster, verdict, ref.resource, replacement.old_volume_uid);
 }
 
 }  // namespace baokeeper::operations::blue_green
