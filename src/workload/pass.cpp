@@ -49,6 +49,15 @@ bool Pass::timed_out(std::string_view key, std::string_view subject, async::Dura
   return has_fired(*this, memory.timers.update(key, subject, timeout, services.clock.now()));
 }
 
+async::Task<bool> Pass::remove(kube::Ref ref, kube::DeleteOptions options) {
+  const auto gone = co_await services.api.remove(ref, std::move(options));
+  if (!gone && !gone.is(ErrorKind::NotFound)) {
+    failed(gone.error(), ref.text() + " could not be deleted");
+    co_return false;
+  }
+  co_return true;
+}
+
 void Pass::failed(const Error& why, const std::string& what) {
   const bool expected = why.kind == ErrorKind::Conflict || why.kind == ErrorKind::Cancelled ||
                         is_unknown_outcome(why.kind);

@@ -107,6 +107,8 @@ struct Pass {
     return services.api.merge_patch(
         std::move(ref), std::move(body), {std::string(status::kWorkloadManager), {}, false, false});
   }
+  /// True when it is gone or on its way. A failure is noted.
+  async::Task<bool> remove(kube::Ref ref, kube::DeleteOptions options);
   async::Task<Result<kube::Object>> create(kube::Ref ref, kube::Object body) const {
     return services.api.create(
         std::move(ref), std::move(body), {std::string(status::kWorkloadManager), {}, false, false});

@@ -70,12 +70,7 @@ async::Task<bool> put_token_aside(Pass& pass) {
   kube::DeleteOptions exactly;
   exactly.uid = kube::uid_of(read.object);
   kube::Ref old = pass.ref(kube::kSecrets, api::root_token_name(pass.cluster));
-  const auto gone = co_await pass.services.api.remove(std::move(old), std::move(exactly));
-  if (!gone && !gone.is(ErrorKind::NotFound)) {
-    pass.failed(gone.error(), "The old root token could not be put aside");
-    co_return false;
-  }
-  co_return true;
+  co_return co_await pass.remove(std::move(old), std::move(exactly));
 }
 
 /// What status says of the old life goes; the seal key stays, and fits copies of it.

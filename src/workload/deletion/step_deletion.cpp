@@ -81,18 +81,12 @@ async::Task<bool> retain_secrets(Pass& pass) {
 }
 
 async::Task<bool> remove(Pass& pass, kube::Ref ref, std::string uid) {
-  const std::string what = ref.text() + " could not be deleted";
   kube::DeleteOptions options;
   options.permit =
       servers::vouch<servers::Ground::Disposed>(servers::Change::Retire, ref.key.name).server();
   options.uid = std::move(uid);
   options.propagation = "Background";
-  const auto gone = co_await pass.services.api.remove(std::move(ref), std::move(options));
-  if (!gone && !gone.is(ErrorKind::NotFound)) {
-    pass.failed(gone.error(), what);
-    co_return false;
-  }
-  co_return true;
+  co_return co_await pass.remove(std::move(ref), std::move(options));
 }
 
 /// How long the StatefulSet controller may still act on a StatefulSet that is gone: it reads a

@@ -301,14 +301,10 @@ void forget_made(Pass& pass, const kube::Ref& ref) { pass.memory.objects.made.er
 
 async::Task<void> remove_object(Pass& pass, kube::Ref ref, std::string uid) {
   forget_made(pass, ref);
-  const std::string what = ref.text() + " could not be deleted";
   kube::DeleteOptions options;
   options.uid = std::move(uid);
   options.propagation = "Background";
-  const auto gone = co_await pass.services.api.remove(std::move(ref), std::move(options));
-  if (!gone && !gone.is(ErrorKind::NotFound)) {
-    pass.failed(gone.error(), what);
-  }
+  co_await pass.remove(std::move(ref), std::move(options));
 }
 
 NeededWrite needed_write(Pass& pass, const resources::Desired& desired) {

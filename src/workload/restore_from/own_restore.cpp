@@ -41,13 +41,11 @@ async::Task<bool> remove_by_uid(Pass& pass,
   options.permit = permit ? permit->server() : "";
   options.uid = std::move(uid);
   options.propagation = "Background";
-  const auto gone = co_await pass.services.api.remove(ref, std::move(options));
-  if (!gone && !gone.is(ErrorKind::NotFound)) {
-    pass.failed(gone.error(), ref.text() + " could not be deleted");
-    co_return false;
+  const bool gone = co_await pass.remove(ref, std::move(options));
+  if (gone) {
+    co_await read_again(pass, std::move(ref));
   }
-  co_await read_again(pass, std::move(ref));
-  co_return true;
+  co_return gone;
 }
 
 void tell_restored(Pass& pass) {

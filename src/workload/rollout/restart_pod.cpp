@@ -33,10 +33,8 @@ async::Task<void> restart_pod(Pass& pass, servers::Permit permit, PodView pod, s
   options.permit = permit.server();
   options.uid = pod.uid;
   options.resource_version = pod.resource_version;
-  const auto gone =
-      co_await pass.services.api.remove(pass.ref(kube::kPods, pod.name), std::move(options));
-  if (!gone && !gone.is(ErrorKind::NotFound)) {
-    pass.failed(gone.error(), "Pod " + pod.name + " could not be deleted");
+  const bool gone = co_await pass.remove(pass.ref(kube::kPods, pod.name), std::move(options));
+  if (!gone) {
     co_return;
   }
   pass.audit("PodDeleted", {{"pod", pod.name}, {"reason", "RestartingServer"}});

@@ -90,11 +90,7 @@ async::Task<void> recreate_audit_claim(Pass& pass, kube::Object claim, std::stri
   } else {
     co_return;
   }
-  const std::string what = ref.text() + " could not be deleted";
-  const auto gone = co_await pass.services.api.remove(std::move(ref), std::move(options));
-  if (!gone && !gone.is(ErrorKind::NotFound)) {
-    pass.failed(gone.error(), what);
-  }
+  co_await pass.remove(std::move(ref), std::move(options));
 }
 
 }  // namespace

@@ -107,13 +107,7 @@ async::Task<void> resize(Pass& pass, ClaimView claim, StorageDecision wanted, st
 /// True when it is gone or on its way.
 async::Task<bool> remove(Pass& pass, kube::Ref ref, kube::DeleteOptions options) {
   forget_made(pass, ref);
-  const std::string what = ref.text() + " could not be deleted";
-  const auto gone = co_await pass.services.api.remove(std::move(ref), std::move(options));
-  if (!gone && !gone.is(ErrorKind::NotFound)) {
-    pass.failed(gone.error(), what);
-    co_return false;
-  }
-  co_return true;
+  co_return co_await pass.remove(std::move(ref), std::move(options));
 }
 
 /// Removes a claim that never had a volume, so that the StatefulSet makes it as spec says now. One
