@@ -41,7 +41,9 @@ reasons:
   NoLeaderElected:
     under: [Degraded=True, Event]
     means: A majority of the servers runs and is unsealed, and none leads. No data is lost.
-    do: Kill a former leader that hangs, as the message says, or repair the network between the pods (port 8201).
+    do: >-
+      Kill a former leader that hangs, as the message says, or repair the network between the pods (port 8201). If too few of these
+      servers vote, bring the others back, or run kubectl baokeeper recover.
   ServerCannotLead:
     under: [Upgrading=False, Degraded=True, Stalled=True, OpenBaoRestore, Event]
     means: >-

@@ -50,8 +50,8 @@ reasons:
     under: [Degraded=True, Event]
     means: The PVC of a running server or the files on it were deleted. The server has its data until the pod ends.
     do: >-
-      Take a backup. Delete one such pod at a time while all servers are Ready, and it rejoins. With one or two servers, raise
-      spec.replicas to 3 first. kubectl baokeeper replace gives all servers new volumes at once.
+      Take a backup; drains wait meanwhile. Delete one such pod at a time while all servers are Ready and vote, and it rejoins. With one or
+      two servers, raise spec.replicas to 3 first. kubectl baokeeper replace gives all servers new volumes at once.
   VolumeReplaced:
     under: [Event]
     means: The operator replaced an unusable volume with an empty one.

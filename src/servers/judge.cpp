@@ -164,15 +164,14 @@ std::optional<Trouble> failed_setup(const ServerSet& set, int ordinal) {
 }
 
 std::optional<Trouble> loses_volume(const ServerSet& set, int ordinal) {
-  const bool deleted = set.claims.contains(ordinal) && set.claims.at(ordinal).deleting;
-  if (!set.pods.contains(ordinal) || !(deleted || set.pods.at(ordinal).lost_files)) {
+  if (!set.pods.contains(ordinal) || !set.pods.at(ordinal).loses_volume) {
     return std::nullopt;
   }
-  return Trouble{"VolumesDeleted",
-                 set.pod_name(ordinal) +
-                     " is about to lose its volume. Delete its pod to give it a new one, but only "
-                     "while the other voters are Ready and a majority.",
-                 ordinal};
+  return Trouble{
+      "VolumesDeleted",
+      set.pod_name(ordinal) +
+          " is about to lose its volume. Follow VolumeBeingDeleted in condition Degraded.",
+      ordinal};
 }
 
 bool lacks_commit(const ServerSet& set, int ordinal) {

@@ -35,7 +35,7 @@ void see_server(RaftMember& member, const ServerSet& set, int ordinal, std::uint
   member.runs = pod.running ? Known::Unknown : Known::No;
   member.node_lives = known(!pod.lost_since);
   member.stays = !is_about_to_end(set, pod);
-  member.keeps_volume = !loses_volume(set, ordinal);
+  member.keeps_volume = !pod.loses_volume;
   member.has_data = pod.waits_for_name ? Known::No : Known::Unknown;
   VolumeRoom room = pod.room;
   if (pod.running && server != set.servers.end() && server->second.answered) {

@@ -239,7 +239,7 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
   const auto room = parse_volume_room(kube::annotation_of(object, kVolumeRoomAnnotation));
   view.room = room == VolumeRoom::Unknown ? view.room : room;
   view.has_whole_log = kube::annotation_of(object, kRaftLogAnnotation) == kWholeLog;
-  view.lost_files = kube::annotation_of(object, kRaftLogAnnotation) == kLostLog;
+  view.loses_volume = kube::annotation_of(object, kRaftLogAnnotation) == kLostLog;
   for (const auto& entry : kube::array_at(object, {"spec", "containers"})) {
     const auto* container = entry.if_object();
     if (container != nullptr && kube::text_at(*container, {"name"}) == api::kServerContainer) {
@@ -340,6 +340,12 @@ int running_replicas(const kube::Store& store, const api::Cluster& cluster) {
   return static_cast<int>(std::max(running, std::min(known, cluster.replicas())));
 }
 
+PodView with_claim(const kube::Store& store, PodView pod) {
+  const auto* claim = store.find(kube::kPersistentVolumeClaims, {pod.ns, "data-" + pod.name});
+  pod.loses_volume |= claim != nullptr && claim->deleting();
+  return pod;
+}
+
 std::map<int, PodView> pods_of(const kube::Store& store,
                                const ClusterKey& cluster,
                                std::string_view stateful_set) {
@@ -348,7 +354,7 @@ std::map<int, PodView> pods_of(const kube::Store& store,
     const auto ordinal = ordinal_of(cached->name(), stateful_set);
     auto view = ordinal ? view_pod(kube::Store::parse(*cached), stateful_set) : std::nullopt;
     if (view) {
-      pods.emplace(*ordinal, std::move(*view));
+      pods.emplace(*ordinal, with_claim(store, std::move(*view)));
     }
   }
   return pods;

@@ -119,7 +119,7 @@ std::map<int, PodView> pods_of(const kube::Store& store,
     const auto& view = known.of(
         *pod, [&set](const kube::Object& object) { return servers::view_pod(object, set); });
     if (view) {
-      pods.emplace(view->ordinal, *view);
+      pods.emplace(view->ordinal, servers::with_claim(store, *view));
     }
   }
   return pods;

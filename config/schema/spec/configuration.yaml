@@ -194,7 +194,9 @@ Autopilot:
       minimum: 3
     serverStabilizationTime:
       $ref: ServerDuration
-      description: Time a new server must be healthy before it votes; absent means 10s.
+      description: >-
+        Time a new server must be healthy before it votes; absent means 1s, or 10s on a cluster
+        that was taken over with OpenBao's own timings.
 
 UserLockouts:
   description: When failed logins lock a user out; absent means after 5 failures, for 15 minutes.

@@ -2250,7 +2250,9 @@ spec:
                             format: int32
                             minimum: 3
                           serverStabilizationTime:
-                            description: Time a new server must be healthy before it votes; absent means 10s.
+                            description: >-
+                              Time a new server must be healthy before it votes; absent means 1s, or 10s on a cluster
+                              that was taken over with OpenBao's own timings.
                             type: string
                             pattern: ^([0-9]+|([0-9]+(\.[0-9]+)?(ns|us|ms|s|m|h|d))+)?$
                             maxLength: 64

@@ -97,7 +97,7 @@ struct Inputs {
   std::string login_mount{};
   /// A server is Ready for its readers although the quorum cannot count on it.
   bool holds_drains = false;
-  /// A drain would take a volume that the gate does not let go.
+  /// A drain would take a volume away. Even one or two servers have a budget then.
   bool holds_last_volume = false;
 };
 

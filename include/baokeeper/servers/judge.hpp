@@ -77,7 +77,6 @@ std::optional<Trouble> cannot_lead(const ServerSet& set, int ordinal);
 /// The same as a sentence; "" where nothing is known against it.
 std::string why_it_cannot_lead(const PodView& pod, const ServerView& server);
 
-/// Its PVC was deleted, or its files were. It has its data only until its pod ends.
 std::optional<Trouble> loses_volume(const ServerSet& set, int ordinal);
 
 /// True where the only thing missing is a commit to measure with.

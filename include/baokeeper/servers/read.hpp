@@ -26,6 +26,9 @@ std::optional<std::pair<int, ClaimView>> view_claim(const kube::Object& object,
 /// How many servers the cluster runs. A changed spec.replicas waits until an operation has ended.
 int running_replicas(const kube::Store& store, const api::Cluster& cluster);
 
+/// Adds what only its PVC shows.
+PodView with_claim(const kube::Store& store, PodView pod);
+
 /// The pods that have the names of a StatefulSet's, by ordinal; whoever made them.
 std::map<int, PodView> pods_of(const kube::Store& store,
                                const ClusterKey& cluster,

@@ -255,6 +255,14 @@ api::Problem no_leader_elected(const Observation& seen) {
     }
   }
   std::string advice = "Look at the servers' logs and at the network between the pods (port 8201).";
+  if (const auto missing = away(seen); !missing.empty()) {
+    advice = fmt::format(
+        "It may need {}: a server that has just joined or was removed has no vote. {} Only when "
+        "too many voters are gone for good: {}",
+        listed(missing),
+        advice,
+        recover_command(seen));
+  }
   for (const auto& [ordinal, pod] : seen.pods) {
     const auto server = seen.servers.find(ordinal);
     const bool is_silent = pod.deleting || server == seen.servers.end() || !server->second.answered;

@@ -1,6 +1,6 @@
 #include "live_set.hpp"
 
-#include "../raft/decide_quorum.hpp"
+#include "../storage/decide_storage.hpp"
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/servers/read.hpp"
@@ -166,13 +166,7 @@ void note_running_pods(const Observation& seen, resources::Inputs& inputs) {
       std::all_of(seen.pods.begin(), seen.pods.end(), [](const auto& entry) {
         return entry.second.labelled_server || entry.second.labelled_leaving;
       });
-  for (const auto& [ordinal, pod] : seen.pods) {
-    if (pod.ready && !pod.labelled_leaving && servers::loses_volume(seen, ordinal)) {
-      const auto refusal = is_hopeless(quorum_in(seen, true), servers::Change::Restart, pod.name);
-      inputs.holds_last_volume |= refusal.has_value();
-    }
-  }
-  inputs.holds_drains = inputs.holds_last_volume;
+  inputs.holds_drains = inputs.holds_last_volume = !pods_losing_volumes(seen).empty();
   for (const auto* pods : {&seen.pods, &seen.green.pods}) {
     inputs.pods_serve_acme &= std::all_of(
         pods->begin(), pods->end(), [](const auto& entry) { return entry.second.serves_acme; });

@@ -221,7 +221,8 @@ async::Task<Next> step_objects(Pass& pass) {
   note_running_pods(seen, inputs);
   // The disruption budget would count a Ready pod that has no vote.
   const VoteMemory& votes = pass.memory.raft.votes;
-  inputs.holds_drains |= !votes.outsiders.empty() || votes.problem.needs_person;
+  inputs.holds_drains |=
+      !votes.outsiders.empty() || votes.problem.needs_person || !votes.newcomer.empty();
   inputs.traffic = traffic.label;
   inputs.partition = partition_to_keep(pass, live, seen);
   const bool unreserved = !api::is_blocked(api::Action::Recreate, pass.cluster);

@@ -25,7 +25,8 @@ struct VoteMemory {
   std::set<std::string> wrong{};         // servers
   std::vector<std::string> outsiders{};  // those of them that run and are not in Raft
   async::TimePoint worse_at{};           // when a server was last added to `wrong`
-  std::string unreadable{};              // a sentence
+  std::string newcomer{};    // it got an empty volume, and has not been seen to vote since
+  std::string unreadable{};  // a sentence
 };
 
 /// Kept between passes.

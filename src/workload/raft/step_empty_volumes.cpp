@@ -67,6 +67,7 @@ async::Task<void> repair_empty_volume(Pass& pass, std::string name, bool joins) 
   pass.memory.raft.peers.clear();
   if (removal.gone && joins) {
     pass.memory.raft.admitted.insert(name);
+    pass.memory.raft.votes.newcomer = name;
     pass.outdated = true;  // the ConfigMap says it, then the pod is told
   }
   if (removal.gone || !joins) {

@@ -20,6 +20,7 @@
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/base/hash.hpp"
+#include "baokeeper/servers/read.hpp"
 
 #include <fmt/format.h>
 
@@ -243,12 +244,20 @@ async::Task<Next> step_votes(Pass& pass) {
     skip_keyring_write(pass, index);
     const bool in_doubt = memory.basis != vote_basis(pass, seen);
     const bool retries = pass.asked && !memory.unreadable.empty();  // there may be a login now
-    const bool awaited = checks_take_long(pass) || pass.rollout.waits_for_vote;
+    const int newcomer = servers::ordinal_of(memory.newcomer, seen.name).value_or(-1);
+    const bool has_joined = !memory.newcomer.empty() &&
+                            (runs_server(seen, newcomer) || !seen.claims.contains(newcomer));
+    const bool awaited = checks_take_long(pass) || pass.rollout.waits_for_vote || has_joined;
     if (awaited || !memory.problem.reason.empty() || pass.memory.timers.is_running("VotesUnread") ||
         (in_doubt && (memory.restored || pass.problems.is_reported(kNotInCluster) ||
                       is_otherwise_settled(pass, seen))) ||
         (pass.full && !first && (index != memory.index || pass.login.index_before || retries))) {
       co_await check_votes(pass, *leader, index);
+    }
+    if (has_joined && memory.problem.reason.empty() &&
+        !pass.memory.timers.is_running("VotesUnread")) {
+      memory.newcomer.clear();
+      pass.requeue_after(std::chrono::seconds{1});  // for the disruption budget
     }
   }
   report_wrong_votes(pass);

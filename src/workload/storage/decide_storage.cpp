@@ -59,6 +59,36 @@ StorageDecision decide_surplus(const api::Cluster& cluster,
 
 }  // namespace
 
+std::vector<PodView> pods_losing_volumes(const Observation& seen) {
+  std::vector<PodView> pods;
+  const auto replaced = text_at(seen.cluster.status, schema::kStatus.blueGreen.replacement.server);
+  for (const auto* colour : {&seen.pods, &seen.green.pods}) {
+    for (const auto& [ordinal, pod] : *colour) {
+      if (pod.loses_volume && pod.ready && !pod.deleting && !pod.labelled_leaving &&
+          !(pod.name == replaced && api::is_replacing(seen.cluster))) {
+        pods.push_back(pod);
+      }
+    }
+  }
+  return pods;
+}
+
+std::string way_off_deleted_volumes(const Observation& seen) {
+  if (seen.pods.size() >= 3 || seen.green.pods.size() >= 3) {
+    return "Then delete one such pod at a time, each when all servers are Ready and \"bao operator "
+           "raft list-peers\" shows at least three voters.";
+  }
+  const auto lasts = [](const auto& pod) { return pod.second.ready && !pod.second.loses_volume; };
+  const bool blue_lasts = std::ranges::all_of(seen.pods, lasts);
+  if (seen.pods.empty() || !(blue_lasts || std::ranges::any_of(seen.green.pods, lasts))) {
+    return "Then raise spec.replicas to 3, and delete no pod before three servers vote.";
+  }
+  return fmt::format(
+      "Then {}. Only if it is too late for that, delete the pod, which is an outage, and run "
+      "kubectl baokeeper recover.",
+      blue_lasts ? "roll back" : "promote the new servers");
+}
+
 StorageDecision decide_storage(const api::Cluster& cluster,
                                const ClaimView& claim,
                                const PodView* pod,
@@ -68,18 +98,6 @@ StorageDecision decide_storage(const api::Cluster& cluster,
   const std::string storage_class = wanted_class(cluster);
   const auto wanted = parse_quantity(size);
   const auto requested = parse_quantity(claim.request);
-  // The operator itself deletes the claim of a server that leaves.
-  if (pod != nullptr && (claim.deleting || pod->lost_files) && pod->ready && !pod->deleting &&
-      !pod->labelled_leaving) {
-    return report("VolumeBeingDeleted",
-                  fmt::format("Somebody deleted {2}PersistentVolumeClaim {0}. Its server loses the "
-                              "volume when pod {1} ends. Take a backup now. Then delete pod {1} "
-                              "while all servers are Ready and at least three vote (raise "
-                              "spec.replicas if need be): it gets the data back from the others.",
-                              claim.name,
-                              pod->name,
-                              claim.deleting ? "" : "the files on "));
-  }
   if (claim.deleting || !wanted || !requested) {
     return {};
   }

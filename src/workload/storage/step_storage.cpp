@@ -158,12 +158,23 @@ async::Task<void> make_anew(Pass& pass, ClaimView claim) {
   }
 }
 
-/// Whether the API server knows that the pod was deleted. The watch of claims may be ahead of the
-/// watch of pods.
-async::Task<bool> was_deleted(Pass& pass, PodView pod) {
-  const auto live = co_await pass.services.api.get(pass.ref(kube::kPods, pod.name));
-  co_return live ? kube::uid_of(*live) != pod.uid || kube::is_deleting(*live)
-                 : live.is(ErrorKind::NotFound);
+async::Task<void> report_deleted_volumes(Pass& pass) {
+  std::vector<std::string> names;
+  for (const PodView& pod : pods_losing_volumes(pass.observe())) {
+    // The watch of claims may be ahead of the watch of pods.
+    const auto live = co_await pass.services.api.get(pass.ref(kube::kPods, pod.name));
+    if (live ? kube::uid_of(*live) == pod.uid && !kube::is_deleting(*live)
+             : !live.is(ErrorKind::NotFound)) {
+      names.push_back(pod.name);
+    }
+  }
+  if (!names.empty()) {
+    pass.problem("VolumeBeingDeleted",
+                 fmt::format("Somebody deleted the PVC or the files of {}. Such a server loses its "
+                             "data when its pod ends, so drains wait. Take a backup now. {}",
+                             fmt::join(names, ", "),
+                             way_off_deleted_volumes(pass.observe())));
+  }
 }
 
 bool replaces_all_volumes(const api::Cluster& cluster) {
@@ -184,15 +195,11 @@ async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, s
                        (servers::has_edited_volumes(api::wanted_volumes(asking), set) ||
                         (of_voters && replaces_all_volumes(pass.cluster)));
   for (const auto& [ordinal, claim] : set.claims) {
-    const bool replaced =
-        claim.deleting && api::is_replacing(pass.cluster) &&
-        set.pod_name(ordinal) ==
-            text_at(pass.cluster.status, schema::kStatus.blueGreen.replacement.server);
-    if (replaced || (leaving && !claim.deleting && !claim.never_bound)) {
+    if (claim.deleting || (leaving && !claim.never_bound)) {
       continue;
     }
     const auto pod = set.pods.find(ordinal);
-    if (!of_voters && (pod == set.pods.end() || claim.deleting)) {
+    if (!of_voters && pod == set.pods.end()) {
       continue;  // it is about to be deleted
     }
     StorageDecision decision =
@@ -206,14 +213,8 @@ async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, s
     } else if (decision.kind == StorageDecisionKind::Remount && prerequisites_met(pass)) {
       co_await try_restart(pass, api::Action::Repair, pod->second, std::move(decision.message));
     } else if (decision.kind == StorageDecisionKind::Report) {
-      bool outdated = false;
-      if (claim.deleting) {
-        outdated = co_await was_deleted(pass, pod->second);
-      }
-      if (!outdated) {
-        const bool needs_edit = decision.reason.blocks_ready();
-        pass.problem(std::move(decision.reason), std::move(decision.message), needs_edit);
-      }
+      const bool needs_edit = decision.reason.blocks_ready();
+      pass.problem(std::move(decision.reason), std::move(decision.message), needs_edit);
     }
   }
 }
@@ -221,6 +222,7 @@ async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, s
 }  // namespace
 
 async::Task<Next> step_storage(Pass& pass) {
+  co_await report_deleted_volumes(pass);
   // Only spec is read, and status is most of a cluster.
   api::Cluster asking{.key = pass.cluster.key, .spec = pass.cluster.spec};
   co_await keep_volumes(pass, pass.observe(), std::move(asking), "spec.storage");

@@ -136,13 +136,11 @@ TEST(Rollout, NoRestartTakesTheLastVolumesAlong) {
   const auto verdict = [&seen] {
     return may(quorum_in(seen, true), servers::Change::Restart, seen.pod_name(2));
   };
-  seen.claims[0].deleting = seen.claims[2].deleting = true;
-  seen.claims[1].deleting = false;
+  seen.pods.at(0).loses_volume = seen.pods.at(2).loses_volume = true;
   EXPECT_TRUE(verdict().permit) << "c-1 keeps the data";
-  seen.claims[1].deleting = true;
+  seen.pods.at(1).loses_volume = true;
   EXPECT_EQ(verdict().reason, "VolumesDeleted");
   EXPECT_NE(verdict().message.find("Take a backup now"), std::string::npos);
-  seen.claims[1].deleting = false;
   seen.pods.erase(1);
   EXPECT_EQ(verdict().message.find("No server keeps"), std::string::npos) << "its pod is replaced";
 }
