@@ -138,10 +138,10 @@ std::optional<Trouble> Mesh::not_caught_up(Node node) const {
   const auto& front = view(lead->side).servers.at(lead->ordinal);
   // Of Blue only the votes are needed, and so it is of Green once one of its servers has led.
   if (node.side == Side::Blue || lead->side == Side::Green || is_closed(status_, seen_)) {
-    return not_replicating(view(node.side), node.ordinal, front.applied_index);
+    return not_replicating(view(node.side), node.ordinal, front.applied_index, kMaxLag);
   }
   const auto loss = loses_volume(view(node.side), node.ordinal);
-  return loss ? loss : not_following(view(node.side), node.ordinal, front.applied_index);
+  return loss ? loss : not_following(view(node.side), node.ordinal, front.applied_index, kMaxLag);
 }
 
 std::optional<Trouble> Mesh::any_not_up(Side side) const {

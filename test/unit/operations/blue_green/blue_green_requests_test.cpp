@@ -172,6 +172,11 @@ TEST(Promotion, ThatIsManualWaitsWithoutTheLockAndWithoutADeadline) {
   auto behind = seen;
   behind.green.servers[0].applied_index = 0;
   EXPECT_TRUE(is(decide(record, behind), Note::Unsynced)) << "measured again all the same";
+  behind = seen;
+  for (auto& [ordinal, server] : behind.blue.servers) {
+    server.applied_index += 101;
+  }
+  EXPECT_TRUE(is(decide(record, behind), Note::Unsynced)) << "a voter would hold up every commit";
   EXPECT_TRUE(is(decide(record, seen), Note::Announce));
 }
 
