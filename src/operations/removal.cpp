@@ -118,8 +118,7 @@ async::Task<Outcome> delete_volume(const Services& services,
   options.resource_version = std::string(kube::resource_version_of(*live));
   options.permit = permit.server();
   audit(cluster, "VolumeDeleted", {{"object", ref.text()}});
-  const auto gone = co_await remove_if_there(services, std::move(ref), std::move(options));
-  co_return outcome_of(gone);
+  co_return co_await delete_object(services, std::move(ref), std::move(options));
 }
 
 async::Task<Outcome> remove_workload(const Services& services,
@@ -153,8 +152,7 @@ async::Task<Outcome> remove_workload(const Services& services,
   options.resource_version = std::string(kube::resource_version_of(*live));
   options.propagation = "Background";  // its pods too
   audit(cluster, "WorkloadDeleted", {{"object", ref.text()}});
-  const auto gone = co_await remove_if_there(services, std::move(ref), std::move(options));
-  co_return outcome_of(gone);
+  co_return co_await delete_object(services, std::move(ref), std::move(options));
 }
 
 async::Task<Outcome> remove_volumes(const Services& services,

@@ -6,7 +6,7 @@
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/base/enum_names.hpp"
-#include "baokeeper/base/reason.hpp"
+#include "baokeeper/servers/judge.hpp"
 
 #include <optional>
 #include <string>
@@ -119,6 +119,7 @@ Step act(Act what, std::string message = {});
 Step note(Note what, std::string message = {});
 Step advance(api::BlueGreenPhase to);
 Step wait(Reason reason, std::string message);
+inline Step wait(const servers::Trouble& why) { return wait(why.reason, why.message); }
 Step fail(Reason reason, std::string message);
 
 }  // namespace baokeeper::operations::blue_green

@@ -2,6 +2,8 @@
 // they run as. Lifetime: Services outlive every call. Reactor thread only.
 #pragma once
 
+#include "../outcome.hpp"
+
 #include "baokeeper/api/cluster.hpp"
 #include "baokeeper/async/task.hpp"
 #include "baokeeper/base/result.hpp"
@@ -43,5 +45,10 @@ async::Task<Result<kube::Object>> make_once(const Services& services,
 async::Task<Result<Done>> remove_if_there(const Services& services,
                                           kube::Ref ref,
                                           kube::DeleteOptions options);
+inline async::Task<Outcome> delete_object(const Services& services,
+                                          kube::Ref ref,
+                                          kube::DeleteOptions options) {
+  co_return outcome_of(co_await remove_if_there(services, std::move(ref), std::move(options)));
+}
 
 }  // namespace baokeeper::operations

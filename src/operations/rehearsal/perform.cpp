@@ -125,7 +125,7 @@ async::Task<Outcome> restart_copy(const Services& services, servers::PodView pod
   options.permit =
       servers::vouch<servers::Ground::Unused>(servers::Change::Restart, pod.name).server();
   kube::Ref ref{kube::kPods, {pod.ns, pod.name}};
-  co_return outcome_of(co_await remove_if_there(services, std::move(ref), std::move(options)));
+  co_return co_await delete_object(services, std::move(ref), std::move(options));
 }
 
 /// Only what depends on the version: the rest stays as it was for the first inventory.

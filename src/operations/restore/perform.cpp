@@ -179,17 +179,12 @@ async::Task<Outcome> create_job(const Services& services,
   co_return with_uid(std::string(kube::uid_of(*made)));
 }
 
-async::Task<Outcome> remove(const Services& services, kube::Ref ref, kube::DeleteOptions options) {
-  co_return outcome_of(co_await remove_if_there(services, std::move(ref), std::move(options)));
-}
-
 async::Task<Outcome> delete_job(const Services& services, RestorePtr restore, std::string uid) {
   kube::Ref ref{kube::kJobs, {restore->key.namespace_, resources::restore_job_name(*restore)}};
   kube::DeleteOptions options;
   options.propagation = "Background";
   options.uid = std::move(uid);
-  auto gone = co_await remove(services, std::move(ref), std::move(options));
-  co_return gone;
+  co_return co_await delete_object(services, std::move(ref), std::move(options));
 }
 
 async::Task<Outcome> restart_server(const Services& services, ClusterPtr cluster, Step step) {

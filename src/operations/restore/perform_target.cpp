@@ -31,8 +31,7 @@ async::Task<Outcome> remove(const Services& services, kube::Ref ref, std::string
       servers::vouch<servers::Ground::Disposed>(servers::Change::Retire, ref.key.name).server();
   options.propagation = "Background";
   options.uid = std::move(uid);
-  const auto gone = co_await remove_if_there(services, std::move(ref), std::move(options));
-  co_return gone ? Outcome{} : outcome_of(gone.error());
+  co_return co_await delete_object(services, std::move(ref), std::move(options));
 }
 
 void audit(const api::Restore& restore, std::string_view event, const std::string& uid) {

@@ -119,8 +119,7 @@ async::Task<Outcome> remove_key(const Services& services, ClusterKey key, std::s
   }
   kube::DeleteOptions options;
   options.uid = std::string(kube::uid_of(*found));
-  const auto gone = co_await remove_if_there(services, std::move(ref), std::move(options));
-  co_return gone ? Outcome{} : outcome_of(gone.error());
+  co_return co_await delete_object(services, std::move(ref), std::move(options));
 }
 
 async::Task<Outcome> remove_restore(const Services& services, ClusterKey key, std::string uid) {
@@ -128,8 +127,7 @@ async::Task<Outcome> remove_restore(const Services& services, ClusterKey key, st
   kube::DeleteOptions options;
   options.uid = std::move(uid);
   options.propagation = "Background";
-  const auto gone = co_await remove_if_there(services, std::move(ref), std::move(options));
-  co_return gone ? Outcome{} : outcome_of(gone.error());
+  co_return co_await delete_object(services, std::move(ref), std::move(options));
 }
 
 }  // namespace

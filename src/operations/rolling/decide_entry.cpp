@@ -181,8 +181,7 @@ Step decide_place_leader(const Record& record, const Observation& seen) {
   const api::UpgradeStatus& upgrade = *record.upgrade;
   const auto leader = leader_of(seen);
   if (!leader) {
-    const Trouble trouble = leader_trouble(seen);
-    return wait(trouble.reason, trouble.message);
+    return wait(leader_trouble(seen));
   }
   if (*leader == 0 || upgrade.replicas <= 1 || !seen.wish.step_down_jobs || is_mixed(seen)) {
     return advance_from(UpgradePhase::PlaceLeader, record, seen);
@@ -201,7 +200,7 @@ Step decide_place_leader(const Record& record, const Observation& seen) {
       return act_on(Act::MakeCommit, ordinal);
     }
     if (const auto trouble = not_back(seen, ordinal)) {
-      return wait(trouble->reason, trouble->message);
+      return wait(*trouble);
     }
   }
   return begin_step_down(record, seen, *leader);

@@ -154,7 +154,7 @@ Step decide_converge(const Record& record, const Observation& seen) {
     }
   }
   if (const auto trouble = not_converged(record, seen)) {
-    return wait(trouble->reason, trouble->message);
+    return wait(*trouble);
   }
   Step step;
   step.kind = Step::Kind::Done;

@@ -73,7 +73,7 @@ std::optional<Step> guard(const Record& record, const Observation& seen, int tar
       continue;
     }
     if (!is_broken(seen, ordinal)) {
-      return wait(trouble->reason, trouble->message);
+      return wait(*trouble);
     }
     if (is_updated(record, seen, ordinal)) {
       return stop(record, seen, "PodNotReady", trouble->message);
@@ -81,7 +81,7 @@ std::optional<Step> guard(const Record& record, const Observation& seen, int tar
     if (!contains(record.upgrade->replaced_pods, ordinal)) {
       return act_on(Act::DeletePod, ordinal, trouble->message);
     }
-    return wait(trouble->reason, trouble->message);
+    return wait(*trouble);
   }
   return std::nullopt;
 }
@@ -266,19 +266,17 @@ Step await_server(const Record& record, const Observation& seen, int target) {
     return wait("NotFollowing", fmt::format("{} is up and does not follow the leader yet.", name));
   }
   if (const auto trouble = not_up(seen, target)) {
-    return wait(trouble->reason, trouble->message);
+    return wait(*trouble);
   }
   if (!is_new) {
     return wait("HealthCheckFailed",
                 fmt::format("{} does not run {} yet.", name, upgrade.target_version));
   }
   if (!leader_of(seen)) {
-    const Trouble trouble = leader_trouble(seen);
-    return wait(trouble.reason, trouble.message);
+    return wait(leader_trouble(seen));
   }
   if (const auto trouble = not_ready_to_take_over(record, seen, target)) {
-    return lacks_commit(seen, target) ? act_on(Act::MakeCommit, target)
-                                      : wait(trouble->reason, trouble->message);
+    return lacks_commit(seen, target) ? act_on(Act::MakeCommit, target) : wait(*trouble);
   }
   return note(Note::CompletePod, target);
 }

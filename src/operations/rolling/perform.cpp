@@ -49,10 +49,6 @@ async::Task<Outcome> create_pull_pod(const Services& services,
   co_return made;
 }
 
-async::Task<Outcome> remove(const Services& services, kube::Ref ref, kube::DeleteOptions options) {
-  co_return outcome_of(co_await remove_if_there(services, std::move(ref), std::move(options)));
-}
-
 async::Task<Outcome> delete_pull_pods(const Services& services, api::Cluster cluster) {
   std::vector<std::pair<kube::Ref, std::string>> pulls;
   for (const auto* cached : services.store.of_cluster(cluster.key, kube::kPods)) {
@@ -66,7 +62,7 @@ async::Task<Outcome> delete_pull_pods(const Services& services, api::Cluster clu
   for (auto& [ref, uid] : pulls) {
     kube::DeleteOptions options;
     options.uid = uid;
-    auto gone = co_await remove(services, std::move(ref), std::move(options));
+    auto gone = co_await delete_object(services, std::move(ref), std::move(options));
     if (gone.kind != Outcome::Kind::Done) {
       co_return gone;
     }
@@ -134,8 +130,7 @@ async::Task<Outcome> delete_step_down_job(const Services& services,
       {cluster.key.namespace_, resources::executor_job_name(cluster, "step-down", attempt)}};
   kube::DeleteOptions options;
   options.propagation = "Foreground";  // its pod too, so that it cannot act later
-  auto gone = co_await remove(services, std::move(ref), std::move(options));
-  co_return gone;
+  co_return co_await delete_object(services, std::move(ref), std::move(options));
 }
 
 /// Gives the running server another image, if it still is that pod: the UID is part of the request.

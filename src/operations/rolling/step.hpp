@@ -95,6 +95,7 @@ Step act_on(Act what, int ordinal, std::string message = {});
 Step note(Note what, int ordinal = -1, std::string message = {});
 Step advance(api::UpgradePhase to);
 Step wait(Reason reason, std::string message);
+inline Step wait(const servers::Trouble& why) { return wait(why.reason, why.message); }
 Step fail(Reason reason, std::string message);
 
 }  // namespace baokeeper::operations::upgrade

@@ -50,7 +50,7 @@ async::Task<Outcome> delete_snapshot_job(const Services& services,
   if (cached != nullptr) {
     options.uid = std::string(cached->uid());
   }
-  co_return outcome_of(co_await remove_if_there(services, std::move(ref), std::move(options)));
+  co_return co_await delete_object(services, std::move(ref), std::move(options));
 }
 
 }  // namespace baokeeper::operations

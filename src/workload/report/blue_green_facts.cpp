@@ -1,5 +1,7 @@
 #include "blue_green_facts.hpp"
 
+#include "move_facts.hpp"
+
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/recovery_pages.hpp"
 #include "baokeeper/base/manual.hpp"
@@ -19,16 +21,6 @@ constexpr Reason kAwaitingPromotion = "AwaitingPromotion";
 std::string way(const BlueGreenStatus& upgrade) {
   return fmt::format(
       "The upgrade from {} to {}", shown(upgrade, Side::Blue), shown(upgrade, Side::Green));
-}
-
-/// The command that asks for it. Any value will do that was not given before.
-std::string command(const api::Cluster& cluster, std::string_view request) {
-  return fmt::format(
-      "kubectl -n {} patch openbaocluster {} --type merge -p "
-      "'{{\"spec\":{{\"upgrade\":{{\"requests\":{{\"{}\":\"'$(date +%s)'\"}}}}}}}}'",
-      cluster.key.namespace_,
-      cluster.key.name,
-      request);
 }
 
 std::string more_about(const Reason& reason) {
@@ -69,7 +61,7 @@ status::Upgrade stopped(const api::Cluster& cluster, const BlueGreenStatus& upgr
         "again: {}. {}",
         way(upgrade),
         failure.message,
-        command(cluster, "retry"),
+        asking_for(cluster, "retry"),
         more_about(failure.reason));
     return facts;
   }
@@ -78,8 +70,8 @@ status::Upgrade stopped(const api::Cluster& cluster, const BlueGreenStatus& upgr
   facts.message = fmt::format("{} has stopped: {} Try again: {}. Roll it back: {}. {}",
                               way(upgrade),
                               failure.message,
-                              command(cluster, "retry"),
-                              command(cluster, "rollback"),
+                              asking_for(cluster, "retry"),
+                              asking_for(cluster, "rollback"),
                               more_about(failure.reason));
   return facts;
 }
@@ -93,8 +85,8 @@ status::Upgrade awaiting_promotion(const api::Cluster& cluster, const BlueGreenS
       "them: {}. Remove them: {}. {}",
       shown(upgrade, Side::Green),
       shown(upgrade, Side::Blue),
-      command(cluster, "promote"),
-      command(cluster, "rollback"),
+      asking_for(cluster, "promote"),
+      asking_for(cluster, "rollback"),
       more_about(kAwaitingPromotion));
   return facts;
 }
@@ -122,9 +114,10 @@ status::Upgrade under_way(const api::Cluster& cluster, const BlueGreenStatus& up
                     upgrade.rollback_message);
     return facts;
   }
-  const std::string back = upgrade.way_back == api::WayBack::Open
-                               ? fmt::format("To roll it back: {}.", command(cluster, "rollback"))
-                               : std::string("It cannot be rolled back any more.");
+  const std::string back =
+      upgrade.way_back == api::WayBack::Open
+          ? fmt::format("To roll it back: {}.", asking_for(cluster, "rollback"))
+          : std::string("It cannot be rolled back any more.");
   facts.message =
       fmt::format("{} is under way; status.blueGreen shows where it is and what it waits for. {}",
                   way(upgrade),
@@ -156,7 +149,7 @@ status::Upgrade taken_back(const api::Cluster& cluster, const api::FailedTarget&
   const std::string again =
       api::retry_may_help(target.reason)
           ? fmt::format("To try again: {}. Or set spec.version and spec.image to another target. ",
-                        command(cluster, "retry"))
+                        asking_for(cluster, "retry"))
           : std::string();
   facts.message = fmt::format("The upgrade to {} {}. {} {}{}",
                               target.version,

@@ -11,16 +11,6 @@ using api::BlueGreenPhase;
 using api::MoveInStatus;
 using MoveState = status::MovingIn::State;
 
-/// The command that asks for it. Any value will do that was not given before.
-std::string asking_for(const api::Cluster& cluster, std::string_view request) {
-  return fmt::format(
-      "kubectl -n {} patch openbaocluster {} --type merge -p "
-      "'{{\"spec\":{{\"upgrade\":{{\"requests\":{{\"{}\":\"'$(date +%s)'\"}}}}}}}}'",
-      cluster.key.namespace_,
-      cluster.key.name,
-      request);
-}
-
 status::MovingIn under_way(const api::Cluster& cluster, const MoveInStatus& move) {
   status::MovingIn facts{MoveState::Running, "InProgress", {}};
   const bool back =
@@ -77,6 +67,15 @@ status::MovingIn completed(const api::Cluster& cluster, const MoveInStatus& move
 }
 
 }  // namespace
+
+std::string asking_for(const api::Cluster& cluster, std::string_view request) {
+  return fmt::format(
+      "kubectl -n {} patch openbaocluster {} --type merge -p "
+      "'{{\"spec\":{{\"upgrade\":{{\"requests\":{{\"{}\":\"'$(date +%s)'\"}}}}}}}}'",
+      cluster.key.namespace_,
+      cluster.key.name,
+      request);
+}
 
 status::MovingIn move_facts(const api::Cluster& cluster) {
   const auto move = api::move_in_status(cluster);

@@ -125,10 +125,7 @@ std::optional<RolloutDecision> reason_to_wait(const Observation& seen, int next)
                               silent ? " " + silent->message : ""));
     }
   }
-  int active = 0;
-  for (const auto& [ordinal, server] : seen.servers) {
-    active += server.answered && server.active ? 1 : 0;
-  }
+  const auto active = servers::active_servers({&seen}).size();
   if (in_quorum && active != 1) {
     return wait(
         "LeaderUnknown",

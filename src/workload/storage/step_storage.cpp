@@ -107,7 +107,7 @@ async::Task<void> resize(Pass& pass, ClaimView claim, StorageDecision wanted, st
 /// True when it is gone or on its way.
 async::Task<bool> remove(Pass& pass, kube::Ref ref, kube::DeleteOptions options) {
   forget_made(pass, ref);
-  co_return co_await pass.remove(std::move(ref), std::move(options));
+  return pass.remove(std::move(ref), std::move(options));
 }
 
 /// Removes a claim that never had a volume, so that the StatefulSet makes it as spec says now. One

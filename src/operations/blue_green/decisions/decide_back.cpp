@@ -97,8 +97,7 @@ Step decide_rollback_cleanup(const Record& record, const Observation& seen) {
   const Mesh mesh(status, seen);
   const auto leader = mesh.leader();
   if (!leader) {
-    const Trouble trouble = mesh.leader_trouble();
-    return wait(trouble.reason, trouble.message);
+    return wait(mesh.leader_trouble());
   }
   const bool removes = status.removing == Side::Green;  // the workload pass mends later demotions
   if (leader->side == Side::Green || mesh.any_voter(Side::Green) ||

@@ -43,20 +43,6 @@ std::optional<Trouble> wrong_version(const Mesh& mesh, const Observation& seen) 
   return std::nullopt;
 }
 
-/// A Green server that had no business to vote came to lead: forward is all that is left.
-bool is_overtaken(const BlueGreenStatus& status, const Mesh& mesh, const Observation& seen) {
-  return mesh.any_voter(Side::Green) && is_closed(status, seen);
-}
-
-Step overtaken(const BlueGreenStatus& status) {
-  Step step = advance(BlueGreenPhase::Promoting);
-  step.announce = fmt::format(
-      "A server of {} became leader before it was promoted. The upgrade cannot be rolled back any "
-      "more, so it goes on at once.",
-      status.green.version);
-  return step;
-}
-
 /// Where several servers join at once, autopilot now and then takes one for a voter that asked for
 /// no vote. The Job that sees them join takes it back.
 Step votes_early(const BlueGreenStatus& status) {
@@ -86,6 +72,20 @@ std::optional<Trouble> hopeless(const Mesh& mesh, const Observation& seen) {
     return trouble;
   }
   return wrong_version(mesh, seen);
+}
+
+std::optional<Step> ends_early(const Record& record, const Mesh& mesh, const Observation& seen) {
+  // A Green server that had no business to vote came to lead: forward is all that is left.
+  if (mesh.any_voter(Side::Green) && is_closed(*record.blue_green, seen)) {
+    Step step = advance(BlueGreenPhase::Promoting);
+    step.announce = fmt::format(
+        "A server of {} became leader before it was promoted. The upgrade cannot be rolled back "
+        "any more, so it goes on at once.",
+        record.blue_green->green.version);
+    return step;
+  }
+  const auto why = hopeless(mesh, seen);
+  return why ? std::optional(unwind(record, seen, why->reason, why->message)) : std::nullopt;
 }
 
 }  // namespace
@@ -124,11 +124,8 @@ Step decide_preflight(const Record& record, const Observation& seen) {
 Step decide_deploying(const Record& record, const Observation& seen) {
   const BlueGreenStatus& status = *record.blue_green;
   const Mesh mesh(status, seen);
-  if (is_overtaken(status, mesh, seen)) {
-    return overtaken(status);
-  }
-  if (const auto trouble = hopeless(mesh, seen)) {
-    return unwind(record, seen, trouble->reason, trouble->message);
+  if (auto step = ends_early(record, mesh, seen)) {
+    return *step;
   }
   const auto& workload = seen.green.stateful_set;
   if (!workload || workload->deleting || workload->image != status.green.image) {
@@ -143,11 +140,8 @@ Step decide_deploying(const Record& record, const Observation& seen) {
 Step decide_joining(const Record& record, const Observation& seen) {
   const BlueGreenStatus& status = *record.blue_green;
   const Mesh mesh(status, seen);
-  if (is_overtaken(status, mesh, seen)) {
-    return overtaken(status);
-  }
-  if (const auto trouble = hopeless(mesh, seen)) {
-    return unwind(record, seen, trouble->reason, trouble->message);
+  if (auto step = ends_early(record, mesh, seen)) {
+    return *step;
   }
   if (is_job_done(status, seen)) {
     return advance(BlueGreenPhase::Syncing);
@@ -184,11 +178,8 @@ std::optional<Step> decide_dropped_green(const Record& record, const Observation
 Step decide_syncing(const Record& record, const Observation& seen) {
   const BlueGreenStatus& status = *record.blue_green;
   const Mesh mesh(status, seen);
-  if (is_overtaken(status, mesh, seen)) {
-    return overtaken(status);
-  }
-  if (const auto trouble = hopeless(mesh, seen)) {
-    return unwind(record, seen, trouble->reason, trouble->message);
+  if (auto step = ends_early(record, mesh, seen)) {
+    return *step;
   }
   if (const auto step = decide_dropped_green(record, seen)) {
     return *step;
@@ -200,8 +191,7 @@ Step decide_syncing(const Record& record, const Observation& seen) {
     return *step;
   }
   if (const auto trouble = mesh.any_not_caught_up(Side::Green)) {
-    return status.synced_since ? note(Note::Unsynced, trouble->message)
-                               : wait(trouble->reason, trouble->message);
+    return status.synced_since ? note(Note::Unsynced, trouble->message) : wait(*trouble);
   }
   if (!status.synced_since) {
     return note(Note::Synced, "Every Green server is caught up.");
@@ -223,7 +213,7 @@ Step decide_syncing(const Record& record, const Observation& seen) {
   }
   // Promotion is followed by demotion at once: what that needs has to hold now.
   if (const auto trouble = mesh.blue_trouble()) {
-    return wait(trouble->reason, trouble->message);
+    return wait(*trouble);
   }
   if (!mesh.votes_exactly(Side::Blue)) {
     return wait("VotersNotSettled", mesh.vote_trouble(Side::Blue));

@@ -130,7 +130,7 @@ bool has_votes_back(const Mesh& mesh) {
 /// What has to come first where `trouble` keeps a Job from acting: a commit to measure servers
 /// with, which a new process of the operator knows none of. Else the wait for its end.
 Step before_job(const BlueGreenStatus& status, const Observation& seen, const Trouble& trouble) {
-  return missing_commit(Mesh(status, seen)).value_or(wait(trouble.reason, trouble.message));
+  return missing_commit(Mesh(status, seen)).value_or(wait(trouble));
 }
 
 }  // namespace

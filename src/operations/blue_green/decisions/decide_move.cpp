@@ -78,8 +78,7 @@ Step decide_cleanup(const Record& record, const Observation& seen) {
   const Mesh mesh(status, seen);
   const auto leader = mesh.leader();
   if (!leader) {
-    const Trouble trouble = mesh.leader_trouble();
-    return wait(trouble.reason, trouble.message);
+    return wait(mesh.leader_trouble());
   }
   if (leader->side != Side::Green || !mesh.votes_exactly(Side::Green)) {
     return mesh.any_voter(Side::Blue) || !mesh.all_vote(Side::Green)

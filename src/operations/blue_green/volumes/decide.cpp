@@ -61,7 +61,7 @@ Step delete_old_claim(const Mesh& mesh, const ClaimView& claim, Node server) {
   }
   auto trouble = mesh.any_not_caught_up(Side::Green);
   trouble = trouble ? trouble : mesh.blue_trouble();
-  return trouble ? wait(trouble->reason, trouble->message)
+  return trouble ? wait(*trouble)
                  : act(Act::DeleteClaim, fmt::format("Delete PVC {}.", claim.name));
 }
 

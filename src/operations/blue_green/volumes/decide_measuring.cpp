@@ -103,8 +103,7 @@ Step decide_measuring(const Record& record, const Observation& seen) {
   const Mesh mesh(status, seen);
   const auto leader = mesh.leader();
   if (!leader || leader->side != Side::Blue) {
-    const Trouble trouble = mesh.leader_trouble();
-    return wait(trouble.reason, trouble.message);
+    return wait(mesh.leader_trouble());
   }
   if (status.replacement->data_bytes == 0) {
     return begin_job(record, seen);

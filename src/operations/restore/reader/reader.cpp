@@ -155,8 +155,7 @@ async::Task<Outcome> delete_restore(const Services& services,
   options.uid = restore->uid;
   options.propagation = "Background";
   const kube::Ref ref{kube::kOpenBaoRestores, restore->key};
-  const auto gone = co_await remove_if_there(services, ref, std::move(options));
-  co_return gone ? Outcome{} : outcome_of(gone.error());
+  co_return co_await delete_object(services, ref, std::move(options));
 }
 
 }  // namespace baokeeper::operations::restore
