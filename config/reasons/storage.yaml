@@ -52,6 +52,7 @@ reasons:
     do: >-
       Take a backup; drains wait meanwhile. Delete one such pod at a time while all servers are Ready and vote, and it rejoins. With one or
       two servers, raise spec.replicas to 3 first. kubectl baokeeper replace gives all servers new volumes at once.
+      A rollback keeps the new servers' PVCs if they are the last that would stay. Delete them before the next upgrade.
   VolumeReplaced:
     under: [Event]
     means: The operator replaced an unusable volume with an empty one.

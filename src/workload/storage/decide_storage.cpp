@@ -73,22 +73,6 @@ std::vector<PodView> pods_losing_volumes(const Observation& seen) {
   return pods;
 }
 
-std::string way_off_deleted_volumes(const Observation& seen) {
-  if (seen.pods.size() >= 3 || seen.green.pods.size() >= 3) {
-    return "Then delete one such pod at a time, each when all servers are Ready and \"bao operator "
-           "raft list-peers\" shows at least three voters.";
-  }
-  const auto lasts = [](const auto& pod) { return pod.second.ready && !pod.second.loses_volume; };
-  const bool blue_lasts = std::ranges::all_of(seen.pods, lasts);
-  if (seen.pods.empty() || !(blue_lasts || std::ranges::any_of(seen.green.pods, lasts))) {
-    return "Then raise spec.replicas to 3, and delete no pod before three servers vote.";
-  }
-  return fmt::format(
-      "Then {}. Only if it is too late for that, delete the pod, which is an outage, and run "
-      "kubectl baokeeper recover.",
-      blue_lasts ? "roll back" : "promote the new servers");
-}
-
 StorageDecision decide_storage(const api::Cluster& cluster,
                                const ClaimView& claim,
                                const PodView* pod,

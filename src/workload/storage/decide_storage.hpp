@@ -34,7 +34,6 @@ StorageDecision decide_storage(const api::Cluster& cluster,
 
 /// The Ready pods of both colours whose PVC or files a person deleted.
 std::vector<PodView> pods_losing_volumes(const Observation& seen);
-std::string way_off_deleted_volumes(const Observation& seen);
 
 /// A sentence on how the server of `claim` gets a volume as spec says.
 std::string way_to_new_volumes(const api::Cluster& cluster, const ClaimView& claim);

@@ -169,11 +169,18 @@ async::Task<void> report_deleted_volumes(Pass& pass) {
     }
   }
   if (!names.empty()) {
-    pass.problem("VolumeBeingDeleted",
-                 fmt::format("Somebody deleted the PVC or the files of {}. Such a server loses its "
-                             "data when its pod ends, so drains wait. Take a backup now. {}",
-                             fmt::join(names, ", "),
-                             way_off_deleted_volumes(pass.observe())));
+    const bool too_few = std::max(pass.observe().pods.size(), pass.observe().green.pods.size()) < 3;
+    pass.problem(
+        "VolumeBeingDeleted",
+        fmt::format(
+            "Somebody deleted the PVC or the files of {}. Such a server loses its data when its "
+            "pod ends, so drains wait. Take a backup now (bao operator raft snapshot save). "
+            "{}Delete one such pod at a time, and only while \"bao operator raft list-peers\" "
+            "shows three or more voters, all of them Ready.",
+            fmt::join(names, ", "),
+            too_few
+                ? "Roll back any upgrade or replacement that waits, and raise spec.replicas to 3. "
+                : ""));
   }
 }
 

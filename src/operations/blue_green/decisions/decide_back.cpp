@@ -28,8 +28,10 @@ Step remove_volumes(const BlueGreenStatus& status, const Observation& seen) {
   const auto& claims = seen.green.claims;
   const bool any_ours = std::any_of(
       claims.begin(), claims.end(), [](const auto& entry) { return entry.second.ours; });
-  if (!any_ours) {
-    return end(status);  // what is not provably ours stays, and is in the way of the next attempt
+  const auto verdict = may(
+      servers::quorum_of({&seen.blue}, seen.raft), servers::Change::Retire, seen.green.pod_name(0));
+  if (!any_ours || verdict.reason == "VolumesDeleted") {
+    return end(status);  // a last copy or a foreign volume stays, in the way of the next attempt
   }
   Step step = act(Act::DeleteVolumes, "Delete the volumes of Green.");
   step.side = Side::Green;

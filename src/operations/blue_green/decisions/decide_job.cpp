@@ -84,7 +84,8 @@ std::optional<Trouble> remove_trouble(const Mesh& mesh, Side side) {
   if (leader->side != stays || !mesh.votes_exactly(stays)) {
     return Trouble{"VotersNotSettled", mesh.vote_trouble(stays), -1};
   }
-  return mesh.any_losing_volume(stays);
+  // Fewer servers get new volumes only after the run, so that ends and keeps the others' volumes.
+  return mesh.replicas(stays) >= 3 ? mesh.any_losing_volume(stays) : std::nullopt;
 }
 
 std::optional<Trouble> repair_trouble(const Mesh& mesh) {
