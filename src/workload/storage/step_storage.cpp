@@ -209,6 +209,11 @@ async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, s
     if (!of_voters && pod == set.pods.end()) {
       continue;  // it is about to be deleted
     }
+    if (!of_voters && pod->second.loses_volume && !pod->second.deleting) {
+      pass.problem("VolumeBeingDeleted",
+                   "Somebody deleted the files of read replica " + pod->second.name +
+                       ". Delete its pod, and it rejoins.");
+    }
     StorageDecision decision =
         decide_storage(asking, claim, pod == set.pods.end() ? nullptr : &pod->second, now, field);
     ClaimView changing = claim;
