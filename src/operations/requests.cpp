@@ -15,14 +15,6 @@ std::string unanswered(const std::string& asked, const std::string& handled) {
 
 }  // namespace
 
-api::HandledRequests requests_of(const api::Cluster& cluster) {
-  const auto& requests = object_at(cluster.spec, schema::kSpec.upgrade.requests);
-  return {std::string(text_at(requests, schema::kUpgradeRequests.retry)),
-          std::string(text_at(requests, schema::kUpgradeRequests.promote)),
-          std::string(text_at(requests, schema::kUpgradeRequests.rollback)),
-          std::string(cluster.annotation(api::kForceRollbackAnnotation))};
-}
-
 api::HandledRequests pending_requests(const api::HandledRequests& asked,
                                       const api::HandledRequests& handled) {
   return {unanswered(asked.retry, handled.retry),

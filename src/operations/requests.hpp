@@ -6,10 +6,7 @@
 
 namespace baokeeper::operations {
 
-/// As they stand in spec and in the annotation.
-api::HandledRequests requests_of(const api::Cluster& cluster);
-
-/// Of those the ones that were not answered yet; the others are empty.
+/// The requests that were not answered yet; the others are empty.
 api::HandledRequests pending_requests(const api::HandledRequests& asked,
                                       const api::HandledRequests& handled);
 

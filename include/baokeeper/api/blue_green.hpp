@@ -201,6 +201,8 @@ HandledRequests handled_requests(const Cluster& cluster);
 Object to_json(const BlueGreenStatus& status);
 Object to_json(const BreakGlass& glass);
 Object to_json(const HandledRequests& requests);
+/// As they stand in spec and in the annotation.
+HandledRequests requests_of(const Cluster& cluster);
 
 /// 16 hex digits that name the servers of a wish. `image` is spec.image as it is written, also when
 /// that is nothing. `attempt` sets those apart that would have the name of earlier ones.

@@ -37,6 +37,14 @@ HandledRequests handled_requests(const Cluster& cluster) {
       object_at(cluster.status, schema::kStatus.upgradeRequests));
 }
 
+HandledRequests requests_of(const Cluster& cluster) {
+  const auto& requests = object_at(cluster.spec, schema::kSpec.upgrade.requests);
+  return {std::string(text_at(requests, schema::kUpgradeRequests.retry)),
+          std::string(text_at(requests, schema::kUpgradeRequests.promote)),
+          std::string(text_at(requests, schema::kUpgradeRequests.rollback)),
+          std::string(cluster.annotation(kForceRollbackAnnotation))};
+}
+
 Object to_json(const HandledRequests& requests) { return MemberTable::write(requests); }
 
 }  // namespace baokeeper::api

@@ -40,16 +40,6 @@ api::Release release_of_data(const Remains& remains, api::Release wanted) {
   return release;
 }
 
-/// Requests in spec were meant for a moment that has passed. One that counted again could promote
-/// servers, or take an upgrade back, without anybody asking.
-api::HandledRequests requests_in_spec(const api::Cluster& cluster) {
-  const auto& requests = object_at(cluster.spec, schema::kSpec.upgrade.requests);
-  return {std::string(text_at(requests, schema::kUpgradeRequests.retry)),
-          std::string(text_at(requests, schema::kUpgradeRequests.promote)),
-          std::string(text_at(requests, schema::kUpgradeRequests.rollback)),
-          std::string(cluster.annotation(api::kForceRollbackAnnotation))};
-}
-
 /// The deadlines of an operation begin again. A blue-green upgrade stands until a server leads.
 void resume_operations(kube::Object& fields, const api::Cluster& recorded, api::WallTime now) {
   const api::WallTime second = std::chrono::floor<std::chrono::seconds>(now);
@@ -74,7 +64,9 @@ void resume_operations(kube::Object& fields, const api::Cluster& recorded, api::
   if (const auto glass = api::break_glass(recorded)) {
     fields["breakGlass"] = api::to_json(*glass);
   }
-  if (kube::Object handled = api::to_json(requests_in_spec(recorded)); !handled.empty()) {
+  // Requests in spec were meant for a moment that has passed. One that counted again could promote
+  // servers, or take an upgrade back, without anybody asking.
+  if (kube::Object handled = api::to_json(api::requests_of(recorded)); !handled.empty()) {
     fields["upgradeRequests"] = std::move(handled);
   }
 }
