@@ -168,20 +168,24 @@ async::Task<void> report_deleted_volumes(Pass& pass) {
       names.push_back(pod.name);
     }
   }
-  if (!names.empty()) {
-    const bool too_few = std::max(pass.observe().pods.size(), pass.observe().green.pods.size()) < 3;
-    pass.problem(
-        "VolumeBeingDeleted",
-        fmt::format(
-            "Somebody deleted the PVC or the files of {}. Such a server loses its data when its "
-            "pod ends, so drains wait. Take a backup now (bao operator raft snapshot save). "
-            "{}Delete one such pod at a time, and only while \"bao operator raft list-peers\" "
-            "shows three or more voters, all of them Ready.",
-            fmt::join(names, ", "),
-            too_few
-                ? "Roll back any upgrade or replacement that waits, and raise spec.replicas to 3. "
-                : ""));
+  if (names.empty()) {
+    co_return;
   }
+  const auto& green = pass.observe().green.pods;
+  const auto lasts = [](const auto& pod) { return pod.second.ready && !pod.second.loses_volume; };
+  const auto* way =
+      !green.empty() && std::ranges::all_of(green, lasts)
+          ? "Let the new servers take over. If they cannot, roll back and raise spec.replicas to "
+            "3. "
+          : "Roll back any upgrade or replacement that waits, and raise spec.replicas to 3. ";
+  pass.problem(
+      "VolumeBeingDeleted",
+      fmt::format("Somebody deleted the PVC or the files of {}. Such a server loses its data when "
+                  "its pod ends, so drains wait. Take a backup now (bao operator raft snapshot "
+                  "save). {}Delete one such pod at a time, and only while \"bao operator raft "
+                  "list-peers\" shows three or more voters, all of them Ready.",
+                  fmt::join(names, ", "),
+                  std::max(pass.observe().pods.size(), green.size()) < 3 ? way : ""));
 }
 
 bool replaces_all_volumes(const api::Cluster& cluster) {
