@@ -67,7 +67,11 @@ std::string next_step(const Object& cluster, const View& view, const std::string
            command;
   }
   if (!view.operations.empty() && view.operations.front().stopped) {
-    return view.operations.front().next;
+    const Operation& first = view.operations.front();
+    const auto problem = text_at(cluster, schema::kOpenBaoCluster.status.workload.lastError.reason);
+    return first.can_wait && !problem.empty()
+               ? "first do what " + harmless(problem) + " says above.\nlater, " + first.next
+               : first.next;
   }
   const Reason degraded = condition_of(cluster, "Degraded").reason;
   if (degraded == "QuorumLost" || degraded == "PrimaryUnreachable") {

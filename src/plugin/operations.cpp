@@ -88,7 +88,7 @@ Operation blue_green(const ClusterStatus& cluster,
                          : "no way back: servers of the new version have led, so it can only go on";
   }
   if (status.waiting_reason == "AwaitingPromotion") {
-    made.stopped = true;
+    made.stopped = made.can_wait = true;
     made.reason = "AwaitingPromotion";
     made.problem = "The new servers are caught up and wait for your word.";
     made.next = "let them take over: " + command_for("upgrade promote", name, flags) +
@@ -215,7 +215,8 @@ Operation taken_back(const ClusterStatus& cluster,
           .reason = Reason::from_text(text(target.reason)),
           .problem = text(target.message),
           .next = "try again: " + command_for("upgrade retry", name, flags) + "\nor stay: " +
-                  command_for("upgrade", name, " " + text(cluster.release.version) + flags)};
+                  command_for("upgrade", name, " " + text(cluster.release.version) + flags),
+          .can_wait = true};
 }
 
 /// The rehearsal that runs, that an upgrade waits for, or that has stopped one.
@@ -355,8 +356,8 @@ std::vector<Operation> operations_of(const Object& cluster, const std::string& f
       made.stopped = true;
       made.reason = Reason::from_text(text(restoring.reason));
       made.problem = std::exchange(made.waits_for, {});
-      made.next = "decide with the command above; " +
-                  manual_page("docs/recovery/restore-unknown.md") + " explains the choices.";
+      made.next = "do what this says; " + manual_page("docs/recovery/restore-unknown.md") +
+                  " explains the choices.";
     }
     found.push_back(std::move(made));
   }

@@ -35,6 +35,7 @@ struct Operation {
   /// What the person should do, with the command; "" where it goes on by itself.
   std::string next;
   bool is_progress = false;  // `waits_for` says how far it has come, whether it waits or not
+  bool can_wait = false;     // a problem of the servers comes before `next`
 };
 
 struct Warning {
