@@ -26,15 +26,11 @@ status::Restoring restore_facts(const api::Cluster& cluster,
                         cluster.key.name)};
   }
   if (found->status.phase == api::RestorePhase::Unknown && !found->status.restart) {
-    return {
-        State::Unknown,
-        fmt::format("Nobody knows whether OpenBaoRestore {0} replaced the data, so the operator "
-                    "does nothing until you have decided. Check the data, then: kubectl -n {1} "
-                    "annotate openbaorestore {0} {2}={3}/Resume (or {3}/Abandon).",
-                    found->key.name,
-                    cluster.key.namespace_,
-                    api::kRestoreAcknowledgeAnnotation,
-                    hold)};
+    const auto* next = api::find(found->status.conditions, api::condition::kRecoveryReleased);
+    return {State::Unknown,
+            fmt::format("Nobody knows whether OpenBaoRestore {} replaced the data. {}",
+                        found->key.name,
+                        next != nullptr ? next->message : "Its conditions say what to do.")};
   }
   return {State::Running,
           fmt::format("OpenBaoRestore {} replaces the data; nothing else touches the cluster.",
