@@ -115,8 +115,7 @@ void OperatorBench::settle() {
   world_.context.poll();
 }
 
-FullStore::FullStore(OperatorBench& source, int clusters)
-    : changes_(source.world().context), store_(changes_) {
+FullStore::FullStore(OperatorBench& source, int clusters) {
   std::vector<std::pair<kube::Resource, kube::Object>> objects;
   for (const auto& row : app::watches()) {
     for (const auto& object : source.world().server.store().list(row.resource, {})) {

@@ -37,8 +37,7 @@ class OperatorBench {
   sim::ApiClient api_{world_.server, "baokeeper"};
   sim::BaoClient bao_{world_.fleet};
   telemetry::Metrics metrics_;
-  async::Changes changes_{world_.context};
-  kube::Store store_{changes_};
+  kube::Store store_;
   status::Writer status_{world_.context, api_, store_};
   workload::OidcDiscovery oidc_{api_, world_.clock};
   workload::ApiServerEndpoints api_endpoints_{api_, world_.clock, std::chrono::minutes{50}};
@@ -56,7 +55,6 @@ class FullStore {
   double bytes_per_object() const { return bytes_per_object_; }
 
  private:
-  async::Changes changes_;
   kube::Store store_;
   double bytes_per_object_ = 0;
 };

@@ -54,11 +54,9 @@ Operator::Operator(Dependencies dependencies,
       api_(labelling_ ? *labelling_ : dependencies_.api, [this] { return may_write(); }),
       bao_(dependencies_.bao, [this] { return may_write(); }),
       options_(std::move(options)),
-      changes_(dependencies_.context),
-      store_(changes_,
-             [this](const ClusterKey& key, const kube::Resource& resource) {
-               changed(key, resource);
-             }),
+      store_([this](const ClusterKey& key, const kube::Resource& resource) {
+        changed(key, resource);
+      }),
       share_(std::make_unique<Share>(api_,
                                      dependencies_.clock,
                                      store_,
@@ -255,8 +253,6 @@ void Operator::changed(const ClusterKey& key, const kube::Resource& resource) {
     controller_.enqueue(key, cause);
     operations_controller_.enqueue(key, cause);
     management_->changed(key, resource);
-  } else {
-    changes_.forget(key);  // what a deleted cluster owned goes after it
   }
   if (const auto source = operations_.source_of(key)) {
     operations_controller_.enqueue(*source, cause);
@@ -272,7 +268,6 @@ async::Task<Result<runtime::Requeue>> Operator::reconcile(ClusterKey key) {
   const auto next = co_await reconciler_.reconcile(std::move(key));
   CO_RETURN_IF_ERROR(next);
   if (store_.find(kube::kOpenBaoClusters, same) == nullptr) {
-    changes_.forget(same);
     dependencies_.deleted({kube::kOpenBaoClusters, same});
     co_return after_its_end(was_there);
   }

@@ -8,7 +8,6 @@ namespace baokeeper::app {
 
 Operators::Operators(const Dependencies& dependencies, const OperatorOptions& options)
     : declarations_(std::make_unique<management::Declarations>(
-          dependencies.context,
           dependencies.api,
           dependencies.clock,
           options.watch_namespaces.empty() ? std::vector{options.watch_namespace}

@@ -113,8 +113,7 @@ std::optional<ClusterKey> cluster_of(const Resource& resource, const Object& obj
   return ClusterKey{key.namespace_, std::string(cluster)};
 }
 
-Store::Store(async::Changes& changes, OnChange on_change)
-    : changes_(changes), on_change_(std::move(on_change)) {}
+Store::Store(OnChange on_change) : on_change_(std::move(on_change)) {}
 
 Store::~Store() = default;
 
@@ -138,7 +137,6 @@ Cached* Store::find_mutable(Table& table, std::string_view ns, std::string_view 
 }
 
 void Store::changed(const ClusterKey& cluster, const Resource& resource) {
-  changes_.bump(cluster);
   if (on_change_) {
     on_change_(cluster, resource);
   }

@@ -2,21 +2,17 @@
 
 namespace baokeeper::management {
 
-Declarations::Declarations(boost::asio::io_context& context,
-                           kube::Api& api,
+Declarations::Declarations(kube::Api& api,
                            async::Clock& clock,
                            const std::vector<std::string>& namespaces,
-                           kube::ReflectorOptions options)
-    : changes_(context) {
+                           kube::ReflectorOptions options) {
   const auto changed = [this](const ClusterKey& key, const kube::Resource&) {
-    changes_.forget(key);  // nobody waits there, and anybody may name any cluster
     for (const auto& listener : listeners_) {
       listener(key);
     }
   };
   for (const std::string& ns : namespaces) {
-    const auto [entry, fresh] =
-        stores_.try_emplace(ns, std::make_unique<kube::Store>(changes_, changed));
+    const auto [entry, fresh] = stores_.try_emplace(ns, std::make_unique<kube::Store>(changed));
     if (!fresh) {
       continue;
     }

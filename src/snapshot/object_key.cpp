@@ -13,7 +13,6 @@ constexpr std::string_view kExtension = ".snap";
 constexpr std::string_view kManifestExtension = ".json";
 constexpr std::size_t kIdDigits = 8;
 constexpr std::size_t kTimeLength = 20;  // 2026-01-15T03-00-00Z
-constexpr std::size_t kLongestName = 63;
 constexpr std::size_t kLongestLabel = 64;
 // The two dashes of the time of day are colons in RFC 3339.
 constexpr std::size_t kColons[] = {13, 16};
@@ -145,10 +144,6 @@ std::string backup_job_name(std::string_view cluster, std::chrono::sys_seconds w
     }
   }
   return bounded_name_with("backup-" + std::string(cluster), tail);
-}
-
-std::string restore_job_name(std::string_view restore) {
-  return bounded_name("restore-" + std::string(restore), kLongestName);
 }
 
 }  // namespace baokeeper::snapshot

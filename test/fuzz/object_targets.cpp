@@ -20,7 +20,6 @@
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/api/supported.hpp"
-#include "baokeeper/async/changes.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/base/yaml.hpp"
 #include "baokeeper/kube/store.hpp"
@@ -178,9 +177,7 @@ void watched_object(std::string_view bytes) {
   (void)resources::parse_accepted(object);
   (void)job::reading_time_of(object);
   (void)yaml_text(plugin::redacted_object(object));
-  boost::asio::io_context context{1};
-  async::Changes changes(context);
-  kube::Store store(changes);
+  kube::Store store;
   for (const auto& resource : kube::all_resources()) {
     const auto key = kube::cluster_of(resource, object);
     if (resource.kind == kube::text_at(object, {"kind"}) && key) {

@@ -112,8 +112,7 @@ class BlueGreenQuestions : public testing::Test {
   World& world = stage.world();
   sim::ApiClient api{world.server, "baokeeper"};
   sim::BaoClient bao{world.fleet};
-  async::Changes changes{world.context};
-  kube::Store store{changes};
+  kube::Store store;
   servers::OperatorIdentity identity{world.options.settings.operator_namespace,
                                      world.options.settings.operator_service_account,
                                      world.options.settings.jwt_audience};

@@ -126,8 +126,7 @@ CORO_TEST_F(Room, IsAskedForInThePreflightAndKeptForAMoment) {
   status.operation_id = "bg-v2-00000001";
   status.blue = {"", "2.6.2", "openbao:2.6.2", 3};
   status.green = {"0123456789abcdef", "2.7.2", "openbao:2.7.2", 3};
-  async::Changes changes(context);
-  kube::Store store(changes);
+  kube::Store store;
   Memory memory;
   const RoomSettings settings{"operator:1"};
   status.phase = api::BlueGreenPhase::Syncing;

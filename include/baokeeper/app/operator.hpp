@@ -4,7 +4,6 @@
 // group that start() spawns in. Reactor thread only.
 #pragma once
 
-#include "baokeeper/async/changes.hpp"
 #include "baokeeper/async/task_group.hpp"
 #include "baokeeper/bao/fenced_client.hpp"
 #include "baokeeper/base/reason.hpp"
@@ -115,7 +114,6 @@ class Operator {
   runtime::FencedApi api_;
   bao::FencedClient bao_;
   OperatorOptions options_;
-  async::Changes changes_;
   kube::Store store_;
   std::unique_ptr<Share> share_;
   status::Writer status_;

@@ -5,7 +5,7 @@
 // Reactor thread only.
 #pragma once
 
-#include "baokeeper/async/changes.hpp"
+#include "baokeeper/base/cluster_key.hpp"
 #include "baokeeper/kube/cached.hpp"
 #include "baokeeper/kube/object.hpp"
 #include "baokeeper/kube/resource.hpp"
@@ -31,7 +31,7 @@ class Store {
   /// Called after every change, outside of any iteration; it may read the store but not change it.
   using OnChange = std::function<void(const ClusterKey& cluster, const Resource& resource)>;
 
-  explicit Store(async::Changes& changes, OnChange on_change = {});
+  explicit Store(OnChange on_change = {});
   ~Store();
   Store(const Store&) = delete;
   Store& operator=(const Store&) = delete;
@@ -102,7 +102,6 @@ class Store {
   void remove(Table& table, Cached& cached);
   void changed(const ClusterKey& cluster, const Resource& resource);
 
-  async::Changes& changes_;
   OnChange on_change_;
   std::uint64_t revision_ = 0;
   std::map<Resource, std::unique_ptr<Table>> tables_;

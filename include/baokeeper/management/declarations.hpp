@@ -20,8 +20,7 @@ namespace baokeeper::management {
 class Declarations {
  public:
   /// `namespaces`: one empty name stands for all.
-  Declarations(boost::asio::io_context& context,
-               kube::Api& api,
+  Declarations(kube::Api& api,
                async::Clock& clock,
                const std::vector<std::string>& namespaces,
                kube::ReflectorOptions options);
@@ -44,7 +43,6 @@ class Declarations {
  private:
   kube::Store* store_of(const std::string& ns) const;
 
-  async::Changes changes_;
   std::map<std::string, std::unique_ptr<kube::Store>> stores_;
   std::vector<std::unique_ptr<kube::Reflector>> reflectors_;
   std::vector<std::function<void(const ClusterKey&)>> listeners_;

@@ -53,7 +53,4 @@ std::string_view key_of_manifest(std::string_view key);
 /// Job. At most 63 characters; a cluster's name that is too long for that is replaced by a hash.
 std::string backup_job_name(std::string_view cluster, std::chrono::sys_seconds window);
 
-/// "restore-<restore>", with the same limit.
-std::string restore_job_name(std::string_view restore);
-
 }  // namespace baokeeper::snapshot

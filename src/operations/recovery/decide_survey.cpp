@@ -41,8 +41,6 @@ std::string node_for_copy(const api::RecoveryStatus& status,
   return surveyed != nullptr && survivor.placed_blindly && same_class ? surveyed->node : "";
 }
 
-bool needs_reader(const Volume& volume) { return !volume.known_empty && !volume.claim.deleting; }
-
 std::optional<SurveyedVolume> judge_volume(const Volume& volume, WallTime now) {
   SurveyedVolume found;
   found.server = volume.server;

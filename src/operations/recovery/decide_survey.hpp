@@ -12,8 +12,6 @@ namespace baokeeper::operations::recovery {
 /// What a pod does with `volume` in the present phase.
 resources::VolumeTask task_for(const api::RecoveryStatus& status, const Volume& volume);
 
-/// Whether only a pod can tell what is on it.
-bool needs_reader(const Volume& volume);
 /// Nothing while its pod may still report.
 std::optional<api::SurveyedVolume> judge_volume(const Volume& volume, WallTime now);
 

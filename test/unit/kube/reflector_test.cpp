@@ -69,8 +69,7 @@ class ReflectorTest : public testing::Test {
 
   boost::asio::io_context context{1};
   async::FakeClock clock{context};
-  async::Changes changes{context};
-  Store store{changes};
+  Store store;
   ScriptedApi api{context};
   Lines log;
   Reflector reflector{api, kConfigMaps, {.ns = "ns", .label_selector = "a=b"}, store, clock};

@@ -1,6 +1,5 @@
 #include "baokeeper/kube/store.hpp"
 
-#include <boost/asio/io_context.hpp>
 #include <gtest/gtest.h>
 
 #include <malloc.h>
@@ -26,12 +25,10 @@ const ClusterKey kCluster{"ns", "c"};
 
 class StoreTest : public testing::Test {
  protected:
-  boost::asio::io_context context;
-  async::Changes changes{context};
   std::vector<std::string> heard;
-  Store store{changes, [this](const ClusterKey& cluster, const Resource& resource) {
-                heard.push_back(cluster.text() + " " + std::string(resource.kind));
-              }};
+  Store store{[this](const ClusterKey& cluster, const Resource& resource) {
+    heard.push_back(cluster.text() + " " + std::string(resource.kind));
+  }};
   const Cached* find(std::string name) { return store.find(kConfigMaps, {"ns", name}); }
   std::vector<std::string> names() {
     std::vector<std::string> result;
@@ -86,13 +83,12 @@ TEST_F(StoreTest, ManyObjectsAreKeptSmallAndReadWhole) {
 
 TEST_F(StoreTest, SaysOnceThatSomethingChanged) {
   EXPECT_TRUE(store.upsert(kConfigMaps, config_map("a", 1)));
-  const auto first = changes.revision(kCluster);
-  EXPECT_GT(first, 0u);
+  EXPECT_EQ(heard.size(), 1U);
   EXPECT_FALSE(store.upsert(kConfigMaps, config_map("a", 2))) << "only the resourceVersion moved";
-  EXPECT_EQ(changes.revision(kCluster), first);
+  EXPECT_EQ(heard.size(), 1U);
   EXPECT_EQ(find("a")->resource_version(), "2");
   EXPECT_TRUE(store.upsert(kConfigMaps, config_map("a", 3, "y")));
-  EXPECT_GT(changes.revision(kCluster), first);
+  EXPECT_EQ(heard.size(), 2U);
   EXPECT_TRUE(store.erase(kConfigMaps, config_map("a", 4, "y")));
   EXPECT_FALSE(store.erase(kConfigMaps, config_map("a", 4, "y")));
   EXPECT_EQ(heard,

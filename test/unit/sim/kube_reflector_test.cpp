@@ -161,8 +161,7 @@ class ReflectorStorm : public testing::TestWithParam<int> {
   Lines log;
   ApiServer server{context, clock};
   ApiClient client{server, "operator"};
-  async::Changes changes{context};
-  kube::Store store{changes};
+  kube::Store store;
   kube::Reflector reflector{
       client, kube::kConfigMaps, {.ns = "default", .label_selector = "watched=yes"}, store, clock};
   async::TaskGroup tasks{context};

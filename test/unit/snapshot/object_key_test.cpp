@@ -88,7 +88,6 @@ TEST(ObjectKey, AManifestLiesBesideItsSnapshot) {
 TEST(JobNames, AreThoseOfTheExistingOperatorWhereTheyFit) {
   const auto time = at("2025-01-15T03:04:05Z");
   EXPECT_EQ(backup_job_name("c", time), "backup-c-20250115-030405");
-  EXPECT_EQ(restore_job_name("r"), "restore-r");
 }
 
 TEST(JobNames, AreDifferentAndFitHoweverLongTheirOwnersNameIs) {
@@ -99,8 +98,6 @@ TEST(JobNames, AreDifferentAndFitHoweverLongTheirOwnersNameIs) {
   EXPECT_TRUE(name.ends_with("-20250115-030405")) << name;
   EXPECT_NE(name, backup_job_name(std::string(51, 'c') + "d", time));
   EXPECT_NE(name, backup_job_name(long_name, time + std::chrono::seconds(1)));
-  EXPECT_LE(restore_job_name(std::string(253, 'r')).size(), 63U);
-  EXPECT_NE(restore_job_name(std::string(253, 'r')), restore_job_name(std::string(252, 'r')));
 }
 
 }  // namespace object_key_test

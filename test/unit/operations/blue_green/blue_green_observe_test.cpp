@@ -265,7 +265,7 @@ TEST_F(RetiredInStore, VolumesThatAreNotProvablyOursAreNeitherThereNorGone) {
 }
 
 TEST_F(RetiredInStore, VolumesAreNotGoneBeforeTheyWereListed) {
-  kube::Store unsynced(changes);
+  kube::Store unsynced;
   const auto seen = observe(unsynced, cluster, record, answers, memory, "openbao", kNow);
   EXPECT_TRUE(seen.retired_volumes.empty());
 }

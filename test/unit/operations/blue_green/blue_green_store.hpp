@@ -150,9 +150,7 @@ class ColoursInStore : public testing::Test {
             {"spec", Object{{"selector", std::move(selector)}}}};
   }
 
-  boost::asio::io_context context;
-  async::Changes changes{context};
-  kube::Store store{changes};
+  kube::Store store;
   int version = 0;
   Object spec{{"version", "2.7.2"},
               {"image", image_of("2.7.2")},
