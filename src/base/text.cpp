@@ -52,4 +52,16 @@ std::string percent_encoded(std::string_view text, std::string_view also_plain) 
   return encoded;
 }
 
+std::string shell_word(std::string_view text) {
+  if (!text.empty() && percent_encoded(text, "/=:@,+%") == text &&
+      text.find('~') == std::string_view::npos) {
+    return std::string(text);
+  }
+  std::string word = "'";
+  for (const char letter : text) {
+    word += letter == '\'' ? std::string("'\\''") : std::string(1, letter);
+  }
+  return word + "'";
+}
+
 }  // namespace baokeeper

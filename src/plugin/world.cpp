@@ -2,8 +2,6 @@
 
 #include "kubectl/api_group.hpp"
 
-#include "baokeeper/base/text.hpp"
-
 #include <algorithm>
 #include <istream>
 #include <ostream>
@@ -41,19 +39,6 @@ std::string between(std::string_view text, std::string_view begin, std::string_v
 }
 
 }  // namespace
-
-std::string shell_word(const std::string& word) {
-  constexpr std::string_view kPlain =
-      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_=.,:/@%+";
-  if (word.find_first_not_of(kPlain) == std::string::npos) {
-    return word;
-  }
-  std::string text = "'";
-  for (const char letter : word) {
-    text += letter == '\'' ? std::string("'\\''") : std::string(1, letter);
-  }
-  return text + "'";
-}
 
 std::string read_hidden(World& world, std::string_view what) {
   termios before{};

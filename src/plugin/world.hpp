@@ -5,6 +5,7 @@
 #include "kubectl/kubectl.hpp"
 #include "output/text.hpp"
 
+#include "baokeeper/base/text.hpp"
 #include "baokeeper/kube/object.hpp"
 
 #include <functional>
@@ -46,9 +47,6 @@ std::string explain(const Answer& answer, std::string_view what, const std::stri
 /// The right that the person lacks, as kubectl's refusal names it, such as "list pods"; "" where it
 /// is about something else.
 std::string missing_right(const Answer& answer);
-
-/// As a shell takes it for one word.
-std::string shell_word(const std::string& word);
 
 /// Asks for `what` and reads one line, which a terminal does not show. "" at the end of the input.
 std::string read_hidden(World& world, std::string_view what);

@@ -21,4 +21,7 @@ std::string to_hex(std::string_view bytes);
 /// Encodes every byte except the unreserved characters of RFC 3986 and those in `also_plain`.
 std::string percent_encoded(std::string_view text, std::string_view also_plain = {});
 
+/// As a POSIX shell takes it for one word.
+std::string shell_word(std::string_view text);
+
 }  // namespace baokeeper

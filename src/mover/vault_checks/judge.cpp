@@ -1,7 +1,5 @@
 #include "judge.hpp"
 
-#include "baokeeper/base/text.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -25,17 +23,6 @@ void Verdict::pass(std::string check, std::string passed) {
 
 Finding unknown(std::string check, std::string_view what, std::string_view why) {
   return {Grade::Blocks, std::move(check), fmt::format("It is unknown whether {}: {}.", what, why)};
-}
-
-std::string shell_word(std::string_view text) {
-  if (!text.empty() && percent_encoded(text, "/=:@,+") == text && !text.starts_with('~')) {
-    return std::string(text);
-  }
-  std::string word = "'";
-  for (const char letter : text) {
-    word += letter == '\'' ? std::string("'\\''") : std::string(1, letter);
-  }
-  return word + "'";
 }
 
 std::string policy_command(std::string_view name, std::string_view text) {

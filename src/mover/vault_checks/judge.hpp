@@ -5,6 +5,7 @@
 #include "facts.hpp"
 
 #include "baokeeper/api/cluster.hpp"
+#include "baokeeper/base/text.hpp"
 
 #include <span>
 
@@ -64,8 +65,6 @@ std::string period_of(std::string_view schedule);
 
 /// Blocks: it is not known whether `what` is so.
 Finding unknown(std::string check, std::string_view what, std::string_view why);
-/// One word for a POSIX shell.
-std::string shell_word(std::string_view text);
 /// One line that writes `text` as a policy.
 std::string policy_command(std::string_view name, std::string_view text);
 

@@ -3,6 +3,7 @@
 #include "decide_issuing.hpp"
 
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/text.hpp"
 
 #include <fmt/format.h>
 
@@ -154,7 +155,7 @@ Time::duration crl_notice(const PkiMount& mount, Time::duration lifetime) {
 }
 
 std::string crl_advice(const PkiMount& mount) {
-  const std::string rotate = "bao read " + shell_quoted(api::shown_name(mount.path) + "crl/rotate");
+  const std::string rotate = "bao read " + shell_word(api::shown_name(mount.path) + "crl/rotate");
   if (mount.crl_settings && mount.crl_settings->auto_rebuild) {
     return "OpenBao has not rebuilt it despite auto_rebuild. This shows why: " + rotate;
   }

@@ -1,7 +1,5 @@
 #include "wording.hpp"
 
-#include "baokeeper/base/text.hpp"
-
 #include <fmt/format.h>
 
 namespace baokeeper::operations::warnings {
@@ -30,17 +28,6 @@ std::string rough_size(std::int64_t bytes) {
   const double mebibytes = static_cast<double>(bytes) / (1024 * 1024);
   return mebibytes < 1024 ? fmt::format("{:.0f} MiB", mebibytes)
                           : fmt::format("{:.1f} GiB", mebibytes / 1024);
-}
-
-std::string shell_quoted(const std::string& word) {
-  if (percent_encoded(word, "/") == word) {
-    return word;
-  }
-  std::string quoted = "'";
-  for (const char letter : word) {
-    quoted += letter == '\'' ? std::string(R"('\'')") : std::string(1, letter);
-  }
-  return quoted + "'";
 }
 
 std::string plugin_command(std::string_view command, const ClusterKey& cluster) {

@@ -18,8 +18,6 @@ std::string rough_duration(std::chrono::duration<double> length);
 std::string rough_rate(double per_second);
 /// "640 MiB", "2.2 GiB"
 std::string rough_size(std::int64_t bytes);
-/// As a shell takes it for one word.
-std::string shell_quoted(const std::string& word);
 /// "kubectl baokeeper leases vault -n team"
 std::string plugin_command(std::string_view command, const ClusterKey& cluster);
 
