@@ -24,6 +24,7 @@ reasons:
   RestartBlocked:
     under: [Degraded=True, Event]
     means: A rolling restart has been waiting for minutes for what the message names. It resumes by itself.
+    do: Remove that obstacle. Where OpenBao answers 429, change [the rate limit quota](../operations/health.md#rate-limit-quotas).
   SettingsFail:
     under: [Stalled=True]
     means: >-

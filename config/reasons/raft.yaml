@@ -3,6 +3,12 @@ reasons:
   LeaderFound:
     under: [OpenBaoLeader=True]
     means: Exactly one server leads.
+  LeaderNotAnswering:
+    under: [OpenBaoLeader=Unknown]
+    means: The server that led last is Ready, and does not answer the operator. Clients may still be served.
+    do: >-
+      If this lasts, look for what refuses the operator: a network policy, a service mesh, or
+      [a rate limit quota](../operations/health.md#rate-limit-quotas).
   LeaderUnknown:
     under: [OpenBaoLeader=Unknown, Upgrading=False, Degraded=True, status.backup, OpenBaoRestore, Job]
     recovery: docs/recovery/votes-not-moved.md
@@ -107,7 +113,7 @@ reasons:
     under: [Degraded=True, Event]
     blocks_ready: true
     means: "No server may leave: nobody leads, or one that stays does not vote and follow."
-    do: Bring the named server back.
+    do: Bring the named server back, or give it a new volume as the message says. A replacement of volumes waits for the shrink.
   RaftKnowsOldNames:
     under: [Degraded=True, Event]
     means: The volumes were copied from another namespace, and Raft has the old DNS names, so nobody is elected.

@@ -50,8 +50,8 @@ reasons:
     under: [Degraded=True, Event]
     means: The PVC of a running server or the files on it were deleted. The server has its data until the pod ends.
     do: >-
-      Take a backup; drains wait meanwhile. Delete one such pod at a time while all servers are Ready and vote, and it rejoins. With one or
-      two servers, raise spec.replicas to 3 first. kubectl baokeeper replace gives all servers new volumes at once.
+      Take a backup; drains wait meanwhile. Delete one such pod at a time while all servers vote, and are Ready or only have an old cache.
+      It then rejoins. With one or two servers, raise spec.replicas to 3 first. kubectl baokeeper replace gives all servers new volumes at once.
       A rollback keeps the new servers' PVCs if they are the last that would stay. Delete them before the next upgrade.
   VolumeReplaced:
     under: [Event]

@@ -73,7 +73,9 @@ State state_of(const Object& cluster, const View& view) {
   }
   const bool wrong = holds(cluster, "Degraded") || holds(cluster, "Stalled");
   const bool begun = flag_at(cluster, schema::kOpenBaoCluster.status.initialized);
-  const bool serves = holds(cluster, "Available") || (begun && holds(cluster, "OpenBaoLeader"));
+  const bool led = holds(cluster, "OpenBaoLeader") ||
+                   condition_of(cluster, "OpenBaoLeader").reason == "LeaderNotAnswering";
+  const bool serves = holds(cluster, "Available") || (begun && led);
   if (!view.operations.empty() && view.operations.front().stopped) {
     // The operator reports this only while an old server leads.
     const bool old_ones_serve = !begun && view.operations.front().reason == "MoveVolumeLost";

@@ -200,8 +200,9 @@ Verdict may(Quorum quorum, Change change, std::string_view server, const Outages
   }
   if (target.runs != No && target.has_data != No &&
       std::ranges::none_of(quorum.members, may_keep_data)) {
-    return {
-        {}, "VolumesDeleted", "No server keeps its volume when its pod ends. Take a backup now."};
+    return {{},
+            "VolumesDeleted",
+            "No server keeps its volume when its pod ends. Follow VolumeBeingDeleted."};
   }
   const auto refusal = refuse_restart(quorum, server);
   const bool takes_volume = refusal && !target.keeps_volume && target.has_data != No;

@@ -56,11 +56,13 @@ Condition available(const api::Cluster& cluster, const Facts& facts) {
     return make_condition(
         condition::kAvailable, ConditionStatus::False, cut_off.reason, cut_off.message);
   }
+  // A server that is about to be removed does not stand in for one that stays.
+  const int staying = facts.ready - facts.surplus;
   const std::string count =
-      facts.ready > facts.replicas
+      staying >= facts.replicas && facts.ready > facts.replicas
           ? fmt::format(
                 "{} servers are ready, and spec.replicas is {}.", facts.ready, facts.replicas)
-          : fmt::format("{} of {} servers are ready.", facts.ready, facts.replicas);
+          : fmt::format("{} of {} servers are ready.", staying, facts.replicas);
   if (facts.leaderless && facts.ready > 0) {
     return make_condition(
         condition::kAvailable,
@@ -70,7 +72,7 @@ Condition available(const api::Cluster& cluster, const Facts& facts) {
             " None of them leads, so nothing can be read or written. What to do: see "
             "condition Degraded.");
   }
-  if (facts.replicas > 0 && facts.ready >= facts.replicas) {
+  if (facts.replicas > 0 && staying >= facts.replicas) {
     if (awaits_leader(cluster, facts)) {
       return make_condition(condition::kAvailable,
                             ConditionStatus::False,

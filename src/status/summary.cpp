@@ -135,6 +135,12 @@ Condition leader(const Facts& facts) {
             "between these pods; clients should use the Service that ends in -active.",
             fmt::join(facts.active, ", ")));
   }
+  if (!facts.silent_leader.empty() && !facts.leaderless) {
+    return make_condition(condition::kLeader,
+                          ConditionStatus::Unknown,
+                          "LeaderNotAnswering",
+                          facts.silent_leader + " It is Ready, and may still serve clients.");
+  }
   return make_condition(
       condition::kLeader,
       ConditionStatus::Unknown,

@@ -217,6 +217,7 @@
 "LeaderCannotServe",
 "LeaderChanged",
 "LeaderFound",
+"LeaderNotAnswering",
 "LeaderNotPlaced",
 "LeaderUnknown",
 "LeadershipHandedOver",

@@ -108,6 +108,9 @@ struct PodView {
   std::string silent_peers{};   // servers that run, and whose pods do not answer its datagrams
   bool in_services = false;     // Kubernetes has it as Ready, whatever it reports
 
+  /// One whose audit device fails, or whose cache is stale, is not Ready and replicates all the
+  /// same.
+  bool may_follow() const { return ready || stale_cache || !not_serving.empty(); }
   /// Names one start of the container: what a server answered proves nothing after the next start.
   std::string start() const { return uid + "/" + std::to_string(restarts) + "/" + started_at; }
   /// The same as start() == name, without an allocation.

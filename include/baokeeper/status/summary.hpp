@@ -128,9 +128,11 @@ struct Facts {
   bool initialized = false;
   int replicas = 0;  // wanted
   int ready = 0;
+  int surplus = 0;                  // ready, and about to be removed
   int joining = 0;                  // not ready, and new: the cluster grows
   bool lacks_for_long = false;      // servers that are not ready have not been for a while
   std::vector<std::string> active;  // pods that say, themselves, that they are active
+  std::string silent_leader;        // why the one that led last does not say so
   bool servers_known =
       false;  // the servers were asked in this pass: `active`, `sealed`, `versions` count
   bool leaderless = false;        // nobody has led for a while: nothing can be read or written

@@ -42,7 +42,7 @@ Step doubt(const std::string& why) {
                 "RestoreExecutionUnknown",
                 fmt::format("{} Nobody knows whether the cluster's data was replaced, so the "
                             "operator changes nothing until you have decided. Condition "
-                            "RecoveryReleased of the OpenBaoRestore has the command.",
+                            "RecoveryReleased of the OpenBaoRestore says what is next.",
                             why));
 }
 

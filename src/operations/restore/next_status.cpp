@@ -350,14 +350,9 @@ RestoreStatus next_status(const api::Restore& restore,
       observe(draft, step, seen);
       break;
     case Change::Report:
-      if (step.reason == servers::kCannotLead) {
+      if (step.reason == servers::kCannotLead || status.administrator_disposition) {
         status.message = step.message;
       }
-      draft.set(
-          api::condition::kRecoveryReleased, ConditionStatus::False, step.reason, step.message);
-      break;
-    case Change::BeginRestart:
-      status.restart = api::RestoreRestart{step.pods, {}};
       draft.set(
           api::condition::kRecoveryReleased, ConditionStatus::False, step.reason, step.message);
       break;
@@ -366,6 +361,9 @@ RestoreStatus next_status(const api::Restore& restore,
       break;
     case Change::BeginResume:
       status.administrator_disposition = api::Disposition::Resume;
+      status.message = step.message;
+      [[fallthrough]];
+    case Change::BeginRestart:
       status.restart = api::RestoreRestart{step.pods, {}};
       draft.set(
           api::condition::kRecoveryReleased, ConditionStatus::False, step.reason, step.message);

@@ -361,6 +361,15 @@ const PodView* witness_of_silence(const Observation& seen, const PodView& pod) {
   return nullptr;
 }
 
+std::string silent_leader(const Observation& seen) {
+  for (const auto& [ordinal, pod] : seen.pods) {
+    if (pod.labelled_active && is_unheard(seen, pod) && !is_lost(seen, seen, pod)) {
+      return servers::not_up(seen, ordinal).value_or(servers::Trouble()).message;
+    }
+  }
+  return {};
+}
+
 std::vector<std::string> missing_pods(const Observation& seen) {
   std::vector<std::string> names;
   for (int ordinal = 0; ordinal < wanted_pods(seen); ++ordinal) {

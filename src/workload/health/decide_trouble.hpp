@@ -37,6 +37,9 @@ std::vector<api::Problem> find_trouble(const Observation& seen);
 /// Some servers are unsealed, and each of them is known to be unable to lead.
 bool nobody_can_lead(const Observation& seen);
 
+/// Why a server that led last and is Ready does not answer; "" where there is none.
+std::string silent_leader(const Observation& seen);
+
 /// Names of the pods that do not exist although the StatefulSet wants them, not even as ones that
 /// still go.
 std::vector<std::string> missing_pods(const Observation& seen);
@@ -66,7 +69,8 @@ std::string lost_node_message(const PodView& pod, WallTime since);
 /// The same for a pod that has a volume and finds no node, while another server leads.
 std::string unschedulable_message(const PodView& pod,
                                   const ClaimView& claim,
-                                  const api::Cluster& cluster);
+                                  const api::Cluster& cluster,
+                                  int servers);
 
 /// The way out of a blue-green run that waits for a server in vain, as a sentence to append.
 /// A rollback needs a leader, so it is "" without one.

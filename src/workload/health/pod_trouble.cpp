@@ -178,7 +178,8 @@ std::string lost_node_message(const PodView& pod, WallTime since) {
 
 std::string unschedulable_message(const PodView& pod,
                                   const ClaimView& claim,
-                                  const api::Cluster& cluster) {
+                                  const api::Cluster& cluster,
+                                  int servers) {
   std::string message = pod_trouble_message(pod, "Unschedulable");
   if (pod.waiting_message.find("affinity") == std::string::npos) {
     return message;
@@ -191,7 +192,7 @@ std::string unschedulable_message(const PodView& pod,
   }
   std::string command = api::replace_command(pod.ns, cluster.key.name, pod.name);
   // A replacement waits for every other operation, and most of these wait for this server.
-  if (const auto blocker = api::blocker(api::Action::ReplaceVolumes, cluster);
+  if (const auto blocker = api::blocker(api::Action::ReplaceVolumes, cluster, {.servers = servers});
       blocker && blocker->state != api::State::BackingUp) {
     const auto audit = api::audit_storage(cluster);
     command = fmt::format("kubectl -n {} delete pvc/{}{} pod/{}",

@@ -276,6 +276,7 @@ async::Task<Next> step_servers(Pass& pass) {
   for (const auto& pod : active_pods(now)) {
     pass.facts.active.push_back(pod.name);
   }
+  pass.facts.silent_leader = silent_leader(now);
   if (waiting) {
     pass.poll_after(next_question(pass.memory.health.waits++));
   } else if (ask_all && std::ssize(pass.facts.active) != leaders_expected(pass.cluster) &&

@@ -72,7 +72,10 @@ async::Task<GateAnswer> ask_with_votes(Pass& pass, Question question) {
   if (!hopeless && (is_at_stake || !verdict.permit)) {
     const auto measured = co_await measure_servers(pass, leader);
     verdict = measured ? judge_question(pass, question)
-                       : servers::Verdict{{}, "LeaderUnknown", "The leader does not commit."};
+                       : servers::Verdict{
+                             {},
+                             "LeaderUnknown",
+                             as_sentence("A test write failed: " + measured.error().message)};
   }
   verdict = hopeless.value_or(verdict);
   if (!read && !verdict.permit && !question.assumes_votes) {

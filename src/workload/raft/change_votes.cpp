@@ -81,7 +81,7 @@ async::Task<VoteObstacle> change_votes(Pass& pass,
   if (decide_votes(votes).empty()) {
     co_return VoteObstacle::None;  // not even if every server that answers has caught up
   }
-  const bool measured = co_await measure_servers(pass, leader);
+  const auto measured = co_await measure_servers(pass, leader);
   if (!measured) {
     co_return VoteObstacle::None;
   }

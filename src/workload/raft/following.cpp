@@ -18,11 +18,6 @@ async::Task<Result<std::uint64_t>> commit_at(Pass& pass, Result<servers::Leader>
   co_return co_await servers::make_commit(pass.services.bao, cluster, leader->at, leader->token);
 }
 
-/// One whose audit device fails, or whose cache is stale, is not Ready and replicates all the same.
-bool may_follow(const PodView& pod) {
-  return pod.ready || pod.stale_cache || !pod.not_serving.empty();
-}
-
 async::Task<void> await_commit(Pass& pass,
                                PodView pod,
                                std::map<int, ServerMemory>& kept,
@@ -43,7 +38,7 @@ async::Task<void> await_commit(Pass& pass,
 
 bool awaits_commit(const Observation& seen, int ordinal, const ServerMemory& server) {
   const auto pod = seen.pods.find(ordinal);
-  return pod != seen.pods.end() && may_follow(pod->second) && !server.view.following &&
+  return pod != seen.pods.end() && pod->second.may_follow() && !server.view.following &&
          !server.view.commit_after_start;
 }
 
@@ -59,7 +54,7 @@ async::Task<void> confirm_following(Pass& pass) {
   bool commit_needed = false;
   for (auto& [ordinal, server] : pass.memory.health.servers) {
     const auto pod = seen.pods.find(ordinal);
-    const bool ready = pod != seen.pods.end() && may_follow(pod->second);
+    const bool ready = pod != seen.pods.end() && pod->second.may_follow();
     server.ready_since = ready ? std::optional(server.ready_since.value_or(now)) : std::nullopt;
     const auto& commit = server.view.commit_after_start;
     const bool reached = commit && server.view.applied_index >= *commit;
@@ -84,15 +79,14 @@ async::Task<void> confirm_following(Pass& pass) {
   pass.memory.rollout.blind_restarts = blind;
 }
 
-async::Task<bool> measure_servers(Pass& pass, Result<servers::Leader> leader) {
+async::Task<Result<Done>> measure_servers(Pass& pass, Result<servers::Leader> leader) {
   constexpr std::chrono::seconds kTimeToApply{3};  // a slower one would hold every write up
   const auto commit = co_await commit_at(pass, std::move(leader));
-  if (!commit) {
-    if (is_lasting(commit.error())) {
-      co_await confirm_following(pass);
-    }
-    co_return is_lasting(commit.error());
+  if (!commit && is_lasting(commit.error())) {
+    co_await confirm_following(pass);
+    co_return Done{};
   }
+  CO_RETURN_IF_ERROR(commit);
   const async::TimePoint deadline = pass.services.clock.now() + kTimeToApply;
   const Observation& seen = pass.observe();
   HealthMemory& memory = pass.memory.health;
@@ -104,7 +98,7 @@ async::Task<bool> measure_servers(Pass& pass, Result<servers::Leader> leader) {
       }
     }
   }
-  co_return true;
+  co_return Done{};
 }
 
 }  // namespace baokeeper::workload

@@ -14,7 +14,7 @@ async::Task<void> confirm_following(Pass& pass);
 
 /// Makes a commit now, and asks the servers of both colours until they have applied it or are late.
 /// Autopilot's word is not enough, because it calls a server healthy that receives no data. Where
-/// the operator may make no commit, it is confirm_following(). False: the leader does not commit.
-async::Task<bool> measure_servers(Pass& pass, Result<servers::Leader> leader);
+/// the operator may make no commit, it is confirm_following().
+async::Task<Result<Done>> measure_servers(Pass& pass, Result<servers::Leader> leader);
 
 }  // namespace baokeeper::workload

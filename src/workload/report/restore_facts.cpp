@@ -25,9 +25,9 @@ status::Restoring restore_facts(const api::Cluster& cluster,
                         cluster.key.namespace_,
                         cluster.key.name)};
   }
-  if (found->status.phase == api::RestorePhase::Unknown && !found->status.restart) {
+  if (found->status.phase == api::RestorePhase::Unknown) {
     const auto* next = api::find(found->status.conditions, api::condition::kRecoveryReleased);
-    return {State::Unknown,
+    return {found->status.restart ? State::Running : State::Unknown,
             fmt::format("Nobody knows whether OpenBaoRestore {} replaced the data. {}",
                         found->key.name,
                         next != nullptr ? next->message : "Its conditions say what to do.")};

@@ -47,6 +47,7 @@ void count_ready(Pass& pass, const Observation& seen) {
   for (const auto& [ordinal, pod] : pods) {
     const bool is_lost = pass.lost_pods.contains(pod.name);
     pass.facts.ready += pod.ready && !is_lost ? 1 : 0;
+    pass.facts.surplus += pod.ready && !is_lost && ordinal >= pass.facts.replicas ? 1 : 0;
     if (pod.ready || is_lost) {
       pass.memory.report.served.insert(ordinal);
     }
@@ -89,8 +90,10 @@ constexpr async::Duration kBlockedPatience = std::chrono::minutes{5};
 
 /// After what is wrong with the pods, which is why it stands still more often than not.
 void note_blocked_restart(Pass& pass) {
-  const std::string& waits = pass.rollout.restart_waits;  // details after a sentence may change
-  if (pass.debounce("RestartBlocked", waits.substr(0, waits.find(". ")), kBlockedPatience)) {
+  // It is timed from the last restart, because what it waits for may change from pass to pass.
+  const std::string since =
+      pass.rollout.restart_waits.empty() ? "" : "after " + pass.memory.raft.taken_down;
+  if (pass.debounce("RestartBlocked", since, kBlockedPatience)) {
     pass.problem(
         "RestartBlocked",
         fmt::format(

@@ -136,10 +136,9 @@ async::Task<Next> step_seal_health(Pass& pass) {
 
 async::Task<bool> restart_waits_for_seal(Pass& pass, PodView pod) {
   const Observation& seen = pass.observe();
-  const bool runs = pod.ready || pod.stale_cache || !pod.not_serving.empty();
   const std::string& before = pass.workload.seal_access;
   const bool gets_other_access = !before.empty() && before != seal_access_hash(pass.cluster);
-  if (!runs || gets_other_access || !depends_on_one_kms(pass)) {
+  if (!pod.may_follow() || gets_other_access || !depends_on_one_kms(pass)) {
     co_return false;
   }
   api::Cluster known = pass.cluster;

@@ -64,7 +64,7 @@ std::vector<PodView> pods_losing_volumes(const Observation& seen) {
   const auto replaced = text_at(seen.cluster.status, schema::kStatus.blueGreen.replacement.server);
   for (const auto* colour : {&seen.pods, &seen.green.pods}) {
     for (const auto& [ordinal, pod] : *colour) {
-      if (pod.loses_volume && pod.ready && !pod.deleting && !pod.labelled_leaving &&
+      if (pod.loses_volume && pod.may_follow() && !pod.deleting && !pod.labelled_leaving &&
           !(pod.name == replaced && api::is_replacing(seen.cluster))) {
         pods.push_back(pod);
       }

@@ -160,12 +160,14 @@ async::Task<void> make_anew(Pass& pass, ClaimView claim) {
 
 async::Task<void> report_deleted_volumes(Pass& pass) {
   std::vector<std::string> names;
+  bool stale = false;
   for (const PodView& pod : pods_losing_volumes(pass.observe())) {
     // The watch of claims may be ahead of the watch of pods.
     const auto live = co_await pass.services.api.get(pass.ref(kube::kPods, pod.name));
     if (live ? kube::uid_of(*live) == pod.uid && !kube::is_deleting(*live)
              : !live.is(ErrorKind::NotFound)) {
       names.push_back(pod.name);
+      stale |= pod.stale_cache;
     }
   }
   if (names.empty()) {
@@ -183,9 +185,10 @@ async::Task<void> report_deleted_volumes(Pass& pass) {
       fmt::format("Somebody deleted the PVC or the files of {}. Such a server loses its data when "
                   "its pod ends, so drains wait. Take a backup now (bao operator raft snapshot "
                   "save). {}Delete one such pod at a time, and only while \"bao operator raft "
-                  "list-peers\" shows three or more voters, all of them Ready.",
+                  "list-peers\" shows three or more voters, all of them Ready{}.",
                   fmt::join(names, ", "),
-                  std::max(pass.observe().pods.size(), green.size()) < 3 ? way : ""));
+                  std::max(pass.observe().pods.size(), green.size()) < 3 ? way : "",
+                  stale ? " or with only an old cache" : ""));
 }
 
 bool replaces_all_volumes(const api::Cluster& cluster) {
