@@ -140,7 +140,7 @@ TEST(Rollout, NoRestartTakesTheLastVolumesAlong) {
   EXPECT_TRUE(verdict().permit) << "c-1 keeps the data";
   seen.pods.at(1).loses_volume = true;
   EXPECT_EQ(verdict().reason, "VolumesDeleted");
-  EXPECT_NE(verdict().message.find("Take a backup now"), std::string::npos);
+  EXPECT_NE(verdict().message.find("Follow VolumeBeingDeleted"), std::string::npos);
   seen.pods.erase(1);
   EXPECT_EQ(verdict().message.find("No server keeps"), std::string::npos) << "its pod is replaced";
 }
