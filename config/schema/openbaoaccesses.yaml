@@ -41,6 +41,7 @@ spec:
       priority: 1
     schema:
       openAPIV3Schema:
+        $feature: applications
         description: Lets one ServiceAccount of this namespace log in to a cluster, and read or write secrets there.
         type: object
         required: [spec]

@@ -58,6 +58,7 @@ spec:
       jsonPath: .metadata.creationTimestamp
     schema:
       openAPIV3Schema:
+        $feature: cluster
         description: A cluster of OpenBao servers that the operator creates, repairs, upgrades and backs up.
         type: object
         required: [spec]

@@ -38,6 +38,7 @@ spec:
       priority: 1
     schema:
       openAPIV3Schema:
+        $feature: configuration
         description: Policies, mounts and writes that a cluster of this namespace is to have.
         type: object
         required: [spec]

@@ -38,6 +38,7 @@ spec:
       priority: 1
     schema:
       openAPIV3Schema:
+        $feature: restore
         description: One restore of a snapshot; it runs once.
         type: object
         required: [spec]

@@ -31,6 +31,7 @@ spec:
       jsonPath: .metadata.creationTimestamp
     schema:
       openAPIV3Schema:
+        $feature: tenants
         description: >-
           Gives a namespace a quota, limits and Pod Security labels. It needs tenants.enabled in the chart.
         type: object

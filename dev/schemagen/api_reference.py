@@ -12,7 +12,7 @@ from pathlib import Path
 
 import yaml
 
-from dev.schemagen import source
+from dev.schemagen import features
 from dev.schemagen.crd import without_marks
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -126,7 +126,7 @@ def row(kind, path, schema, shown):
 
 
 def text():
-    definitions = without_marks(source.load(ROOT / "config/schema"))
+    definitions = without_marks(features.load_schema(ROOT / "config/schema")[0])
     shown = shown_by()
     lines = [HEAD]
     for file in KINDS:

@@ -6,6 +6,7 @@
   src/api/schema/paths.cpp, types.cpp       their values, and the field types
   test/crd/paths.txt                        the list of all fields, for tests
   docs/reference/api.md                     the API reference
+  docs/maturity.md                          how far each feature is proven
   reason_names.inc, reason_rows.inc         the reasons that C++ knows, in module base
   docs/reference/reasons.md                 the reference of reasons
 
@@ -18,7 +19,7 @@ import sys
 from pathlib import Path
 
 from dev.releasing.version import version
-from dev.schemagen import api_reference, cpp, crd, reasons, reasons_reference, source
+from dev.schemagen import api_reference, cpp, crd, features, maturity_page, reasons, reasons_reference, source
 
 ROOT = Path(__file__).resolve().parents[2]
 PATH_LIST = "test/crd/paths.txt"
@@ -28,13 +29,14 @@ CRDS, LINKS = "helm/baokeeper-crds/crds", "config/crd"
 
 def outputs(root: Path) -> dict[str, str]:
     """The content of the files that come directly from the schema, by relative path."""
-    crds = source.load(root / "config/schema")
+    crds, known = features.load_schema(root / "config/schema")
     structs = cpp.Structs(crds.values())
     return {f"{CRDS}/{name}": crd.definition(definition, version(ROOT)) for name, definition in crds.items()} | {
         # Kustomize and Flux do not follow the links. Helm and `kubectl apply -f` skip a file without an extension.
         f"{CRDS}/Kustomization": crd.kustomization(crds),
         f"{LINKS}/Kustomization": crd.kustomization([f"../../{CRDS}"]),
         **reasons.files(root),
+        maturity_page.PAGE: maturity_page.text(crds.values(), known),
         PATH_LIST: crd.path_list(crds.values()),
         "include/baokeeper/api/schema/paths.hpp": cpp.paths_header(structs),
         "src/api/schema/paths.cpp": cpp.paths_source(structs),
@@ -76,7 +78,8 @@ def update(root: Path, files: dict[str, str], check: bool) -> list[str]:
 
 def update_links(root: Path, check: bool) -> list[str]:
     """Returns the links in config/crd that were missing, wrong or left over, and mends them unless `check` is set."""
-    wanted = {root / LINKS / one.name: Path("../..", CRDS, one.name) for one in (root / "config/schema").glob("*.yaml")}
+    names = [one.name for one in (root / "config/schema").glob("openbao*.yaml")]
+    wanted = {root / LINKS / name: Path("../..", CRDS, name) for name in names}
     found = {path: path.readlink() if path.is_symlink() else path for path in (root / LINKS).glob("openbao*")}
     stale = sorted(path for path in wanted.keys() | found.keys() if wanted.get(path) != found.get(path))
     for path in [] if check else stale:
@@ -99,6 +102,7 @@ def main(arguments: list[str]) -> int:
     parser.add_argument("--allow-removal", action="store_true", help="let a committed field go or change its type")
     options = parser.parse_args(arguments)
     try:
+        features.check_files_exist(ROOT, features.load(ROOT / "config/schema"))
         stale = generate(ROOT, check=options.check, allow_removal=options.allow_removal)
     except source.SchemaError as error:
         print(f"dev/schema: {error}", file=sys.stderr)

@@ -14,11 +14,12 @@ Schema = dict[str, Any]
 
 REF = "$ref"
 IN_POD_HASH = "$inPodHash"
+FEATURE, VALUE_FEATURES = "$feature", "$valueFeatures"
 FREE_FORM = "x-kubernetes-preserve-unknown-fields"
 INT_OR_STRING = "x-kubernetes-int-or-string"
 TYPES = ("object", "array", "string", "integer", "boolean")
 KEYWORDS = {
-    *(REF, IN_POD_HASH, FREE_FORM, INT_OR_STRING),
+    *(REF, IN_POD_HASH, FEATURE, VALUE_FEATURES, FREE_FORM, INT_OR_STRING),
     *("description", "type", "format", "default", "enum", "nullable", "anyOf", "pattern", "required"),
     *("properties", "additionalProperties", "items"),
     *("minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum", "multipleOf"),
@@ -160,7 +161,7 @@ def check_pod_hash_marks(crd: Schema) -> None:
 def load(directory: Path) -> dict[str, Schema]:
     """The expanded CRDs by file name."""
     blocks = Blocks(directory)
-    crds = {path.name: read(path) for path in sorted(directory.glob("*.yaml"))}
+    crds = {path.name: read(path) for path in sorted(directory.glob("openbao*.yaml"))}
     for crd in crds.values():
         holder = crd["spec"]["versions"][0]["schema"]
         holder["openAPIV3Schema"] = blocks.expand(holder["openAPIV3Schema"], kind_of(crd))

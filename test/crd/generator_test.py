@@ -6,6 +6,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
+from dev.schemagen import features
 from dev.schemagen.command import CRDS, LINKS, PATH_LIST, ROOT, generate, outputs, update_links
 from dev.schemagen.source import SchemaError
 
@@ -78,6 +79,10 @@ class Generator(unittest.TestCase):
     def test_mistakes_are_named(self):
         for feature, field, message in (
             ("cluster", "extra: {type: string}", r"spec.extra needs \$inPodHash"),
+            ("cluster", "extra: {type: string, $inPodHash: true}", r"OpenBaoCluster spec.extra needs \$feature"),
+            ("tenant", "extra: {type: string}", r"OpenBaoTenant spec.extra needs \$feature"),
+            ("backup", "extra: {type: string, $feature: nothing}", "has no feature nothing"),
+            ("backup", "extra: {type: string, enum: [A], $valueFeatures: {B: acme}}", "has no value B"),
             ("backup", "extra: {type: string, $inPodHash: true}", "only for the top-level"),
             ("backup", "extra: {type: string, maxlength: 3}", "Backup.extra: unknown keyword maxlength"),
             ("backup", "extra: {type: text}", "needs a type"),
@@ -94,6 +99,46 @@ class Generator(unittest.TestCase):
             self.add(feature, field)
             with self.subTest(field), self.assertRaisesRegex(SchemaError, message):
                 generate(self.root)
+
+
+class Maturity(unittest.TestCase):
+    def test_a_field_says_its_level_and_never_more_than_the_field_above_it(self):
+        def field(feature, **more):
+            return {"description": "Words.", "$feature": feature, **more}
+
+        mode = {"description": "Mode.", "enum": ["A", "B"], "$valueFeatures": {"A": "beta", "B": "experimental"}}
+        outer = field("beta", properties={"inner": field("stable"), "mode": mode})
+        whole = field("stable", properties={"spec": {"properties": {"outer": outer, "outermost": field("stable")}}})
+        crd = {"spec": {"versions": [{"schema": {"openAPIV3Schema": whole}}]}}
+        features.describe_levels(crd, {level: features.Feature("Title", "page.md", level) for level in features.LEVELS})
+        self.assertEqual(
+            {path: schema["description"] for path, schema in features.marked(crd)},
+            {
+                "": "Words. Maturity: stable.",
+                "spec.outer": "Words. Maturity: beta.",
+                "spec.outer.inner": "Words. Maturity: beta.",
+                "spec.outer.mode": "Mode. Maturity: beta; experimental with B.",
+                "spec.outermost": "Words. Maturity: stable.",
+            },
+        )
+
+    def test_a_level_needs_its_evidence(self):
+        two = ["e2e/a_test.py", "e2e/b_test.py"]
+        for level, evidence, message in (
+            ("alpha", {}, "must be one of"),
+            ("beta", {}, "it is experimental"),
+            ("beta", {"tests": ["unit/a_test.cpp"]}, "have real servers"),
+            ("stable", {"tests": [two[0], "live/a_test.py"]}, "needs two tests"),
+            ("stable", {"tests": two, "needs_workers": True}, "needs a test in e2e/nodes/"),
+            ("stable", {"tests": two, "serious": True}, "serious fault"),
+        ):
+            lack = features.lack_of_evidence(features.Feature("Title", "page.md", level, **evidence))
+            self.assertIn(message, lack or "", evidence)
+
+    def test_a_named_test_must_exist(self):
+        feature = features.Feature("Title", "README.md", "beta", ["live/gone_test.py"])
+        with self.assertRaisesRegex(SchemaError, "names test/live/gone_test.py"):
+            features.check_files_exist(ROOT, {"one": feature})
 
 
 if __name__ == "__main__":

@@ -62,6 +62,7 @@ Backup:
       maxLength: 1024
     restoreTest:
       $ref: RestoreTest
+      $feature: copies
 
 RestoreTest:
   description: >-

@@ -72,8 +72,10 @@ Spec:
     version:
       $ref: Version
       $inPodHash: false
+      $feature: cluster
     profile:
       $inPodHash: false
+      $feature: cluster
       description: >-
         Security profile. Hardened is for production, and requires your own certificates, self-initialisation
         and at least 3 servers. Condition ProductionReady also requires the seal key to be in a KMS.
@@ -82,6 +84,7 @@ Spec:
       enum: [Hardened, Development]
     replicas:
       $inPodHash: false
+      $feature: cluster
       description: >-
         Number of voting servers, at least 1; the default is 3. Use an odd number: 3 servers survive the loss
         of one, and 5 servers the loss of two.
@@ -92,11 +95,14 @@ Spec:
     storage:
       $ref: Storage
       $inPodHash: false
+      $feature: cluster
     tls:
       $ref: Tls
       $inPodHash: true
+      $feature: certificates
     image:
       $inPodHash: false
+      $feature: cluster
       description: >-
         OpenBao image. Without this field, the image is the operator's default repository (openbao/openbao)
         with spec.version as its tag. A version in the tag must agree with spec.version.
@@ -104,6 +110,7 @@ Spec:
       maxLength: 1024
     imagePullSecrets:
       $inPodHash: true
+      $feature: cluster
       description: Secrets for pulling images.
       type: array
       maxItems: 16
@@ -112,17 +119,22 @@ Spec:
     resources:
       $ref: Resources
       $inPodHash: true
+      $feature: pods
     podMetadata:
       $ref: PodMetadata
       $inPodHash: true
+      $feature: pods
     serviceAccount:
       $ref: ServiceAccount
       $inPodHash: true
+      $feature: pods
     securityContext:
       $ref: SecurityContext
       $inPodHash: true
+      $feature: pods
     workloadHardening:
       $inPodHash: true
+      $feature: apparmor
       description: Hardening that not every node supports.
       type: object
       properties:
@@ -134,21 +146,26 @@ Spec:
     scheduling:
       $ref: Scheduling
       $inPodHash: true
+      $feature: pods
       description: >-
         Where the servers run, and the default for read replicas. Jobs and restore tests take nodeSelector,
         tolerations and node affinity from it. A change restarts the servers one by one.
     trust:
       $ref: Trust
       $inPodHash: true
+      $feature: pods
     env:
       $ref: Variables
       $inPodHash: true
+      $feature: pods
     volumes:
       $ref: Volumes
       $inPodHash: true
+      $feature: pods
     jobPodMetadata:
       $ref: PodMetadata
       $inPodHash: false
+      $feature: pods
       description: >-
         Further labels and annotations of the short-lived pods: backups, restores, upgrades and hooks.
         They replace the defaults that keep out mesh sidecars and node autoscalers.
@@ -162,29 +179,37 @@ Spec:
     jobResources:
       $ref: JobResources
       $inPodHash: false
+      $feature: pods
     initContainer:
       $ref: InitContainer
       $inPodHash: true
+      $feature: pods
     configuration:
       $ref: Configuration
       $inPodHash: true
+      $feature: pods
     unseal:
       $ref: Unseal
       $inPodHash: true
+      $feature: seals
     selfInit:
       $ref: SelfInit
       $inPodHash: false
+      $feature: logins
     recoveryKeys:
       $ref: RecoveryKeys
       $inPodHash: false
+      $feature: recovery-keys
     reconcilePolicies:
       $inPodHash: false
+      $feature: take-over
       description: >-
         Has no effect. If the operator's own policies in OpenBao lack rights, it replaces them when it is
         allowed to. Otherwise a condition says what to do.
       type: boolean
     controllerJWTMode:
       $inPodHash: true
+      $feature: logins
       description: >-
         Audience of the token that the operator logs in with. Without this field, the audience names this
         cluster alone. Shared uses the Jobs' audience, as earlier releases did. Target uses an audience made
@@ -194,11 +219,14 @@ Spec:
     upgrade:
       $ref: Upgrade
       $inPodHash: false
+      $feature: rolling-upgrade
     backup:
       $ref: Backup
       $inPodHash: false
+      $feature: backup
     restore:
       $inPodHash: false
+      $feature: restore
       description: How restore Jobs sign in to this cluster.
       type: object
       properties:
@@ -210,14 +238,18 @@ Spec:
     moveFrom:
       $ref: MoveFrom
       $inPodHash: false
+      $feature: move-in
     standby:
       $ref: Standby
       $inPodHash: false
+      $feature: standby
     restoreFrom:
       $ref: RestoreFrom
       $inPodHash: false
+      $feature: from-a-bucket
     maintenance:
       $inPodHash: false
+      $feature: cluster
       description: Marks the servers as under maintenance.
       type: object
       properties:
@@ -232,6 +264,7 @@ Spec:
           maxLength: 256
     runtime:
       $inPodHash: false
+      $feature: cluster
       description: Requests to restart the running servers.
       type: object
       properties:
@@ -243,20 +276,24 @@ Spec:
     probes:
       $ref: Probes
       $inPodHash: true
+      $feature: hung-servers
     paused:
       $inPodHash: false
+      $feature: cluster
       description: >-
         true makes the operator stop working on this cluster, apart from deleting it. The servers keep
         running.
       type: boolean
     breakGlassAck:
       $inPodHash: false
+      $feature: cluster
       description: >-
         Set this to status.breakGlass.nonce to let the operator continue after it has stopped for safety.
       type: string
       maxLength: 256
     deletionPolicy:
       $inPodHash: false
+      $feature: cluster
       description: >-
         What survives when this object is deleted: Retain (the default) keeps volumes and the unseal key,
         DeletePVCs and DeleteAll delete them. Snapshots in the object store always stay.
@@ -265,35 +302,46 @@ Spec:
     service:
       $ref: Service
       $inPodHash: false
+      $feature: network
     ingress:
       $ref: Ingress
       $inPodHash: false
+      $feature: ingress
     gateway:
       $ref: Gateway
       $inPodHash: false
+      $feature: ingress
     network:
       $ref: Network
       $inPodHash: false
+      $feature: network
     clientConfig:
       $ref: ClientConfig
       $inPodHash: false
+      $feature: applications
     management:
       $ref: Management
       $inPodHash: false
+      $feature: applications
     observability:
       $ref: Observability
       $inPodHash: true
+      $feature: metrics
     warnings:
       $ref: Warnings
       $inPodHash: false
+      $feature: warnings
     telemetry:
       $ref: Telemetry
       $inPodHash: true
+      $feature: metrics
     audit:
       $ref: AuditDevices
       $inPodHash: true
+      $feature: audit
     formerAuditFiles:
       $inPodHash: true
+      $feature: audit
       description: >-
         Paths of audit files that are named in data from elsewhere: a snapshot, or servers that are moved in.
         Pods get an empty directory for each, because a server cannot lead unless it can open one of the audit
@@ -305,8 +353,10 @@ Spec:
     auditFileStorage:
       $ref: AuditFileStorage
       $inPodHash: true
+      $feature: audit
     plugins:
       $inPodHash: true
+      $feature: plugins
       description: Plugins that the servers declare, at most 64.
       type: array
       maxItems: 64
@@ -321,11 +371,14 @@ Spec:
     imageVerification:
       $ref: ImagePolicy
       $inPodHash: true
+      $feature: signatures
       description: Signature check of the OpenBao image; absent means none.
     operatorImageVerification:
       $ref: ImagePolicy
       $inPodHash: true
+      $feature: signatures
       description: Signature check of the images of init container, Jobs and hooks; absent means none.
     readReplicas:
       $ref: ReadReplicas
       $inPodHash: false
+      $feature: read-replicas

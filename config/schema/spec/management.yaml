@@ -66,6 +66,7 @@ AccessSpec:
   required: [cluster, serviceAccount]
   properties:
     cluster:
+      $feature: applications
       description: The OpenBaoCluster. Its spec.management.access must allow this namespace.
       type: object
       required: [name]
@@ -82,24 +83,29 @@ AccessSpec:
           maxLength: 63
           pattern: '^[a-z0-9]([-a-z0-9]*[a-z0-9])?$'
     serviceAccount:
+      $feature: applications
       description: ServiceAccount of this namespace that may log in, for example shop.
       type: string
       maxLength: 253
       pattern: '^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$'
     read:
       $ref: AccessPaths
+      $feature: applications
       description: Secrets that it may read and list, below the prefix of this namespace, for example [db].
     write:
       $ref: AccessPaths
+      $feature: applications
       description: >-
         Secrets that it may write and delete, below the same prefix, for example [uploads/*]. That does not
         include reading them. KV version 2 keeps the last versions; on version 1 the former value is gone.
     push:
       $ref: AccessPaths
+      $feature: applications
       description: >-
         Secrets that a PushSecret of External Secrets may manage, below the same prefix, for example [tls/*]. That
         includes reading them, writing their custom metadata, and deleting them with all their versions.
     secretStore:
+      $feature: applications
       description: true creates a SecretStore of this name for External Secrets, which logs in as the ServiceAccount.
       type: boolean
 
@@ -313,6 +319,7 @@ DeclaredSpec:
   required: [cluster]
   properties:
     cluster:
+      $feature: configuration
       description: Name of the OpenBaoCluster in this namespace, for example vault. It cannot be changed later.
       type: string
       minLength: 1
@@ -323,22 +330,26 @@ DeclaredSpec:
         message: >-
           cannot be changed, because status tells what is in that cluster; create another OpenBaoConfiguration
     namespace:
+      $feature: configuration
       description: Namespace of OpenBao that all items are in, for example team-a; absent means the root namespace.
       type: string
       maxLength: 256
     drift:
+      $feature: configuration
       description: >-
         Correct puts back what somebody changed in OpenBao; Report only says so in status. Edits of this manifest are
         applied either way. Absent means Correct.
       type: string
       enum: [Correct, Report]
     unknownFields:
+      $feature: configuration
       description: >-
         What happens to a field that the server's schema does not have. Refuse sends nothing of its item. Ignore leaves the
         field out, as OpenBao would, and names it in status. Absent means Refuse.
       type: string
       enum: [Refuse, Ignore]
     policies:
+      $feature: configuration
       description: ACL policies. They are written first.
       type: array
       maxItems: 1024
@@ -347,6 +358,7 @@ DeclaredSpec:
       items:
         $ref: DeclaredPolicy
     mounts:
+      $feature: configuration
       description: Secrets engines and auth methods. They are enabled before the writes.
       type: array
       maxItems: 256
@@ -355,6 +367,7 @@ DeclaredSpec:
       items:
         $ref: DeclaredMount
     writes:
+      $feature: configuration
       description: >-
         Roles, users, settings and anything else. A write that fails is tried again after the others, in case
         it depends on one.

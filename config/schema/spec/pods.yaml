@@ -48,6 +48,7 @@ Storage:
       type: string
       maxLength: 253
     replace:
+      $feature: volume-replacement
       description: >-
         Asks for new volumes although size and class stay the same: to win back space, or to leave a node or a
         zone. Removing it cancels a replacement that is under way.

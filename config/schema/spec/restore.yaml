@@ -73,6 +73,7 @@ RestoreSpec:
     fieldPath: .secretsFor
   properties:
     cluster:
+      $feature: restore
       description: >-
         Name of the OpenBaoCluster in this namespace that receives the data; with clusterTemplate, the name
         of the new cluster.
@@ -81,24 +82,29 @@ RestoreSpec:
       maxLength: 253
     source:
       $ref: RestoreSource
+      $feature: restore
     force:
+      $feature: restore
       description: >-
         true also accepts a snapshot with another seal key, without a manifest or of a newer version, and a
         cluster that is not initialized or is being upgraded; the default is false.
       type: boolean
       default: false
     overrideOperationLock:
+      $feature: restore
       description: >-
         true takes the lock from an upgrade or backup that holds it; needs force; the default is false.
       type: boolean
       default: false
     serviceAccountName:
+      $feature: restore
       description: >-
         Existing ServiceAccount that the Job runs as, for example snapshot-reader; the operator does not change it.
         Absent means CLUSTER-restore-serviceaccount, which the operator makes.
       type: string
       maxLength: 253
     jwtAuthRole:
+      $feature: restore
       description: >-
         JWT role that the restore signs in with; absent means openbao-operator-restore if the cluster has the
         operator's logins. Without a role, it uses tokenSecretRef.
@@ -106,11 +112,13 @@ RestoreSpec:
       maxLength: 256
     tokenSecretRef:
       $ref: SecretRef
+      $feature: restore
       description: >-
         Secret in the same namespace whose key token holds an OpenBao token with update on
         sys/storage/raft/snapshot (with force, on snapshot-force); it is used only when the Job has no JWT
         role.
     image:
+      $feature: restore
       description: >-
         Image of the restore Job; absent means the image of backup Jobs, then that of the operator.
       type: string
@@ -118,14 +126,17 @@ RestoreSpec:
       maxLength: 1024
     clusterTemplate:
       $ref: ClusterTemplate
+      $feature: copies
       description: Restores into a new cluster with one server instead of an existing one.
     targetLifecycle:
+      $feature: copies
       description: >-
         What becomes of the new cluster: Retain keeps it, Disposable deletes it after the restore was
         confirmed; needed with clusterTemplate.
       type: string
       enum: [Retain, Disposable]
     secretsFor:
+      $feature: copies
       description: >-
         Name of a live cluster in this namespace; kubectl baokeeper restore --path sets it. The Disposable
         cluster then gets that cluster's static seal key, and none of its logins. A reader pod beside it hands
@@ -136,9 +147,12 @@ RestoreSpec:
       maxLength: 253
     isolation:
       $ref: Isolation
+      $feature: copies
     scratchVolume:
       $ref: ScratchVolume
+      $feature: restore
     cleanupAfterSeconds:
+      $feature: copies
       description: >-
         Seconds a Disposable cluster is kept for inspection, at most 86400; absent deletes it at once.
       type: integer

@@ -36,6 +36,7 @@ StoreTarget:
     fieldPath: .roleArn
   properties:
     provider:
+      $valueFeatures: {gcs: other-stores, azure: other-stores}
       description: >-
         Kind of object store: s3 (the default, also for compatible stores), gcs or azure.
       type: string
@@ -143,6 +144,7 @@ StoreTarget:
       type: string
       maxLength: 2048
     gcs:
+      $feature: other-stores
       description: Settings of provider gcs.
       type: object
       properties:
@@ -163,6 +165,7 @@ StoreTarget:
           type: string
           maxLength: 256
     azure:
+      $feature: other-stores
       description: Settings of provider azure.
       type: object
       properties:

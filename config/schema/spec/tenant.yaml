@@ -6,6 +6,7 @@ TenantSpec:
   required: [targetNamespace]
   properties:
     targetNamespace:
+      $feature: tenants
       description: >-
         Namespace to prepare. A tenant outside the operator's namespace may name only its own namespace. It
         cannot be changed later.
@@ -18,6 +19,7 @@ TenantSpec:
           cannot be changed, because rights would stay behind in the old namespace; delete this tenant and
           create another one
     quota:
+      $feature: tenants
       description: >-
         ResourceQuota of the namespace; absent means 50 pods, requests of 20 CPUs and 64Gi, limits of 40
         CPUs and 128Gi.
@@ -62,6 +64,7 @@ TenantSpec:
                       description: One value.
                       type: string
     limitRange:
+      $feature: tenants
       description: >-
         LimitRange of the namespace; absent means limits of 500m and 512Mi and requests of 100m and 128Mi
         for containers that set none.

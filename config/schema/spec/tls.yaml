@@ -23,6 +23,7 @@ Tls:
         true serves the API over TLS with the certificates that mode names; Hardened clusters need true.
       type: boolean
     mode:
+      $valueFeatures: {ACME: acme}
       description: >-
         Who issues certificates: OperatorManaged keeps a CA for the cluster and renews (the default),
         External reads Secrets <cluster>-tls-ca and <cluster>-tls-server that someone else writes, ACME
@@ -70,6 +71,7 @@ Tls:
       maxLength: 253
     acme:
       $ref: Acme
+      $feature: acme
 
 Acme:
   description: Settings of mode ACME.

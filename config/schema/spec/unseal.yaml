@@ -109,6 +109,14 @@ Unseal:
     fieldPath: .kms
   properties:
     type:
+      $valueFeatures:
+        awskms: aws-kms
+        pkcs11: pkcs11
+        gcpckms: other-seals
+        azurekeyvault: other-seals
+        kmip: other-seals
+        ocikms: other-seals
+        kms: other-seals
       description: >-
         How the servers unseal themselves; static (the default) keeps the key in a Secret.
       type: string
@@ -120,18 +128,25 @@ Unseal:
       $ref: TransitSeal
     awskms:
       $ref: AwsSeal
+      $feature: aws-kms
     azureKeyVault:
       $ref: AzureSeal
+      $feature: other-seals
     gcpCloudKMS:
       $ref: GcpSeal
+      $feature: other-seals
     kmip:
       $ref: KmipSeal
+      $feature: other-seals
     ocikms:
       $ref: OciSeal
+      $feature: other-seals
     pkcs11:
       $ref: Pkcs11Seal
+      $feature: pkcs11
     kms:
       $ref: PluginSeal
+      $feature: other-seals
     credentialsSecretRef:
       $ref: SecretRef
       description: >-

@@ -6,6 +6,7 @@ Upgrade:
   type: object
   properties:
     strategy:
+      $valueFeatures: {BlueGreen: blue-green}
       description: >-
         RollingUpdate (the default) replaces the servers one by one, BlueGreen builds a second set
         beside them and moves over.
@@ -53,6 +54,7 @@ Upgrade:
       type: boolean
     rehearsal:
       $ref: Rehearsal
+      $feature: rehearsal
     jwtAuthRole:
       description: >-
         JWT role at mount jwt-operator that upgrade Jobs sign in with; absent means openbao-operator-upgrade
@@ -92,6 +94,7 @@ Upgrade:
           maxLength: 256
     blueGreen:
       $ref: BlueGreen
+      $feature: blue-green
 
 BlueGreen:
   description: Settings of strategy BlueGreen.

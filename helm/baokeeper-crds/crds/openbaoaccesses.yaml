@@ -45,7 +45,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: >-
-          Lets one ServiceAccount of this namespace log in to a cluster, and read or write secrets there.
+          Lets one ServiceAccount of this namespace log in to a cluster, and read or write secrets there. Maturity:
+          beta.
         type: object
         required: [spec]
         properties:
@@ -63,7 +64,8 @@ spec:
             required: [cluster, serviceAccount]
             properties:
               cluster:
-                description: The OpenBaoCluster. Its spec.management.access must allow this namespace.
+                description: 'The OpenBaoCluster. Its spec.management.access must allow this namespace. Maturity:
+                  beta.'
                 type: object
                 required: [name]
                 properties:
@@ -79,12 +81,14 @@ spec:
                     maxLength: 63
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
               serviceAccount:
-                description: ServiceAccount of this namespace that may log in, for example shop.
+                description: 'ServiceAccount of this namespace that may log in, for example shop. Maturity: beta.'
                 type: string
                 maxLength: 253
                 pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
               read:
-                description: Secrets that it may read and list, below the prefix of this namespace, for example [db].
+                description: >-
+                  Secrets that it may read and list, below the prefix of this namespace, for example [db]. Maturity:
+                  beta.
                 type: array
                 maxItems: 64
                 items:
@@ -104,7 +108,7 @@ spec:
                 description: >-
                   Secrets that it may write and delete, below the same prefix, for example [uploads/*]. That does
                   not include reading them. KV version 2 keeps the last versions; on version 1 the former value is
-                  gone.
+                  gone. Maturity: beta.
                 type: array
                 maxItems: 64
                 items:
@@ -124,6 +128,7 @@ spec:
                 description: >-
                   Secrets that a PushSecret of External Secrets may manage, below the same prefix, for example [tls/*].
                   That includes reading them, writing their custom metadata, and deleting them with all their versions.
+                  Maturity: beta.
                 type: array
                 maxItems: 64
                 items:
@@ -142,6 +147,7 @@ spec:
               secretStore:
                 description: >-
                   true creates a SecretStore of this name for External Secrets, which logs in as the ServiceAccount.
+                  Maturity: beta.
                 type: boolean
           status:
             description: What the operator observed.

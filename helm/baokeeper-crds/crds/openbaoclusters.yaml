@@ -61,7 +61,8 @@ spec:
       jsonPath: .metadata.creationTimestamp
     schema:
       openAPIV3Schema:
-        description: A cluster of OpenBao servers that the operator creates, repairs, upgrades and backs up.
+        description: >-
+          A cluster of OpenBao servers that the operator creates, repairs, upgrades and backs up. Maturity: stable.
         type: object
         required: [spec]
         x-kubernetes-validations:
@@ -161,7 +162,8 @@ spec:
               version:
                 description: >-
                   OpenBao version to run, for example 2.7.2; a change starts an upgrade, which has no way back once
-                  a server of the new version has led. A leading v is allowed, a tag such as latest is not.
+                  a server of the new version has led. A leading v is allowed, a tag such as latest is not. Maturity:
+                  stable.
                 type: string
                 pattern: >-
                   ^v?(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)\.(0|[1-9][0-9]*)(-(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*)(\.(0|[1-9][0-9]*|[0-9]*[A-Za-z-][0-9A-Za-z-]*))*)?(\+[0-9A-Za-z-]+(\.[0-9A-Za-z-]+)*)?$
@@ -178,19 +180,19 @@ spec:
                 description: >-
                   Security profile. Hardened is for production, and requires your own certificates, self-initialisation
                   and at least 3 servers. Condition ProductionReady also requires the seal key to be in a KMS. Development
-                  is for everything else.
+                  is for everything else. Maturity: stable.
                 type: string
                 enum: [Hardened, Development]
               replicas:
                 description: >-
                   Number of voting servers, at least 1; the default is 3. Use an odd number: 3 servers survive the
-                  loss of one, and 5 servers the loss of two.
+                  loss of one, and 5 servers the loss of two. Maturity: stable.
                 type: integer
                 format: int32
                 default: 3
                 minimum: 1
               storage:
-                description: Data volumes of the servers.
+                description: 'Data volumes of the servers. Maturity: stable.'
                 type: object
                 required: [size]
                 properties:
@@ -220,7 +222,7 @@ spec:
                   replace:
                     description: >-
                       Asks for new volumes although size and class stay the same: to win back space, or to leave a
-                      node or a zone. Removing it cancels a replacement that is under way.
+                      node or a zone. Removing it cancels a replacement that is under way. Maturity: beta.
                     type: object
                     required: [request]
                     properties:
@@ -257,7 +259,7 @@ spec:
                           description: Value of this key.
                           type: string
               tls:
-                description: TLS of the OpenBao API.
+                description: 'TLS of the OpenBao API. Maturity: stable.'
                 type: object
                 required: [enabled]
                 x-kubernetes-validations:
@@ -281,7 +283,7 @@ spec:
                     description: >-
                       Who issues certificates: OperatorManaged keeps a CA for the cluster and renews (the default),
                       External reads Secrets <cluster>-tls-ca and <cluster>-tls-server that someone else writes, ACME
-                      lets the servers ask an ACME directory.
+                      lets the servers ask an ACME directory. Maturity: stable; beta with ACME.
                     type: string
                     default: OperatorManaged
                     enum: [OperatorManaged, External, ACME]
@@ -323,7 +325,7 @@ spec:
                     type: string
                     maxLength: 253
                   acme:
-                    description: Settings of mode ACME.
+                    description: 'Settings of mode ACME. Maturity: beta.'
                     type: object
                     required: [directoryURL]
                     x-kubernetes-validations:
@@ -446,11 +448,11 @@ spec:
               image:
                 description: >-
                   OpenBao image. Without this field, the image is the operator's default repository (openbao/openbao)
-                  with spec.version as its tag. A version in the tag must agree with spec.version.
+                  with spec.version as its tag. A version in the tag must agree with spec.version. Maturity: stable.
                 type: string
                 maxLength: 1024
               imagePullSecrets:
-                description: Secrets for pulling images.
+                description: 'Secrets for pulling images. Maturity: stable.'
                 type: array
                 maxItems: 16
                 items:
@@ -463,7 +465,9 @@ spec:
                       type: string
                       default: ''
               resources:
-                description: Requests and limits of the OpenBao container; absent means requests of 100m and 256Mi.
+                description: >-
+                  Requests and limits of the OpenBao container; absent means requests of 100m and 256Mi. Maturity:
+                  stable.
                 type: object
                 properties:
                   requests:
@@ -504,7 +508,7 @@ spec:
                           description: Request inside the claim that this container uses; absent means all of it.
                           type: string
               podMetadata:
-                description: Further labels and annotations of the pods.
+                description: 'Further labels and annotations of the pods. Maturity: stable.'
                 type: object
                 properties:
                   labels:
@@ -520,7 +524,7 @@ spec:
                       description: Value of this key.
                       type: string
               serviceAccount:
-                description: Identity of the pods.
+                description: 'Identity of the pods. Maturity: stable.'
                 type: object
                 properties:
                   name:
@@ -540,7 +544,8 @@ spec:
                       restarts no server.
                     type: boolean
               securityContext:
-                description: Pod security context; each member that is set replaces that of the operator.
+                description: >-
+                  Pod security context; each member that is set replaces that of the operator. Maturity: stable.
                 type: object
                 properties:
                   appArmorProfile:
@@ -650,7 +655,7 @@ spec:
                           where it has no effect.
                         type: string
               workloadHardening:
-                description: Hardening that not every node supports.
+                description: 'Hardening that not every node supports. Maturity: experimental.'
                 type: object
                 properties:
                   appArmorEnabled:
@@ -661,7 +666,7 @@ spec:
               scheduling:
                 description: >-
                   Where the servers run, and the default for read replicas. Jobs and restore tests take nodeSelector,
-                  tolerations and node affinity from it. A change restarts the servers one by one.
+                  tolerations and node affinity from it. A change restarts the servers one by one. Maturity: stable.
                 type: object
                 properties:
                   nodeSelector:
@@ -1312,7 +1317,7 @@ spec:
                             all.
                           type: string
               trust:
-                description: What the servers trust besides the CA certificates of their image.
+                description: 'What the servers trust besides the CA certificates of their image. Maturity: stable.'
                 type: object
                 properties:
                   caBundles:
@@ -1364,7 +1369,7 @@ spec:
               env:
                 description: >-
                   Further environment variables of the OpenBao container, at most 64. Those that would override the
-                  operator's configuration are refused.
+                  operator's configuration are refused. Maturity: stable.
                 type: array
                 maxItems: 64
                 x-kubernetes-list-type: map
@@ -1447,7 +1452,8 @@ spec:
                                 ^(\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))(([KMGTPE]i)|[numkMGTPE]|([eE](\+|-)?(([0-9]+(\.[0-9]*)?)|(\.[0-9]+))))?$
                               x-kubernetes-preserve-unknown-fields: true
               volumes:
-                description: Further volumes of the OpenBao container, at most 16; each is mounted at /mnt/NAME.
+                description: >-
+                  Further volumes of the OpenBao container, at most 16; each is mounted at /mnt/NAME. Maturity: stable.
                 type: array
                 maxItems: 16
                 x-kubernetes-list-type: map
@@ -1715,7 +1721,7 @@ spec:
               jobPodMetadata:
                 description: >-
                   Further labels and annotations of the short-lived pods: backups, restores, upgrades and hooks. They
-                  replace the defaults that keep out mesh sidecars and node autoscalers.
+                  replace the defaults that keep out mesh sidecars and node autoscalers. Maturity: stable.
                 type: object
                 properties:
                   labels:
@@ -1735,7 +1741,8 @@ spec:
               jobResources:
                 description: >-
                   Requests and limits of the short-lived pods: backups, restores, upgrades and hooks. Each amount
-                  replaces the operator's own. Set this if a LimitRange refuses the operator's amounts.
+                  replaces the operator's own. Set this if a LimitRange refuses the operator's amounts. Maturity:
+                  stable.
                 type: object
                 properties:
                   requests:
@@ -1757,6 +1764,7 @@ spec:
               initContainer:
                 description: >-
                   Init container that puts the configuration into the pod; leave it out unless you need your own image.
+                  Maturity: stable.
                 type: object
                 x-kubernetes-validations:
                 - rule: '!has(self.enabled) || self.enabled || (oldSelf.hasValue() && self == oldSelf.value())'
@@ -1778,6 +1786,7 @@ spec:
               configuration:
                 description: >-
                   Settings of the OpenBao server; what is absent keeps the default of OpenBao or of the operator.
+                  Maturity: stable.
                 type: object
                 properties:
                   ui:
@@ -2360,6 +2369,7 @@ spec:
               unseal:
                 description: >-
                   How the servers unseal themselves; absent means type static with a key that the operator makes.
+                  Maturity: stable.
                 type: object
                 x-kubernetes-validations:
                 - rule: >-
@@ -2445,7 +2455,9 @@ spec:
                   fieldPath: .kms
                 properties:
                   type:
-                    description: How the servers unseal themselves; static (the default) keeps the key in a Secret.
+                    description: >-
+                      How the servers unseal themselves; static (the default) keeps the key in a Secret. Maturity:
+                      stable; beta with awskms, pkcs11; experimental with gcpckms, azurekeyvault, kmip, ocikms, kms.
                     type: string
                     default: static
                     enum: [static, awskms, gcpckms, azurekeyvault, transit, kmip, ocikms, pkcs11, kms]
@@ -2522,7 +2534,7 @@ spec:
                         description: true accepts any certificate; refused for Hardened clusters.
                         type: boolean
                   awskms:
-                    description: Settings of type awskms.
+                    description: 'Settings of type awskms. Maturity: beta.'
                     type: object
                     required: [kmsKeyID, region]
                     properties:
@@ -2547,7 +2559,7 @@ spec:
                         description: Session token in clear text; prefer credentialsSecretRef or workload identity.
                         type: string
                   azureKeyVault:
-                    description: Settings of type azurekeyvault.
+                    description: 'Settings of type azurekeyvault. Maturity: experimental.'
                     type: object
                     required: [keyName, vaultName]
                     properties:
@@ -2591,7 +2603,7 @@ spec:
                             type: string
                             minLength: 1
                   gcpCloudKMS:
-                    description: Settings of type gcpckms.
+                    description: 'Settings of type gcpckms. Maturity: experimental.'
                     type: object
                     required: [cryptoKey, keyRing, project, region]
                     properties:
@@ -2619,7 +2631,7 @@ spec:
                   kmip:
                     description: >-
                       Settings of type kmip. Use either endpoint and the fields that need it, or the older field address
-                      and the fields that belong to it.
+                      and the fields that belong to it. Maturity: experimental.
                     type: object
                     x-kubernetes-validations:
                     - rule: has(self.endpoint) != has(self.address) || (oldSelf.hasValue() && self == oldSelf.value())
@@ -2704,7 +2716,7 @@ spec:
                         description: true accepts any certificate; refused for Hardened clusters; only with address.
                         type: boolean
                   ocikms:
-                    description: Settings of type ocikms.
+                    description: 'Settings of type ocikms. Maturity: experimental.'
                     type: object
                     required: [cryptoEndpoint, keyID, managementEndpoint]
                     x-kubernetes-validations:
@@ -2743,7 +2755,7 @@ spec:
                         description: OCID of the compartment; older servers only.
                         type: string
                   pkcs11:
-                    description: 'Settings of type pkcs11: a hardware security module.'
+                    description: 'Settings of type pkcs11: a hardware security module. Maturity: beta.'
                     type: object
                     required: [lib]
                     x-kubernetes-validations:
@@ -2855,7 +2867,7 @@ spec:
                                   minLength: 1
                                   maxLength: 253
                   kms:
-                    description: 'Settings of type kms: a seal that a plugin provides.'
+                    description: 'Settings of type kms: a seal that a plugin provides. Maturity: experimental.'
                     type: object
                     required: [pluginName]
                     properties:
@@ -2889,7 +2901,8 @@ spec:
                         description: Has no effect; the Secret is in the namespace of this object.
                         type: string
               selfInit:
-                description: Lets the first server initialise itself with API calls; no root token remains.
+                description: >-
+                  Lets the first server initialise itself with API calls; no root token remains. Maturity: stable.
                 type: object
                 required: [enabled]
                 properties:
@@ -3253,7 +3266,7 @@ spec:
                               pattern: ^system:serviceaccount:[a-z0-9]([-a-z0-9]*[a-z0-9])?:[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                               maxLength: 340
               recoveryKeys:
-                description: Recovery keys of a self-initialised cluster, for people.
+                description: 'Recovery keys of a self-initialised cluster, for people. Maturity: beta.'
                 type: object
                 properties:
                   initial:
@@ -3315,24 +3328,25 @@ spec:
               reconcilePolicies:
                 description: >-
                   Has no effect. If the operator's own policies in OpenBao lack rights, it replaces them when it is
-                  allowed to. Otherwise a condition says what to do.
+                  allowed to. Otherwise a condition says what to do. Maturity: beta.
                 type: boolean
               controllerJWTMode:
                 description: >-
                   Audience of the token that the operator logs in with. Without this field, the audience names this
                   cluster alone. Shared uses the Jobs' audience, as earlier releases did. Target uses an audience
-                  made from the cluster's UID; it needs selfInit.oidc and cannot be changed back.
+                  made from the cluster's UID; it needs selfInit.oidc and cannot be changed back. Maturity: stable.
                 type: string
                 enum: [Shared, Target]
               upgrade:
                 description: >-
-                  How a change of version or image is carried out; absent means RollingUpdate with all defaults.
+                  How a change of version or image is carried out; absent means RollingUpdate with all defaults. Maturity:
+                  stable.
                 type: object
                 properties:
                   strategy:
                     description: >-
                       RollingUpdate (the default) replaces the servers one by one, BlueGreen builds a second set beside
-                      them and moves over.
+                      them and moves over. Maturity: stable; beta with BlueGreen.
                     type: string
                     default: RollingUpdate
                     enum: [RollingUpdate, BlueGreen]
@@ -3379,7 +3393,7 @@ spec:
                     description: >-
                       Before each upgrade, a fresh snapshot goes into an isolated copy with one server, which is upgraded
                       first. If the copy then differs or does not lead, the upgrade does not begin. {} turns it on,
-                      and it needs no bucket.
+                      and it needs no bucket. Maturity: beta.
                     type: object
                     properties:
                       enabled:
@@ -3465,7 +3479,7 @@ spec:
                         minLength: 1
                         maxLength: 256
                   blueGreen:
-                    description: Settings of strategy BlueGreen.
+                    description: 'Settings of strategy BlueGreen. Maturity: beta.'
                     type: object
                     required: [autoPromote]
                     properties:
@@ -3566,7 +3580,7 @@ spec:
                           message: must be a duration of numbers with the units h, m or s, for example 30s, 5m or
                             720h
               backup:
-                description: Scheduled snapshots in an object store; absent means none.
+                description: 'Scheduled snapshots in an object store; absent means none. Maturity: stable.'
                 type: object
                 required: [schedule, target]
                 properties:
@@ -3628,7 +3642,9 @@ spec:
                       fieldPath: .roleArn
                     properties:
                       provider:
-                        description: 'Kind of object store: s3 (the default, also for compatible stores), gcs or azure.'
+                        description: >-
+                          Kind of object store: s3 (the default, also for compatible stores), gcs or azure. Maturity:
+                          stable; experimental with gcs, azure.
                         type: string
                         default: s3
                         enum: [s3, gcs, azure]
@@ -3760,7 +3776,7 @@ spec:
                         type: string
                         maxLength: 2048
                       gcs:
-                        description: Settings of provider gcs.
+                        description: 'Settings of provider gcs. Maturity: experimental.'
                         type: object
                         properties:
                           project:
@@ -3780,7 +3796,7 @@ spec:
                             type: string
                             maxLength: 256
                       azure:
-                        description: Settings of provider azure.
+                        description: 'Settings of provider azure. Maturity: experimental.'
                         type: object
                         properties:
                           storageAccount:
@@ -3868,7 +3884,7 @@ spec:
                   restoreTest:
                     description: >-
                       Regularly restores the latest snapshot into a temporary cluster, checks it, and deletes that
-                      cluster; absent means never.
+                      cluster; absent means never. Maturity: beta.
                     type: object
                     required: [clusterTemplate, namespace]
                     x-kubernetes-validations:
@@ -3974,6 +3990,7 @@ spec:
                                 description: >-
                                   Asks for new volumes although size and class stay the same: to win back space, or
                                   to leave a node or a zone. Removing it cancels a replacement that is under way.
+                                  Maturity: beta.
                                 type: object
                                 required: [request]
                                 properties:
@@ -4036,7 +4053,7 @@ spec:
                                 description: >-
                                   Who issues certificates: OperatorManaged keeps a CA for the cluster and renews (the
                                   default), External reads Secrets <cluster>-tls-ca and <cluster>-tls-server that
-                                  someone else writes, ACME lets the servers ask an ACME directory.
+                                  someone else writes, ACME lets the servers ask an ACME directory. Maturity: beta.
                                 type: string
                                 default: OperatorManaged
                                 enum: [OperatorManaged, External, ACME]
@@ -4080,7 +4097,7 @@ spec:
                                 type: string
                                 maxLength: 253
                               acme:
-                                description: Settings of mode ACME.
+                                description: 'Settings of mode ACME. Maturity: beta.'
                                 type: object
                                 required: [directoryURL]
                                 x-kubernetes-validations:
@@ -4300,8 +4317,9 @@ spec:
                               fieldPath: .kms
                             properties:
                               type:
-                                description: How the servers unseal themselves; static (the default) keeps the key
-                                  in a Secret.
+                                description: >-
+                                  How the servers unseal themselves; static (the default) keeps the key in a Secret.
+                                  Maturity: beta; experimental with gcpckms, azurekeyvault, kmip, ocikms, kms.
                                 type: string
                                 default: static
                                 enum: [static, awskms, gcpckms, azurekeyvault, transit, kmip, ocikms, pkcs11, kms]
@@ -4379,7 +4397,7 @@ spec:
                                     description: true accepts any certificate; refused for Hardened clusters.
                                     type: boolean
                               awskms:
-                                description: Settings of type awskms.
+                                description: 'Settings of type awskms. Maturity: beta.'
                                 type: object
                                 required: [kmsKeyID, region]
                                 properties:
@@ -4407,7 +4425,7 @@ spec:
                                       identity.
                                     type: string
                               azureKeyVault:
-                                description: Settings of type azurekeyvault.
+                                description: 'Settings of type azurekeyvault. Maturity: experimental.'
                                 type: object
                                 required: [keyName, vaultName]
                                 properties:
@@ -4454,7 +4472,7 @@ spec:
                                         type: string
                                         minLength: 1
                               gcpCloudKMS:
-                                description: Settings of type gcpckms.
+                                description: 'Settings of type gcpckms. Maturity: experimental.'
                                 type: object
                                 required: [cryptoKey, keyRing, project, region]
                                 properties:
@@ -4482,7 +4500,7 @@ spec:
                               kmip:
                                 description: >-
                                   Settings of type kmip. Use either endpoint and the fields that need it, or the older
-                                  field address and the fields that belong to it.
+                                  field address and the fields that belong to it. Maturity: experimental.
                                 type: object
                                 x-kubernetes-validations:
                                 - rule: has(self.endpoint) != has(self.address) || (oldSelf.hasValue() && self ==
@@ -4571,7 +4589,7 @@ spec:
                                       with address.
                                     type: boolean
                               ocikms:
-                                description: Settings of type ocikms.
+                                description: 'Settings of type ocikms. Maturity: experimental.'
                                 type: object
                                 required: [cryptoEndpoint, keyID, managementEndpoint]
                                 x-kubernetes-validations:
@@ -4612,7 +4630,7 @@ spec:
                                     description: OCID of the compartment; older servers only.
                                     type: string
                               pkcs11:
-                                description: 'Settings of type pkcs11: a hardware security module.'
+                                description: 'Settings of type pkcs11: a hardware security module. Maturity: beta.'
                                 type: object
                                 required: [lib]
                                 x-kubernetes-validations:
@@ -4731,7 +4749,7 @@ spec:
                                               minLength: 1
                                               maxLength: 253
                               kms:
-                                description: 'Settings of type kms: a seal that a plugin provides.'
+                                description: 'Settings of type kms: a seal that a plugin provides. Maturity: experimental.'
                                 type: object
                                 required: [pluginName]
                                 properties:
@@ -6418,7 +6436,7 @@ spec:
                         minimum: 0
                         maximum: 86400
               restore:
-                description: How restore Jobs sign in to this cluster.
+                description: 'How restore Jobs sign in to this cluster. Maturity: stable.'
                 type: object
                 properties:
                   jwtAuthRole:
@@ -6431,6 +6449,7 @@ spec:
                   OpenBao servers elsewhere whose data this cluster takes over while they run. The new servers join
                   them and copy all data. Then they take over the votes and the leadership, and the old servers leave;
                   a person approves each of these two steps. The field has no effect once the cluster has its data.
+                  Maturity: beta.
                 type: object
                 required: [addresses, tokenSecretRef]
                 properties:
@@ -6497,7 +6516,8 @@ spec:
               standby:
                 description: >-
                   Pairs this cluster with an OpenBaoCluster elsewhere. Both name each other. The servers of one vote
-                  and lead; those of the other follow without votes. status.standby says which is which.
+                  and lead; those of the other follow without votes. status.standby says which is which. Maturity:
+                  beta.
                 type: object
                 required: [peer]
                 properties:
@@ -6566,7 +6586,7 @@ spec:
               restoreFrom:
                 description: >-
                   Backups of a former cluster that this cluster starts from. It has an effect only while the cluster
-                  has no data, so it may stay in the manifest.
+                  has no data, so it may stay in the manifest. Maturity: beta.
                 type: object
                 required: [cluster]
                 properties:
@@ -6643,7 +6663,9 @@ spec:
                       fieldPath: .roleArn
                     properties:
                       provider:
-                        description: 'Kind of object store: s3 (the default, also for compatible stores), gcs or azure.'
+                        description: >-
+                          Kind of object store: s3 (the default, also for compatible stores), gcs or azure. Maturity:
+                          beta; experimental with gcs, azure.
                         type: string
                         default: s3
                         enum: [s3, gcs, azure]
@@ -6775,7 +6797,7 @@ spec:
                         type: string
                         maxLength: 2048
                       gcs:
-                        description: Settings of provider gcs.
+                        description: 'Settings of provider gcs. Maturity: experimental.'
                         type: object
                         properties:
                           project:
@@ -6795,7 +6817,7 @@ spec:
                             type: string
                             maxLength: 256
                       azure:
-                        description: Settings of provider azure.
+                        description: 'Settings of provider azure. Maturity: experimental.'
                         type: object
                         properties:
                           storageAccount:
@@ -6855,7 +6877,7 @@ spec:
                         description: StorageClass of that PVC, for example standard; absent means the default class.
                         type: string
               maintenance:
-                description: Marks the servers as under maintenance.
+                description: 'Marks the servers as under maintenance. Maturity: stable.'
                 type: object
                 properties:
                   enabled:
@@ -6868,7 +6890,7 @@ spec:
                     type: string
                     maxLength: 256
               runtime:
-                description: Requests to restart the running servers.
+                description: 'Requests to restart the running servers. Maturity: stable.'
                 type: object
                 properties:
                   restartAt:
@@ -6876,7 +6898,7 @@ spec:
                     type: string
                     maxLength: 256
               probes:
-                description: What happens to servers that start slowly or hang.
+                description: 'What happens to servers that start slowly or hang. Maturity: beta.'
                 type: object
                 properties:
                   hungLeader:
@@ -6901,22 +6923,24 @@ spec:
               paused:
                 description: >-
                   true makes the operator stop working on this cluster, apart from deleting it. The servers keep running.
+                  Maturity: stable.
                 type: boolean
               breakGlassAck:
                 description: >-
                   Set this to status.breakGlass.nonce to let the operator continue after it has stopped for safety.
+                  Maturity: stable.
                 type: string
                 maxLength: 256
               deletionPolicy:
                 description: >-
                   What survives when this object is deleted: Retain (the default) keeps volumes and the unseal key,
-                  DeletePVCs and DeleteAll delete them. Snapshots in the object store always stay.
+                  DeletePVCs and DeleteAll delete them. Snapshots in the object store always stay. Maturity: stable.
                 type: string
                 enum: [Retain, DeletePVCs, DeleteAll]
               service:
                 description: >-
                   Service <cluster>-public for clients; without this field, it exists only if ingress, gateway or
-                  tls.publicSecretName needs it.
+                  tls.publicSecretName needs it. Maturity: stable.
                 type: object
                 properties:
                   type:
@@ -6995,7 +7019,7 @@ spec:
                       description: Value of this key.
                       type: string
               ingress:
-                description: Ingress in front of the Service.
+                description: 'Ingress in front of the Service. Maturity: beta.'
                 type: object
                 x-kubernetes-validations:
                 - rule: >-
@@ -7059,7 +7083,7 @@ spec:
                     default: LoadBalancerPublished
                     enum: [LoadBalancerPublished, Created]
               gateway:
-                description: Route of the Gateway API in front of the Service.
+                description: 'Route of the Gateway API in front of the Service. Maturity: beta.'
                 type: object
                 required: [enabled]
                 x-kubernetes-validations:
@@ -7129,7 +7153,7 @@ spec:
                         type: string
                         maxLength: 253
               network:
-                description: Which connections the cluster's NetworkPolicies allow.
+                description: 'Which connections the cluster''s NetworkPolicies allow. Maturity: stable.'
                 type: object
                 properties:
                   policy:
@@ -7522,6 +7546,7 @@ spec:
               clientConfig:
                 description: >-
                   ConfigMap <cluster>-connection, which always exists and has the keys ca.crt and address for clients.
+                  Maturity: beta.
                 type: object
                 properties:
                   namespaceSelector:
@@ -7561,7 +7586,7 @@ spec:
               management:
                 description: >-
                   Lets OpenBaoConfigurations and OpenBaoAccesses configure this cluster, through a login that equals
-                  an administrator's; absent means the operator neither creates nor uses that login.
+                  an administrator's; absent means the operator neither creates nor uses that login. Maturity: beta.
                 type: object
                 required: [enabled]
                 properties:
@@ -7631,7 +7656,7 @@ spec:
                         maxLength: 63
                         pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
               observability:
-                description: Metrics.
+                description: 'Metrics. Maturity: beta.'
                 type: object
                 properties:
                   metrics:
@@ -7790,7 +7815,7 @@ spec:
               warnings:
                 description: >-
                   When the operator warns of leases, PKI mounts, unused space and slow starts. An edit restarts no
-                  server.
+                  server. Maturity: beta.
                 type: object
                 properties:
                   enabled:
@@ -7851,7 +7876,8 @@ spec:
                           type: string
                           maxLength: 512
               telemetry:
-                description: Telemetry of the server; observability.metrics sets what Prometheus needs.
+                description: 'Telemetry of the server; observability.metrics sets what Prometheus needs. Maturity:
+                  beta.'
                 type: object
                 properties:
                   usageGaugePeriod:
@@ -7981,7 +8007,7 @@ spec:
                     description: true logs what is sent to Google Cloud.
                     type: boolean
               audit:
-                description: Audit devices, at most 32.
+                description: 'Audit devices, at most 32. Maturity: stable.'
                 type: array
                 maxItems: 32
                 x-kubernetes-list-type: map
@@ -8139,13 +8165,13 @@ spec:
                 description: >-
                   Paths of audit files that are named in data from elsewhere: a snapshot, or servers that are moved
                   in. Pods get an empty directory for each, because a server cannot lead unless it can open one of
-                  the audit devices in its data.
+                  the audit devices in its data. Maturity: stable.
                 type: array
                 items:
                   description: One file, for example /vault/audit/audit.log.
                   type: string
               auditFileStorage:
-                description: Volumes for audit files, so that they outlast the pods.
+                description: 'Volumes for audit files, so that they outlast the pods. Maturity: stable.'
                 type: object
                 required: [mode]
                 x-kubernetes-validations:
@@ -8232,7 +8258,7 @@ spec:
                       optionalOldSelf: true
                       message: must be an absolute path below /, for example /openbao/audit
               plugins:
-                description: Plugins that the servers declare, at most 64.
+                description: 'Plugins that the servers declare, at most 64. Maturity: beta.'
                 type: array
                 maxItems: 64
                 x-kubernetes-validations:
@@ -8306,7 +8332,7 @@ spec:
                         description: One KEY=value.
                         type: string
               imageVerification:
-                description: Signature check of the OpenBao image; absent means none.
+                description: 'Signature check of the OpenBao image; absent means none. Maturity: beta.'
                 type: object
                 required: [enabled, failurePolicy]
                 x-kubernetes-validations:
@@ -8390,7 +8416,8 @@ spec:
                           type: string
                           default: ''
               operatorImageVerification:
-                description: Signature check of the images of init container, Jobs and hooks; absent means none.
+                description: >-
+                  Signature check of the images of init container, Jobs and hooks; absent means none. Maturity: beta.
                 type: object
                 required: [enabled, failurePolicy]
                 x-kubernetes-validations:
@@ -8474,7 +8501,7 @@ spec:
                           type: string
                           default: ''
               readReplicas:
-                description: Servers that never vote and answer reads; absent means none.
+                description: 'Servers that never vote and answer reads; absent means none. Maturity: beta.'
                 type: object
                 properties:
                   replicas:

@@ -41,7 +41,8 @@ spec:
       priority: 1
     schema:
       openAPIV3Schema:
-        description: Policies, mounts and writes that a cluster of this namespace is to have.
+        description: >-
+          Policies, mounts and writes that a cluster of this namespace is to have. Maturity: experimental.
         type: object
         required: [spec]
         properties:
@@ -60,7 +61,8 @@ spec:
             properties:
               cluster:
                 description: >-
-                  Name of the OpenBaoCluster in this namespace, for example vault. It cannot be changed later.
+                  Name of the OpenBaoCluster in this namespace, for example vault. It cannot be changed later. Maturity:
+                  experimental.
                 type: string
                 minLength: 1
                 maxLength: 63
@@ -72,22 +74,24 @@ spec:
               namespace:
                 description: >-
                   Namespace of OpenBao that all items are in, for example team-a; absent means the root namespace.
+                  Maturity: experimental.
                 type: string
                 maxLength: 256
               drift:
                 description: >-
                   Correct puts back what somebody changed in OpenBao; Report only says so in status. Edits of this
-                  manifest are applied either way. Absent means Correct.
+                  manifest are applied either way. Absent means Correct. Maturity: experimental.
                 type: string
                 enum: [Correct, Report]
               unknownFields:
                 description: >-
                   What happens to a field that the server's schema does not have. Refuse sends nothing of its item.
-                  Ignore leaves the field out, as OpenBao would, and names it in status. Absent means Refuse.
+                  Ignore leaves the field out, as OpenBao would, and names it in status. Absent means Refuse. Maturity:
+                  experimental.
                 type: string
                 enum: [Refuse, Ignore]
               policies:
-                description: ACL policies. They are written first.
+                description: 'ACL policies. They are written first. Maturity: experimental.'
                 type: array
                 maxItems: 1024
                 x-kubernetes-list-type: map
@@ -123,7 +127,8 @@ spec:
                       type: string
                       enum: [Retain, Delete]
               mounts:
-                description: Secrets engines and auth methods. They are enabled before the writes.
+                description: >-
+                  Secrets engines and auth methods. They are enabled before the writes. Maturity: experimental.
                 type: array
                 maxItems: 256
                 x-kubernetes-list-type: map
@@ -174,7 +179,7 @@ spec:
               writes:
                 description: >-
                   Roles, users, settings and anything else. A write that fails is tried again after the others, in
-                  case it depends on one.
+                  case it depends on one. Maturity: experimental.
                 type: array
                 maxItems: 1024
                 x-kubernetes-list-type: map

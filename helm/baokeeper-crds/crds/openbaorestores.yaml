@@ -41,7 +41,7 @@ spec:
       priority: 1
     schema:
       openAPIV3Schema:
-        description: One restore of a snapshot; it runs once.
+        description: 'One restore of a snapshot; it runs once. Maturity: stable.'
         type: object
         required: [spec]
         properties:
@@ -123,12 +123,12 @@ spec:
               cluster:
                 description: >-
                   Name of the OpenBaoCluster in this namespace that receives the data; with clusterTemplate, the name
-                  of the new cluster.
+                  of the new cluster. Maturity: stable.
                 type: string
                 minLength: 1
                 maxLength: 253
               source:
-                description: The snapshot.
+                description: 'The snapshot. Maturity: stable.'
                 type: object
                 required: [target]
                 x-kubernetes-validations:
@@ -170,7 +170,9 @@ spec:
                       fieldPath: .roleArn
                     properties:
                       provider:
-                        description: 'Kind of object store: s3 (the default, also for compatible stores), gcs or azure.'
+                        description: >-
+                          Kind of object store: s3 (the default, also for compatible stores), gcs or azure. Maturity:
+                          stable; experimental with gcs, azure.
                         type: string
                         default: s3
                         enum: [s3, gcs, azure]
@@ -302,7 +304,7 @@ spec:
                         type: string
                         maxLength: 2048
                       gcs:
-                        description: Settings of provider gcs.
+                        description: 'Settings of provider gcs. Maturity: experimental.'
                         type: object
                         properties:
                           project:
@@ -322,7 +324,7 @@ spec:
                             type: string
                             maxLength: 256
                       azure:
-                        description: Settings of provider azure.
+                        description: 'Settings of provider azure. Maturity: experimental.'
                         type: object
                         properties:
                           storageAccount:
@@ -438,30 +440,31 @@ spec:
               force:
                 description: >-
                   true also accepts a snapshot with another seal key, without a manifest or of a newer version, and
-                  a cluster that is not initialized or is being upgraded; the default is false.
+                  a cluster that is not initialized or is being upgraded; the default is false. Maturity: stable.
                 type: boolean
                 default: false
               overrideOperationLock:
                 description: >-
                   true takes the lock from an upgrade or backup that holds it; needs force; the default is false.
+                  Maturity: stable.
                 type: boolean
                 default: false
               serviceAccountName:
                 description: >-
                   Existing ServiceAccount that the Job runs as, for example snapshot-reader; the operator does not
-                  change it. Absent means CLUSTER-restore-serviceaccount, which the operator makes.
+                  change it. Absent means CLUSTER-restore-serviceaccount, which the operator makes. Maturity: stable.
                 type: string
                 maxLength: 253
               jwtAuthRole:
                 description: >-
                   JWT role that the restore signs in with; absent means openbao-operator-restore if the cluster has
-                  the operator's logins. Without a role, it uses tokenSecretRef.
+                  the operator's logins. Without a role, it uses tokenSecretRef. Maturity: stable.
                 type: string
                 maxLength: 256
               tokenSecretRef:
                 description: >-
                   Secret in the same namespace whose key token holds an OpenBao token with update on sys/storage/raft/snapshot
-                  (with force, on snapshot-force); it is used only when the Job has no JWT role.
+                  (with force, on snapshot-force); it is used only when the Job has no JWT role. Maturity: stable.
                 type: object
                 x-kubernetes-map-type: atomic
                 properties:
@@ -474,12 +477,13 @@ spec:
                     type: string
               image:
                 description: >-
-                  Image of the restore Job; absent means the image of backup Jobs, then that of the operator.
+                  Image of the restore Job; absent means the image of backup Jobs, then that of the operator. Maturity:
+                  stable.
                 type: string
                 minLength: 1
                 maxLength: 1024
               clusterTemplate:
-                description: Restores into a new cluster with one server instead of an existing one.
+                description: 'Restores into a new cluster with one server instead of an existing one. Maturity: beta.'
                 type: object
                 required: [storage, tls, unseal]
                 x-kubernetes-validations:
@@ -540,7 +544,7 @@ spec:
                       replace:
                         description: >-
                           Asks for new volumes although size and class stay the same: to win back space, or to leave
-                          a node or a zone. Removing it cancels a replacement that is under way.
+                          a node or a zone. Removing it cancels a replacement that is under way. Maturity: beta.
                         type: object
                         required: [request]
                         properties:
@@ -602,7 +606,7 @@ spec:
                         description: >-
                           Who issues certificates: OperatorManaged keeps a CA for the cluster and renews (the default),
                           External reads Secrets <cluster>-tls-ca and <cluster>-tls-server that someone else writes,
-                          ACME lets the servers ask an ACME directory.
+                          ACME lets the servers ask an ACME directory. Maturity: beta.
                         type: string
                         default: OperatorManaged
                         enum: [OperatorManaged, External, ACME]
@@ -644,7 +648,7 @@ spec:
                         type: string
                         maxLength: 253
                       acme:
-                        description: Settings of mode ACME.
+                        description: 'Settings of mode ACME. Maturity: beta.'
                         type: object
                         required: [directoryURL]
                         x-kubernetes-validations:
@@ -854,7 +858,9 @@ spec:
                       fieldPath: .kms
                     properties:
                       type:
-                        description: How the servers unseal themselves; static (the default) uses a key in a Secret.
+                        description: >-
+                          How the servers unseal themselves; static (the default) uses a key in a Secret. Maturity:
+                          beta; experimental with gcpckms, azurekeyvault, kmip, ocikms, kms.
                         type: string
                         default: static
                         enum: [static, awskms, gcpckms, azurekeyvault, transit, kmip, ocikms, pkcs11, kms]
@@ -931,7 +937,7 @@ spec:
                             description: true accepts any certificate; refused for Hardened clusters.
                             type: boolean
                       awskms:
-                        description: Settings of type awskms.
+                        description: 'Settings of type awskms. Maturity: beta.'
                         type: object
                         required: [kmsKeyID, region]
                         properties:
@@ -957,7 +963,7 @@ spec:
                             description: Session token in clear text; prefer credentialsSecretRef or workload identity.
                             type: string
                       azureKeyVault:
-                        description: Settings of type azurekeyvault.
+                        description: 'Settings of type azurekeyvault. Maturity: experimental.'
                         type: object
                         required: [keyName, vaultName]
                         properties:
@@ -1003,7 +1009,7 @@ spec:
                                 type: string
                                 minLength: 1
                       gcpCloudKMS:
-                        description: Settings of type gcpckms.
+                        description: 'Settings of type gcpckms. Maturity: experimental.'
                         type: object
                         required: [cryptoKey, keyRing, project, region]
                         properties:
@@ -1031,7 +1037,7 @@ spec:
                       kmip:
                         description: >-
                           Settings of type kmip. Use either endpoint and the fields that need it, or the older field
-                          address and the fields that belong to it.
+                          address and the fields that belong to it. Maturity: experimental.
                         type: object
                         x-kubernetes-validations:
                         - rule: has(self.endpoint) != has(self.address) || (oldSelf.hasValue() && self == oldSelf.value())
@@ -1117,7 +1123,7 @@ spec:
                             description: true accepts any certificate; refused for Hardened clusters; only with address.
                             type: boolean
                       ocikms:
-                        description: Settings of type ocikms.
+                        description: 'Settings of type ocikms. Maturity: experimental.'
                         type: object
                         required: [cryptoEndpoint, keyID, managementEndpoint]
                         x-kubernetes-validations:
@@ -1156,7 +1162,7 @@ spec:
                             description: OCID of the compartment; older servers only.
                             type: string
                       pkcs11:
-                        description: 'Settings of type pkcs11: a hardware security module.'
+                        description: 'Settings of type pkcs11: a hardware security module. Maturity: beta.'
                         type: object
                         required: [lib]
                         x-kubernetes-validations:
@@ -1269,7 +1275,7 @@ spec:
                                       minLength: 1
                                       maxLength: 253
                       kms:
-                        description: 'Settings of type kms: a seal that a plugin provides.'
+                        description: 'Settings of type kms: a seal that a plugin provides. Maturity: experimental.'
                         type: object
                         required: [pluginName]
                         properties:
@@ -2831,7 +2837,7 @@ spec:
               targetLifecycle:
                 description: >-
                   What becomes of the new cluster: Retain keeps it, Disposable deletes it after the restore was confirmed;
-                  needed with clusterTemplate.
+                  needed with clusterTemplate. Maturity: beta.
                 type: string
                 enum: [Retain, Disposable]
               secretsFor:
@@ -2839,7 +2845,7 @@ spec:
                   Name of a live cluster in this namespace; kubectl baokeeper restore --path sets it. The Disposable
                   cluster then gets that cluster's static seal key, and none of its logins. A reader pod beside it
                   hands out only the secrets that the live cluster lets the caller read. Afterwards the restore is
-                  deleted with its copy.
+                  deleted with its copy. Maturity: beta.
                 type: string
                 minLength: 1
                 maxLength: 253
@@ -2847,7 +2853,7 @@ spec:
                 description: >-
                   How the copy is kept away from other systems. A restored copy would revoke the original's leases
                   and rotate its passwords, so a Disposable cluster gets no snapshot until its pod has proven that
-                  it is isolated.
+                  it is isolated. Maturity: beta.
                 type: object
                 properties:
                   acceptRisk:
@@ -2868,7 +2874,7 @@ spec:
               scratchVolume:
                 description: >-
                   The Job keeps the snapshot on a PVC of the size that it needs, which is deleted with its pod; absent
-                  uses the node's ephemeral storage.
+                  uses the node's ephemeral storage. Maturity: stable.
                 type: object
                 properties:
                   storageClassName:
@@ -2876,7 +2882,8 @@ spec:
                     type: string
               cleanupAfterSeconds:
                 description: >-
-                  Seconds a Disposable cluster is kept for inspection, at most 86400; absent deletes it at once.
+                  Seconds a Disposable cluster is kept for inspection, at most 86400; absent deletes it at once. Maturity:
+                  beta.
                 type: integer
                 format: int32
                 minimum: 0

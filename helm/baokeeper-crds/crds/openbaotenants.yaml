@@ -35,7 +35,8 @@ spec:
     schema:
       openAPIV3Schema:
         description: >-
-          Gives a namespace a quota, limits and Pod Security labels. It needs tenants.enabled in the chart.
+          Gives a namespace a quota, limits and Pod Security labels. It needs tenants.enabled in the chart. Maturity:
+          beta.
         type: object
         required: [spec]
         properties:
@@ -55,7 +56,7 @@ spec:
               targetNamespace:
                 description: >-
                   Namespace to prepare. A tenant outside the operator's namespace may name only its own namespace.
-                  It cannot be changed later.
+                  It cannot be changed later. Maturity: beta.
                 type: string
                 minLength: 1
                 maxLength: 63
@@ -67,7 +68,7 @@ spec:
               quota:
                 description: >-
                   ResourceQuota of the namespace; absent means 50 pods, requests of 20 CPUs and 64Gi, limits of 40
-                  CPUs and 128Gi.
+                  CPUs and 128Gi. Maturity: beta.
                 type: object
                 properties:
                   hard:
@@ -113,7 +114,7 @@ spec:
               limitRange:
                 description: >-
                   LimitRange of the namespace; absent means limits of 500m and 512Mi and requests of 100m and 128Mi
-                  for containers that set none.
+                  for containers that set none. Maturity: beta.
                 type: object
                 required: [limits]
                 properties:
